@@ -29,6 +29,7 @@ import {
   limitsRegistry,
   loansRegistry,
   tradeRegistry,
+  breachesRegistry,
   lotsRegistry,
   movementsRegistry,
   namesRegistry,
@@ -141,6 +142,7 @@ export const features: readonly Registered[] = [
   accessKeysRegistry,
   loansRegistry,
   tradeRegistry,
+  breachesRegistry,
   factorsRegistry,
 ];
 

@@ -35,6 +35,7 @@ import { BroughtModule } from '#custody/brought/brought.module.ts';
 import { NamesModule } from '#custody/names/names.module.ts';
 import { RunsModule } from '#custody/runs/runs.module.ts';
 import { LoansModule } from '#custody/loans/loans.module.ts';
+import { BreachesModule } from '#custody/breaches/breaches.module.ts';
 import { TradeModule } from '#custody/trade/trade.module.ts';
 import { RecordedHandoversModule } from '#custody/recorded-handovers/recorded-handovers.module.ts';
 import { TicketsModule } from '#custody/tickets/tickets.module.ts';
@@ -114,6 +115,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   FactorsModule,
   RecordedHandoversModule,
   TradeModule,
+  BreachesModule,
   LoansModule,
   FoundingModule,
   CharterModule,

@@ -1,4 +1,5 @@
 // Custody: materials, lots, and their transfers between parties.
+export * from './breaches/index.ts';
 export * from './brought/index.ts';
 export * from './containers/index.ts';
 export * from './corrections/index.ts';

@@ -33,6 +33,7 @@ import { brought } from '#custody/brought/texts.ts';
 import { names } from '#custody/names/texts.ts';
 import { runs } from '#custody/runs/texts.ts';
 import { loans } from '#custody/loans/texts.ts';
+import { breaches } from '#custody/breaches/texts.ts';
 import { trade } from '#custody/trade/texts.ts';
 import { sales } from '#custody/recorded-handovers/texts.ts';
 import { tickets } from '#custody/tickets/texts.ts';
@@ -110,6 +111,7 @@ const textsIn = translatable('', {
     handovers,
     sales,
     trade,
+    breaches,
     loans,
     tickets,
     heaps,

@@ -1,6 +1,7 @@
 // The keepers' less usual work, told in the last weeks of the year.
 import type { Script } from '../script.ts';
 import { intake } from './intake.ts';
+import { breach } from './breach.ts';
 import { brought } from './brought.ts';
 import { corrections } from './corrections.ts';
 import { handovers } from './handovers.ts';
@@ -19,6 +20,7 @@ const CHAPTERS = [
   ['2147-12-16T10:00:00Z', sales],
   ['2147-12-21T11:00:00Z', handovers],
   ['2147-12-28T09:00:00Z', heaps],
+  ['2147-12-28T15:00:00Z', breach],
   ['2147-12-29T09:00:00Z', tickets],
   ['2147-12-29T14:00:00Z', containers],
   ['2147-12-30T08:00:00Z', brought],

@@ -31,6 +31,7 @@ import { brought } from '../custody/brought/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
+import { breaches } from '../custody/breaches/tour.ts';
 import { trade } from '../custody/trade/tour.ts';
 import { recordedHandovers } from '../custody/recorded-handovers/tour.ts';
 import { tickets } from '../custody/tickets/tour.ts';
@@ -107,6 +108,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   handovers,
   recordedHandovers,
   trade,
+  breaches,
   loans,
   tickets,
   heaps,

@@ -26,7 +26,8 @@ export async function computeLiveFigures(
   return {
     from,
     refusals: since.refusals - before.refusals,
-    deniedOffers: since.deniedOffers - before.deniedOffers,
+    // A report can take an earlier offer out of the total.
+    deniedOffers: Math.max(0, since.deniedOffers - before.deniedOffers),
     takenIn: add(since.takenIn, negated(before.takenIn)),
     helpers: needs.filter(({ kind }) => kind === 'hands').reduce((sum, { here }) => sum + here, 0),
   };

@@ -29,6 +29,7 @@ import {
   type Untouchable,
 } from './clause.ts';
 import { isMeasuredLikeRation, rationBalanceOf } from './ration.ts';
+import { sumQuotaUsage } from './quota.ts';
 
 /** What a party acquires: custody (responsibility for the material), ownership (the right to it), or both. */
 export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
@@ -40,6 +41,8 @@ export interface Taking {
   readonly quantity: Quantity;
   /** When the party received it. Absent while the amount is reserved and on its way. */
   readonly at?: Instant;
+  /** When it counts against a quota, if a keeper stated that time. Rations and shares go by `at`. */
+  readonly countsAt?: Instant | undefined;
 }
 
 /** For each party id named in a quota, the amounts that the party and its affiliates have taken. */
@@ -74,6 +77,8 @@ export interface Movement extends Composition {
   readonly mass?: Quantity;
   /** Usage of each quota that the party can draw on. Absent if there are none. */
   readonly takings?: Takings;
+  /** When it counts against a quota, if that is earlier than `at`. */
+  readonly countsAt?: Instant;
   /** The `clauseKey` of each clause under which the party owes a report or has held material for too long. */
   readonly overdue?: readonly string[];
   /** True if a barrier in force covers the material. */
@@ -135,33 +140,17 @@ const applicableQuotas = (clause: Untouchable, { act, material, mass, takings = 
     ? []
     : (clause.quotas ?? []).filter(({ party }) => Object.hasOwn(takings, party));
 
-/**
- * How much of a quota is used, in its unit: everything still on its way, plus everything received in the window ending
- * at `at`.
- */
-export function sumQuotaUsage(
-  { window, quantity }: Quota,
-  clause: Untouchable,
-  takings: readonly Taking[],
-  at: Instant,
-): Quantity {
-  const countsTowardsQuota = (taking: Taking): boolean =>
-    coversMaterial(clause, taking.material) && (taking.at === undefined || msOf(at) < addDurationMs(taking.at, window));
-  return takings
-    .filter(countsTowardsQuota)
-    .reduce((sum, taking) => add(sum, taking.quantity), { amount: '0', unit: quantity.unit });
-}
+const sumUsageFor = (quota: Quota, clause: Untouchable, { takings, at, countsAt }: Movement): Quantity =>
+  sumQuotaUsage(quota, clause, takings?.[quota.party] ?? [], at, countsAt);
 
 /** True if at least one quota applies to the movement and none would be exceeded. */
 function isWithinQuotas(clause: Untouchable, movement: Movement): boolean {
-  const { mass, takings = {}, at } = movement;
+  const { mass } = movement;
   const quotas = applicableQuotas(clause, movement);
   return (
     mass !== undefined &&
     quotas.length > 0 &&
-    quotas.every(
-      (quota) => compare(add(sumQuotaUsage(quota, clause, takings[quota.party] ?? [], at), mass), quota.quantity) <= 0,
-    )
+    quotas.every((quota) => compare(add(sumUsageFor(quota, clause, movement), mass), quota.quantity) <= 0)
   );
 }
 
@@ -209,10 +198,7 @@ function explainDenial(subject: EvaluationSubject, clause: Clause, { protocol, t
   }
   if (clause.kind !== 'untouchable' || !('external' in subject)) return words;
   const left = applicableQuotas(clause, subject).map((quota) => {
-    const { amount, unit } = subtract(
-      quota.quantity,
-      sumQuotaUsage(quota, clause, subject.takings?.[quota.party] ?? [], subject.at),
-    );
+    const { amount, unit } = subtract(quota.quantity, sumUsageFor(quota, clause, subject));
     return ` Of a quota of ${quota.quantity.amount} ${unit} within ${describeDuration(quota.window)}, ${amount.startsWith('-') ? '0' : amount} ${unit} are left.`;
   });
   return words + left.join('');

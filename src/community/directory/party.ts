@@ -121,6 +121,7 @@ export type Party =
       readonly joinedTo?: PartyId;
       /** The id of the proposal that expelled the party. */
       readonly expelledBy?: string;
+      readonly expelledAt?: Instant;
       readonly representatives: readonly Representative[];
       /** Ids of the parties that share this party's quotas. */
       readonly affiliates: readonly PartyId[];
@@ -208,7 +209,8 @@ function evolve(state: Party, event: Recorded<PartyEvent>): Party {
       return { ...state, status: 'allied', carriedOut: [...state.carriedOut, event.data.proposal] };
     case 'PartyExpelled': {
       const { proposal } = event.data;
-      return { ...state, status: 'expelled', expelledBy: proposal, carriedOut: [...state.carriedOut, proposal] };
+      const expulsion = { expelledBy: proposal, expelledAt: instantOf(event.time) };
+      return { ...state, status: 'expelled', ...expulsion, carriedOut: [...state.carriedOut, proposal] };
     }
     case 'AffiliateDeclared':
       return { ...state, affiliates: [...state.affiliates, event.data.affiliate] };

@@ -16,9 +16,14 @@ export function isLargeDifference(charter: Charter, difference: Quantity): boole
 /**
  * Lists who can confirm an action by the person `first`. These are the other keepers or, if there are none, the other
  * stewards. If `first` is the only keeper or steward, they may confirm their own action.
+ * @param order the offices to ask, if stewards come first
  */
-export function eligibleConfirmers(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
-  const offices = [holdersOf('keeper'), holdersOf('steward')];
+export function eligibleConfirmers(
+  first: string,
+  holdersOf: (role: Office) => readonly string[],
+  order: readonly Office[] = ['keeper', 'steward'],
+): readonly string[] {
+  const offices = order.map((role) => holdersOf(role));
   const others = offices
     .map((holders) => holders.filter((person) => person !== first))
     .find(({ length }) => length > 0);

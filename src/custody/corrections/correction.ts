@@ -51,6 +51,8 @@ import { correctionRejections as rejections } from './rejections.ts';
  * `membership` is the proposer's, and `owner` and `custodian` are the current ones.
  */
 export interface TrailContext extends IntakeContext {
+  /** When the lot counts against its holder's quota, if a keeper stated that time. */
+  readonly countsAt?: string | undefined;
   readonly trail: Trail;
   readonly lot: HeldLot;
   readonly share?: IntakeContext['reckoning']['allotted'];
@@ -121,6 +123,7 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
     holder,
     gets,
     takings,
+    countsAt: context.countsAt,
     rationed,
     allotted: share,
     remedies: [],

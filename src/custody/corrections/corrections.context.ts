@@ -24,8 +24,12 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
   if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
   if (!trail) throw correctionRejections.NoEntryToCorrect();
   // The correction changes these accounts. Loading them makes the append fail if one changes concurrently.
-  for (const { party } of affectedHandoversByAccount(trail)) load(accountFold, accountStream(party));
-  return { ...act, ...loadIntakeContext(lot, load, { ...act, actor: proposedBy }), trail, lot };
+  const takings = affectedHandoversByAccount(trail).map(({ party, transfer }) => ({
+    party,
+    ...load(accountFold, accountStream(party)).takings.find((one) => one.transfer === transfer),
+  }));
+  const countsAt = takings.findLast(({ party }) => party === lot.custodian)?.countsAt;
+  return { ...act, ...loadIntakeContext(lot, load, { ...act, actor: proposedBy }), trail, lot, countsAt };
 }
 
 /** The share that an arrival counted against, if the entry is such an arrival. */

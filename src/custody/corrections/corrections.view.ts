@@ -51,6 +51,8 @@ const tables = {
    * Each lot's current amount, if it has changed since the intake. Needed because an acceptance may omit the amount.
    */
   held: temporal({ amount: 'text', unit: oneOf<Unit>() }),
+  /** The corrections that needed a second person, keyed by their entry's log position. */
+  proposed: temporal({ corrections: json<readonly string[]>() }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
 };
 
@@ -97,7 +99,7 @@ function updateHeldAmounts(event: QuantityEvent, { held }: RowsOf<typeof tables>
 
 export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
   name: 'corrections',
-  version: 3,
+  version: 4,
   tables,
   project: {
     LotRegistered(event, rows) {
@@ -134,15 +136,25 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
         ...quantityOf(arrived),
       });
     },
-    TransferCancelled: ({ data }, rows) => rows.entry.close(String(data.corrects)),
+    TransferCancelled({ data, time }, rows) {
+      const entry = String(data.corrects);
+      rows.entry.close(entry);
+      // Nothing is left to correct, so nobody is asked to confirm it.
+      for (const correction of rows.proposed.cell(entry, 'corrections') ?? [])
+        if (rows.correction.cell(correction, 'state') === 'waiting')
+          rows.correction.change(correction, { state: 'dropped', settledAt: instantOf(time) });
+    },
     LotSplit: updateHeldAmounts,
     LotMerged(event, rows) {
       const { lot, into } = event.data;
       updateHeldAmounts(event, rows);
       if (rows.entry.current(lot)) rows.entry.change(lot, { listedOn: into });
     },
-    CorrectionProposed: ({ data, time }, rows) =>
-      rows.correction.open(data.correction, { ...toWaitingCorrectionRow(data, time), because: data.because }),
+    CorrectionProposed({ data, time }, rows) {
+      const entry = String(data.entry);
+      rows.correction.open(data.correction, { ...toWaitingCorrectionRow(data, time), because: data.because });
+      rows.proposed.put(entry, { corrections: [...(rows.proposed.cell(entry, 'corrections') ?? []), data.correction] });
+    },
     CorrectionMade({ data, actor, time }, rows) {
       const { correction, lot, entry, quantity, bookedOn, told } = data;
       const made = { state: 'made', bookedOn, told, settledBy: actor, settledAt: instantOf(time) } as const;

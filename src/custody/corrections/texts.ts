@@ -82,6 +82,7 @@ export const corrections = {
   enteredBy: message<{ name: string }>('Entered by {name}'),
   confirmedBy: message<{ name: string }>('Confirmed by {name}'),
   declinedBy: message<{ name: string }>('Declined by {name}'),
+  saleCancelled: 'The sale was cancelled, so there is nothing to correct',
   withdrawnBy: message<{ name: string }>('Withdrawn by {name}'),
   told: message<{ names: string }>('Notified: {names}'),
   asItWas: 'See the lot before this correction',

@@ -1,6 +1,6 @@
 // Events that record attempts to get around a protocol. Each attempt has its own stream, so recording one never
 // contends with other writes.
-import { describeEvents, type Event, type Quantity } from '#kernel';
+import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 
 export type AttemptId = string;
 
@@ -44,6 +44,14 @@ interface RefusalFields {
   readonly charterRevision: number;
 }
 
+/** What a quota’s verdict on an offer depends on, besides the log. */
+export interface QuotaFacts {
+  /** When it counts against a quota, if a keeper recorded it with its time for a party without an account. */
+  readonly countsAt?: Instant;
+  /** What the lines before it in the same sale take of the buyer’s quotas. */
+  readonly earlierLines?: readonly { readonly material: string; readonly quantity: Quantity }[];
+}
+
 export type AttemptEvent =
   /**
    * A party requested material or tried to accept an offer, and a protocol or barrier denied it. Pages call this a
@@ -74,16 +82,17 @@ export type AttemptEvent =
    */
   | Event<
       'OfferDenied',
-      RefusalFields & {
-        readonly lot: string;
-        readonly from: string;
-        /** The person who made the offer. */
-        readonly actor: string;
-        readonly intendedReceiver: string;
-        readonly passes: Passes;
-        /** The request that the offer responded to, if any. */
-        readonly request?: string;
-      }
+      RefusalFields &
+        QuotaFacts & {
+          readonly lot: string;
+          readonly from: string;
+          /** The person who made the offer. */
+          readonly actor: string;
+          readonly intendedReceiver: string;
+          readonly passes: Passes;
+          /** The request that the offer responded to, if any. */
+          readonly request?: string;
+        }
     >;
 
 export const attemptEvents = describeEvents<AttemptEvent>({

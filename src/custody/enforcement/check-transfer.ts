@@ -29,7 +29,7 @@ import {
   type Takings,
 } from '#community';
 import { withShortfall } from '../lot-state/quantities.ts';
-import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
+import type { AttemptEvent, DecidingBarrier, QuotaFacts } from './attempt.events.ts';
 import { defined, massOf, refuse, ROLES, type Act, type Instant, type Quantity, type Rejection } from '#kernel';
 import { isOutside, type Holder } from '../lot-state/holder.ts';
 import type { Passes } from '../lot-state/lot.events.ts';
@@ -70,6 +70,8 @@ export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'made
   readonly quantity?: Quantity;
   /** The amounts already taken under the quotas that the receiver can use. */
   readonly takings?: Takings;
+  /** When it counts against a quota, if a keeper stated an earlier time. */
+  readonly countsAt?: Instant | undefined;
   /** The clauses under which the receiver has an overdue report or lot. */
   readonly overdue?: readonly string[];
   /** The times of the receiver's earlier siphon attempts, if a clause counts them. */
@@ -122,6 +124,7 @@ export function toClauseInput(
     seconds = [],
     quantity,
     takings,
+    countsAt,
     overdue,
     attempts = [],
     allotted,
@@ -135,6 +138,7 @@ export function toClauseInput(
   const limited = {
     ...(mass ? { mass } : {}),
     ...(takings ? { takings } : {}),
+    ...(countsAt ? { countsAt } : {}),
     ...(overdue ? { overdue } : {}),
     ...(allotted ? { allotted } : {}),
     ...(rationed && quantity ? { rationed: { quantity: withShortfall(quantity, shortfall), earlier: rationed } } : {}),
@@ -343,11 +347,12 @@ export function refuseOffer(
   lot: HeldLot,
   { to, passes, request }: { readonly to: string; readonly passes: Passes; readonly request?: string | undefined },
   violations: Violations,
-  act: Act & { readonly charter: Charter },
+  act: Act & { readonly charter: Charter } & QuotaFacts,
 ) {
   const isRation = (denial: Denial) => findClauseInForce(act.charter, denial)?.kind === 'ration';
   if (!violations.barriers && violations.clauses.every(isRation)) return refuse(toRejection(violations));
-  const offer = { from: lot.custodian, intendedReceiver: to, passes, ...defined({ request }) };
+  const { countsAt, earlierLines } = act;
+  const offer = { from: lot.custodian, intendedReceiver: to, passes, ...defined({ request, countsAt, earlierLines }) };
   const record: AttemptEvent = { type: 'OfferDenied', data: { ...refusalFields(lot, violations, act), ...offer } };
   return refuse(toRejection(violations, act.commandId), record);
 }

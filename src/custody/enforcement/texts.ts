@@ -12,6 +12,9 @@ export const refused = {
     'barrier-response': 'It is blocked for now',
     reporting: 'A report is missing',
   },
+  heading: 'Refused',
+  what: message<{ goods: string; party: string }>('Refused: {goods} for {party}'),
+  change: 'Change what you entered',
   foreseen: 'This will be refused, and recorded as a blocked offer.',
   expelled: {
     title: message<{ name: string }>('{name} was expelled'),

@@ -43,7 +43,7 @@ export const handovers = {
     afterwards: 'Is this the last load for the request?',
     last: 'Yes, close the request',
     more: 'No, more will follow',
-    earlier: 'It has already left',
+    earlier: 'It left earlier',
     when: 'When did it leave?',
   },
   load: {

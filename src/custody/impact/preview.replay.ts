@@ -190,12 +190,12 @@ export class ReplayState {
 
   /** Counts a transfer against the party's proposed quota or ration. */
   recordTaking(
-    { holder: { id }, material, quantity: stated, rationed, shortfall }: TransferCheck,
+    { holder: { id }, material, quantity: stated, rationed, shortfall, countsAt }: TransferCheck,
     at: Instant,
     lot?: string,
   ): void {
     const quantity = stated && (rationed ? withShortfall(stated, shortfall) : massOf(stated));
-    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { lot, material, quantity, at }]);
+    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { lot, material, quantity, at, countsAt }]);
   }
 
   /** If a member gives back a lot that they took, it no longer counts against the proposed ration. */
@@ -244,7 +244,7 @@ export class ReplayState {
       ...this.materialAndQuantityOf(event.data),
       gets: passes,
       holder: this.holderById(to),
-      ...(entered?.for.includes(to) ? {} : { taker: this.membershipOf(taker) }),
+      ...(entered?.for.includes(to) ? { countsAt: event.data.occurredAt } : { taker: this.membershipOf(taker) }),
       shortfall: this.shortfalls.get(transfer),
       seconds,
       rationed: this.rationedBefore(event.data),
@@ -280,10 +280,11 @@ export class ReplayState {
         return { act: asked.act, moves: event, asked: [asked] };
       }
       case 'CustodyOffered': {
-        const { to, passes } = event.data;
+        const { to, passes, entered, occurredAt } = event.data;
         const goods = this.materialAndQuantityOf(event.data);
         const asked = {
           act: 'offer',
+          countsAt: entered?.for.includes(to) ? occurredAt : undefined,
           ...goods,
           gets: passes,
           holder: this.holderById(to),

@@ -122,7 +122,8 @@ export const intake = {
     newParty: 'A new buyer…',
     partyName: 'Name of the business or organisation (public)',
     noAccount: 'They have no account, so this records the handover as done.',
-    hasLeftHint: 'If this is ticked and the entry is refused, it stays on record as an open matter.',
+    hasLeftHint:
+      'If this is ticked and the entry is refused, it stays on record under Open matters. If a rule forbids the sale, it is reported to the stewards.',
     act: message<{ goods: string }>('Hand over {goods}'),
     addLoad: 'Add a load to this heap',
     addThings: 'Add more to this lot',
@@ -173,6 +174,14 @@ export const intake = {
     heap: 'Choose a lot of this material, or a new one.',
     allRefused: 'To refuse the whole load, decline the offer on the lot’s page.',
     atMost: message<{ amount: string }>('Enter {amount} or less.'),
+  },
+  /** The way to a report. The pages outside the yard use these too. */
+  left: {
+    hint: 'Has it gone all the same? Then report it, so that the books are right.',
+    open: 'It has already left',
+    why: 'Why did it leave?',
+    whyHint: 'Every member can read this.',
+    act: 'Send the report',
   },
   entries: {
     waiting: 'Waiting on this phone',

@@ -14,6 +14,10 @@ export class ReserveTaking extends OnTaking {
   readonly quantity?: Quantity;
   /** What was sent but did not arrive. Only rations count it. */
   readonly shortfall?: Quantity;
+  /** When it counts against a quota, if a keeper stated that time. */
+  readonly countsAt?: string;
+  /** The material has left already, so it counts even beyond the limit. */
+  readonly isReported?: true;
   /**
    * The offer's terms for a one-step handover, whose offer is not in the log yet. `source` is the lot that the material
    * comes from.

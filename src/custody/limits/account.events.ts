@@ -10,6 +10,7 @@ import {
   msOf,
   msOfDuration,
   negated,
+  defined,
   type Event,
   type Fold,
   type Instant,
@@ -36,6 +37,8 @@ export interface CarriedTaking extends Omit<TakingRef, 'party'> {
   readonly mass: Quantity;
   /** When the double accepted the lot. */
   readonly at: Instant;
+  /** When it counts against a quota, if a keeper stated that time. */
+  readonly countsAt?: Instant;
 }
 
 export type AccountEvent =
@@ -45,7 +48,14 @@ export type AccountEvent =
    */
   | Event<
       'TakingReserved',
-      TakingRef & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }
+      TakingRef & {
+        readonly material: string;
+        readonly mass: Quantity;
+        readonly until: Instant;
+        readonly owned?: true;
+        /** When it counts against a quota, if a keeper stated that time. Otherwise it counts when it is accepted. */
+        readonly countsAt?: Instant;
+      }
     >
   /**
    * Reserves an amount under the rations of the member `party`. `quantity` is in kilograms, litres or pieces. It is
@@ -152,7 +162,7 @@ export interface Account {
 }
 
 /** The longest period that a quota or ration can cover. Amounts taken before that can be dropped. */
-const MAX_WINDOW = msOfDuration({ days: 366 });
+export const MAX_WINDOW = msOfDuration({ days: 366 });
 
 /**
  * The length of the id prefix that selects a bucket. With two hex digits, 100,000 lots make a few hundred per bucket.
@@ -186,7 +196,8 @@ export type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationR
 export function reservedTakingOf({ lot, transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
   if ('quantity' in amount)
     return { lot, transfer, material, until, quantity: amount.quantity, shortfall: amount.shortfall };
-  return { lot, transfer, material, until, quantity: amount.mass, ...(amount.owned && { owned: true }) };
+  const { mass: quantity, owned, countsAt } = amount;
+  return { lot, transfer, material, until, quantity, ...defined({ owned, countsAt }) };
 }
 
 type Corrected = Extract<AccountEvent, { type: 'TakingCorrected' }>['data'];

@@ -29,6 +29,7 @@ import {
   massOf,
   refuse,
   SYSTEM_ACTOR,
+  defined,
   type Act,
   type Decision,
   type Instant,
@@ -81,7 +82,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
   ...accountFold,
   decide: {
     ReserveTaking(
-      { party: accountId, transfer, quantity, shortfall }: ReserveTaking,
+      { party: accountId, transfer, quantity, shortfall, countsAt }: ReserveTaking,
       { takings },
       { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
@@ -108,7 +109,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
               type: 'RationReserved',
               data: { ...reservation, quantity: amount, ...(shortfall && { shortfall: inBaseUnit(shortfall) }) },
             }
-          : { type: 'TakingReserved', data: { ...reservation, mass: amount, ...(owned ? { owned } : {}) } },
+          : { type: 'TakingReserved', data: { ...reservation, mass: amount, ...defined({ owned, countsAt }) } },
       );
     },
 
@@ -224,6 +225,8 @@ export interface AccountSummaryQuery {
   readonly transfer?: TransferId | undefined;
   /** If the community is giving the material away, the party or purpose whose allocation it would count against. */
   readonly allotTo?: string | undefined;
+  /** The quotas on the material at the time that a keeper stated. */
+  readonly quotasThen?: readonly Quota[] | undefined;
 }
 
 function loadOverdueDuties(
@@ -248,7 +251,7 @@ function loadOverdueDuties(
 
 /** Loads the facts that affect a transfer to this party. Reads an account only if a clause in force needs it. */
 export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load: Load): AccountSummary {
-  const { charter, material, transfer, allotTo, now } = query;
+  const { charter, material, transfer, allotTo, now, quotasThen = [] } = query;
   const affiliatesOf = (id: PartyId): readonly PartyId[] => {
     const known = load(party, partyStream(id));
     return isKnownParty(known) ? known.affiliates : [];
@@ -267,7 +270,7 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
   };
   // Quotas can only name registered parties, which include the community's own facilities.
   const takings = collectQuotaTakings(
-    'party' in to ? quotasOnMaterial(charter, material) : [],
+    'party' in to ? [...quotasOnMaterial(charter, material), ...quotasThen] : [],
     to.id,
     affiliatesOf,
     loadOtherTakings,

@@ -18,6 +18,8 @@ const tables = {
       owned: 'boolean',
       /** When the lot was accepted. Null while it is only reserved. */
       at: 'instant?',
+      /** When it counts against a quota, if not at `at`. */
+      countsAt: 'instant?',
       /** A double took it. Such a row is out of order, because it was only added when the two were joined. */
       isCarriedOver: 'boolean',
     },
@@ -60,13 +62,14 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
 }
 
 function openTaking({ data }: Reserved, rows: Rows): void {
-  const { transfer, material, quantity, owned = false } = reservedTakingOf(data);
+  const { transfer, material, quantity, owned = false, countsAt = null } = reservedTakingOf(data);
   rows.taking.open(`${data.party} ${transfer}`, {
     party: data.party,
     material,
     quantity,
     owned,
     at: null,
+    countsAt,
     isCarriedOver: false,
   });
 }
@@ -78,7 +81,7 @@ function correctTaking({ taking }: Rows, key: string, change: Quantity): void {
 
 export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 6,
+  version: 7,
   tables,
   project: {
     TakingReserved: openTaking,
@@ -88,8 +91,16 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
     TakingCorrected: ({ data: { party, transfer, change } }, rows) =>
       correctTaking(rows, `${party} ${transfer}`, change),
     TakingsCarriedOver({ data: { party, takings } }, rows) {
-      for (const { transfer, material, mass: quantity, at } of takings)
-        rows.taking.open(`${party} ${transfer}`, { party, material, quantity, owned: false, at, isCarriedOver: true });
+      for (const { transfer, material, mass: quantity, at, countsAt = null } of takings)
+        rows.taking.open(`${party} ${transfer}`, {
+          party,
+          material,
+          quantity,
+          owned: false,
+          at,
+          countsAt,
+          isCarriedOver: true,
+        });
     },
     OfferAccepted: ({ data: { frees } }, rows) =>
       frees && correctTaking(rows, `${frees.party} ${frees.transfer}`, negated(frees.quantity)),

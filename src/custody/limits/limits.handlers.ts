@@ -77,7 +77,7 @@ export const serviceCommands = [
       if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
       const charterState = load(charter, CHARTER_STREAM);
       const { material, madeOf, offer } = lot;
-      const { quantity = lot.quantity, shortfall }: ReserveTaking = command;
+      const { quantity = lot.quantity, shortfall, countsAt, isReported }: ReserveTaking = command;
       const holder = loadHolder(offer.to, charterState, load);
       const allotTo = shareRecipientOf(lot, offer, charterState);
       const { takings, allotted, rationed } = loadAccountSummary(
@@ -96,6 +96,7 @@ export const serviceCommands = [
         holder,
         gets: offer.passes,
         takings,
+        countsAt,
         allotted,
         rationed: isRationed ? rationed : undefined,
       } as const;
@@ -103,7 +104,7 @@ export const serviceCommands = [
         lot,
         ...(allotTo === command.party && { owned: true as const }),
         isRationed: isRationed && command.party === holder.id,
-        denied: checkTransferLimits(charterState, now, check),
+        denied: isReported ? undefined : checkTransferLimits(charterState, now, check),
       };
     },
   }),

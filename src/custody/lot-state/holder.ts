@@ -76,9 +76,16 @@ export const whyHolderCannotTake = (holder: Holder, material: string): Rejection
 /** Whether the holder may receive material at all. */
 export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';
 
+/** The vote that expelled the holder, and when it took effect. */
+export function findExpulsion(holder: Holder): { readonly proposal: string; readonly at: Instant } | undefined {
+  if (!('party' in holder) || !isKnownParty(holder.party)) return undefined;
+  const { expelledBy: proposal, expelledAt: at } = holder.party;
+  return proposal && at ? { proposal, at } : undefined;
+}
+
 /** The rejection for a holder that may receive nothing. For an expelled party, it names the vote. */
 export function cannotHold(holder: Holder): Rejection {
-  const proposal = 'party' in holder && isKnownParty(holder.party) ? holder.party.expelledBy : undefined;
+  const proposal = findExpulsion(holder)?.proposal;
   return custodyRejections.CannotHold({ party: holder.id, ...defined({ proposal }) });
 }
 

@@ -4,3 +4,4 @@ export * from './lot.ts';
 export * from './movement.events.ts';
 export * from './rejections.ts';
 export * from './request.events.ts';
+export * from './sold-lot.events.ts';

@@ -10,7 +10,7 @@ import {
   type Recorded,
   type Role,
 } from '#kernel';
-import type { TransferCancelled, WeightStated } from './sold-lot.events.ts';
+import type { BreachRecorded, TransferCancelled, WeightStated } from './sold-lot.events.ts';
 
 export type LotId = string;
 export type TransferId = string;
@@ -196,6 +196,7 @@ type LoanExtended = Event<
 
 export type LotEvent =
   | LoanExtended
+  | BreachRecorded
   | WeightStated
   | TransferCancelled
   | Event<
@@ -347,6 +348,7 @@ export const lotEvents = describeEvents<LotEvent>({
     // It says where we keep the lot, which the buyer never knew. They read the sale's cancellation instead.
     visibility: ({ from, owner }) => membersAnd(from, owner),
   },
+  BreachRecorded: { wire: 'custody.breach-recorded.v1', touches: touchesLotStream, visibility: 'community' },
   WeightStated: {
     wire: 'custody.weight-stated.v1',
     touches: touchesLotStream,

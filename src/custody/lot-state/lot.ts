@@ -53,6 +53,8 @@ export interface OpenOffer extends OfferEnds {
   readonly saleNeeds?: readonly Role[];
   /** That sale's id. */
   readonly sale?: string;
+  /** The command that made the offer, if a keeper recorded it with its time. */
+  readonly enteredIn?: string;
 }
 
 export type Whereabouts = Pick<HeldLot, 'location' | 'place'>;
@@ -209,7 +211,8 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
       const { transfer, from, owner, to, passes } = event.data;
       const { request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds } = event.data;
       const sale = saleNeeds && saleIdOf(event);
-      const terms = defined({ request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds, sale });
+      const enteredIn = entered && occurredAt && event.commandId;
+      const terms = defined({ request, purpose, expiresAt, entered, enteredIn, occurredAt, loan, saleNeeds, sale });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },
@@ -306,6 +309,7 @@ function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<TrustOrStayEvent>):
     }
     case 'LotRegistered':
     case 'TrustSettled':
+    case 'BreachRecorded':
     case 'WeightStated':
       return lot;
     default:

@@ -1,4 +1,5 @@
-// The lot events that a sale's corrections cause.
+// The lot events that mark or correct a sale.
+import type { ClauseKind } from '#community';
 import type { Event, Instant, Quantity } from '#kernel';
 import type { TransferEnds } from './lot.events.ts';
 
@@ -34,5 +35,44 @@ export type WeightStated = Event<
     readonly arrived: Quantity;
     /** Id of the keeper who entered the weight. */
     readonly proposedBy: string;
+  }
+>;
+
+/** A clause, a barrier or an expulsion that forbids a sale. */
+export type ForbiddingRule =
+  | {
+      readonly kind: ClauseKind;
+      readonly protocol: string;
+      readonly clause: string;
+      /** The protocol’s title at that time. */
+      readonly title: string;
+      readonly words: string;
+    }
+  | { readonly kind: 'barrier'; readonly barrier: string; readonly title: string; readonly words: string }
+  | { readonly kind: 'expulsion'; readonly proposal: string };
+
+/** The protocol's code, the barrier's id, or the id of the proposal that expelled the buyer. */
+export function idOfRule(rule: ForbiddingRule): string {
+  if (rule.kind === 'expulsion') return rule.proposal;
+  return rule.kind === 'barrier' ? rule.barrier : rule.protocol;
+}
+
+/**
+ * The handover in the same append was forbidden when it happened. It is booked all the same, because the material has
+ * left. Cancelling the sale undoes the breach.
+ */
+export type BreachRecorded = Event<
+  'BreachRecorded',
+  Pick<TransferEnds, 'lot' | 'material' | 'transfer' | 'to'> & {
+    /** The sale’s id. */
+    readonly sale: string;
+    /** How much left. */
+    readonly quantity: Quantity;
+    /** When it left. */
+    readonly occurredAt: Instant;
+    /** Id of the keeper who entered it. */
+    readonly enteredBy: string;
+    /** The rules that it broke. */
+    readonly broke: readonly ForbiddingRule[];
   }
 >;

@@ -42,7 +42,7 @@ export const materialsEvents = {
     'OfferAccepted entered loanStep=returned':
       '{actor} recorded the [return](/transfers/{transfer}) of the loan of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered isSale':
-      '{actor} recorded a [sale or gift](/transfers/{transfer}) of {what} (lot {lot}) from {owner} to {to}, without confirmation from {entered_for}.',
+      '{entered_by} recorded a [sale or gift](/transfers/{transfer}) of {what} (lot {lot}) from {owner} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted entered':
       '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
     'OfferAccepted arrival loan':

@@ -1,6 +1,6 @@
 // The receiving side of a transfer: builds the checks against the protocols, and completes the handover.
 import { holdsRole, isKnownParty, findDwellDeadline } from '#community';
-import { accept, acceptAfter, compare, defined, commandToRun, refuse, type Decision } from '#kernel';
+import { accept, acceptAfter, compare, defined, commandToRun, refuse, massOf, type Decision } from '#kernel';
 import { checkTransfer, leavesCommunity, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';
@@ -16,6 +16,7 @@ import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holde
 import type { Arrival, KeeperEntry, Passes } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from '../lot-state/lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
+import { markIfBreach, neededQuotaThen } from './late-handover.ts';
 
 export interface LotWithOffer {
   readonly lot: HeldLot;
@@ -52,6 +53,7 @@ export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: Transfe
     holder,
     gets,
     takings,
+    countsAt: context.countsAt,
     overdue,
     attempts,
     allotted,
@@ -108,9 +110,12 @@ export function buildSurplusChecks(
   ];
 }
 
-/** Whether a transfer that is allowed counts against a quota or a ration of its recipient. */
-export const drawsOnAllowance = (check: TransferCheck, { charter, now }: TransferContext): boolean =>
-  check.rationed !== undefined || checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
+/** Whether a transfer that is allowed or reported counts against a quota or a ration of its recipient. */
+export function drawsOnAllowance(check: TransferCheck, context: TransferContext): boolean {
+  const { charter, now, departure, reported } = context;
+  if (check.rationed !== undefined || (departure && neededQuotaThen(check, departure))) return true;
+  return !reported && checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
+}
 
 /**
  * Returns the quota, ration and allocation accounts that an acceptance counts against (`reserved`). `missing` is the
@@ -120,9 +125,9 @@ function findReservations(lot: HeldLot, check: TransferCheck, context: TransferC
   const { recipient, reckonings } = context;
   const { allotted, reserved } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
   const isLimited = drawsOnAllowance(check, context);
-  const accounts = [
-    ...new Set([...reserved.keys(), ...(isLimited ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
-  ];
+  // A share counts only by weight. Anything else gets this far only if it was reported.
+  const share = allotted && massOf(lot.quantity) ? [allotted.to] : [];
+  const accounts = [...new Set([...reserved.keys(), ...(isLimited ? [recipient.id] : []), ...share])];
   const missing = accounts.find((account) => {
     const amount = reserved.get(account);
     const shortfall = check.rationed && account === recipient.id ? check.shortfall : undefined;
@@ -184,12 +189,13 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
     ...defined({ reserved, frees, arrival, entered, loan: loanAfterHandover(lot, offer, context) }),
   };
   const accepted = { type: 'OfferAccepted', data } as const;
-  const events = [...before, accepted, ...putBack(lot, accepted, context)];
+  const events = [...before, accepted, ...markIfBreach(handover, asked, context), ...putBack(lot, accepted, context)];
   if (missing === undefined) return accept(...events);
   const taking = { party: missing, lot: lot.lot, transfer: offer.transfer, quantity: lot.quantity };
   const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', {
     ...taking,
-    ...defined({ unoffered, shortfall: asked.shortfall }),
+    ...defined({ unoffered, shortfall: asked.shortfall, countsAt: asked.countsAt }),
+    ...(context.reported && { isReported: true }),
   });
   return acceptAfter({ command: reserveCommand, orElse: accountRejections.TakingNotReserved() }, ...events);
 }

@@ -36,9 +36,15 @@ function recheckRefusal(refusal: Recorded<AttemptEvent>, state: Lot, load: Load)
   }
 
   const lot = { ...state, quantity };
+  const { countsAt, earlierLines = [] } = refusal.type === 'OfferDenied' ? refusal.data : {};
   const context = { ...act, ...loadOfferContext(lot, { to, passes, transfer }, load, act) };
   const taker = isUnrepresented(context.recipient, now) ? undefined : membership;
-  const check = { ...buildRecipientCheck(lot, passes, context), act: kind, ...defined({ taker }) };
+  const alone = buildRecipientCheck(lot, passes, context);
+  const planned = earlierLines.map((line) => ({ ...line, countsAt }));
+  const takings = Object.fromEntries(
+    Object.entries(alone.takings ?? {}).map(([party, taken]) => [party, [...taken, ...planned]]),
+  );
+  const check = { ...alone, takings, countsAt, act: kind, ...defined({ taker }) };
   if (kind !== 'offer') return checkTransfer(charter, now, check);
   // A keeper's sale is offered and accepted in one step but recorded as a denied offer, so check the acceptance too.
   return checkTransfer(

@@ -9,23 +9,33 @@ import {
   type Charter,
   type Membership,
 } from '#community';
-import type { Act } from '#kernel';
+import { defined, type Act } from '#kernel';
 import type { Load } from '#runtime';
 import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
 import { loadFreeableRation } from '../limits/freeing.ts';
 import { loadDailyStocks, type DailyStocks } from '../movements/daily-stock.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
-import { loadHolder, type Holder } from '../lot-state/holder.ts';
+import { loadHolder, isUnrepresented, type Holder } from '../lot-state/holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
 import { lotStream, type FreedRation, type LotId } from '../lot-state/lot.events.ts';
 import { findLeftWithSale, lotFold, type Lot } from '../lot-state/lot.ts';
 import { requestFold, requestStream, type Request } from '../lot-state/request.events.ts';
 import { type PartialOfferTerms, shareRecipientOf } from '../limits/yield.ts';
+import type { QuotaFacts } from '../enforcement/attempt.events.ts';
+import { findQuotaTime, loadDeparture, type LateFacts } from './late-handover.ts';
 
 export type OfferTerms = Omit<OfferCustody, 'lot'>;
 export type AcceptanceTerms = Omit<AcceptOffer, 'lot'>;
 
-export interface TransferContext extends Act {
+/** What only a keeper's handover has. */
+interface KeeperTerms {
+  /** The time that the keeper stated. */
+  readonly leftAt?: string | undefined;
+  /** Set if it comes from a report. Its time then counts even if the buyer has got an account since. */
+  readonly isReported?: boolean;
+}
+
+export interface TransferContext extends Act, QuotaFacts, LateFacts {
   readonly charter: Charter;
   /** The actor's membership. */
   readonly membership: Membership;
@@ -67,7 +77,7 @@ export const loadHolderIfAny = (id: string | undefined, rules: Charter, load: Lo
 
 function loadTransferContext(
   lot: Lot,
-  offered: PartialOfferTerms,
+  offered: PartialOfferTerms & KeeperTerms,
   load: Load,
   act: Act,
 ): Omit<TransferContext, keyof Act> {
@@ -82,9 +92,12 @@ function loadTransferContext(
   const giverSummaries = [parties.custodian, parties.owner].map(
     (end) => [end.id, loadAccountSummary(end, query, load)] as const,
   );
+  const { leftAt, isReported } = offered;
+  const isDated = leftAt !== undefined && (isReported || isUnrepresented(parties.recipient, act.now));
+  const departure = isDated ? loadDeparture(leftAt, query, load) : undefined;
   const recipientSummary = loadAccountSummary(
     parties.recipient,
-    { ...query, allotTo: shareRecipientOf(lot, offered, standing.charter) },
+    { ...query, allotTo: shareRecipientOf(lot, offered, standing.charter), quotasThen: departure?.quotas },
     load,
   );
   return {
@@ -95,6 +108,7 @@ function loadTransferContext(
     lender: lot.loan && loadParty(lot.loan.lender),
     loanSource: loan && load(lotFold, lotStream(loan.source)),
     givenBack: loadFreeableRation(lot, parties, offered.passes, load),
+    ...(departure && defined({ departure, countsAt: findQuotaTime(departure, recipientSummary.takings, query) })),
   };
 }
 
@@ -111,7 +125,7 @@ function guardNewPartStream(lot: Lot, load: Load, act: Act): void {
 
 export function loadOfferContext(
   lot: Lot,
-  terms: OfferTerms & Pick<PartialOfferTerms, 'transfer'>,
+  terms: OfferTerms & KeeperTerms & Pick<PartialOfferTerms, 'transfer'>,
   load: Load,
   act: Act,
 ): Omit<OfferContext, keyof Act> {
@@ -133,8 +147,9 @@ export function loadAnswerContext(
   if (terms.refused) guardNewPartStream(lot, load, act);
   const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};
   const offer = forbidden?.transfer === terms.transfer ? forbidden : (findLeftWithSale(lot, terms.transfer) ?? open);
+  const leftAt = offer?.entered && offer.occurredAt;
   return {
-    ...loadTransferContext(lot, { ...offer, occurredAt: terms.occurredAt }, load, act),
+    ...loadTransferContext(lot, { ...offer, occurredAt: terms.occurredAt, leftAt }, load, act),
     seconds: (offer?.confirmedBy ?? []).map((person) => ({ person, standing: load(membership, memberStream(person)) })),
     place: terms.place === undefined ? undefined : load(placeFold, placeStream(terms.place)),
     unfiled: (terms.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status === 'absent'),

@@ -35,6 +35,7 @@ import {
   isOutside,
   isReclaimingOwnLot,
   whyHolderCannotTake,
+  findExpulsion,
 } from '../lot-state/holder.ts';
 import type { LapseForbiddenOffer } from '../impact/grandfathering.commands.ts';
 import type { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from './lot.commands.ts';
@@ -120,7 +121,8 @@ function whyLotCannotBeOffered(
   if (lot.offer) return rejections.AlreadyOffered({ transfer: lot.offer.transfer });
   if (to === lot.custodian && !isSoldToItsHolder(passes, context) && !isLoanReturn)
     return rejections.OfferedToItsHolder();
-  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot)) return cannotHold(recipient);
+  const overridesExpulsion = context.reported && findExpulsion(recipient);
+  if (!canHold(recipient) && !isReclaimingOwnLot(recipient, lot) && !overridesExpulsion) return cannotHold(recipient);
   return whyHolderCannotTake(recipient, lot.material) ?? whyCannotAnswerRequest(lot, context);
 }
 
@@ -166,7 +168,8 @@ export function decideAuthorisedOffer(
     ...buildOnwardTransferChecks(offered, passes, context),
   );
   // A refused offer splits nothing off, so the record names the original lot.
-  if (violations) return refuseOffer({ ...lot, quantity: offered.quantity }, terms, violations, context);
+  if (violations && !context.reported)
+    return refuseOffer({ ...lot, quantity: offered.quantity }, terms, violations, context);
   const { request, towards } = linkOfferToRequest(offered, terms, context);
   const transferFields = transferFieldsOf(offered, {
     transfer,

@@ -96,7 +96,7 @@ export function projectCustodyOffered({ data, actor, time }: RecordedLotEvent<'C
     amount: readLotColumn(rows, lot, 'amount'),
     unit: readLotColumn(rows, lot, 'unit'),
     state: 'offered',
-    offeredBy: actor,
+    offeredBy: data.entered?.by ?? actor,
     offeredAt: instantOf(time),
     sentAt,
     expiresAt,

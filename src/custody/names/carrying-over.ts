@@ -10,25 +10,21 @@ import {
   protocolBindingsAt,
   type PartyEvent,
 } from '#community';
-import {
-  accept,
-  decider,
-  instantOf,
-  massOf,
-  msOf,
-  msOfDuration,
-  subtractAmounts,
-  type Act,
-  type Instant,
-} from '#kernel';
+import { accept, decider, instantOf, massOf, msOf, subtractAmounts, defined, type Act, type Instant } from '#kernel';
 import { commandToRun, process, type Load } from '#runtime';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
-import { accountFold, type Account, type AccountEvent, type CarriedTaking } from '../limits/account.events.ts';
+import {
+  accountFold,
+  MAX_WINDOW,
+  type Account,
+  type AccountEvent,
+  type CarriedTaking,
+} from '../limits/account.events.ts';
 import { accountStream } from '../lot-state/lot.events.ts';
 import { salesView } from '../trade/sales.view.ts';
 import type { CarryOverTakings } from './name.commands.ts';
 
-/** The clauses whose quota the party can use, each with the time from which a taking still counts. */
+/** The clauses whose quota the party can use, each with the time from which a taking can still matter to a late sale. */
 function loadQuotaPeriods(id: string, now: Instant, load: Load) {
   const isSharedWith = (named: string): boolean => {
     const known = load(party, partyStream(named));
@@ -38,9 +34,8 @@ function loadQuotaPeriods(id: string, now: Instant, load: Load) {
     clauses.flatMap((clause) => {
       const quotas = clause.kind === 'untouchable' ? (clause.quotas ?? []) : [];
       const enacted = msOf(since?.[clause.id] ?? now);
-      return quotas
-        .filter((quota) => isSharedWith(quota.party))
-        .map(({ window }) => ({ clause, from: instantOf(Math.max(enacted, msOf(now) - msOfDuration(window))) }));
+      const from = instantOf(Math.max(enacted, msOf(now) - MAX_WINDOW));
+      return quotas.some((quota) => isSharedWith(quota.party)) ? [{ clause, from }] : [];
     }),
   );
 }
@@ -58,8 +53,12 @@ export async function loadTakingsOfDouble(command: CarryOverTakings, load: Load,
       // A sale's line follows corrections of its load.
       const { arrived, refused, unit } = line.get(transfer) ?? handover;
       const mass = massOf({ amount: subtractAmounts(arrived ?? '0', refused ?? '0'), unit });
-      const counts = at !== null && periods.some(({ clause, from }) => coversMaterial(clause, material) && at >= from);
-      return mass && counts && !counted.has(transfer) ? [{ lot, transfer, material, mass, at }] : [];
+      const countsAt = (handover.enteredFor?.includes(command.double) && handover.arrivedAt) || undefined;
+      const counts =
+        at !== null && periods.some(({ clause, from }) => coversMaterial(clause, material) && (countsAt ?? at) >= from);
+      return mass && counts && !counted.has(transfer)
+        ? [{ lot, transfer, material, mass, at, ...defined({ countsAt }) }]
+        : [];
     }),
   );
   return { takings };

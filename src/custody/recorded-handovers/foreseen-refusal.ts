@@ -20,6 +20,8 @@ interface PlannedHandover {
   readonly purpose?: string;
   /** The whole lot by default. */
   readonly quantity?: Quantity;
+  /** The time that a keeper states. */
+  readonly leftAt?: Instant;
   readonly now: Instant;
 }
 

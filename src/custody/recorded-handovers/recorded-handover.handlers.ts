@@ -14,7 +14,7 @@ import { RecordAcceptance, RecordHandover } from './recorded-handover.commands.t
 export class RecordHandoverHandler extends DeciderHandler(recordHandoverDecider, RecordHandover, {
   stream: ({ lot }) => lotStream(lot),
   context: (command, load, act, lot) => ({
-    ...loadOfferContext(lot, { ...command, transfer: act.newId() }, load, act),
+    ...loadOfferContext(lot, { ...command, transfer: act.newId(), leftAt: command.occurredAt }, load, act),
     destination: command.place === undefined ? undefined : loadDestination(command.place, load),
   }),
 }) {}

@@ -70,7 +70,7 @@ const consentingParties = (passes: Passes, { custodian, owner, recipient }: Tran
  * A keeper may record a handover only if they act for each party involved, or that party has no representative. The
  * keeper must act for at least one of the lot's holder, owner and recipient.
  */
-function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Rejection | undefined {
+export function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Rejection | undefined {
   const { custodian, owner, recipient, membership: standing, now } = context;
   if (!holdsRole(standing, 'keeper')) return rejections.OnlyKeepersRecord();
   const keeperActsFor = (side: Holder) => actsFor(side, { act: context, membership: standing }, 'transfers');
@@ -93,8 +93,8 @@ function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Reject
  * Checks a recorded handover against the protocols. Some clauses require the receiver to have a role. An outside
  * recipient has none, and for returned material the keeper's roles are used.
  */
-function checkRecordedHandover(
-  { lot, offer }: LotWithOffer,
+export function checkRecordedHandover(
+  { lot, offer }: { readonly lot: HeldLot; readonly offer: { readonly passes: Passes } },
   keeper: Membership | undefined,
   seconds: readonly Membership[],
   context: TransferContext,
@@ -190,7 +190,8 @@ export function recordBothSides(
   const open = findOpenOffer(movement.lot(movement.events.at(-1)?.data.lot ?? lot.lot), transfer);
   if (!isOpenOffer(open)) return refuse(open);
 
-  const { asked, by } = checkRecordedHandover(open, taker, [], context);
+  const { asked, by: violations } = checkRecordedHandover(open, taker, [], context);
+  const by = context.reported ? undefined : violations;
   const forbidden = withoutTwoPersonClauses(charter, by);
   // A refused handover splits nothing off, so the record names the original lot.
   if (forbidden) return refuseOffer({ ...lot, quantity: open.lot.quantity }, offered, forbidden, context);

@@ -9,6 +9,7 @@ import {
   defined,
   quantity,
   subtract,
+  Rejection,
   type Act,
   type Event,
   type Quantity,
@@ -39,6 +40,8 @@ import type { CancelSale, ConfirmSaleCorrection, CorrectSale, DropSaleCorrection
 
 type Context = Act & ReturnType<typeof loadSaleCorrectionContext> & { readonly toCancel?: readonly LineToCancel[] };
 type Line = Context['lines'][number];
+
+const FORBIDDEN = ['DeniedByProtocol', 'DeniedByBarrier', 'CannotHold'];
 
 /** A weight may rise to at most twice what was sent. */
 function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line): void {
@@ -128,10 +131,21 @@ function correctLine(terms: Terms, line: Line): Event[] {
   return [...correctWeight(terms, line), ...correctPrice(terms, line)];
 }
 
-function correctSale(terms: Terms, lines: readonly Line[]): Event[] {
+/** A report overrides the rules only for the weight that was confirmed. */
+function correctReportedLine(terms: Terms, line: Line): Event[] {
+  try {
+    return correctLine(terms, line);
+  } catch (error) {
+    const isForbidden = error instanceof Rejection && FORBIDDEN.includes(error.name);
+    throw isForbidden ? rejections.HeavierThanReported() : error;
+  }
+}
+
+function correctSale(terms: Terms, lines: readonly Line[], { isReported }: Sale): Event[] {
   assertIndependent(lines);
   const corrected: SaleEvent = { type: 'SaleCorrected', data: terms };
-  const ofLines = lines.flatMap((one) => namingLot(one.line.lot, () => correctLine(terms, one)));
+  const correct = isReported ? correctReportedLine : correctLine;
+  const ofLines = lines.flatMap((one) => namingLot(one.line.lot, () => correct(terms, one)));
   return [corrected, ...ofLines];
 }
 
@@ -173,7 +187,7 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       const { to } = lines[0].line;
       const terms = { sale, to, correction: context.newId(), proposedBy: context.actor };
       const changes = lines.map(({ change }) => change);
-      return carryOutOrPropose({ ...terms, lines: changes }, correctSale(terms, lines), context);
+      return carryOutOrPropose({ ...terms, lines: changes }, correctSale(terms, lines, state), context);
     },
 
     CancelSale({ sale, reason }: CancelSale, state, context: Context) {
@@ -189,7 +203,7 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       const { lines: _, cancellation, ...terms } = requireWaiting(command, state);
       assertMayAnswer(context.seconds, context);
       if (cancellation) return accept(...cancelSale({ ...terms, ...cancellation }, context.toCancel ?? []));
-      return accept(...correctSale(terms, context.lines));
+      return accept(...correctSale(terms, context.lines, state));
     },
 
     DropSaleCorrection(command: DropSaleCorrection, state, context: Context) {

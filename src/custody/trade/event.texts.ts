@@ -11,6 +11,7 @@ export const tradeEvents = {
   recordSentences: {
     SaleRecorded: '{actor} recorded a [sale or gift](/sales/{sale}) of {goods} to {to}.',
     'SaleRecorded waits': '{actor} began a [sale or gift](/sales/{sale}) of {goods} to {to}.',
+    'SaleRecorded proposedBy': '{proposedBy} recorded a [sale or gift](/sales/{sale}) of {goods} to {to}.',
     PriceSet: 'The price of {material} (lot {lot}) in a [sale](/sales/{sale}) to {to} was recorded: {price}.',
     'PriceSet proposedBy':
       '{proposedBy} changed the price of {material} (lot {lot}) in a [sale](/sales/{sale}) to {to}: {price}.',

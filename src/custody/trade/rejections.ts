@@ -17,6 +17,11 @@ export const tradeRejections = defineRejections({
   FigureInDoubt: [422, 'an amount or a price may be mistyped', 'Check it, and send the form again.'],
   SaleWouldChange: [422, 'this correction changes what a sale fetched', 'Check it, and send the form again.'],
   FarMoreThanSent: [422, 'that is more than twice what was sent', 'If more was sent, record the rest as a new sale.'],
+  HeavierThanReported: [
+    409,
+    'a rule forbids this sale, so it cannot weigh more than was reported',
+    'Cancel the sale, and report it again. Take the extra weight from its heap, as a second line.',
+  ],
   CurrencyNeeded: [422, 'a price needs a known currency', 'Choose one, such as BRL or EUR.'],
   OnlyMembersSetPrices: [403, 'only a member can record a price', 'Leave it out, and ask a keeper to add it later.'],
   NoSuchSaleLine: [404, 'this lot is not part of the sale', 'Check the link, or choose one of the sale’s lines.'],

@@ -65,6 +65,8 @@ export type SaleEvent =
         readonly lines: readonly OnLine[];
         /** Set if the lines still have to be accepted or confirmed. */
         readonly waits?: true;
+        /** The keeper whose sale it is, if it was booked by a confirmation. */
+        readonly proposedBy?: string;
       }
     >
   | Event<'SaleCorrectionProposed', SaleCorrection>
@@ -97,6 +99,8 @@ export interface Sale {
   readonly prices: Readonly<Record<LotId, Price | undefined>>;
   readonly waiting?: SaleCorrection | undefined;
   readonly isCancelled?: true;
+  /** Set if a confirmed report booked it. */
+  readonly isReported?: true;
 }
 
 export const saleFold: Fold<Event, Sale> = {
@@ -107,7 +111,7 @@ export const saleFold: Fold<Event, Sale> = {
     const { type, data } = event as Recorded<SaleEvent>;
     switch (type) {
       case 'SaleRecorded':
-        return { ...state, lines: data.lines };
+        return { ...state, lines: data.lines, ...(data.proposedBy && { isReported: true }) };
       case 'PriceSet':
         return { ...state, prices: { ...state.prices, [data.lot]: data.price } };
       case 'SaleCorrectionProposed':

@@ -29,7 +29,8 @@ function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
   const price = maySee(viewer, whoMaySeePrice(row)) ? row.price : null;
   const amount = row.state === 'cancelled' ? '0' : subtractAmounts(row.arrived ?? '0', row.refused);
   const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
-  return { ...line, amount, price, value: value ?? null };
+  const broke = maySee(viewer, ['community']) ? row.broke : [];
+  return { ...line, broke, amount, price, value: value ?? null };
 }
 
 const isVisible = (viewer: Viewer, { from, owner, to }: LineRow): boolean =>

@@ -2,6 +2,7 @@
 import type { Quantity, Unit } from '#kernel';
 import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
 import type { TransferState } from '../material-custody/transfer.rows.ts';
+import type { ForbiddingRule } from '../lot-state/sold-lot.events.ts';
 import type { Money } from './money.ts';
 import type { Price } from './price.ts';
 import type { LineChange } from './sale.events.ts';
@@ -28,6 +29,8 @@ export const salesTables = {
       state: oneOf<TransferState>(),
       sentOn: 'text',
       day: 'text',
+      enteredOn: 'text',
+      broke: json<readonly ForbiddingRule[]>(),
       unit: oneOf<Unit>(),
       sent: 'text',
       arrived: 'text?',

@@ -34,8 +34,11 @@ export const lastPriceKey = (material: string, unit: Unit): string =>
 
 const isOurs = (rows: Rows, party: string): boolean => rows.party.cell(party, 'isOurs') === true;
 
+const dayAt = (time: number, rows: Rows): string =>
+  countingDayOf(time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
+
 const dayOfEvent = ({ data, time }: Of<'CustodyOffered' | 'OfferAccepted'>, rows: Rows): string =>
-  countingDayOf(data.occurredAt ? msOf(data.occurredAt) : time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
+  dayAt(data.occurredAt ? msOf(data.occurredAt) : time, rows);
 
 function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const { transfer, lot, material, from, owner, to, passes } = event.data;
@@ -48,6 +51,8 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const open = {
     state: 'offered',
     offeredAt: event.position,
+    enteredOn: dayAt(event.time, rows),
+    broke: [],
     price: null,
     isPrivate: false,
     month: null,
@@ -181,7 +186,7 @@ function forgetPrice({ lastPrice, cancellation }: Rows, key: string, sale: strin
 
 function projectCancelledLine({ data: { lot, transfer, material } }: Of<'TransferCancelled'>, rows: Rows): void {
   const { sale, unit } = rows.line.require(transfer);
-  rows.line.change(transfer, { state: 'cancelled' });
+  rows.line.change(transfer, { state: 'cancelled', broke: [] });
   rows.lot.change(lot, { boughtBy: null });
   forgetPrice(rows, lastPriceKey(material, unit), sale);
 }
@@ -192,7 +197,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 4,
+  version: 5,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -215,6 +220,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     SaleRecorded: ({ data }, rows) => rows.whole.open(data.sale, {}),
     CustodyOffered: projectOffer,
     OfferAccepted: projectAcceptance,
+    BreachRecorded: ({ data: { transfer, broke } }, rows) => rows.line.change(transfer, { broke }),
     TransferCancelled: projectCancelledLine,
     OfferDeclined: endAs('declined'),
     OfferWithdrawn: endAs('withdrawn'),

@@ -1,6 +1,7 @@
 // Loads a sale's lines, so that each is checked against quotas, rations and shares as if those before it were taken.
 import { defined, inBaseUnit, massOf, type Act, type Event, type Fold, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
+import { holdsRole, membership, memberStream } from '#community';
 import { accountFold, type AccountTaking } from '../limits/account.events.ts';
 import { accountStream, lotStream, saleStream } from '../lot-state/lot.events.ts';
 import { findLeftWithSale, lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
@@ -9,6 +10,7 @@ import type { ConfirmTransfer } from '../lots/lot.commands.ts';
 import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
 import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
+import type { QuotaFacts } from '../enforcement/attempt.events.ts';
 import { tradeRejections } from './rejections.ts';
 import { saleFold, type OnLine, type Sale } from './sale.events.ts';
 import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
@@ -37,6 +39,12 @@ class PlannedTakings {
     return Object.assign(loadWithPlanned, load);
   }
 
+  /** A refusal records these, so that it can be checked again. */
+  factsFor(buyer: string): QuotaFacts {
+    const planned = this.byStream.get(accountStream(buyer));
+    return planned ? { earlierLines: planned.map(({ material, quantity }) => ({ material, quantity })) } : {};
+  }
+
   /** Returns whether the line counts towards any limit. */
   plan(whole: HeldLot, part: Quantity | undefined, transfer: string, context: TransferContext): boolean {
     const { lot, material } = whole;
@@ -48,7 +56,14 @@ class PlannedTakings {
     for (const account of accounts) {
       const quantity = check.rationed && account !== share ? inBaseUnit(amount) : massOf(amount);
       if (!quantity) continue;
-      const taking: AccountTaking = { lot, transfer, material, quantity, ...(account === share && { owned: true }) };
+      const taking: AccountTaking = {
+        lot,
+        transfer,
+        material,
+        quantity,
+        countsAt: check.countsAt,
+        ...(account === share && { owned: true }),
+      };
       this.byStream.set(accountStream(account), [...(this.byStream.get(accountStream(account)) ?? []), taking]);
     }
     return accounts.size > 0;
@@ -72,16 +87,25 @@ function requireLineOfSale(id: string, load: Load): HeldLot {
   return { ...lot, offer };
 }
 
-export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act: Act) {
+export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act: Act, isReported = false) {
   assertDifferentLots(lines);
+  const isKeepersWord = isReported || holdsRole(load(membership, memberStream(act.actor)), 'keeper');
+  const dated = isKeepersWord ? { leftAt: occurredAt, isReported } : {};
   const planned = new PlannedTakings();
   return lines.map(({ lot: id, quantity, purpose, price }) => {
     const lot = requireLot(id, load);
     // A handover takes its id from `newId()`, which here would be the sale's.
     const newId = (label = `transfer of ${id}`) => act.newId(label);
     const terms = { lot: id, to, passes, ...defined({ quantity, purpose, occurredAt }) };
-    const loaded = loadOfferContext(lot, { ...terms, transfer: newId() }, planned.addTo(load), act);
-    const context = { ...loaded, ...act, newId, destination: undefined };
+    const loaded = loadOfferContext(lot, { ...terms, ...dated, transfer: newId() }, planned.addTo(load), act);
+    const context = {
+      ...loaded,
+      ...act,
+      ...planned.factsFor(to),
+      newId,
+      destination: undefined,
+      ...(isReported && { reported: { alsoBroke: [] } }),
+    };
     return { lot, terms, price, context, isLimited: planned.plan(lot, quantity, newId(), context) };
   });
 }
@@ -94,7 +118,8 @@ function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act,
     if (transfer === undefined) throw tradeRejections.NoSuchSaleLine({ lot: id });
     const lot = requireLineOfSale(id, load);
     const terms = { lot: id, transfer, ...defined({ arrived }) };
-    const context = { ...loadRecordedHandoverContext(lot, terms, planned.addTo(load), act), ...act };
+    const loaded = loadRecordedHandoverContext(lot, terms, planned.addTo(load), act);
+    const context = { ...loaded, ...act, ...planned.factsFor(loaded.recipient.id) };
     return { lot, terms, context, isLimited: planned.plan(lot, arrived, transfer, context) };
   });
 }

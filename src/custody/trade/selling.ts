@@ -22,7 +22,8 @@ import type { AcceptSale, ConfirmSale, DeclineSale, Sell, WithdrawSale } from '.
 import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
 
 type Events = SaleEvent | AnyLotEvent | RequestAnswered;
-type Selling = Act & { readonly lines: ReturnType<typeof loadLinesToSell> };
+export type LoadedLine = ReturnType<typeof loadLinesToSell>[number];
+type Selling = Act & { readonly lines: readonly LoadedLine[] };
 type Confirming = Act & ReturnType<typeof loadConfirmationContext>;
 type Answering = Act & ReturnType<typeof loadLinesOnOffer>;
 
@@ -46,32 +47,43 @@ const linesOfferedIn = (events: readonly Events[]): OnLine[] =>
     type === 'CustodyOffered' ? { lot: data.lot, transfer: data.transfer, material: data.material } : [],
   );
 
-function sellLine(sale: string, { lot, terms, price: stated, context }: Selling['lines'][number]): Decision<Events> {
+function withPrices(sale: string, line: LoadedLine, decision: Decision<Events>): Decision<Events> {
+  if (!decision.accepted || !line.price) return decision;
+  const price = requireValidPrice(line.price, line.lot.quantity.unit);
+  const priced = linesOfferedIn(decision.events).map((offered) =>
+    priceSetEvent({ sale, to: line.terms.to, ...offered, price }, line.context.charter),
+  );
+  return { ...decision, events: [...decision.events, ...priced] };
+}
+
+/** Makes one sale of the lines' handovers and prices. */
+export function decideSale(
+  terms: { readonly sale: string; readonly to: string; readonly proposedBy?: string },
+  lines: readonly LoadedLine[],
+  handOver: (line: LoadedLine) => Decision<Events>,
+): Decision<Events> {
+  const each = decideLines(lines, (line) => withPrices(terms.sale, line, handOver(line)));
+  const decision = completeTogether(each, lines.length);
+  if (!decision.accepted) return decision;
+  const events = markWaitingOffers(decision.events, lines);
+  const waits = !events.some(isAcceptance);
+  const data = { ...terms, lines: linesOfferedIn(events), ...(waits && { waits }) };
+  return { ...decision, events: [{ type: 'SaleRecorded', data }, ...events] };
+}
+
+function sellLine({ lot, terms, price, context }: LoadedLine): Decision<Events> {
   const decision = isRecordedForBuyer(context)
     ? recordHandoverDecider.decide.RecordHandover(terms, lot, context)
     : offerDecider.decide.OfferCustody(terms, lot, context);
-  if (!decision.accepted || !stated) return decision;
-  if (!isMember(context.membership)) return refuse(rejections.OnlyMembersSetPrices());
-  const price = requireValidPrice(stated, lot.quantity.unit);
-  const priced = linesOfferedIn(decision.events).map((line) =>
-    priceSetEvent({ sale, to: terms.to, ...line, price }, context.charter),
-  );
-  return { ...decision, events: [...decision.events, ...priced] };
+  return decision.accepted && price && !isMember(context.membership)
+    ? refuse(rejections.OnlyMembersSetPrices())
+    : decision;
 }
 
 export const sellingDecider = decider<Events, Sale>()({
   ...saleFold,
   decide: {
-    Sell({ to }: Sell, _, { lines, newId }: Selling): Decision<Events> {
-      const sale = newId();
-      const each = decideLines(lines, (line) => sellLine(sale, line));
-      const decision = completeTogether(each, lines.length);
-      if (!decision.accepted) return decision;
-      const events = markWaitingOffers(decision.events, lines);
-      const waits = !events.some(isAcceptance);
-      const data = { sale, to, lines: linesOfferedIn(events), ...(waits && { waits }) };
-      return { ...decision, events: [{ type: 'SaleRecorded', data }, ...events] };
-    },
+    Sell: ({ to }: Sell, _, { lines, newId }: Selling) => decideSale({ sale: newId(), to }, lines, sellLine),
   },
 });
 

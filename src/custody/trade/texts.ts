@@ -12,6 +12,8 @@ export const trade = {
   less: message<{ amount: string }>('{amount} less'),
   more: message<{ amount: string }>('{amount} more'),
   columns: {
+    entered: 'Entered',
+    against: 'Went against',
     day: 'Date',
     reference: 'Reference',
     seller: 'Seller',
@@ -147,7 +149,7 @@ export const trade = {
     effect:
       'Each line will be ours again, as a lot of its own at its former place. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
     laterCount: sentence<{ link: Link; place: string; day: string }>(
-      '<link>{place} was counted on {day}</link>, after the sale. It may have found the same material, or missed it. Cancelling changes no count, so count again unless you enter the sale again.',
+      '<link>{place} was counted on {day}</link>, after the sale. It may have found the same material, or missed it. Cancelling changes no count. If the sale did take place, enter it again first. Either way, count again.',
     ),
     act: 'Cancel the sale',
     task: message<{ name: string; buyer: string }>('{name} asks you to confirm that a sale to {buyer} is cancelled.'),

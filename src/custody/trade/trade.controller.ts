@@ -68,7 +68,13 @@ const toFilter = ({ settings }: SalesTables, query: SalesQuery): SalesFilter => 
 const BY_RULES = ['DeniedByProtocol', 'DeniedByBarrier', 'LotOnHold', 'CannotHold', 'InAnotherName'];
 const BY_LIMITS = ['TakingNotReserved', 'TooManyLimitedLines'];
 const BY_AMOUNTS = ['LotOnTwoLines', 'PiecesAreWhole', 'UnitsDoNotAgree'];
-const BY_LATER_ENTRIES = ['CorrectionBlocked', 'HeldInTrust', 'RaiseOneLotAtATime', 'LinesShareAHeap'];
+const BY_LATER_ENTRIES = [
+  'CorrectionBlocked',
+  'HeldInTrust',
+  'RaiseOneLotAtATime',
+  'LinesShareAHeap',
+  'HeavierThanReported',
+];
 const BY_CANCELLING = ['BuyerAcceptedSale', 'SoldLotHasChanged', 'NotSoldFromStock', 'LotOnHold'];
 
 @Controller('sales')
@@ -85,7 +91,8 @@ export class TradeController {
     'Sell several lots to one buyer, with prices',
     'All lines or none. Each is an ordinary handover, and a refusal names its `lot`. If a keeper sells to an outside ' +
       'party without a representative for transfers, it owns the material at once. Others get offers. If one line ' +
-      'needs a second person, all wait. At most five lines may count towards a quota, a ration or a share.',
+      'needs a second person, all wait. At most five lines may count towards a quota, a ration or a share. ' +
+      'A keeper’s sale to such a party counts against a quota at `occurredAt`, and is marked as a breach if it was forbidden then.',
   )
   @Creates()
   @Rejects('NoSuchLot', 'NotTheCustodian', 'NotTheOwner', 'AnswersForItself', 'NotOurHandover', 'OfferedToItsHolder')

@@ -16,7 +16,7 @@ const sale = uuid('The sale’s id.');
 const to = uuid('The buyer’s id.');
 const currency = text('The ISO 4217 code.');
 const money = { amount: text('An exact decimal, rounded half up to the currency’s smallest unit.'), currency };
-const price = (description: string) => ({
+export const price = (description: string) => ({
   ...objectOf<Price, 'currency'>(
     {
       amount: text('An exact decimal. A gift has the price 0, and no currency.'),
@@ -26,6 +26,20 @@ const price = (description: string) => ({
   ),
   description,
 });
+
+export const forbiddingRule = {
+  type: 'object',
+  properties: {
+    kind: text('`barrier`, `expulsion`, or the kind of a protocol’s clause.'),
+    protocol: text('The protocol’s code, for a clause.'),
+    clause: text('The clause’s id within the protocol.'),
+    barrier: uuid('The barrier’s id.'),
+    proposal: uuid('Id of the proposal that expelled the buyer.'),
+    title: text('The title that the protocol or barrier had then.'),
+    words: text('What the clause or barrier said, in English.'),
+  },
+  required: ['kind'],
+};
 
 export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   key: uuid('Id of the line’s transfer.'),
@@ -43,6 +57,11 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   state: { enum: TRANSFER_STATES, description: 'What became of the line’s offer.' },
   sentOn: text('The day on which it was offered.'),
   day: text('The day on which it changed hands or, until then, was offered.'),
+  enteredOn: text('The day on which its offer came into the books.'),
+  broke: listOf(
+    forbiddingRule,
+    'The rules that it broke. Empty once it is cancelled, and for all but members and auditors.',
+  ),
   unit: { enum: UNITS },
   sent: text('How much was sent.'),
   arrived: textOrNull('What the buyer’s scale showed, or else what was sent. Null unless the line is accepted.'),

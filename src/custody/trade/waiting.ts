@@ -14,11 +14,13 @@ interface Line<Context = TransferContext> {
 
 export const isAcceptance = ({ type }: Event): boolean => type === 'OfferAccepted';
 
+/** An acceptance and what follows from it. A merge puts a lent part back into its lot. */
+const COMPLETING = ['OfferAccepted', 'BreachRecorded', 'LotMerged'];
+
 /** Drops the lines' acceptances, unless every line has one. */
 export function completeTogether<E extends Event>(decision: Decision<E>, lines: number): Decision<E> {
   if (!decision.accepted || decision.doneBy || decision.events.filter(isAcceptance).length === lines) return decision;
-  // A merge can only follow from an acceptance, which puts a lent part back into its lot.
-  return accept(...decision.events.filter((event) => !isAcceptance(event) && event.type !== 'LotMerged'));
+  return accept(...decision.events.filter(({ type }) => !COMPLETING.includes(type)));
 }
 
 /** The two-person clauses that still hold the line back, and the roles that they ask for. */

@@ -87,7 +87,7 @@ export function countGroups(tables: Tables, kind: Kind, steps: readonly Period[]
     const sums = new Map<string, number>();
     for (const span of findSpans(kind, overlapOf(step, counted)))
       for (const [group, count] of readCounts(tables, span)) sums.set(group, (sums.get(group) ?? 0) + count);
-    return [...sums].map(([group, count]) => ({ group: groupOf(group), count }));
+    return [...sums].filter(([, count]) => count > 0).map(([group, count]) => ({ group: groupOf(group), count }));
   });
 }
 

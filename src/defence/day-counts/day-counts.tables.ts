@@ -91,3 +91,7 @@ export function addEntry(rows: Rows, entry: Entry): void {
 /** Takes an entry out of the counts. Its id stays, and lists skip it because they no longer find its row. */
 export const removeEntry = (rows: Rows, entry: Entry): void =>
   changeCounts(rows, entry.kind, numberOfGroup(rows, entry), dayOfEntry(rows, entry), -1);
+
+/** Counts a removed entry again. */
+export const restoreEntry = (rows: Rows, entry: Entry): void =>
+  changeCounts(rows, entry.kind, numberOfGroup(rows, entry), dayOfEntry(rows, entry), 1);

@@ -1,2 +1,2 @@
 export * from './day-counts.queries.ts';
-export { addEntry, dayCountTables, removeEntry, setTimeZone, type Group } from './day-counts.tables.ts';
+export { addEntry, dayCountTables, removeEntry, restoreEntry, setTimeZone, type Group } from './day-counts.tables.ts';

@@ -7,17 +7,20 @@ import {
   lotStream,
   saleIdOf,
   saleStream,
+  loadStandingReport,
   type AnyLotEvent,
   type AttemptEvent,
   type DifferenceEvent,
   type Lot,
   type Price,
   type PriceSet,
+  type ForbiddingRule,
 } from '#custody';
 import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
 import { filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './subject.ts';
+import { keepMarksFor, reportsBehind, reportsOfRefusal } from './breaches.ts';
 
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;
 
@@ -53,13 +56,18 @@ export interface LotFound {
   readonly agrees: boolean;
 }
 
-export function chooseLotEntries(lot: string, { whole, maySee }: SelectionContext): ChosenEntries {
-  const events = lotEventsOf(whole, lot);
+export function chooseLotEntries(lot: string, { whole, view, maySee }: SelectionContext): ChosenEntries {
+  const events = keepMarksFor(view, lotEventsOf(whole, lot));
   // Confirming this lot may have completed a sale, whose other lines are not part of its story.
   const offered = new Set(filterEventsByType(events, 'CustodyOffered').map(({ data }) => data.transfer));
-  const history = events.filter(({ type, data }) => type !== 'OfferAccepted' || offered.has(data.transfer));
+  const history = events.filter(({ type, data }) =>
+    type === 'OfferAccepted' || type === 'BreachRecorded' ? offered.has(data.transfer) : true,
+  );
   const holding = history.every(maySee) ? toHolding(foldLot(whole, lot)) : undefined;
-  return { story: withCorrections(whole, history), stated: defined({ holding }) };
+  return {
+    story: [...withCorrections(whole, history), ...reportsBehind(whole, view, history)],
+    stated: defined({ holding }),
+  };
 }
 
 export function deriveLotFindings(log: WholeLog, id: string, { holding }: StatedFacts): LotFound {
@@ -98,6 +106,8 @@ export interface HandoverFound {
   readonly correctedAt?: number;
   /** The latest price, if the file has one. */
   readonly price?: Price;
+  /** The rules that it broke, unless it was cancelled. Only a member's file says. */
+  readonly broke?: readonly ForbiddingRule[];
   /** The giver's response to a difference between the amounts offered and received. */
   readonly answer?: 'agreed' | 'disputed';
   /** Whether the file has the lot's history up to the offer, so that the offered amount could be checked. */
@@ -138,7 +148,7 @@ export function chooseHandoverEntries(
   { whole, view, maySee, support }: SelectionContext,
 ): ChosenEntries {
   const events = [...lotAndSuccessors(whole, lot)]
-    .flatMap((id) => lotEventsOf(whole, id))
+    .flatMap((id) => keepMarksFor(view, lotEventsOf(whole, id)))
     .filter((event) => belongsToHandover(transfer, event));
   const [offer] = filterEventsByType(events, 'CustodyOffered');
   if (!offer || !maySee(offer)) return { story: [] };
@@ -149,7 +159,12 @@ export function chooseHandoverEntries(
     );
   const ofSale = readStreamEvents(whole, saleStream(saleIdOf(offer)));
   return {
-    story: [...withCorrections(whole, events), ...pricesOf(transfer, ofSale), ...cancellationsOf(offer, ofSale)],
+    story: [
+      ...withCorrections(whole, events),
+      ...pricesOf(transfer, ofSale),
+      ...cancellationsOf(offer, ofSale),
+      ...reportsBehind(whole, view, events),
+    ],
     stated: defined({ offered: quantityOffered(whole, offer) }),
   };
 }
@@ -183,6 +198,7 @@ export function deriveHandoverFindings(
       correctedAt: correction?.position,
       refused: arrival?.refused,
       price: pricesOf(transfer, entries).at(-1)?.data.price,
+      broke: isCancelled ? undefined : filterEventsByType(events, 'BreachRecorded')[0]?.data.broke,
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),
     isOfferChecked: view === 'member',
@@ -200,6 +216,8 @@ export interface RefusalFound {
   readonly grounds: readonly string[];
   /** Whether re-running the rules in the file gives the same refusal on the same grounds. */
   readonly isChecked: boolean;
+  /** Set while a report says that the material left all the same. */
+  readonly report?: 'waiting' | 'confirmed';
 }
 
 const findRefusalEvent = (log: WholeLog, attempt: string): Recorded<AttemptEvent> | undefined =>
@@ -234,7 +252,7 @@ export function chooseRefusalEntries(
     (log) => isRefusalConfirmedByRules(refusal, log, view),
     ({ position }) => position < refusal.position,
   );
-  return { story: [refusal] };
+  return { story: [refusal, ...reportsOfRefusal(whole, attempt)] };
 }
 
 export function deriveRefusalFindings(log: WholeLog, attempt: string, { view }: StatedFacts): RefusalFound | undefined {
@@ -248,5 +266,6 @@ export function deriveRefusalFindings(log: WholeLog, attempt: string, { view }: 
     quantity,
     grounds: [...clauses, ...barriers].map(({ words }) => words),
     isChecked: isRefusalConfirmedByRules(refusal, logUpTo(log, refusal.position - 1), view),
+    ...defined({ report: loadStandingReport(attempt, log.fold.bind(log)) }),
   };
 }

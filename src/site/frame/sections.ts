@@ -101,7 +101,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
   stock: {
     section: 'materials',
     path: '/lots',
-    covers: ['stock', 'materials', 'labels', 'containers', 'open-matters', 'tares', 'ticket-files'],
+    covers: ['stock', 'materials', 'labels', 'containers', 'open-matters', 'breaches', 'tares', 'ticket-files'],
     isFor: isKnown,
   },
   brought: { section: 'materials', path: '/brought', isFor: isMember, content: [any(broughtView, 'bringer')] },

@@ -138,8 +138,9 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'sales',
       name: 'Sales and prices',
-      description: 'Sell several lots at once, enter the buyer’s weights, and see what material fetched.',
-      members: ['TradeController'],
+      description:
+        'Sell several lots at once, enter the buyer’s weights, report a breach, and see what material fetched.',
+      members: ['TradeController', 'BreachController'],
     },
     {
       page: 'intake',

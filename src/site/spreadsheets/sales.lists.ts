@@ -4,6 +4,7 @@ import { sortByMaterial } from '#custody/trade/pages/wording.ts';
 import type { WholeList } from '#http';
 import { subtractAmounts } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
+import { nameRules } from '#custody/breaches/pages/wording.ts';
 import { optional, summed, type Column, type Columns } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { nameByPeriod, readAskedPeriod } from './naming.ts';
@@ -42,6 +43,8 @@ function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
     currency,
     summed({ ...column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')), currency }),
     ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned).map(summed),
+    column('day', 'entered', ({ enteredOn }) => enteredOn),
+    column('text', 'against', ({ broke }) => nameRules(visit, broke)),
   ];
 }
 

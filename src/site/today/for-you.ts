@@ -20,6 +20,7 @@ import type { Visit } from '#web/visit.ts';
 import { isFreshAllClear, listClosedIncidents } from './all-clear.ts';
 import { listComingUp } from './coming-up.ts';
 import { decidedSince } from '#governance/proposals/pages/decided.ts';
+import { listBreachNews } from '#custody/breaches/pages/stock-parts.ts';
 import { withoutRepeats, type Entry } from './entries.ts';
 import { lastVisitOf, listAdmissionsByColleagues, listNewComments, listNews } from './news.ts';
 import { joinTasks, type ToDo } from './to-do.ts';
@@ -89,7 +90,12 @@ export async function loadForYou(
   const others = await listNews(visit, tables, since, await peopleAt(since));
   // The result of the reader's proposal matters more than the comments on it.
   const own = [...listAdmissionsByColleagues(visit, since), ...withoutRepeats(comments, others), ...outcomes];
-  const news = withoutRepeats<Entry>([...own, ...closed, ...others], [...toDos, ...allClear]).slice(0, MAX_NEWS);
+  // Every member must see a breach, but a stack of late slips must not push out a vote's result.
+  const { breaches = [], slips = [] } = Object.groupBy(await listBreachNews(visit, since), ({ isBreach }) =>
+    isBreach ? 'breaches' : 'slips',
+  );
+  const all = [...breaches, ...own, ...closed, ...others, ...slips];
+  const news = withoutRepeats<Entry>(all, [...toDos, ...allClear]).slice(0, MAX_NEWS);
   const lately =
     news.length > 0 ? [] : withoutRepeats(decidedSince(visit, tables.governance, undefined, LAST_DECIDED), toDos);
   return {

@@ -5,7 +5,7 @@ import { fetchPage } from './fetch-page.ts';
 const PAUSE_MS = 250;
 
 /** The fields that matter, also on a sale's lines. Prices do not, and stay out of the address. */
-const FIELD = /(^|\.)(to|newParty|chosen|amount|unit|passes|purpose)$/;
+const FIELD = /(^|\.)(to|newParty|chosen|amount|when|unit|passes|purpose)$/;
 
 /**
  * Returns a function to call whenever the form changes. It fills `notice` from the page at `path`. Without a

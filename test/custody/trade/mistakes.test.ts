@@ -4,7 +4,7 @@ import type { SaleShown } from '#custody/trade/sales.queries.ts';
 import { browserOf, type Browser } from '../../support/plain-browser.ts';
 import { differingViews } from '../../support/rebuilt.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
-import { brl, cancel, correct, correctIntake, faultInBooks, lineFields, OWN, sell } from './selling.ts';
+import { brl, cancel, correct, correctIntake, faultInBooks, lineFields, OWN, sell, hiddenFields } from './selling.ts';
 
 let town: TownWithYard;
 let birch = '';
@@ -36,16 +36,6 @@ const read = (sale: string, who: Parameters<TownWithYard['reads']>[0] = town.mar
   town.reads<SaleShown & { total: { amount: string }[] }>(who, sale);
 const lotRow = (lot: string) => town.reads(town.kim, `/lots/${lot}`);
 const textOf = async (path: string | null, who = kim) => (await who.open(path ?? '')).text;
-const hiddenFields = (html: string, action: string) =>
-  Object.fromEntries(
-    Array.from(
-      new RegExp(`action="${action}".*?</form>`, 's')
-        .exec(html)![0]
-        .matchAll(/type="hidden" name="([^"]+)"(?: value="([^"]*)")?/g),
-      ([, name, value = '']) => [name!, value],
-    ),
-  );
-
 async function load(amount: number, material?: string, more: object = {}) {
   const { community: owner, place } = town;
   const goods = { material: material ?? (await town.material()), quantity: kg(amount), provenance: 'Quay' };
@@ -212,7 +202,7 @@ describe('a cancelled sale', () => {
     for (const lot of lots) expect(await lotRow(lot)).toMatchObject({ owner: town.community, container: null });
   });
 
-  test('can be neither corrected nor cancelled again, and a weight that was waiting can only be declined', async () => {
+  test('can be neither corrected nor cancelled again, and a weight that was waiting asks nobody to confirm it', async () => {
     const lot = await load(10);
     const sale = await sell(town, birch, { lot });
     const [arrival] = (await town.reads<{ rows: { entry: number }[] }>(town.kim, `/lots/${lot}/entries`)).rows;
@@ -223,6 +213,10 @@ describe('a cancelled sale', () => {
     await town.refuses('SaleIsCancelled', town.kim, `POST ${sale}/corrections`, { lines: [{ lot, price: brl('1') }] });
     await town.refuses('NoEntryToCorrect', town.kim, ...weighing);
     await town.refuses('CorrectionOvertaken', town.lee, `POST /corrections/${waiting}/confirmation`);
+    const page = await lee.open(`/corrections/${waiting}`);
+    expect(page.text).toContain('The sale was cancelled, so there is nothing to correct');
+    expect(page.html).not.toContain('/confirmation');
+    expect((await lee.open('/')).html).not.toContain(waiting);
     await town.does(town.lee, `POST /corrections/${waiting}/refusal`);
   });
 });

@@ -42,3 +42,14 @@ export function faultInBooks({ service: { service } }: TownWithYard) {
   const events = service.stores.log.readAll(0, 100_000).flatMap((event) => toRecordedEvent(catalogue, event) ?? []);
   return checkCustody(events, (lot) => service.executor.folds.load(lotFold, lotStream(lot)).state).fault;
 }
+
+/** The hidden fields of the page's first form with this action. */
+export const hiddenFields = (html: string, action: string) =>
+  Object.fromEntries(
+    Array.from(
+      new RegExp(`action="${action}".*?</form>`, 's')
+        .exec(html)![0]
+        .matchAll(/type="hidden" name="([^"]+)"(?: value="([^"]*)")?/g),
+      ([, name, value = '']) => [name!, value],
+    ),
+  );

@@ -18,6 +18,7 @@ import { DashboardPage } from './dashboard.page.tsx';
 import { loadDashboardShortfalls, queryOf } from './load.ts';
 import { loadNotes } from './notes.ts';
 import { loadPricedOrWeighed } from '#custody/trade/pages/in-figures.tsx';
+import { renderWaitingReports } from '#custody/breaches/pages/lists.tsx';
 
 const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'TooManyYears']);
 
@@ -62,7 +63,11 @@ export class DashboardPages {
     const shortfalls = visit.viewer.member ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     const proposed = [...listCoursesUnderWay(governance)];
-    const main = DashboardPage({ visit, dashboard, wrongDates, notes, proposed, sold, shortfalls });
+    const reported = await renderWaitingReports(
+      visit,
+      ({ material }, leftOn) => (dashboard.material ?? material) === material && leftOn <= dashboard.to,
+    );
+    const main = DashboardPage({ visit, dashboard, wrongDates, notes, proposed, sold, shortfalls, reported });
     const about = { material: dashboard.material ?? undefined, changesFigures: true } as const;
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,

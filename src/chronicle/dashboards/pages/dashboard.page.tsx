@@ -1,4 +1,5 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
+import { type VNode } from 'preact';
 import type { SaleLine } from '#custody';
 import type { ProtocolCourse } from '#governance';
 import { maySee, type Quantity } from '#kernel';
@@ -27,6 +28,8 @@ import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
 interface Props extends PeriodChoiceProps {
   readonly notes: ReadonlyMap<string, string>;
   readonly proposed: readonly ProtocolCourse[];
+  /** The reports that wait, and so are missing from the figures. */
+  readonly reported: VNode | undefined;
   readonly sold: readonly SaleLine[];
   readonly shortfalls: readonly Quantity[];
 }
@@ -117,6 +120,7 @@ export function DashboardPage(props: Props) {
       <Headline detail={explainScope(shown)} actions={actions.length > 0 && actions}>
         <Phrase of={describeCustody(visit, dashboard)} />
       </Headline>
+      {props.reported}
       <PeriodChoice {...props} />
       <ComparisonChoice {...shown} />
       <Tiles {...shown} />

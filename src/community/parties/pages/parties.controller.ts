@@ -17,15 +17,14 @@ import { renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
 import { protocolStatusView } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, runInSteps, SeeOther, type Html } from '#http';
 import { matchesSearch } from '#engine/kernel/search';
-import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { sortByName } from '#web/kit/order.ts';
-import { renderPartyReports } from '#custody/limits/pages/reports.page.tsx';
 import { summariseStock } from '#custody/lots/pages/stock.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { renderPartySections } from '#custody/lots/pages/on-party.ts';
 import { listValidInvitations } from '../../people/pages/invitations.page.tsx';
 import { assertPartyNameIsFree, listOtherEntries, mayInviteRepresentative, requireParty } from './parties.ts';
 import { PartiesPage, AddPartyPage } from './parties.page.tsx';
@@ -174,8 +173,7 @@ export class PartyPages {
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
       refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
       kept: renderKeptSoFar(visit, defence, { party }),
-      loans: await renderLoansOf(visit, party),
-      reports: await renderPartyReports(visit, party),
+      ...(await renderPartySections(visit, party)),
     };
   }
 }

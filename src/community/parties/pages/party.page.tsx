@@ -31,6 +31,7 @@ export interface Dealings {
    * A summary of the party's stock, such as `Meridian holds 4 tonnes in 3 lots.` Undefined if the party holds nothing.
    */
   readonly holds: Sentence | undefined;
+  readonly breaches: VNode | undefined;
   readonly loans: VNode;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
@@ -237,6 +238,7 @@ export function PartyPage(props: PartyPageProps) {
           <ProposedNameSection visit={visit} party={party} />
           <ProposedJoinSection visit={visit} party={party} />
           <div class="party-cards">
+            {dealings.breaches}
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
             {dealings.loans}
             <RequestsSection visit={visit} party={party} dealings={dealings} />

@@ -61,9 +61,9 @@ function CorrectionTimeline({
         {words.enteredBy({ name: visit.name(proposedBy) })}
         <span>{visit.formatDayAndTime(proposedAt)}</span>
       </li>
-      {settledBy && settledAt && !wasAlone && (
+      {settledAt && !wasAlone && (
         <li>
-          {settled({ name: visit.name(settledBy) })}
+          {settledBy ? settled({ name: visit.name(settledBy) }) : words.saleCancelled}
           <span>{visit.formatDayAndTime(settledAt)}</span>
         </li>
       )}

@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 import { RequestForm } from '../../lots/pages/actions.page.tsx';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice, RefusedByRulePage } from '../../enforcement/pages/refusal.page.tsx';
 import { hasLoads } from '../../lots/pages/requests.ts';
 
 interface RequestPageProps {
@@ -37,6 +37,26 @@ export function RequestMaterialPage({
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
   const catalogue = sortByName(catalogueOf(tables, { limit: MAX_MATERIALS }).rows);
   const options = catalogue.map(({ key, name }) => [key, name] as const);
+  const form = parties.length > 0 && (
+    <RequestForm visit={visit} action="/requests" as={parties}>
+      <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
+      <div class="seek">
+        <Field visit={visit} name="amount" label={intake.amount} inputMode="decimal" autocomplete="off" required />
+        <Select
+          visit={visit}
+          name="unit"
+          label={intake.unit}
+          options={UNITS.map((unit) => [unit, unitName(visit, unit)])}
+        />
+      </div>
+    </RequestForm>
+  );
+  if (refusal)
+    return (
+      <RefusedByRulePage visit={visit} refusal={refusal}>
+        {form}
+      </RefusedByRulePage>
+    );
   return (
     <div class="handover near">
       <h1>
@@ -44,20 +64,7 @@ export function RequestMaterialPage({
       </h1>
       <p class="big">{parties.length > 0 ? words.lead : words.representativesOnly}</p>
       <RefusalNotice visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
-      {parties.length > 0 && (
-        <RequestForm visit={visit} action="/requests" as={parties}>
-          <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
-          <div class="seek">
-            <Field visit={visit} name="amount" label={intake.amount} inputMode="decimal" autocomplete="off" required />
-            <Select
-              visit={visit}
-              name="unit"
-              label={intake.unit}
-              options={UNITS.map((unit) => [unit, unitName(visit, unit)])}
-            />
-          </div>
-        </RequestForm>
-      )}
+      {form}
     </div>
   );
 }

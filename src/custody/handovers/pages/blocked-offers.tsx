@@ -1,6 +1,5 @@
 // The latest sales and offers that a rule refused, for the Handovers tab and a lot's page.
 import type { CustodyTables } from '#custody';
-import { listDecidingRules, defenceLogView } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
@@ -8,6 +7,7 @@ import { findRuleLink } from '#web/kit/rules.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { loadDeniedOffers } from '../../enforcement/pages/recorded-refusals.ts';
 import { describeRoute } from './route.ts';
 
 const LATEST = 3;
@@ -16,15 +16,11 @@ const LATEST_OF_LOT = 10;
 /** Only members see them. */
 export async function loadBlockedOffers(visit: Visit, lot?: string) {
   if (!visit.viewer.member) return [];
-  const { deniedOffer } = await visit.read(defenceLogView);
   const governance = await visit.read(protocolStatusView);
-  const { rows } = deniedOffer.list({
-    ...(lot === undefined ? { limit: LATEST } : { where: { lot }, limit: LATEST_OF_LOT }),
-    order: 'newest',
-  });
+  const rows = await loadDeniedOffers(visit, { lot, limit: lot === undefined ? LATEST : LATEST_OF_LOT });
   return rows.map((row) => ({
     ...row,
-    causes: listDecidingRules(row).flatMap((id) => findRuleLink(governance, id, row.since) ?? []),
+    causes: row.rules.flatMap((id) => findRuleLink(governance, id, row.since) ?? []),
   }));
 }
 

@@ -16,7 +16,7 @@ import {
   type TransferRow,
 } from '#custody';
 import { defenceLogView, findEvidence } from '#defence/defence-log';
-import { mandatesView, protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { renderHandoverCases } from '#history/cases/pages/on-subject.tsx';
 import { CommandExecutor } from '#runtime';
@@ -26,7 +26,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from '../../lots/pages/actions.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { renderForeseenRefusal } from '../../recorded-handovers/pages/foreseen-refusal.tsx';
 import { ArrivalPage } from './arrival.page.tsx';
 import { RequestMaterialPage } from './asking.page.tsx';
@@ -44,6 +44,8 @@ import { HandoversPage } from './overview.page.tsx';
 import { loadHandoversOverview } from './overview.ts';
 import { RecordPage } from './record.page.tsx';
 import { formatSaleName } from '../../trade/pages/wording.ts';
+import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
+import { RecordHandover } from '../../recorded-handovers/recorded-handover.commands.ts';
 
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
 async function loadHandoverPageData(visit: Visit) {
@@ -56,7 +58,7 @@ async function loadHandoverPageData(visit: Visit) {
     tables,
     governance,
     loans,
-    refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
+    refusal: await loadRuleRefusal(visit),
   };
 }
 
@@ -117,8 +119,12 @@ export class HandoverPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const offer = toOfferCommand(visit, filled);
+    const to = await this.adding.resolveRecipient(visit, acting, filled);
+    // What has already gone to somebody without an account needs no answer, and is judged on its own day.
+    const hasGone = offer.occurredAt && !offer.request && isRecordedOnBehalf(visit, filled.to, to);
+    const { expiresAt: _, ...handover } = offer;
     return this.forms.carryOut(
-      Object.assign(offer, { to: await this.adding.resolveRecipient(visit, acting, filled) }),
+      hasGone ? Object.assign(new RecordHandover(), handover, { to }) : Object.assign(offer, { to }),
       acting,
       (done) => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`,
     );

@@ -8,8 +8,9 @@ import type { LotActionData } from '../../lots/pages/actions.ts';
 import { OfferLotForm } from '../../lots/pages/actions.page.tsx';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice, RefusedByRulePage } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestedMaterial } from '../../lots/pages/requests.ts';
+import { IfHandoverLeft } from '../../breaches/pages/already-left.tsx';
 import { suggestNextLoad, RequestedLoads } from './requested-loads.tsx';
 
 interface OfferPageProps {
@@ -44,6 +45,30 @@ export function OfferPage({ visit, tables, row, actions, request, refusal, fores
   const { materials } = visit.words;
   const { offer } = visit.words.custody.handovers;
   const question = describeEarlierOffer(visit, tables);
+  const form = (
+    <div class="lead near">
+      {actions && (
+        <OfferLotForm
+          visit={visit}
+          row={row}
+          actions={actions}
+          foreseen={foreseen}
+          {...(request && suggestNextLoad({ visit, tables, request }, row))}
+        />
+      )}
+      {request && <RequestedLoads visit={visit} tables={tables} request={request} />}
+    </div>
+  );
+  if (refusal)
+    return (
+      <RefusedByRulePage
+        visit={visit}
+        refusal={refusal}
+        lead={<IfHandoverLeft visit={visit} refusal={refusal} lot={row} />}
+      >
+        <div class="handover">{form}</div>
+      </RefusedByRulePage>
+    );
   return (
     <div class="handover">
       <p class="when">
@@ -65,18 +90,7 @@ export function OfferPage({ visit, tables, row, actions, request, refusal, fores
       ) : (
         <RefusalNotice visit={visit} refusal={refusal} labels={{ amount: offer.amount, when: offer.when }} />
       )}
-      <div class="lead near">
-        {actions && (
-          <OfferLotForm
-            visit={visit}
-            row={row}
-            actions={actions}
-            foreseen={foreseen}
-            {...(request && suggestNextLoad({ visit, tables, request }, row))}
-          />
-        )}
-        {request && <RequestedLoads visit={visit} tables={tables} request={request} />}
-      </div>
+      {form}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // The request body that a keeper's phone sends for one yard entry: an intake, an offer or an acceptance.
 import { PickType } from '@nestjs/mapped-types';
-import { ArrayMaxSize, IsArray, IsBoolean, IsObject, IsUUID } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsObject, IsUUID, IsString } from 'class-validator';
 import { OpenMatter } from '../intake.commands.ts';
 import { IsText, Optional } from '#validation';
 import type { Draft } from './screens/index.ts';
@@ -52,6 +52,14 @@ export class SentEntry
   @Optional()
   @IsBoolean()
   readonly hasMoved?: boolean;
+
+  @Optional()
+  @IsText(40)
+  readonly leftWhen?: string;
+
+  @Optional()
+  @IsString()
+  readonly explanation?: string;
 
   @IsObject()
   readonly body!: Readonly<Record<string, unknown>>;

@@ -10,6 +10,7 @@ import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { MatterPage, MattersPage } from './matters.page.tsx';
 import { listTares, TaresPage } from './tares.page.tsx';
 import { YardMembersOnlyNotice } from './yard.page.tsx';
@@ -59,7 +60,9 @@ export class YardListPages {
   async matters(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.intake.matters;
     const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustodyView)]);
-    const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : YardMembersOnlyNotice({ visit, title });
+    const main = visit.viewer.member
+      ? MattersPage({ visit, yard, tables, sources: await loadBreachSources(visit) })
+      : YardMembersOnlyNotice({ visit, title });
     return this.pages.show(visit, { title, main });
   }
 

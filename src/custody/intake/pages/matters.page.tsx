@@ -9,6 +9,9 @@ import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { MAX_LISTED, mayManageYard } from './yard.queries.ts';
 import { Headline } from '#web/kit/headline.tsx';
+import { listBreaches } from '../../breaches/breaches.queries.ts';
+import { BreachList } from '../../breaches/pages/lists.tsx';
+import type { PageSources } from '../../breaches/pages/sources.ts';
 
 interface MatterPageProps {
   readonly visit: Visit;
@@ -25,11 +28,17 @@ function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly m
   );
 }
 
-export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard: YardTables }) {
+export function MattersPage({
+  yard,
+  sources,
+  ...seen
+}: MatterPageProps & { readonly yard: YardTables; readonly sources: PageSources }) {
   const { visit } = seen;
   const { matters: words, back } = visit.words.custody.intake;
   const open = yard.matter.list({ where: { state: 'open' }, limit: MAX_LISTED }).rows;
   const resolved = yard.matter.list({ where: { state: 'resolved' }, order: 'newest' }).rows;
+  const reports = listBreaches(sources, { state: 'waiting', limit: MAX_LISTED }).rows;
+  const count = open.length + reports.length;
   const renderMatterRow = (matter: MatterRow) => (
     <li>
       <MaterialSwatch code={matter.material} />
@@ -44,15 +53,25 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
       <a class="back" href="/yard">
         {back}
       </a>
-      <Headline detail={open.length === 0 ? words.none : words.waiting({ count: open.length })}>
+      <Headline detail={count === 0 ? words.none : words.waiting({ count })}>
         <b>{words.title}</b>
       </Headline>
+      {reports.length > 0 && (
+        <section>
+          <BreachList sources={sources} rows={reports} />
+        </section>
+      )}
       {open.length > 0 && <ul class="yard-rows">{open.map(renderMatterRow)}</ul>}
       {resolved.length > 0 && (
         <>
           <h2>{words.resolved}</h2>
           <ul class="yard-rows">{resolved.map(renderMatterRow)}</ul>
         </>
+      )}
+      {sources.breaches.breach.count() > reports.length && (
+        <p class="foot">
+          <a href={visit.to('/breaches')}>{visit.words.custody.breaches.all}</a>
+        </p>
       )}
     </div>
   );

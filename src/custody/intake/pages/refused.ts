@@ -1,23 +1,17 @@
 // Explains why a yard entry was not recorded: the protocols that refused it, or the question it is waiting on.
-import { mandatesView, protocolStatusView } from '#governance';
+import { renderToString } from 'preact-render-to-string';
 import type { Instant, Quantity, Rejection } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { explainRuleRefusal, type RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import type { CountQuestion, RefusingRule } from './screens/index.ts';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { RefusalGrounds } from '../../enforcement/pages/refusal.page.tsx';
+import type { CountQuestion, RefusalShown } from './screens/index.ts';
 
-export const loadRuleRefusal = async (visit: Visit, rejection?: Rejection): Promise<RefusalExplained | undefined> =>
-  rejection &&
-  explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView), rejection);
-
-export function listRefusingRules(visit: Visit, refusal: RefusalExplained | undefined): RefusingRule[] {
-  const { refused } = visit.words.materials;
-  return (refusal?.rules ?? []).map(({ title, heading, href, decided, vote }) => ({
-    name: heading,
-    decided,
-    link: vote ? { href: `/proposals/${vote.key}`, text: refused.vote } : { href, text: title },
-  }));
-}
+/** The yard's script shows the same grounds as the other forms' refusal page. */
+export const toRefusalShown = (visit: Visit, refusal: RefusalExplained): RefusalShown => ({
+  title: refusal.title,
+  grounds: renderToString(RefusalGrounds({ visit, refusal })),
+});
 
 export function stockCountQuestionOf(
   visit: Visit,

@@ -22,12 +22,13 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { SentEntry } from './entry.form.ts';
-import { processEntry, recordEntry, type RecordingContext } from './entry.ts';
-import { loadRuleRefusal } from './refused.ts';
+import { processEntry } from './outcome.ts';
+import { recordEntry, type RecordingContext } from './entry.ts';
 import { checkIntake, createYardFormats, type EntryResult } from './screens/index.ts';
 import { YardMembersOnlyNotice, YardPage, type ScreenName } from './yard.page.tsx';
 import { loadYard } from './yard.queries.ts';
 import { describeNamesPage } from '#community/phones/pages/names.page.tsx';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 
 @Controller()
 export class YardPages {
@@ -119,7 +120,7 @@ export class YardPages {
     const script = visit.refused
       ? {}
       : { scripts: [`yard-${visit.say.language}`, 'alarm-copy'], refreshesItself: true };
-    const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit, visit.refused?.rejection) });
+    const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit) });
     return this.pages.show(visit, { title, main, manifest: 'yard', ...script });
   }
 }

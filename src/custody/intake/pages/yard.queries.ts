@@ -37,6 +37,7 @@ import {
   type YardRequest,
 } from './screens/index.ts';
 import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
+import { breachesView } from '../../breaches/breaches.view.ts';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -250,7 +251,8 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     offers: listOpenOffers(visit, tables, { viewer, people, governance, now }, tended).map(addHoldReason),
     requests: listOpenRequests(visit, tables, tended),
     corrected: await readCorrectedLoadAmounts(visit),
-    openMatters: yard.matter.count({ state: 'open' }),
+    openMatters:
+      yard.matter.count({ state: 'open' }) + (await visit.read(breachesView)).breach.count({ state: 'waiting' }),
     photos: {
       limit: visit.evidenceLimit,
       tooLarge: words.form.file.tooLarge({ size: formatFileSize(visit, visit.evidenceLimit) }),

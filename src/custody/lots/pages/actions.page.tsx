@@ -114,10 +114,10 @@ export function RecipientField({
           <label for="to">{words.to}</label>
           <select class="f" id="to" name="to" required>
             <option value="">{words.choose}</option>
-            {recipients?.groups.map(({ label, isClosed, recipients: some }) => (
+            {recipients?.groups.map(({ label, recipients: some }) => (
               <optgroup label={label}>
                 {some.map(({ id, name }) => (
-                  <option value={id} disabled={isClosed} selected={id === chosen}>
+                  <option value={id} selected={id === chosen}>
                     {name}
                   </option>
                 ))}

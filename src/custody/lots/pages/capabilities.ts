@@ -19,11 +19,13 @@ import { ledgerParts } from '../../ledger/pages/stock-parts.ts';
 import { namesParts } from '../../names/pages/stock-parts.ts';
 import { reportsParts } from '../../limits/pages/stock-parts.tsx';
 import { tradeParts } from '../../trade/pages/stock-parts.tsx';
+import { breachParts } from '../../breaches/pages/stock-parts.ts';
 
 const ALL = [
   loansParts,
   recordedHandoverParts,
   tradeParts,
+  breachParts,
   intakeParts,
   correctionsParts,
   broughtParts,

@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './actions.ts';
 import { RequestLotSection } from './actions.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { RefusalNotice, RefusedByRulePage } from '../../enforcement/pages/refusal.page.tsx';
 
 export interface PublicLotPageProps {
   readonly visit: Visit;
@@ -22,17 +22,20 @@ export function PublicLotPage({ visit, lot, told, actions, refusal }: PublicLotP
   const { materials } = visit.words;
   const name = community?.name ?? '';
   const holder = visit.nameOf(told.custodian);
+  const form = actions && <RequestLotSection visit={visit} lot={lot} actions={actions} />;
+  if (refusal)
+    return (
+      <RefusedByRulePage visit={visit} refusal={refusal}>
+        {form}
+      </RefusedByRulePage>
+    );
   return (
     <>
       <Headline detail={materials.told.holder({ holder: holder === name ? undefined : holder, community: name })}>
         <Phrase of={materials.told.title({ owner: visit.nameOf(told.owner), community: name })} />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
-      {actions && (
-        <div class="lead slim">
-          <RequestLotSection visit={visit} lot={lot} actions={actions} />
-        </div>
-      )}
+      {form && <div class="lead slim">{form}</div>}
     </>
   );
 }

@@ -16,7 +16,6 @@ interface Recipient {
 export interface Recipients {
   readonly groups: readonly {
     readonly label: string;
-    readonly isClosed?: true;
     readonly isMembers?: true;
     readonly recipients: readonly Recipient[];
   }[];
@@ -59,7 +58,6 @@ export async function listRecipients(
     { label: offer.members, isMembers: true as const, recipients: sortedWithoutCustodian(members) },
     ...[...new Set(closed.values())].map((title) => ({
       label: offer.closed({ title }),
-      isClosed: true as const,
       recipients: sortedWithoutCustodian(parties.filter(({ id }) => closed.get(id) === title)),
     })),
     { label: refused.expelled.group, recipients: sortedWithoutCustodian(listExpelledParties(visit)) },

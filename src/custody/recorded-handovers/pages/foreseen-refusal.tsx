@@ -3,17 +3,18 @@
 import type { VNode } from 'preact';
 import { ANY_OUTSIDER, custodyRejections, type LotRow } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
-import { defined, isUuid, quantity, UNITS } from '#kernel';
+import { defined, isUuid, quantity, UNITS, instantOf } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
+import { parseLocalTime } from '#web/formats.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeRefusal } from '../foreseen-refusal.ts';
-import { privateBuyersPartyId } from './handover-options.ts';
+import { privateBuyersPartyId, isCommunityOrFacility, isKeeper, isRecordedOnBehalf } from './handover-options.ts';
 
 async function findChosenRecipient(visit: Visit): Promise<string | undefined> {
   const { to, newParty = '' } = visit.query;
@@ -34,13 +35,23 @@ function readPlannedHandover(visit: Visit, to: string, { row, fields: query }: P
   const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
   const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
   const part = amount === undefined ? undefined : quantity(amount, unit);
-  return { lot: row.key, to, passes, now, ...defined({ quantity: part, purpose: query['purpose'] || undefined }) };
+  const typedTime = isKeeper(visit) ? parseLocalTime(visit.query['when'] ?? '', say.timeZone) : undefined;
+  const leftAt = typedTime === undefined ? undefined : instantOf(typedTime);
+  return {
+    lot: row.key,
+    to,
+    passes,
+    now,
+    ...defined({ quantity: part, leftAt, purpose: query['purpose'] || undefined }),
+  };
 }
 
-/** Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record. */
-async function explainForeseenRefusal(visit: Visit, lines: readonly PlannedLine[], executor: CommandExecutor) {
-  const to = visit.viewer.member ? await findChosenRecipient(visit) : undefined;
-  if (to === undefined) return undefined;
+async function explainForeseenRefusal(
+  visit: Visit,
+  to: string,
+  lines: readonly PlannedLine[],
+  executor: CommandExecutor,
+) {
   const planned = lines.map((line) => readPlannedHandover(visit, to, line));
   const refusals = planned.flatMap((one) => foreseeRefusal(one, executor.folds) ?? []);
   // An expelled party is refused even before a lot is chosen.
@@ -57,7 +68,12 @@ export async function renderForeseenRefusal(
   lines: readonly PlannedLine[],
   executor: CommandExecutor,
 ): Promise<VNode> {
-  const refusal = await explainForeseenRefusal(visit, lines, executor);
+  // Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record.
+  const to = visit.viewer.member ? await findChosenRecipient(visit) : undefined;
+  const refusal = to === undefined ? undefined : await explainForeseenRefusal(visit, to, lines, executor);
+  const mayReport =
+    isRecordedOnBehalf(visit, visit.query['to'] ?? '', to) &&
+    lines.every(({ row }) => isCommunityOrFacility(visit, row.owner));
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">
@@ -74,6 +90,7 @@ export async function renderForeseenRefusal(
               {heading}. {says.join(' ')}
             </p>
           ))}
+          {mayReport && <p>{visit.words.custody.breaches.sendAnyway}</p>}
         </div>
       )}
     </div>

@@ -6,6 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import type { CountRow } from '../../counts/counts.queries.ts';
 import { isKeeper, listBuyers } from '../../recorded-handovers/pages/handover-options.ts';
 import type { SaleLine, SaleShown } from '../sales.queries.ts';
+import { toFieldsOfReport } from '../../breaches/pages/already-left.tsx';
 import { toFieldValue } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isCancelled, isOnOffer } from './lines.tsx';
@@ -82,7 +83,11 @@ export function Cancellation(props: Props) {
 }
 
 /** The form for selling takes one currency, so a price in another is left empty. */
-function toLineFields(visit: Visit, { lot, price }: SaleLine, currency: string | undefined) {
+export function toLineFields(
+  visit: Visit,
+  { lot, price }: { readonly lot: string; readonly price?: SaleLine['price'] },
+  currency: string | undefined,
+) {
   const fits = price && (price.currency ?? currency) === currency;
   return [
     [fieldOf(lot, 'chosen'), 'on'],
@@ -92,7 +97,7 @@ function toLineFields(visit: Visit, { lot, price }: SaleLine, currency: string |
 }
 
 /** Opens the form for selling, with the lines that can still be sold. It is posted, to keep prices out of the address. */
-export function EnterAgainButton({ visit, custody, lines: all }: SaleProps) {
+export function EnterAgainButton({ visit, custody, breach, lines: all }: SaleProps) {
   const lines = all.filter(isCancelled).filter(({ lot, owner }) => {
     const row = custody.lot.get(lot);
     return row?.owner === owner && listBuyers(visit, row);
@@ -103,10 +108,12 @@ export function EnterAgainButton({ visit, custody, lines: all }: SaleProps) {
   const values = {
     when: visit.say.local(arrivedAt ?? settledAt ?? visit.now),
     ...(currency && { currency }),
+    // Going through the refusal again would leave the first blocked offer counting as one.
+    ...(breach?.isReported && toFieldsOfReport(visit, breach)),
     ...Object.fromEntries(lines.flatMap((line) => toLineFields(visit, line, currency))),
   };
   return (
-    <ActionButton action="/sales/new" values={values}>
+    <ActionButton action={breach?.isReported ? '/breaches/new' : '/sales/new'} values={values}>
       {visit.words.custody.trade.cancel.again}
     </ActionButton>
   );

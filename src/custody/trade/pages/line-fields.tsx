@@ -176,12 +176,18 @@ interface RefusalProps {
   readonly lines: readonly Pick<PricedLine, 'lot' | 'material'>[];
 }
 
+export function RefusedLine({ visit, refusal, lines }: RefusalProps) {
+  const refused = lines.find(({ lot }) => lot === visit.refused?.rejection.details['lot']);
+  if (!refused || refusal?.isExpulsion) return null;
+  const line = { material: materialNameOf(visit, refused), lot: formatLotName(visit, refused.lot) };
+  return <p class="err">{visit.words.custody.trade.refusedLine(line)}</p>;
+}
+
 /** Says why a form was not recorded, and for which line. The form with prices must have the id `priced`. */
 export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
   const { name, details = {} } = visit.refused?.rejection ?? {};
-  const { trade, sales } = visit.words.custody;
+  const { trade, sales, intake } = visit.words.custody;
   if (name === 'FigureInDoubt') return <FigureCheck visit={visit} {...(details as unknown as FiguresToCheck)} />;
-  const refused = lines.find(({ lot }) => lot === details['lot']);
   const ofLines = lines.flatMap((line) =>
     (['amount', 'price', 'per'] as const).map((field) => [fieldOf(line.lot, field), materialNameOf(visit, line)]),
   );
@@ -192,14 +198,11 @@ export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
     when: sales.when,
     currency: trade.columns.currency,
     reason: trade.cancel.why,
+    explanation: intake.left.why,
   };
   return (
     <>
-      {refused && !refusal?.isExpulsion && (
-        <p class="err">
-          {trade.refusedLine({ material: materialNameOf(visit, refused), lot: formatLotName(visit, refused.lot) })}
-        </p>
-      )}
+      <RefusedLine visit={visit} refusal={refusal} lines={lines} />
       <RefusalNotice visit={visit} refusal={refusal} labels={{ ...labels, ...Object.fromEntries(ofLines) }} />
     </>
   );

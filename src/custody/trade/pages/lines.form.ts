@@ -1,17 +1,20 @@
 // Reads the lines of the forms for selling, accepting and correcting. A line's fields are named `lines.<lot>.<field>`.
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsObject, IsString, IsUUID } from 'class-validator';
-import { malformedField } from '#http';
-import { defined, type Quantity, type Unit } from '#kernel';
+import { malformedField, notFound } from '#http';
+import { defined, quantityOf, type Quantity, type Unit } from '#kernel';
 import { Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
+import { lotById, materialCustodyView } from '#custody';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
 import { basesFor, CURRENCIES, PRICE_AMOUNT, valueAt, type Price } from '../price.ts';
 import { tradeRejections } from '../rejections.ts';
 import type { SalesTables } from '../sales.queries.ts';
 import { lastPriceKey, salesView } from '../sales.view.ts';
+import { MAX_LINES } from '../sale.events.ts';
 import { CheckedFigures } from './checked.form.ts';
 
 class FilledLines extends CheckedFigures {
@@ -65,7 +68,7 @@ export function parseLineAmount(visit: Visit, lot: string, unit: Unit): Quantity
 }
 
 /** @throws Rejection MalformedRequest */
-export function parseLinePrice(visit: Visit, lot: string, unit: Unit): Price | undefined {
+function parseLinePrice(visit: Visit, lot: string, unit: Unit): Price | undefined {
   const typed = typedOnLine(visit, lot, 'price');
   if (typed === undefined) return undefined;
   const amount = parseAmount(typed, visit.say.language);
@@ -115,6 +118,28 @@ export async function assertFiguresChecked(visit: Visit, all: readonly PricedLin
   const checked = String(lines.map((line) => [line.lot, ...typed(line)].join(' ')).toSorted());
   if (lines.length > 0 && checked !== typedIn(visit, 'checked'))
     throw tradeRejections.FigureInDoubt({ lines, checked } satisfies FiguresToCheck);
+}
+
+/** The ticked lots, their lines and the time. @throws Rejection if one is malformed or in doubt */
+export async function parseSale(visit: Visit, filled: FilledSale) {
+  const tables = await visit.read(materialCustodyView);
+  const rows = listChosenLots(visit).map((id) => lotById(tables, visit.viewer, id) ?? notFound('lot', id));
+  if (rows.length === 0) throw tradeRejections.NoLineChosen();
+  if (rows.length > MAX_LINES) throw tradeRejections.TooManyLines();
+  const lines = rows.map(({ key: lot, unit }) => ({
+    lot,
+    ...defined({
+      quantity: parseLineAmount(visit, lot, unit),
+      price: parseLinePrice(visit, lot, unit),
+      purpose: typedOnLine(visit, lot, 'purpose'),
+    }),
+  }));
+  const occurredAt = parseTypedTime(visit, filled.when);
+  await assertFiguresChecked(
+    visit,
+    rows.map((row, index) => ({ lot: row.key, material: row.material, quantity: quantityOf(row), ...lines[index] })),
+  );
+  return { rows, lines, occurredAt };
 }
 
 /** Only a price that was edited is sent. So a form that has been open for a while does not undo another's change. */

@@ -21,6 +21,7 @@ import { WeightsForm } from './weights.tsx';
 import { dealOf, formatMoney, formatSaleName, nameLine } from './wording.ts';
 import { hasNoAccount } from '#custody';
 import { mayInviteRepresentative } from '#community/parties/pages/parties.ts';
+import { BreachMark } from '../../breaches/pages/verdict.tsx';
 
 function SaleHeadline(props: SaleProps) {
   const { visit, custody, sale, to, lines, cancellation } = props;
@@ -119,6 +120,7 @@ export function SalePage({ refusal, ...props }: Props) {
       <p class="when">{formatSaleName(visit, sale)}</p>
       <SaleHeadline {...props} />
       <LinesRefusal visit={visit} refusal={refusal} lines={lines} />
+      <BreachMark {...props} />
       <WaitingCorrection {...props} />
       <Cancellation {...props} />
       <Lines {...props} />

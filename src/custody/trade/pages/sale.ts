@@ -6,6 +6,8 @@ import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
 import { saleById } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
+import { findBreachOfSale } from '../../breaches/breaches.queries.ts';
+import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { isSold } from './lines.tsx';
 
 /** @throws Rejection NotFound */
@@ -16,6 +18,7 @@ export async function loadSale(visit: Visit) {
   return {
     visit,
     sales,
+    breach: findBreachOfSale(await loadBreachSources(visit), id),
     custody: await visit.read(materialCustodyView),
     governance: await visit.read(protocolStatusView),
     ...(saleById(sales, visit.viewer, id) ?? notFound('sale', id)),

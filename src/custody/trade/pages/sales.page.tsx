@@ -84,7 +84,7 @@ function Buyers({ visit, filter, byBuyer }: Pick<Props, 'visit' | 'filter'> & Pi
 
 function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: readonly SaleLine[] }) {
   const { say } = visit;
-  const { trade, handovers } = visit.words.custody;
+  const { trade, handovers, breaches } = visit.words.custody;
   const [last] = lines;
   if (!last) return null;
   const href = visit.to(`/sales/${last.sale}`);
@@ -109,8 +109,15 @@ function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: 
       </ListItem>
     );
   }
+  const detail = (
+    <>
+      {goods}
+      {last.enteredOn > last.day && ` · ${breaches.enteredOn({ day: say.day(say.noonOn(last.enteredOn)) })}`}{' '}
+      {lines.some(({ broke }) => broke.length > 0) && <Badge tone="alarm">{breaches.labels.breach}</Badge>}
+    </>
+  );
   return (
-    <ListItem href={href} title={title} detail={goods}>
+    <ListItem href={href} title={title} detail={detail}>
       <span>{formatMoney(visit, ...sumValues(lines)) || trade.price[dealOf(lines) === 'given' ? 'gift' : 'none']}</span>
     </ListItem>
   );

@@ -1,12 +1,11 @@
 // Routes of the form for selling. It opens empty, or from a lot's page with that lot chosen.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { lotById, materialCustodyView, type LotRow } from '#custody';
-import { Acting, Command, ForLinkedPersons, notFound, SeeOther, toValidatedCommand, type Html } from '#http';
-import { defined, quantityOf } from '#kernel';
+import type { LotRow } from '#custody';
+import { Acting, Command, ForLinkedPersons, SeeOther, toValidatedCommand, type Html } from '#http';
+import { defined } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
-import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -16,17 +15,8 @@ import { refuseIfOnHold } from '../../lots/pages/refused-buyers.ts';
 import { renderForeseenRefusal } from '../../recorded-handovers/pages/foreseen-refusal.tsx';
 import { handedOverLotPath, loadRequestedLot } from '../../recorded-handovers/pages/return.controller.ts';
 import { FilledLotSale, parseLoadFields } from '../../recorded-handovers/pages/handover.form.ts';
-import { tradeRejections } from '../rejections.ts';
-import { MAX_LINES } from '../sale.events.ts';
 import { Sell } from '../trade.commands.ts';
-import {
-  assertFiguresChecked,
-  FilledSale,
-  listChosenLots,
-  parseLineAmount,
-  parseLinePrice,
-  typedOnLine,
-} from './lines.form.ts';
+import { FilledSale, typedOnLine, parseSale } from './lines.form.ts';
 import { SellPage } from './sell.page.tsx';
 import { loadSellForm } from './sell.ts';
 
@@ -64,23 +54,7 @@ export class SellPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const tables = await visit.read(materialCustodyView);
-    const rows = listChosenLots(visit).map((id) => lotById(tables, visit.viewer, id) ?? notFound('lot', id));
-    if (rows.length === 0) throw tradeRejections.NoLineChosen();
-    if (rows.length > MAX_LINES) throw tradeRejections.TooManyLines();
-    const lines = rows.map(({ key: lot, unit }) => ({
-      lot,
-      ...defined({
-        quantity: parseLineAmount(visit, lot, unit),
-        price: parseLinePrice(visit, lot, unit),
-        purpose: typedOnLine(visit, lot, 'purpose'),
-      }),
-    }));
-    const occurredAt = parseTypedTime(visit, filled.when);
-    await assertFiguresChecked(
-      visit,
-      rows.map((row, index) => ({ lot: row.key, material: row.material, quantity: quantityOf(row), ...lines[index] })),
-    );
+    const { rows, lines, occurredAt } = await parseSale(visit, filled);
     const to = await this.resolveBuyer(visit, acting, filled, rows);
     const command = await toValidatedCommand(Sell, { to, lines, ...defined({ occurredAt }) });
     return this.forms.carryOut(command, acting, ({ id }) => `/sales/${id}`);

@@ -14,13 +14,15 @@ import { allocationPurposesFor } from '../../lots/pages/actions.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
 import { lastPriceKey } from '../sales.view.ts';
+import { RefusedByRulePage } from '../../enforcement/pages/refusal.page.tsx';
+import { IfSaleLeft } from '../../breaches/pages/already-left.tsx';
 import { findUsualCurrency } from './currencies.ts';
-import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields } from './line-fields.tsx';
+import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields, RefusedLine } from './line-fields.tsx';
 import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';
 import type { SellForm } from './sell.ts';
 import { formatPrice, materialNameOf } from './wording.ts';
 
-function BuyerField({ visit, buyers, members }: SellForm) {
+export function BuyerField({ visit, buyers, members }: SellForm) {
   const { sale: words } = visit.words.custody.sales;
   const listed = (buyers?.listed ?? []).map(
     ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount({ name })] as const,
@@ -82,7 +84,8 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   );
 }
 
-function Lots(form: SellForm) {
+/** `searchAt` is the route that shows the form again, with the lots that a search finds. */
+export function Lots({ searchAt, ...form }: SellForm & { readonly searchAt: string }) {
   const { visit, start, chosen, others, hasMore } = form;
   const { sell: words } = visit.words.custody.trade;
   const search = typedIn(visit, 'search');
@@ -98,7 +101,7 @@ function Lots(form: SellForm) {
             value={search}
             autofocus={Boolean(search) && !visit.refused}
           />
-          <button class="btn line" formaction="/sales/new" formnovalidate>
+          <button class="btn line" formaction={searchAt} formnovalidate>
             {visit.words.materials.offer.find}
           </button>
         </div>
@@ -132,37 +135,50 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
   const { sales, trade } = visit.words.custody;
   const { act, note } = buyers?.isOpenToAll ? sales.sale : visit.words.materials.offer;
   const hasLots = hasMore || chosen.length + others.length > 0;
+  const lines = chosen.map(({ key, material }) => ({ lot: key, material }));
+  const fields = buyers && hasLots && !onHold && (
+    // After Back, a browser would restore the ticks but not the amounts, and the next tap would sell whole lots.
+    <PostForm id="priced" action="/sales" autocomplete="off" data-foreseen="/sales/new">
+      <BuyerField {...form} />
+      {foreseen}
+      <Lots {...form} searchAt="/sales/new" />
+      <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
+      {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={findUsualCurrency(form.sales)} />}
+      <p class="consequence">{note}</p>
+      <div class="acts">
+        <button class="btn">{act}</button>
+        <a href={start ? `/lots/${start.key}` : '/transfers'}>{visit.words.form.cancel}</a>
+      </div>
+    </PostForm>
+  );
+  if (refusal)
+    return (
+      <RefusedByRulePage
+        visit={visit}
+        refusal={refusal}
+        lead={
+          <>
+            {lines.length > 1 && <RefusedLine visit={visit} refusal={refusal} lines={lines} />}
+            <IfSaleLeft visit={visit} refusal={refusal} lots={chosen} />
+          </>
+        }
+      >
+        <div class="selling">{fields}</div>
+      </RefusedByRulePage>
+    );
   return (
     <div class="slim selling">
       <h1>
         <b>{sales.sale.title}</b>
       </h1>
-      <LinesRefusal
-        visit={visit}
-        refusal={refusal}
-        lines={chosen.map(({ key, material }) => ({ lot: key, material }))}
-      />
+      <LinesRefusal visit={visit} refusal={refusal} lines={lines} />
       {onHold}
       {buyers && !hasLots && (
         <p class="big">
           {trade.sell.nothing} <a href="/lots">{visit.words.frame.tabs.stock}</a>
         </p>
       )}
-      {buyers && hasLots && !onHold && (
-        // After Back, a browser would restore the ticks but not the amounts, and the next tap would sell whole lots.
-        <PostForm id="priced" action="/sales" autocomplete="off" data-foreseen="/sales/new">
-          <BuyerField {...form} />
-          {foreseen}
-          <Lots {...form} />
-          <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
-          {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={findUsualCurrency(form.sales)} />}
-          <p class="consequence">{note}</p>
-          <div class="acts">
-            <button class="btn">{act}</button>
-            <a href={start ? `/lots/${start.key}` : '/transfers'}>{visit.words.form.cancel}</a>
-          </div>
-        </PostForm>
-      )}
+      {fields}
       {form.hasPacked && (
         <p>
           <a href="/containers">{trade.sell.packed}</a>

@@ -9,10 +9,10 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
-import { mandatesView, protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance';
 import { areManyMembers, listActiveParties, searchMembersWithSignIn, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { withRationsLeft } from '../../limits/pages/rations.ts';
 import { loadRefusedBuyerTest } from '../../lots/pages/refused-buyers.ts';
 import { isKeeper, isLotAvailable, listBuyers } from '../../recorded-handovers/pages/handover-options.ts';
@@ -58,7 +58,8 @@ export async function loadSellForm(visit: Visit, start?: LotRow) {
   const chosen = start && ticked.length === 0 ? [start] : ticked;
   // A ticked lot that somebody else has just sold must not take the form away.
   const first = chosen.find((lot) => listBuyers(visit, lot));
-  const buyers = listBuyers(visit, first ?? start, await loadRefusedBuyerTest(visit));
+  const isRefusedBuyer = await loadRefusedBuyerTest(visit);
+  const buyers = listBuyers(visit, first ?? start, (id) => id !== typedIn(visit, 'to') && isRefusedBuyer(id));
   const { found, hasMore } =
     isKeeper(visit) && buyers?.isOpenToAll ? await findLotsToSell(visit, tables) : { found: [], hasMore: false };
   return {
@@ -72,7 +73,7 @@ export async function loadSellForm(visit: Visit, start?: LotRow) {
     hasPacked: !start && (await visit.read(containersView)).packed.list({ limit: 1 }).rows.length > 0,
     buyers,
     members: buyers?.isOpenToAll ? await listMembersToSellTo(visit, first) : [],
-    refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
+    refusal: await loadRuleRefusal(visit),
   };
 }
 

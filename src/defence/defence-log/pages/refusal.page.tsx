@@ -16,6 +16,10 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { findPartySpokenFor } from '#history/cases';
 import { newCasePath } from '#history/cases/pages/subject.ts';
+import { type LotRow } from '#custody';
+import { convert } from '#kernel';
+import { formatExactNumber } from '#web/kit/amount.tsx';
+import { AlreadyLeftButton, mayReport, toFieldsOfHandover } from '#custody/breaches/pages/already-left.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -127,7 +131,28 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
   );
 }
 
-export function BlockedOfferPage({ visit, row, what, rules }: Props & { readonly row: DeniedOfferRow }) {
+interface BlockedOfferProps extends Props {
+  readonly row: DeniedOfferRow;
+  readonly lot: LotRow;
+  /** The id of the report that says that the material left all the same. */
+  readonly breach: string | undefined;
+}
+
+function IfItLeft({ visit, row, lot, breach }: BlockedOfferProps) {
+  const { noRefusal, see } = visit.words.custody.breaches;
+  if (breach)
+    return (
+      <p class="big">
+        {noRefusal} <a href={visit.to(`/breaches/${breach}`)}>{see}</a>
+      </p>
+    );
+  if (row.passes === 'custody' || !mayReport(visit, row.intendedReceiver, [lot])) return null;
+  const line = toFieldsOfHandover(row.lot, formatExactNumber(visit, convert(row, lot.unit).amount));
+  return <AlreadyLeftButton visit={visit} fields={{ ...line, to: row.intendedReceiver, attempts: row.key }} />;
+}
+
+export function BlockedOfferPage(props: BlockedOfferProps) {
+  const { visit, row, what, rules, breach } = props;
   const { defence } = visit.words;
   const offer = { name: visit.capitalisedName(row.actor), goods: what, receiver: visit.name(row.intendedReceiver) };
   const mayDispute =
@@ -136,7 +161,7 @@ export function BlockedOfferPage({ visit, row, what, rules }: Props & { readonly
     <More visit={visit}>
       <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>
       {mayDispute && <a href={newCasePath({ refusal: row.key })}>{visit.words.cases.dispute.refusal}</a>}
-      {mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />}
+      {mayWrite(visit) && !breach && <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />}
       <CaseFileLink visit={visit} kind="refusal" id={row.key} />
     </More>
   );
@@ -145,6 +170,7 @@ export function BlockedOfferPage({ visit, row, what, rules }: Props & { readonly
       <Headline detail={`${visit.say.moment(row.at)}: ${defence.blocked.offered(offer)}.`} actions={more}>
         <b>{defence.blocked.one}</b>
       </Headline>
+      <IfItLeft {...props} />
       {rules.map((rule) => (
         <RuleSection visit={visit} rule={rule} />
       ))}

@@ -144,11 +144,15 @@ export class RefusalPages {
   async offer(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const id = visit.params['attempt'] ?? '';
-    const row = findDeniedOffer(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('offer', id);
+    const defence = await visit.read(defenceLogView);
+    const custody = await visit.read(materialCustodyView);
+    const row = findDeniedOffer(defence, visit.viewer, id) ?? notFound('offer', id);
     const main = BlockedOfferPage({
       visit,
       row,
-      what: describeMaterialAmount(visit, await visit.read(materialCustodyView), row),
+      lot: custody.lot.require(row.lot),
+      breach: defence.reportedOffer.get(id)?.breach,
+      what: describeMaterialAmount(visit, custody, row),
       rules: await loadRulesOfRefusal(visit, id),
     });
     return this.pages.show(visit, { title: visit.words.defence.blocked.one, tab: 'handovers', main });

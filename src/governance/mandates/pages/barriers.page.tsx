@@ -1,4 +1,5 @@
 // The page of a barrier: what it blocks, until when, and how members can lift or ratify it.
+import type { VNode } from 'preact';
 import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { seesAllDecisions } from '#kernel';
@@ -47,8 +48,9 @@ export function describeBarrierState(visit: Visit, { state, until, liftedUntil }
 export function BarrierPage({
   barrier,
   mandates,
+  breaches,
   ...props
-}: Props & { readonly barrier: Barrier; readonly mandates: Mandates }) {
+}: Props & { readonly barrier: Barrier; readonly breaches: VNode | undefined; readonly mandates: Mandates }) {
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
   const { key, title, reasons, orderedBy, raisedAt, liftedBy, until } = barrier;
@@ -90,6 +92,7 @@ export function BarrierPage({
           )}
         </p>
       </section>
+      {breaches}
       {decisions.map((decision) => (
         <section>
           <p>

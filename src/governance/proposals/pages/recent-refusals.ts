@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
 import { defenceLogView, listDeniedOffers, listRefusedRequests } from '#defence/defence-log';
-import { recentPeriod, renderKeptLately } from '#defence/defence-log/pages/kept.tsx';
+import { recentPeriod, renderKeptLately, renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
 import { maySee, type Instant } from '#kernel';
 import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
@@ -59,3 +59,6 @@ export async function loadRecentRefusals(
     }));
   return { rows, summary: rows.length > 0 ? renderKeptLately(visit, defence, protocol) : undefined };
 }
+
+export const renderRefusalsSoFar = async (visit: Visit, protocol: string): Promise<VNode | undefined> =>
+  renderKeptSoFar(visit, await visit.read(defenceLogView), { protocol });

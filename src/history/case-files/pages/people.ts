@@ -1,6 +1,7 @@
 // Works out each person's role in a case file's entries, such as proposer, complainant or judge.
 import { isUuid, type Recorded } from '#kernel';
 import type { Words } from '#web/visit.ts';
+import type { KeeperEntry } from '#custody';
 
 type Part = keyof Words['caseFiles']['file']['parts'];
 
@@ -31,7 +32,9 @@ const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> =
 
 function listRolesInEvent({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
   const said: Readonly<Record<string, unknown>> = { ...(data as object), actor };
-  if (type === 'OfferAccepted' && said['entered']) return [[actor, 'recorded']];
+  const keeper = (said['entered'] as KeeperEntry | undefined)?.by;
+  if (type === 'CustodyOffered' && keeper) return [[keeper, 'offered']];
+  if (type === 'OfferAccepted' && keeper) return [[actor, 'recorded']];
   if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
   const found = PARTS[type];
   if (!found) return [];

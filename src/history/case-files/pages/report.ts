@@ -22,6 +22,7 @@ import { tellMeeting } from './meeting.ts';
 import { capitalise, CaseFileNames } from './names.ts';
 import { valueAt } from '#custody';
 import { describePrice } from '#custody/trade/pages/wording.ts';
+import { nameRules } from '#custody/breaches/pages/wording.ts';
 
 export interface Report {
   readonly title: string;
@@ -200,6 +201,8 @@ class CaseFileReportBuilder {
         }),
       this.summary.wording?.loans[transfer],
       outcome.states[state],
+      found.broke &&
+        this.all.custody.breaches.broke({ rules: nameRules({ say: this.say, words: this.all }, found.broke) }),
       arrived &&
         (firstRecorded
           ? outcome.corrected({ first: this.formatAmount(firstRecorded), last: this.formatAmount(arrived) })
@@ -217,12 +220,13 @@ class CaseFileReportBuilder {
     return { checked: [checked.handover, isOfferChecked && checked.offered], word: [!isOfferChecked && word.offered] };
   }
 
-  private describeRefusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
+  private describeRefusal({ party, material, quantity, grounds, isChecked, report }: RefusalFound): Lines {
     const { outcome, checked, word } = this.words;
     return {
       outcome: [
         outcome.refusal({ party: this.names.person(party), goods: this.describeMaterial(quantity, material) }),
         ...(this.summary.wording?.grounds ?? grounds),
+        report && this.all.custody.breaches.inCaseFile[report],
       ],
       checked: [isChecked && checked.refusal],
       word: [!isChecked && word.refusal],

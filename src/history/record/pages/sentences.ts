@@ -9,8 +9,8 @@
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
 // `{unsignedChange}` is a booking's change without its sign. `loanStep` says what a handover meant for a loan, and
 // `wentTo` who was handed a part that was split off. `isSale` marks a sale that a keeper recorded, and `{goods}` lists
-// a sale's lines.
-import { loansView, type LoanTables, type Price } from '#custody';
+// a sale's lines. `{broke}` names the rules that a breach broke.
+import { loansView, type LoanTables, type Price, type ForbiddingRule } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
@@ -22,6 +22,7 @@ import { loadThings, type Thing, type Things } from './things.ts';
 import { isSale } from '#custody/recorded-handovers/pages/handover-options.ts';
 import { describeGoods } from '#custody/trade/pages/offers.ts';
 import { formatPrice } from '#custody/trade/pages/wording.ts';
+import { nameRules } from '#custody/breaches/pages/wording.ts';
 
 export type DescribeEvent = (event: Recorded) => Sentence;
 
@@ -40,7 +41,7 @@ const LINK = /^\[(.+)\]\((.+)\)$/;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
-const CONFIRMED = ['CorrectionMade', 'SaleCorrected', 'SaleCancelled', 'PriceSet'];
+const CONFIRMED = ['CorrectionMade', 'SaleRecorded', 'SaleCorrected', 'SaleCancelled', 'PriceSet'];
 const WITH_REASON = ['QuantityBooked', 'SaleCancelled'];
 const LOTS = ['lot', 'part', 'into'];
 
@@ -92,13 +93,21 @@ class SentenceBuilder {
     const [first = '', ...rest] = this.fillTemplate(templates).filter((part) => part !== '');
     const name = this.lookups.names.displayName(actor);
     const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
-    const signed = CONFIRMED.includes(type) && 'proposedBy' in this.data ? record.confirmedBy : record.enteredBy;
+    const signed = this.isConfirmation() ? record.confirmedBy : record.enteredBy;
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
       ...(WITH_REASON.includes(type) && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
       ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
+  }
+
+  /** Whether the event names whose entry it is, and somebody else's command wrote it. */
+  private isConfirmation(): boolean {
+    const { type, actor } = this.event;
+    if (CONFIRMED.includes(type)) return 'proposedBy' in this.data;
+    const keeper = type === 'BreachRecorded' ? this.data['enteredBy'] : valueAt(this.data, 'entered_by');
+    return keeper !== undefined && keeper !== actor;
   }
 
   /** Uses the first template that can be filled in. If even the last one cannot, its gaps are marked. */
@@ -141,6 +150,7 @@ class SentenceBuilder {
         this.visit,
         (this.data['lines'] as Data[]).flatMap((line) => this.describeAmount(line) ?? []),
       );
+    if (name === 'broke') return nameRules(this.visit, this.data[name] as ForbiddingRule[]);
     if (name === 'price') return formatPrice(this.visit, this.data[name] as Price | undefined);
     if (name === 'unsignedChange')
       return isQuantity(this.data['change']) ? formatExactQuantity(this.visit, sizeOf(this.data['change'])) : undefined;

@@ -13,6 +13,7 @@ import {
 import { type NearNameQuestion, type Draft } from '../screens/index.ts';
 import { resolveLotId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
+import { AlreadyLeftForm } from './already-left.tsx';
 
 export interface OutboxProps extends Screen {
   readonly outbox: Outbox;
@@ -42,7 +43,7 @@ function describeStatus({
   if (isHeldUp(entry, outbox.entries)) return words.heldUp;
   if (status.state === 'sent') return words.sent;
   if (status.state === 'needs-second') return words.needsSecond;
-  if (status.state === 'open-matter') return [status.why, ...(status.rules ?? []).map(({ name }) => name)].join(' ');
+  if (status.state === 'open-matter') return status.why;
   const offer = status.state === 'recorded' ? yard.offers.find(({ transfer }) => transfer === status.id) : undefined;
   return offer && (offer.needsSecond ? words.needsSecond : words.notAccepted);
 }
@@ -50,7 +51,8 @@ function describeStatus({
 /** The URL of the lot or open matter that an entry created. Undefined while offline. */
 function recordHrefOf({ outbox, entry: { status, draft } }: EntryProps): string | undefined {
   if (outbox.connection !== 'online') return undefined;
-  if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
+  if (status.state === 'open-matter') return status.report ? `/breaches/${status.report}` : '/open-matters';
+  if (status.state !== 'recorded') return undefined;
   if (draft.kind === 'intake') return `/lots/${status.id}`;
   return `/lots/${status.went?.lot ?? resolveLotId(draft.lot ?? '', outbox.entries)}`;
 }
@@ -185,7 +187,7 @@ function RefusedEntryAlert(props: EntryProps) {
   const { say, outbox, commit, entry } = props;
   const { entries: words } = say.words;
   if (entry.status.state !== 'refused') return null;
-  const { why, question, doubt, rules = [] } = entry.status;
+  const { why, question, doubt, refusal, mayReport } = entry.status;
   if (doubt) return <NameDoubtQuestion {...props} doubt={doubt} why={why} />;
   if (question) return <StockCountQuestion {...props} question={question} why={why} />;
   return (
@@ -195,17 +197,12 @@ function RefusedEntryAlert(props: EntryProps) {
       </svg>
       <h2>{words.refused({ goods: say.what(entry.draft) })}</h2>
       <p>{describeEntry(props)}</p>
-      <p>{why}</p>
-      {rules.map(({ name, decided, link }) => (
-        <p>
-          <b>{name}</b>
-          <br />
-          {decided} <a href={link.href}>{link.text}</a>
-        </p>
-      ))}
+      {refusal ? <h3>{refusal.title}</h3> : <p>{why}</p>}
+      {mayReport && <AlreadyLeftForm {...props} />}
+      {refusal && <div class="barred" dangerouslySetInnerHTML={{ __html: refusal.grounds }} />}
       <div class="acts">
         <ButtonLink href={`/yard?entry=${entry.order}`}>{words.change}</ButtonLink>
-        {!entry.draft.hasMoved && (
+        {!entry.draft.hasMoved && !mayReport && (
           <button class="btn line" onClick={() => commit(() => outbox.resendAsMoved(entry))}>
             {words.hasMoved}
           </button>

@@ -117,13 +117,13 @@ export class Outbox {
   }
 
   /**
-   * Resends a refused entry, marked as material that has already moved. If the server refuses it again, it records an
-   * open matter instead of dropping it.
+   * Resends a refused entry, marked as material that has already moved. If the server refuses it again, it records a
+   * report or an open matter instead of dropping it.
    */
-  resendAsMoved({ order }: Entry): Promise<boolean> {
+  resendAsMoved({ order }: Entry, report?: Pick<Entry['draft'], 'leftWhen' | 'explanation'>): Promise<boolean> {
     return this.requeue(order, (stored) => ({
       ...stored,
-      draft: { ...stored.draft, hasMoved: true },
+      draft: { ...stored.draft, ...report, hasMoved: true },
       status: { state: 'waiting' },
     }));
   }

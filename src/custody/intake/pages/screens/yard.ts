@@ -136,8 +136,11 @@ export interface Draft {
   readonly meant?: string | undefined;
   /** The local date and time of the movement, if the entry is backdated. */
   readonly when?: string | undefined;
-  /** True if the material has already moved. A refusal is then recorded as an open matter. */
+  /** True if the material has already moved. A refusal is then recorded as a report or an open matter. */
   readonly hasMoved?: boolean | undefined;
+  /** The local time that the keeper gave for a report. `when` stays, so that the entry meets its first refusal again. */
+  readonly leftWhen?: string | undefined;
+  readonly explanation?: string | undefined;
   /** The command's other properties. */
   readonly body: Readonly<Record<string, unknown>>;
 }
@@ -148,11 +151,11 @@ export interface CheckResult {
   readonly draft: Draft | undefined;
 }
 
-/** A protocol that refused an entry, in the keeper's language. */
-export interface RefusingRule {
-  readonly name: string;
-  readonly decided: string;
-  readonly link: { readonly href: string; readonly text: string };
+/** A refusal by a rule, in the keeper's language. */
+export interface RefusalShown {
+  readonly title: string;
+  /** HTML that the server has escaped. */
+  readonly grounds: string;
 }
 
 /** Asks, in the keeper's language, whether a load was already in its heap at the last stock count. */
@@ -183,7 +186,11 @@ interface Recorded {
 interface Refused {
   readonly state: 'refused' | 'open-matter';
   readonly why: string;
-  readonly rules?: readonly RefusingRule[];
+  readonly refusal?: RefusalShown;
+  /** Whether it can become a report, if the material has left. */
+  readonly mayReport?: boolean;
+  /** The id of the report that it became. */
+  readonly report?: string;
   /** A question that the keeper must answer before the entry can be recorded. */
   readonly question?: CountQuestion;
   readonly doubt?: NearNameQuestion;

@@ -1,0 +1,63 @@
+// What bound an outsider at an earlier time. The charter's own fold forgets a protocol or a barrier once it has ended.
+import { instantOf, type Fold, type Instant } from '#kernel';
+import type { Barrier } from './barrier.ts';
+import type { CharterEvent } from './charter.events.ts';
+import { charter, type Charter, type ProtocolInForce } from './charter.ts';
+
+/** One version of a rule, and when it was in the charter. */
+interface Version<R> {
+  readonly rule: R;
+  readonly from: Instant;
+  readonly to?: Instant;
+}
+
+interface CharterHistory {
+  readonly present: Charter;
+  readonly protocols: readonly Version<ProtocolInForce>[];
+  readonly barriers: readonly Version<Barrier>[];
+}
+
+/** The charter's fold keeps the very object of a rule that an event leaves alone. */
+function updateVersions<R>(versions: readonly Version<R>[], rules: readonly R[], at: Instant): Version<R>[] {
+  const open = new Set(versions.flatMap(({ rule, to }) => (to === undefined ? [rule] : [])));
+  return [
+    ...versions.map((one) => (one.to === undefined && !rules.includes(one.rule) ? { ...one, to: at } : one)),
+    ...rules.filter((rule) => !open.has(rule)).map((rule) => ({ rule, from: at })),
+  ];
+}
+
+export const charterHistory: Fold<CharterEvent, CharterHistory> = {
+  name: 'charter-history',
+  initial: { present: charter.initial, protocols: [], barriers: [] },
+  evolve(state, event) {
+    const present = charter.evolve(state.present, event);
+    if (present.status === 'absent') return state;
+    const at = instantOf(event.time);
+    return {
+      present,
+      protocols: updateVersions(state.protocols, present.protocols, at),
+      barriers: updateVersions(state.barriers, present.barriers, at),
+    };
+  },
+};
+
+/**
+ * The charter with the barriers and `untouchable` clauses of an earlier time. Other clauses depend on state that is not
+ * kept, such as who held which role. A protocol's `until` is when that version ended.
+ */
+export function findRulesAt({ present, protocols, barriers }: CharterHistory, at: Instant): Charter {
+  if (present.status === 'absent') return present;
+  const wasInCharter = ({ from, to }: Version<unknown>) => from <= at && (to === undefined || at < to);
+  // After an outage, a protocol's end is recorded later than it was due.
+  const inForce = protocols.filter(wasInCharter).filter(({ rule }) => rule.until === undefined || at < rule.until);
+  return {
+    ...present,
+    protocols: inForce.map(({ rule, to }) => ({
+      ...rule,
+      clauses: rule.clauses.filter(({ kind }) => kind === 'untouchable'),
+      ...(to && { until: to }),
+    })),
+    barriers: barriers.filter(wasInCharter).map(({ rule }) => rule),
+    suspensions: [],
+  };
+}

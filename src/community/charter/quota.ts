@@ -1,0 +1,37 @@
+// How much of a quota is used. A handover that a keeper entered late counts at the time when it happened.
+import { add, compare, msOf, msOfDuration, negated, type Instant, type Quantity } from '#kernel';
+import { coversMaterial, type Quota, type Untouchable } from './clause.ts';
+import type { Taking } from './evaluation.ts';
+
+/**
+ * The amount, in the quota's unit, in the fullest window that contains the time `at`. For the present, that is the window
+ * which ends now. What is still on its way counts now.
+ */
+export function sumQuotaUsage(
+  { window, quantity: { unit } }: Quota,
+  clause: Untouchable,
+  takings: readonly Taking[],
+  now: Instant,
+  at = now,
+): Quantity {
+  const length = msOfDuration(window);
+  const firstEnd = msOf(at);
+  const near = takings
+    .filter(({ material }) => coversMaterial(clause, material))
+    .map((one) => ({ time: msOf(one.countsAt ?? one.at ?? now), quantity: one.quantity }))
+    .filter(({ time }) => Math.abs(time - firstEnd) < length);
+
+  // Slide the window's end from `at` up to now. At the same instant, an old taking leaves before a new one enters.
+  const lastEnd = msOf(now);
+  const leaving = near
+    .filter(({ time }) => time + length <= lastEnd)
+    .map(({ time, quantity }) => ({ time: time + length, quantity: negated(quantity) }));
+  let used: Quantity = { amount: '0', unit };
+  let most = used;
+  for (const { quantity } of [...leaving, ...near].toSorted((a, b) => a.time - b.time)) {
+    used = add(used, quantity);
+    // Usually nothing leaves, and the sum only grows.
+    if (leaving.length === 0 || compare(used, most) > 0) most = used;
+  }
+  return most;
+}

@@ -1,0 +1,8 @@
+import type { Registered } from '#runtime';
+import { breachEvents } from './breach.events.ts';
+import { breachesView } from './breaches.view.ts';
+
+export { loadStandingReport } from './breach.context.ts';
+export { breachStream, type BreachEvent } from './breach.events.ts';
+
+export const breachesRegistry: Registered = { events: [breachEvents], views: [breachesView] };

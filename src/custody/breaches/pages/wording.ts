@@ -1,0 +1,37 @@
+// Words for a breach and for the rules that it concerns.
+import { describeExactAmount } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { idOfRule, type ForbiddingRule } from '../../lot-state/sold-lot.events.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
+import { describeGoods } from '../../trade/pages/offers.ts';
+import type { Breach } from '../breaches.queries.ts';
+import type { PageSources } from './sources.ts';
+
+type Reader = Pick<Visit, 'say' | 'words'>;
+
+/** Several lines, or several clauses of one protocol, name a rule only once. */
+export const distinctRules = (rules: readonly ForbiddingRule[]): ForbiddingRule[] => [
+  ...new Map(rules.map((rule) => [idOfRule(rule), rule])).values(),
+];
+
+export function nameRules({ say, words }: Reader, rules: readonly ForbiddingRule[]): string {
+  const nameRule = (rule: ForbiddingRule) =>
+    rule.kind === 'expulsion' ? words.custody.breaches.expulsion : words.people.said({ text: rule.title });
+  return say.list(distinctRules(rules).map(nameRule));
+}
+
+/** `120 kg of copper went to Alder Metals`, or only what the report claims. */
+export function describeBreach({ visit, custody }: PageSources, { state, lines, to }: Breach): string {
+  const each = lines.map(({ quantity, material }) =>
+    describeExactAmount(visit, quantity, materialInSentence(visit, custody, material)),
+  );
+  const { went, claimed } = visit.words.custody.breaches;
+  return (state === 'booked' ? went : claimed)({ goods: describeGoods(visit, each), buyer: visit.name(to) });
+}
+
+/** A booked one is a breach only if it broke a rule. */
+export function outcomeOf({ state, lines }: Breach) {
+  if (state !== 'booked') return state;
+  if (lines.some(({ broke }) => broke.length > 0)) return 'breach';
+  return lines.some(({ predates }) => predates.length > 0) ? 'afterVote' : 'allowed';
+}

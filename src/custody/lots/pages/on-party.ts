@@ -1,0 +1,11 @@
+// The sections that custody's features add to a party's page.
+import type { Visit } from '#web/visit.ts';
+import { renderBreaches } from '../../breaches/pages/lists.tsx';
+import { renderPartyReports } from '../../limits/pages/reports.page.tsx';
+import { renderLoansOf } from '../../loans/pages/loan-section.tsx';
+
+export const renderPartySections = async (visit: Visit, party: string) => ({
+  breaches: await renderBreaches(visit, party),
+  loans: await renderLoansOf(visit, party),
+  reports: await renderPartyReports(visit, party),
+});
