@@ -36,8 +36,8 @@ async function handovers(trial: Run, bare: Running): Promise<void> {
 
 /** Each round goes there and back: between two members, and as a sale with its return. */
 async function compareWithBaseline(root: string, rounds: number, emit: Emit): Promise<void> {
-  const start = async (options = {}) => {
-    const data = await filledStore({ members: 10, open: 0, events: 0 });
+  const start = async (fill: typeof filledStore, options = {}) => {
+    const data = await fill({ members: 10, open: 0, events: 0 });
     const voters = await Voters.of(data, 2);
     const trial = { service: await startProduct(data, options), voters };
     const player = async (holders: readonly [string, string], passes: Passes) => {
@@ -50,8 +50,9 @@ async function compareWithBaseline(root: string, rounds: number, emit: Emit): Pr
       Sales: await player([COMMUNITY, await representedParty(trial, 'external', 1)], 'ownership-and-custody'),
     };
   };
-  const ours = await start();
-  const theirs = await start({ root });
+  const ours = await start(filledStore);
+  // A baseline with an older event format cannot open a store that this version has filled.
+  const theirs = await start((await import(`${root}/test/bench/product.ts`)).filledStore, { root });
   for (const what of ['Handovers', 'Sales'] as const) {
     const contenders = { ours: ours[what], theirs: theirs[what] };
     await interleaved(1, contenders);

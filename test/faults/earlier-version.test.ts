@@ -21,6 +21,7 @@
 // `event-format-4.json.br` has the first joined party with its takings, renamed community, readmission and struck double.
 // `corrected-sales.json.br` has two sales that their buyer weighed in 1.1.0, one of which then followed its corrected load.
 // `cancelled-sale.json.br` has the first equal weight of a buyer, and the first sale that was cancelled and entered again.
+// `event-format-5.json.br` has the first reports of a breach, in every state but waiting, and the first dated takings.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -531,5 +532,19 @@ test('a joined party, a renamed community and a readmitted member read as before
     { name: 'Kim', status: 'left', gone: 'entered-twice' },
     { name: 'Rosa Dias', status: 'member' },
   ]);
+  expect(await differingViews(place.path)).toEqual([]);
+});
+
+test('reports, a marked sale and its share of a quota read as before', async () => {
+  const { rows } = await openedAsFounder('event-format-5.json.br');
+  expect(await rows('/breaches')).toMatchObject([
+    { state: 'booked', explanation: 'The driver loaded the wrong bin.' },
+    { state: 'cancelled' },
+    { state: 'declined', reason: 'Weigh the heap first.' },
+    { state: 'withdrawn' },
+  ]);
+  expect(await rows('/sales')).toMatchObject([{ amount: '120', broke: [{ protocol: 'little-brass-leaves' }] }]);
+  expect(await rows('/denied-offers')).toEqual([]);
+  expect(await rows('/quotas')).toMatchObject([{ taken: { amount: '120' } }]);
   expect(await differingViews(place.path)).toEqual([]);
 });

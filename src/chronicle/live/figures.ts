@@ -2,6 +2,7 @@
 import { callsView, listCalls } from '#defence/calls-for-help';
 import { add, negated, type Instant, type Quantity } from '#kernel';
 import type { ReadView } from '#runtime';
+import { countOffersBlockedSince, defenceLogView } from '#defence/defence-log';
 import { computeTotals } from '../stories/index.ts';
 
 export interface LiveFigures {
@@ -26,8 +27,7 @@ export async function computeLiveFigures(
   return {
     from,
     refusals: since.refusals - before.refusals,
-    // A report can take an earlier offer out of the total.
-    deniedOffers: Math.max(0, since.deniedOffers - before.deniedOffers),
+    deniedOffers: countOffersBlockedSince(await start(defenceLogView), await end(defenceLogView)),
     takenIn: add(since.takenIn, negated(before.takenIn)),
     helpers: needs.filter(({ kind }) => kind === 'hands').reduce((sum, { here }) => sum + here, 0),
   };

@@ -43,6 +43,8 @@ export interface Taking {
   readonly at?: Instant;
   /** When it counts against a quota, if a keeper stated that time. Rations and shares go by `at`. */
   readonly countsAt?: Instant | undefined;
+  /** When the quota began, if it was taken before then. It limits only other entries from before that time. */
+  readonly countsUntil?: Instant;
 }
 
 /** For each party id named in a quota, the amounts that the party and its affiliates have taken. */

@@ -1,5 +1,5 @@
 // What bound an outsider at an earlier time. The charter's own fold forgets a protocol or a barrier once it has ended.
-import { instantOf, type Fold, type Instant } from '#kernel';
+import { canonicalJson, defined, instantOf, type Fold, type Instant } from '#kernel';
 import type { Barrier } from './barrier.ts';
 import type { CharterEvent } from './charter.events.ts';
 import { charter, type Charter, type ProtocolInForce } from './charter.ts';
@@ -41,9 +41,19 @@ export const charterHistory: Fold<CharterEvent, CharterHistory> = {
   },
 };
 
+const quotasOf = ({ rule }: Version<ProtocolInForce>): string =>
+  canonicalJson(rule.clauses.flatMap((clause) => (clause.kind === 'untouchable' && clause.quotas) || []));
+
+/** An amendment that leaves the quotas alone does not end them. */
+function findEndOfQuotas(all: CharterHistory['protocols'], version: Version<ProtocolInForce>): Instant | undefined {
+  const next = all.slice(all.indexOf(version) + 1).find(({ rule }) => rule.protocol === version.rule.protocol);
+  const goesOn = next && next.from === version.to && quotasOf(next) === quotasOf(version);
+  return goesOn ? findEndOfQuotas(all, next) : version.to;
+}
+
 /**
  * The charter with the barriers and `untouchable` clauses of an earlier time. Other clauses depend on state that is not
- * kept, such as who held which role. A protocol's `until` is when that version ended.
+ * kept, such as who held which role. A protocol's `until` is when its quotas ended or changed.
  */
 export function findRulesAt({ present, protocols, barriers }: CharterHistory, at: Instant): Charter {
   if (present.status === 'absent') return present;
@@ -52,11 +62,11 @@ export function findRulesAt({ present, protocols, barriers }: CharterHistory, at
   const inForce = protocols.filter(wasInCharter).filter(({ rule }) => rule.until === undefined || at < rule.until);
   return {
     ...present,
-    protocols: inForce.map(({ rule, to }) => ({
-      ...rule,
-      clauses: rule.clauses.filter(({ kind }) => kind === 'untouchable'),
-      ...(to && { until: to }),
-    })),
+    protocols: inForce.map((version) => {
+      const { until: _planned, clauses, ...rule } = version.rule;
+      const until = findEndOfQuotas(protocols, version);
+      return { ...rule, clauses: clauses.filter(({ kind }) => kind === 'untouchable'), ...defined({ until }) };
+    }),
     barriers: barriers.filter(wasInCharter).map(({ rule }) => rule),
     suspensions: [],
   };

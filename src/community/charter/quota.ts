@@ -18,6 +18,7 @@ export function sumQuotaUsage(
   const firstEnd = msOf(at);
   const near = takings
     .filter(({ material }) => coversMaterial(clause, material))
+    .filter(({ countsUntil }) => countsUntil === undefined || at < countsUntil)
     .map((one) => ({ time: msOf(one.countsAt ?? one.at ?? now), quantity: one.quantity }))
     .filter(({ time }) => Math.abs(time - firstEnd) < length);
 

@@ -13,7 +13,11 @@ export const breachRejections = defineRejections({
     'that is not a blocked offer of this material to this buyer',
     'Start again from the refusal of this sale.',
   ],
-  ReportedAlready: [409, 'this has been reported already', 'You will find the report under Open matters.'],
+  ReportedAlready: [
+    409,
+    'this has been reported already',
+    'It is on the buyer’s page. If this is another load, enter its sale again.',
+  ],
   BreachReportSettled: [
     409,
     'this report has been answered or withdrawn already',

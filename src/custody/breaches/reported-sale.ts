@@ -1,5 +1,5 @@
 // The sale that a report describes: which rules each line broke, and how it is booked.
-import { findProtocolInForce } from '#community';
+import { findProtocolInForce, activeBarriersOf } from '#community';
 import { defined, refuse, type Decision, type Instant } from '#kernel';
 import { listForbiddingRules } from '../enforcement/forbidding-rules.ts';
 import { findExpulsion, isOurs, isUnrepresented } from '../lot-state/holder.ts';
@@ -54,17 +54,26 @@ function wasInForce(rule: ForbiddingRule, at: Instant, { charter, recipient }: T
   return since !== undefined && since <= at;
 }
 
+/** Today's clauses that are old enough, with the barriers and lockouts of that time. Shares and overdue duties are today's. */
+function listRulesAgainstThen(line: LoadedLine, at: Instant): ForbiddingRule[] {
+  const { charter, departure } = line.context;
+  if (charter.status === 'absent' || !departure) return [];
+  const context = {
+    ...line.context,
+    now: at,
+    charter: { ...charter, barriers: activeBarriersOf(departure.rules, at) },
+  };
+  return listRulesAgainst({ ...line, context }).filter((rule) => wasInForce(rule, at, context));
+}
+
 /** `isRefused` says whether an ordinary sale of the line would be refused now. */
 export function judgeLine(
   line: LoadedLine,
   at: Instant,
 ): { readonly reported: ReportedLine; readonly isRefused: boolean } {
-  const { lot, terms, price, context } = line;
+  const { lot, terms, price } = line;
   const against = listRulesAgainst(line);
-  const booking = bookReportedLine(
-    line,
-    against.filter((rule) => wasInForce(rule, at, context)),
-  );
+  const booking = bookReportedLine(line, listRulesAgainstThen(line, at));
   if (!booking.accepted) throw booking.rejection;
   const broke = booking.events.flatMap(({ type, data }) => (type === 'BreachRecorded' ? data.broke : []));
   const reported = {

@@ -5,10 +5,12 @@ import { breachEventTexts } from './event.texts.ts';
 export const breaches = {
   ...breachEventTexts,
   title: 'Breaches and reports',
-  all: 'All breaches and reports',
-  none: 'None has been recorded.',
+  earlier: 'Earlier ones',
   see: 'See the report',
   sendAnyway: 'If it has already been sold or given away, send this anyway. You can then report it.',
+  willBeMarked: message<{ rules: string }>(
+    'On that day, this went against {rules}. It will be recorded, and every member will see it as a breach.',
+  ),
   onlyOwnership:
     'If it has already been sold or given away, change your entry to say that ownership passes too. You can then report it.',
   form: {
@@ -39,7 +41,7 @@ export const breaches = {
     cancelled: 'Cancelled',
   },
   states: {
-    waiting: 'It still counts as our stock until the report is confirmed.',
+    waiting: 'The sale is not booked until the report is confirmed.',
     booked: 'It has been taken out of our stock, and counts as a sale of that day.',
     declined: 'The report was declined, so nothing was booked. The reason:',
     withdrawn: 'The report was withdrawn, so nothing was booked.',
@@ -59,7 +61,7 @@ export const breaches = {
     effect:
       'Confirming says that it happened, not that it was right. The sale is then booked, and every member sees it.',
     alone: 'There is no other steward or keeper, so you can confirm your own report. This page will say so.',
-    sameDay: 'Check that it is not the same load as this:',
+    sameDay: 'Check that it is not the same load as this',
     confirm: 'Yes, confirm it',
     wrong: 'No, the report is wrong',
     reason: 'What is wrong with it?',

@@ -177,7 +177,7 @@ export const intake = {
   },
   /** The way to a report. The pages outside the yard use these too. */
   left: {
-    hint: 'Has it gone all the same? Then report it, so that the books are right.',
+    hint: 'Has it gone all the same, or did it leave before the vote? Then report it, so that the books are right.',
     open: 'It has already left',
     why: 'Why did it leave?',
     whyHint: 'Every member can read this.',

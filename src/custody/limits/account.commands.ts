@@ -16,6 +16,8 @@ export class ReserveTaking extends OnTaking {
   readonly shortfall?: Quantity;
   /** When it counts against a quota, if a keeper stated that time. */
   readonly countsAt?: string;
+  /** When the quota began, if that was later. */
+  readonly countsUntil?: string;
   /** The material has left already, so it counts even beyond the limit. */
   readonly isReported?: true;
   /**

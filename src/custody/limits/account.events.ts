@@ -55,6 +55,8 @@ export type AccountEvent =
         readonly owned?: true;
         /** When it counts against a quota, if a keeper stated that time. Otherwise it counts when it is accepted. */
         readonly countsAt?: Instant;
+        /** When the quota began, if `countsAt` is earlier. It then limits only other entries from before that time. */
+        readonly countsUntil?: Instant;
       }
     >
   /**
@@ -196,8 +198,8 @@ export type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationR
 export function reservedTakingOf({ lot, transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
   if ('quantity' in amount)
     return { lot, transfer, material, until, quantity: amount.quantity, shortfall: amount.shortfall };
-  const { mass: quantity, owned, countsAt } = amount;
-  return { lot, transfer, material, until, quantity, ...defined({ owned, countsAt }) };
+  const { mass: quantity, owned, countsAt, countsUntil } = amount;
+  return { lot, transfer, material, until, quantity, ...defined({ owned, countsAt, countsUntil }) };
 }
 
 type Corrected = Extract<AccountEvent, { type: 'TakingCorrected' }>['data'];

@@ -82,7 +82,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
   ...accountFold,
   decide: {
     ReserveTaking(
-      { party: accountId, transfer, quantity, shortfall, countsAt }: ReserveTaking,
+      { party: accountId, transfer, quantity, shortfall, countsAt, countsUntil }: ReserveTaking,
       { takings },
       { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
@@ -109,7 +109,10 @@ export const accountDecider = decider<AccountEvent, Account>()({
               type: 'RationReserved',
               data: { ...reservation, quantity: amount, ...(shortfall && { shortfall: inBaseUnit(shortfall) }) },
             }
-          : { type: 'TakingReserved', data: { ...reservation, mass: amount, ...defined({ owned, countsAt }) } },
+          : {
+              type: 'TakingReserved',
+              data: { ...reservation, mass: amount, ...defined({ owned, countsAt, countsUntil }) },
+            },
       );
     },
 

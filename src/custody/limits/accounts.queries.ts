@@ -49,11 +49,18 @@ function listTakingsSince({ taking }: AccountTables, party: string, since: numbe
   let after: string | undefined;
   do {
     const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
-    for (const { material, quantity, at, countsAt, owned, isCarriedOver } of page.rows) {
+    for (const { material, quantity, at, countsAt, countsUntil, owned, isCarriedOver } of page.rows) {
       // Rows are sorted by reservation time, and a lot is accepted within a minute of being reserved. So all the
       // remaining rows are too old.
       if (at !== null && !isCarriedOver && msOf(at) + 60_000 < since) return found;
-      found.push({ material, quantity, ...(at && { at }), ...(countsAt && { countsAt }), ...(owned ? { owned } : {}) });
+      found.push({
+        material,
+        quantity,
+        ...(at && { at }),
+        ...(countsAt && { countsAt }),
+        ...(countsUntil && { countsUntil }),
+        ...(owned ? { owned } : {}),
+      });
     }
     after = page.next;
   } while (after !== undefined);

@@ -20,6 +20,7 @@ const tables = {
       at: 'instant?',
       /** When it counts against a quota, if not at `at`. */
       countsAt: 'instant?',
+      countsUntil: 'instant?',
       /** A double took it. Such a row is out of order, because it was only added when the two were joined. */
       isCarriedOver: 'boolean',
     },
@@ -62,7 +63,7 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
 }
 
 function openTaking({ data }: Reserved, rows: Rows): void {
-  const { transfer, material, quantity, owned = false, countsAt = null } = reservedTakingOf(data);
+  const { transfer, material, quantity, owned = false, countsAt = null, countsUntil = null } = reservedTakingOf(data);
   rows.taking.open(`${data.party} ${transfer}`, {
     party: data.party,
     material,
@@ -70,6 +71,7 @@ function openTaking({ data }: Reserved, rows: Rows): void {
     owned,
     at: null,
     countsAt,
+    countsUntil,
     isCarriedOver: false,
   });
 }
@@ -99,6 +101,7 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
           owned: false,
           at,
           countsAt,
+          countsUntil: null,
           isCarriedOver: true,
         });
     },

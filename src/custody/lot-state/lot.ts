@@ -53,7 +53,7 @@ export interface OpenOffer extends OfferEnds {
   readonly saleNeeds?: readonly Role[];
   /** That sale's id. */
   readonly sale?: string;
-  /** The command that made the offer, if a keeper recorded it with its time. */
+  /** The command that made the offer, if a keeper recorded it. */
   readonly enteredIn?: string;
 }
 
@@ -211,7 +211,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
       const { transfer, from, owner, to, passes } = event.data;
       const { request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds } = event.data;
       const sale = saleNeeds && saleIdOf(event);
-      const enteredIn = entered && occurredAt && event.commandId;
+      const enteredIn = entered && event.commandId;
       const terms = defined({ request, purpose, expiresAt, entered, enteredIn, occurredAt, loan, saleNeeds, sale });
       return {
         ...lot,

@@ -6,6 +6,7 @@ import {
   findRulesAt,
   quotasIn,
   quotasOnMaterial,
+  protocolBindingsAt,
   type Charter,
   type Quota,
   type Taking,
@@ -59,6 +60,21 @@ export function findQuotaTime(
 export function neededQuotaThen(check: TransferCheck, { at, rules }: Departure): boolean {
   const canCount = check.quantity && massOf(check.quantity) && Object.keys(check.takings ?? {}).length > 0;
   return Boolean(canCount && checkTransfer(rules, at, { ...check, takings: {} })?.clauses.length);
+}
+
+/**
+ * When today's quota began, if the handover is older and needed none. It must not use up what the vote grants. But it
+ * still counts against other entries from before the vote, or backdating would be a way out.
+ */
+export function findLaterQuotaStart(
+  check: TransferCheck,
+  { charter, departure }: LateFacts & { readonly charter: Charter },
+): Instant | undefined {
+  if (!departure || !check.countsAt || neededQuotaThen(check, departure)) return undefined;
+  const starts = protocolBindingsAt(charter, departure.at).flatMap(({ clauses, since }) =>
+    clauses.filter((clause) => quotasIn([clause], check.material).length > 0).flatMap(({ id }) => since?.[id] ?? []),
+  );
+  return starts.toSorted().find((start) => start > departure.at);
 }
 
 /** What was taken after a quota had ended or changed does not count against it. */

@@ -16,7 +16,7 @@ import { isOutside, isTakenFromCommunity, type Holder } from '../lot-state/holde
 import type { Arrival, KeeperEntry, Passes } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from '../lot-state/lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
-import { markIfBreach, neededQuotaThen } from './late-handover.ts';
+import { findLaterQuotaStart, markIfBreach, neededQuotaThen } from './late-handover.ts';
 
 export interface LotWithOffer {
   readonly lot: HeldLot;
@@ -194,7 +194,8 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
   const taking = { party: missing, lot: lot.lot, transfer: offer.transfer, quantity: lot.quantity };
   const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', {
     ...taking,
-    ...defined({ unoffered, shortfall: asked.shortfall, countsAt: asked.countsAt }),
+    ...defined({ unoffered, shortfall: asked.shortfall }),
+    ...defined({ countsAt: asked.countsAt, countsUntil: findLaterQuotaStart(asked, context) }),
     ...(context.reported && { isReported: true }),
   });
   return acceptAfter({ command: reserveCommand, orElse: accountRejections.TakingNotReserved() }, ...events);

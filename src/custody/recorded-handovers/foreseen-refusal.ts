@@ -10,6 +10,7 @@ import { lotStream, type Passes } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { decideAuthorisedOffer } from '../lots/transfer.ts';
+import type { ForbiddingRule } from '../lot-state/sold-lot.events.ts';
 import { recordBothSides, withoutTwoPersonClauses } from './recorded-handover.ts';
 
 interface PlannedHandover {
@@ -25,14 +26,15 @@ interface PlannedHandover {
   readonly now: Instant;
 }
 
-export function foreseeRefusal(
+/** The refusal, or else the rules that a late sale would be marked as having broken. */
+export function foreseeHandover(
   { lot: id, quantity, now, ...terms }: PlannedHandover,
   folds: Pick<StreamCache, 'load'>,
-): Rejection | undefined {
+): { readonly refusal?: Rejection; readonly broke?: readonly ForbiddingRule[] } {
   const load = loaderOfCachedStreams(folds);
   const act = dryRunAct(now);
   const whole = load(lotFold, lotStream(id));
-  if (whole.status === 'absent') return undefined;
+  if (whole.status === 'absent') return {};
   // Only the rules matter here, so the part is not really split off.
   const lot = { ...whole, ...defined({ quantity }) };
   const transfer = act.newId();
@@ -42,7 +44,8 @@ export function foreseeRefusal(
   const decision = isUnrepresented(recipient, now)
     ? recordBothSides(lot, terms, { absent: [recipient], taker: context.membership }, context)
     : decideAuthorisedOffer(lot, terms, context, transfer);
-  return decision.accepted ? undefined : decision.rejection;
+  if (!decision.accepted) return { refusal: decision.rejection };
+  return { broke: decision.events.flatMap(({ type, data }) => (type === 'BreachRecorded' ? data.broke : [])) };
 }
 
 /** The clauses that would stop a member from accepting this much of a lot as their own, once it is confirmed. */

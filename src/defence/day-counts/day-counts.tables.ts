@@ -52,7 +52,7 @@ interface Entry {
 
 export const setTimeZone = (rows: Rows, name: string): void => rows.timeZone.open(TIME_ZONE_ROW, { name });
 
-const dayOfEntry = (rows: Rows, { time }: Entry): Day =>
+export const dayOfEntry = (rows: Rows, { time }: Pick<Entry, 'time'>): Day =>
   countingDayOf(time, rows.timeZone.cell(TIME_ZONE_ROW, 'name') ?? 'UTC');
 
 function numberOfGroup(rows: Rows, { kind, group: { party, isOutside, material, rules } }: Entry): number {

@@ -1,2 +1,10 @@
 export * from './day-counts.queries.ts';
-export { addEntry, dayCountTables, removeEntry, restoreEntry, setTimeZone, type Group } from './day-counts.tables.ts';
+export {
+  addEntry,
+  dayCountTables,
+  dayOfEntry,
+  removeEntry,
+  restoreEntry,
+  setTimeZone,
+  type Group,
+} from './day-counts.tables.ts';

@@ -67,6 +67,7 @@ export const deniedRow = rowOf(shapes.deniedOffer, {
   from: 'Id of the party that held the lot when it was offered.',
   intendedReceiver: 'Id of the party the offer was meant for.',
   request: 'Id of the request that the offer answers, if any.',
+  countsAt: 'When it would have counted against a quota, if a keeper stated that time.',
   charterRevision: 'The charter revision in force at the time.',
   actor: 'Id of the person who made the offer.',
   at: 'When it was refused.',

@@ -1,6 +1,6 @@
 // Counts refusals and sabotage reports in periods. Does no access control.
 import type { Period } from '#kernel';
-import { countEntriesBySteps, countGroups, listEntries, type GroupCount } from '../day-counts/index.ts';
+import { countEntries, countEntriesBySteps, countGroups, listEntries, type GroupCount } from '../day-counts/index.ts';
 import type { DefenceTables, SabotageRow } from './defence-log.queries.ts';
 
 export interface RefusalCount {
@@ -55,3 +55,11 @@ export const countSabotageReports = (defence: DefenceTables, steps: readonly Per
 export const listSabotageReportsIn = (defence: DefenceTables, period: Period, limit: number): readonly SabotageRow[] =>
   listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id) => defence.sabotage.get(id))
     .rows;
+
+/** The offers that were blocked between two states of the log, and that count as refusals in the later one. */
+export function countOffersBlockedSince(before: DefenceTables, after: DefenceTables): number {
+  const reported = [...after.reportedOffer.scan()].filter(({ key }) => !before.deniedOffer.get(key));
+  const countAll = (defence: DefenceTables) =>
+    countEntries(defence, { kind: 'offer', period: undefined, includes: () => true }) + defence.reportedOffer.count();
+  return countAll(after) - countAll(before) - reported.length;
+}

@@ -19,8 +19,10 @@ import {
   uuid,
   Viewing,
   Views,
+  orNull,
 } from '#http';
 import { explainRefusal, findRecordedRefusal, type ExplainedRefusal, type ExplainedClause } from './refusal.ts';
+import { findReportOfOffer } from './defence-log.queries.ts';
 
 const clause = objectOf<ExplainedClause>({
   protocol: text(),
@@ -33,7 +35,9 @@ const clause = objectOf<ExplainedClause>({
     description: 'Conditions under which the clause would have allowed it. Any one is enough.',
   },
 });
-const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly rule: string }>({
+const refusal = objectOf<
+  ExplainedRefusal & { readonly name: string; readonly rule: string; readonly breach: string | null }
+>({
   attempt: uuid(),
   position: logPosition('The refusal’s position in the log.'),
   at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
@@ -51,6 +55,7 @@ const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly ru
   },
   name: text('The refusal’s name, for programs to match on.'),
   rule: text('The rule behind the refusal.'),
+  breach: orNull(uuid(), 'Id of the report which says that it left all the same. It then counts as no refusal.'),
   charterRevision: logPosition('The charter revision in force at the time.'),
   clauses: { type: 'array', items: clause, description: 'Every clause that denied it.' },
   barriers: {
@@ -89,7 +94,8 @@ export class RefusalController {
       notFound('refusal', asked);
     const before = await this.views.read(protocolStatusView, { asOf: found.position - 1, waitFor: found.position - 1 });
     const { name, rule } = custodyRejections[found.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier']();
-    return answer(read.position, { ...explainRefusal(found, before.tables), name, rule });
+    const breach = findReportOfOffer(read.tables, found.attempt) ?? null;
+    return answer(read.position, { ...explainRefusal(found, before.tables), name, rule, breach });
   }
 
   /** If given a log position, returns the id of the attempt recorded there. */

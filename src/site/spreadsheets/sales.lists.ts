@@ -43,8 +43,15 @@ function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
     currency,
     summed({ ...column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')), currency }),
     ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned).map(summed),
-    column('day', 'entered', ({ enteredOn }) => enteredOn),
-    column('text', 'against', ({ broke }) => nameRules(visit, broke)),
+  ];
+}
+
+/** Only a workbook with a late entry or a breach has these. */
+function lateColumns(make: Columns): Column[] {
+  const column = columnsFor<SaleLine>(make);
+  return [
+    optional(column('day', 'entered', ({ enteredOn, day }) => (enteredOn > day ? enteredOn : undefined))),
+    optional(column('text', 'against', ({ broke }) => nameRules(make.visit, broke))),
   ];
 }
 
@@ -98,7 +105,7 @@ async function salesWorkbook(make: Columns, { pages }: WholeList): Promise<Workb
   const rows = [...Map.groupBy(lines, ({ sale }) => sale).values()].flatMap((some) => some.toReversed());
   const title = make.words.frame.tabs.sales;
   const tables = [
-    { title, columns: lineColumns(make, differenceColumns(make)), rows },
+    { title, columns: [...lineColumns(make, differenceColumns(make)), ...lateColumns(make)], rows },
     ...sheet(report.byMaterial, sortByMaterial(visit, byMaterial)),
     ...sheet(report.byBuyer, ofBuyers, buyer),
     ...sheet(report.toMembers, sortByMaterial(visit, toMembers)),

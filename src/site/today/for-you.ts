@@ -95,7 +95,7 @@ export async function loadForYou(
     isBreach ? 'breaches' : 'slips',
   );
   const all = [...breaches, ...own, ...closed, ...others, ...slips];
-  const news = withoutRepeats<Entry>(all, [...toDos, ...allClear]).slice(0, MAX_NEWS);
+  const news = withoutRepeats<Entry>(all, [...toDos, ...allClear]).slice(0, MAX_NEWS + breaches.length);
   const lately =
     news.length > 0 ? [] : withoutRepeats(decidedSince(visit, tables.governance, undefined, LAST_DECIDED), toDos);
   return {

@@ -41,6 +41,21 @@ describe('under a quota of 100 kg in 7 days', () => {
     expect(town.events('BreachRecorded')).toEqual([]);
   });
 
+  test('a slip from before the vote limits only other slips from before it', async () => {
+    await town.sell(90, 4);
+    await expectDenied(town.sell(90, 3));
+    await town.sell(100, 7);
+    expect(town.events('BreachRecorded')).toEqual([]);
+  });
+
+  test('an amendment that keeps the quota hides no breach of it', async () => {
+    await town.enact('few', quota());
+    await town.goTo(31);
+    await town.sell(80, 31);
+    await town.confirm(await town.report(80, 29));
+    expect(town.events('BreachRecorded')).toHaveLength(1);
+  });
+
   test('a sale counts today if its window would reach back beyond 366 days', async () => {
     await town.goTo(400);
     await town.sell(100, 41);

@@ -95,7 +95,11 @@ async function play(town: Yard, steps: readonly Step[]): Promise<Diary> {
     const attempt = answer.details['attempt'];
     if (typeof attempt !== 'string') throw answer;
     diary.refused.push(attempt);
-    if (pick % 4 === 3) return;
+    // Some loads really stay. A load that is reported twice has its own test.
+    const isTwin = [...diary.waiting.values(), ...diary.sold.values()].some(
+      ({ on, weight }) => on === truck.on && weight === truck.weight,
+    );
+    if (pick % 4 === 3 || isTwin) return;
     diary.waiting.set(await town.makes('kaito', ReportBreach, { ...terms, attempts: [attempt] }), {
       ...truck,
       attempt,
@@ -135,7 +139,7 @@ async function play(town: Yard, steps: readonly Step[]): Promise<Diary> {
       case 'ban':
       case 'quota':
       case 'repeal':
-        diary.versions.push({ from: today, kind });
+        if (diary.versionOn(today).kind !== kind) diary.versions.push({ from: today, kind });
         return kind === 'repeal' ? town.repeal('silk') : town.enact('silk', kind === 'ban' ? silkStays() : quota());
       default:
         return answerReport(one);

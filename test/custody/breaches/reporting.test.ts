@@ -10,6 +10,7 @@ import {
   WithdrawBreachReport,
 } from '#custody/breaches/breach.commands.ts';
 import { CorrectSale, Sell } from '#custody/trade/trade.commands.ts';
+import { countOffersBlockedSince, defenceLogView } from '#defence/defence-log';
 import { idOf, refusal, silkStays } from '../in-memory-town.ts';
 import { day, DEALER, kg, openYard, quota, type Yard } from './yard.ts';
 
@@ -52,6 +53,31 @@ describe('a report', () => {
     expect(await nameOf(town.does('kaito', WithdrawBreachReport, { breach }))).toBe('BreachReportSettled');
     await town.report(125, 8, { attempts });
     expect(town.countRefusals()).toBe(0);
+  });
+
+  test('that was made twice leaves no refusal behind while one of the two stands', async () => {
+    const first = await town.report(120, 8, { attempts: [await blocked()] });
+    const second = await town.report(120, 8.1, { attempts: [await blocked()] });
+    const sale = await town.confirm(first);
+    await town.does('zara', DeclineBreachReport, { breach: second, reason: 'The same truck' });
+    expect(town.countRefusals()).toBe(0);
+    await town.cancel(sale);
+    expect(town.countRefusals()).toBe(2);
+  });
+
+  test('of an earlier offer does not hide a later refusal from a live page', async () => {
+    const attempts = [await blocked()];
+    const before = town.tables(defenceLogView);
+    await town.report(120, 8, { attempts: [...attempts, await blocked()] });
+    await blocked();
+    expect(countOffersBlockedSince(before, town.tables(defenceLogView))).toBe(1);
+  });
+
+  test('does not blame a clause that only a later barrier set off', async () => {
+    await town.enact('silk-stays', { kind: 'barrier-response', id: 'hands', materials: 'all', hands: ['keeper'] });
+    await town.goTo(12);
+    await town.raiseBarrier(20);
+    expect(town.breach(await town.report(1, 11))?.lines).toMatchObject([{ broke: [], predates: [{}, {}] }]);
   });
 
   test('is for a keeper, our own material and a buyer without an account', async () => {

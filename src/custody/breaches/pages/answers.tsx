@@ -30,18 +30,16 @@ function DeclineForm({ visit, breach }: BreachProps) {
 }
 
 /** Two keepers may have reported one truck. */
-function SameDay({ breach, ...sources }: BreachProps) {
+export function SameDay({ breach, ...sources }: BreachProps) {
   const { say, words } = sources.visit;
   const others = listBreaches(sources, { about: breach.to })
     .rows.filter(({ key, state }) => key !== breach.key && (state === 'waiting' || state === 'booked'))
+    .filter(({ lines }) => lines.some(({ material }) => breach.lines.some((own) => own.material === material)))
     .filter(({ occurredAt }) => say.daysFromNow(occurredAt) === say.daysFromNow(breach.occurredAt));
   return others.length === 0 ? null : (
-    <>
-      <p>
-        <b>{words.custody.breaches.answer.sameDay}</b>
-      </p>
+    <Section title={words.custody.breaches.answer.sameDay}>
       <BreachList sources={sources} rows={others} />
-    </>
+    </Section>
   );
 }
 
@@ -65,7 +63,6 @@ export function Answers(props: BreachProps) {
         </p>
       )}
       {!mayConfirm && names && <p>{corrections.whoCan({ names })}</p>}
-      <SameDay {...props} />
       <div class="acts">
         {mayConfirm && <ActionButton action={`/breaches/${breach.key}/confirmation`}>{words.confirm}</ActionButton>}
         {isAuthor && (

@@ -4,7 +4,6 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { RefusedLine } from '../../trade/pages/line-fields.tsx';
@@ -12,7 +11,7 @@ import { formatMoney, formatPrice, materialNameOf } from '../../trade/pages/word
 import { valueAt } from '../../trade/price.ts';
 import { owesExplanation } from '../breaches.queries.ts';
 import type { BreachLine } from '../breaches.view.ts';
-import { Answers, ReportAgainButton, type BreachProps } from './answers.tsx';
+import { Answers, ReportAgainButton, SameDay, type BreachProps } from './answers.tsx';
 import { OutcomeBadge, Verdict } from './verdict.tsx';
 import { describeBreach, nameRules } from './wording.ts';
 
@@ -70,28 +69,11 @@ function describeAnswer({ visit, breach: { state, enteredBy } }: BreachProps, by
   return by === enteredBy ? breaches.confirmedAlone({ name }) : corrections.confirmedBy({ name });
 }
 
-function Timeline(props: BreachProps) {
-  const { visit, breach } = props;
-  const { enteredBy, enteredAt, answeredBy, settledAt } = breach;
-  return (
-    <section>
-      <List>
-        <ListItem
-          title={visit.words.custody.corrections.enteredBy({ name: visit.name(enteredBy) })}
-          detail={visit.say.moment(enteredAt)}
-        />
-        {answeredBy && settledAt && (
-          <ListItem title={describeAnswer(props, answeredBy)} detail={visit.say.moment(settledAt)} />
-        )}
-      </List>
-    </section>
-  );
-}
-
 export function BreachPage(props: BreachProps) {
   const { visit, breach } = props;
-  const { state, sale, reason, isReported } = breach;
-  const { breaches: words, trade, intake } = visit.words.custody;
+  const { state, sale, reason, isReported, enteredBy, enteredAt, answeredBy, settledAt } = breach;
+  const { breaches: words, trade, intake, corrections } = visit.words.custody;
+  const renderStep = (text: string, at: string) => <p class="soft">{`${text}, ${visit.say.moment(at)}`}</p>;
   const actions = sale ? (
     <ButtonLink variant="secondary" href={visit.to(`/sales/${sale}`)}>
       {trade.sale.see}
@@ -114,11 +96,13 @@ export function BreachPage(props: BreachProps) {
         <p>{words.states[state]}</p>
         {state === 'declined' && <UserText class="quote">{reason ?? words.erased}</UserText>}
         {!isReported && <p>{words.unreported}</p>}
+        {renderStep(corrections.enteredBy({ name: visit.name(enteredBy) }), enteredAt)}
+        {answeredBy && settledAt && renderStep(describeAnswer(props, answeredBy), settledAt)}
       </section>
       {isReported && <Explanation {...props} />}
       <Lines {...props} />
+      {state === 'waiting' && <SameDay {...props} />}
       <Answers {...props} />
-      <Timeline {...props} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// Routes for the list of breaches, a report's page, and the forms on it.
+// Routes for a report's page, and the forms on it.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
@@ -9,7 +9,6 @@ import type { Visit } from '#web/visit.ts';
 import { ConfirmBreachReport, DeclineBreachReport, ExplainBreach, WithdrawBreachReport } from '../breach.commands.ts';
 import { findBreach } from '../breaches.queries.ts';
 import { BreachPage } from './breach.page.tsx';
-import { BreachesPage } from './lists.tsx';
 import { loadBreachSources } from './sources.ts';
 import { describeBreach } from './wording.ts';
 
@@ -19,13 +18,6 @@ export class BreachPages {
     private readonly forms: Forms,
     private readonly pages: Pages,
   ) {}
-
-  @Page('')
-  async all(@Visiting() visit: Visit): Promise<Html> {
-    assertMembersOnly(visit.viewer);
-    const main = BreachesPage(await loadBreachSources(visit));
-    return this.pages.show(visit, { title: visit.words.custody.breaches.title, main });
-  }
 
   @Page(':breach')
   async one(@Visiting() visit: Visit): Promise<Html> {

@@ -1,13 +1,12 @@
-// Lists of reports and breaches: on the pages of a rule or a buyer, under Open matters, and on their own page.
+// Lists of reports and breaches: on the pages of a rule, a buyer or a lot, on the dashboard and under Open matters.
 import type { VNode } from 'preact';
 import { listDoubles } from '#community';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
-import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { dayOf, msOf, type Day } from '#kernel';
+import { Folded } from '#web/kit/folded.tsx';
 import { idOfRule, type ForbiddingRule } from '../../lot-state/sold-lot.events.ts';
 import { listBreaches, type Breach } from '../breaches.queries.ts';
 import type { BreachLine } from '../breaches.view.ts';
@@ -16,10 +15,11 @@ import { OutcomeBadge } from './verdict.tsx';
 import { describeBreach } from './wording.ts';
 
 const MAX_LISTED = 10;
+const MAX_READ = 200;
 
 /** A rule's page shows only the lines that concern it, although the truck may have had more. */
-function narrowToRule(breach: Breach, about: string | undefined): Breach {
-  if (about === undefined || about === breach.to) return breach;
+function narrowToRule(breach: Breach, about: string): Breach {
+  if (about === breach.to) return breach;
   const isThisRule = (rule: ForbiddingRule) => idOfRule(rule) === about;
   const lines = breach.lines.map((line) => ({
     ...line,
@@ -30,18 +30,15 @@ function narrowToRule(breach: Breach, about: string | undefined): Breach {
   return { ...breach, lines: concerned.length > 0 ? concerned : lines };
 }
 
-function listAbout(sources: PageSources, asked: Parameters<typeof listBreaches>[1]) {
-  const page = listBreaches(sources, asked);
-  return { ...page, rows: page.rows.map((row) => narrowToRule(row, asked.about)) };
-}
-
 export function BreachList({ sources, rows }: { readonly sources: PageSources; readonly rows: readonly Breach[] }) {
   const { visit } = sources;
   const { say, words } = visit;
   const describeDetail = ({ occurredAt, enteredAt, reason }: Breach) =>
     [
       say.day(occurredAt),
-      words.custody.breaches.enteredOn({ day: say.day(enteredAt) }),
+      ...(say.day(enteredAt) === say.day(occurredAt)
+        ? []
+        : [words.custody.breaches.enteredOn({ day: say.day(enteredAt) })]),
       ...(reason ? [words.people.said({ text: shortenToExcerpt(reason) })] : []),
     ].join(' · ');
   return (
@@ -50,10 +47,12 @@ export function BreachList({ sources, rows }: { readonly sources: PageSources; r
         <ListItem
           href={visit.to(`/breaches/${breach.key}`)}
           title={describeBreach(sources, breach)}
-          detail={describeDetail(breach)}
-        >
-          <OutcomeBadge visit={visit} breach={breach} />
-        </ListItem>
+          detail={
+            <>
+              <OutcomeBadge visit={visit} breach={breach} /> {describeDetail(breach)}
+            </>
+          }
+        />
       ))}
     </List>
   );
@@ -67,17 +66,17 @@ export async function renderBreaches(visit: Visit, about: string): Promise<VNode
   const sources = await loadBreachSources(visit);
   const doubles = listDoubles(visit.people, about).map(({ key }) => key);
   const rows = [about, ...doubles]
-    .flatMap((one) => listAbout(sources, { about: one }).rows)
+    .flatMap((one) => listBreaches(sources, { about: one, limit: MAX_READ }).rows.map((row) => narrowToRule(row, one)))
     .filter(({ state }) => state !== 'withdrawn' && state !== 'cancelled')
     .toSorted((a, b) => b.enteredAt.localeCompare(a.enteredAt));
-  const { title, all } = visit.words.custody.breaches;
+  const { title, earlier } = visit.words.custody.breaches;
   return rows.length === 0 ? undefined : (
     <Section title={title}>
       <BreachList sources={sources} rows={rows.slice(0, MAX_LISTED)} />
       {rows.length > MAX_LISTED && (
-        <p class="foot">
-          <a href={visit.to(`/breaches?about=${about}`)}>{all}</a>
-        </p>
+        <Folded label={earlier}>
+          <BreachList sources={sources} rows={rows.slice(MAX_LISTED)} />
+        </Folded>
       )}
     </Section>
   );
@@ -96,23 +95,5 @@ export async function renderWaitingReports(
     <Section title={visit.words.custody.breaches.notBooked}>
       <BreachList sources={sources} rows={rows} />
     </Section>
-  );
-}
-
-export function BreachesPage(sources: PageSources) {
-  const { visit } = sources;
-  const { title, none } = visit.words.custody.breaches;
-  const about = visit.query['about'] || undefined;
-  const { rows, next } = listAbout(sources, { about, after: visit.query['cursor'] || undefined });
-  return (
-    <div class="slim">
-      <Headline detail={about && (visit.protocolTitle(about) ?? visit.nameOf(about))}>
-        <b>{title}</b>
-      </Headline>
-      <section>
-        {rows.length > 0 ? <BreachList sources={sources} rows={rows} /> : <p>{none}</p>}
-        <Pager visit={visit} next={next} query={{ about }} />
-      </section>
-    </div>
   );
 }

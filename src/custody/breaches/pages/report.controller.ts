@@ -3,19 +3,18 @@ import { Controller } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, malformedField, SeeOther, toValidatedCommand, type Html } from '#http';
-import { derivedId, quantityOf } from '#kernel';
+import { derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadRefusedAttempt } from '../../enforcement/pages/recorded-refusals.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { FilledSale, parseSale } from '../../trade/pages/lines.form.ts';
 import { loadSellForm } from '../../trade/pages/sell.ts';
 import { MAX_ATTEMPTS, MAX_EXPLANATION, ReportBreach } from '../breach.commands.ts';
 import { breachesView } from '../breaches.view.ts';
-import { withRepeatedAttempts } from './attempts.ts';
+import { findAttempts } from './attempts.ts';
 import { ReportPage } from './report.page.tsx';
 
 class FilledReport extends FilledSale {
@@ -26,17 +25,6 @@ class FilledReport extends FilledSale {
 
   @IsText(MAX_EXPLANATION)
   readonly explanation!: string;
-}
-
-/** The keeper may have changed the buyer or the lots since the refusal. */
-async function keepFittingAttempts(
-  visit: Visit,
-  { attempts = '' }: FilledReport,
-  to: string,
-  materials: readonly string[],
-) {
-  const offers = await Promise.all(attempts.split(',', MAX_ATTEMPTS).map((id) => loadRefusedAttempt(visit, id)));
-  return offers.flatMap((offer) => (offer?.party === to && materials.includes(offer.material) ? offer.key : []));
 }
 
 @Controller('breaches')
@@ -50,7 +38,7 @@ export class ReportBreachPages {
   @Page('new')
   async reporting(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     assertMembersOnly(visit.viewer);
-    if (!visit.actsAs('keeper') && !visit.refused) return new SeeOther(visit.to('/breaches'));
+    if (!visit.actsAs('keeper') && !visit.refused) return new SeeOther(visit.to('/open-matters'));
     return this.pages.show(visit, {
       title: visit.words.custody.breaches.form.title,
       alone: true,
@@ -73,22 +61,13 @@ export class ReportBreachPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { rows, lines, occurredAt } = await parseSale(visit, filled);
+    const { goods, lines, occurredAt } = await parseSale(visit, filled);
     if (occurredAt === undefined) throw malformedField('when', 'when is missing', 'missing');
     const to = await this.adding.resolveRecipient(visit, acting, filled);
-    const goods = rows.map((row, index) => ({
-      material: row.material,
-      quantity: lines[index]?.quantity ?? quantityOf(row),
-    }));
-    const named = await keepFittingAttempts(
-      visit,
-      filled,
-      to,
-      rows.map(({ material }) => material),
-    );
+    const named = filled.attempts?.split(',', MAX_ATTEMPTS) ?? [];
     // After a double tap, the report exists and its offers are no longer listed.
     const sent = (await visit.read(breachesView)).breach.get(derivedId(acting.commandId));
-    const attempts = sent?.attempts ?? (await withRepeatedAttempts(visit, named, { to, occurredAt, lines: goods }));
+    const attempts = sent?.attempts ?? (await findAttempts(visit, named, { to, occurredAt, goods }));
     const report = { to, lines, occurredAt, attempts, explanation: filled.explanation };
     return this.forms.carryOut(await toValidatedCommand(ReportBreach, report), acting, ({ id }) => `/breaches/${id}`);
   }

@@ -5,6 +5,7 @@ import { idOfRule, type ForbiddingRule } from '../../lot-state/sold-lot.events.t
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { describeGoods } from '../../trade/pages/offers.ts';
 import type { Breach } from '../breaches.queries.ts';
+import { sumAmounts } from '../../trade/totals.ts';
 import type { PageSources } from './sources.ts';
 
 type Reader = Pick<Visit, 'say' | 'words'>;
@@ -22,9 +23,11 @@ export function nameRules({ say, words }: Reader, rules: readonly ForbiddingRule
 
 /** `120 kg of copper went to Alder Metals`, or only what the report claims. */
 export function describeBreach({ visit, custody }: PageSources, { state, lines, to }: Breach): string {
-  const each = lines.map(({ quantity, material }) =>
-    describeExactAmount(visit, quantity, materialInSentence(visit, custody, material)),
-  );
+  const each = [...Map.groupBy(lines, ({ material }) => material)].flatMap(([material, same]) => {
+    const amounts = same.map(({ quantity }) => quantity);
+    const name = materialInSentence(visit, custody, material);
+    return (same.length > 1 ? sumAmounts(amounts) : amounts).map((amount) => describeExactAmount(visit, amount, name));
+  });
   const { went, claimed } = visit.words.custody.breaches;
   return (state === 'booked' ? went : claimed)({ goods: describeGoods(visit, each), buyer: visit.name(to) });
 }

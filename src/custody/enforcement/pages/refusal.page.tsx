@@ -7,69 +7,31 @@ import type { Visit } from '#web/visit.ts';
 import type { DecidingRule, RefusalExplained } from './refusal.ts';
 import { mayWrite } from '#chronicle/media';
 import { Folded } from '#web/kit/folded.tsx';
+import { RefusalGrounds, type Grounds } from '#web/kit/grounds.tsx';
 
-function DecidingRuleDetails({
-  visit,
-  rule: { title, heading, href, says, decided, vote, standing },
-}: {
-  readonly visit: Visit;
-  readonly rule: DecidingRule;
-}) {
-  const { refused } = visit.words.materials;
-  return (
-    <div class="rule">
-      <h3>{heading}</h3>
-      {says.map((text) => (
-        <p>{text}</p>
-      ))}
-      {standing?.count && <RollBarWithCounts visit={visit} vote={{ ...standing.count, quorum: undefined }} />}
-      <p>
-        {decided}{' '}
-        {vote ? (
-          <>
-            <a href={`/proposals/${vote.key}`}>{refused.vote}</a> ·{' '}
-            <a href={`/proposals/${vote.key}/recount`}>{refused.check}</a>
-          </>
-        ) : (
-          <a href={href}>{title}</a>
-        )}
-      </p>
-    </div>
-  );
-}
-
-interface GroundsProps {
-  readonly visit: Visit;
-  readonly refusal: RefusalExplained;
-}
-
-/** The rules, their votes, and what the reader can do. */
-export function RefusalGrounds({ visit, refusal }: GroundsProps) {
-  const { refused } = visit.words.materials;
-  const { rules, barriers, ways, hasSeveralCauses, isOnRecord, lacksReport } = refusal;
-  return (
-    <>
-      {barriers.map((text) => (
-        <p>{text}</p>
-      ))}
-      {rules.map((rule) => (
-        <DecidingRuleDetails visit={visit} rule={rule} />
-      ))}
-      <h3>{refused.now}</h3>
-      {hasSeveralCauses && <p>{refused.several}</p>}
-      <ul>
-        {ways.map((way) => (
-          <li>{way}</li>
-        ))}
-        {lacksReport && (
-          <li>
-            <a href="/reports">{visit.words.custody.reports.dueTitle}</a>
-          </li>
-        )}
-      </ul>
-      {isOnRecord && <p class="soft">{visit.viewer.member ? visit.words.refused.onRecord : refused.seen}</p>}
-    </>
-  );
+export function toGrounds({ words, viewer }: Visit, refusal: RefusalExplained): Grounds {
+  const { refused } = words.materials;
+  const { title, barriers, hasSeveralCauses, isOnRecord, lacksReport } = refusal;
+  const listLinks = ({ vote, href, title: text }: DecidingRule) =>
+    vote
+      ? [
+          { href: `/proposals/${vote.key}`, text: refused.vote },
+          { href: `/proposals/${vote.key}/recount`, text: refused.check },
+        ]
+      : [{ href, text }];
+  const rules = refusal.rules.map((rule) => ({
+    heading: rule.heading,
+    says: rule.says,
+    decided: rule.decided,
+    links: listLinks(rule),
+  }));
+  const ways = [
+    ...refusal.ways.map((text) => ({ text })),
+    ...(lacksReport ? [{ href: '/reports', text: words.custody.reports.dueTitle }] : []),
+  ];
+  const seenBy = viewer.member ? words.refused.onRecord : refused.seen;
+  const next = { title: refused.now, lead: hasSeveralCauses ? refused.several : undefined, ways };
+  return { title, barriers, rules, next, onRecord: isOnRecord ? seenBy : undefined };
 }
 
 interface RefusalProps {
@@ -77,7 +39,7 @@ interface RefusalProps {
   readonly refusal: RefusalExplained | undefined;
   /** The labels of the form's own fields. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Shown under the title of a refusal by a rule. */
+  /** The first thing that the reader can do about a refusal by a rule. */
   readonly children?: ComponentChildren;
 }
 
@@ -101,11 +63,15 @@ export function RefusalNotice({ visit, refusal, labels, children }: RefusalProps
         }}
       />
     );
+  const votes = refusal.rules.map(
+    ({ standing }) =>
+      standing?.count && <RollBarWithCounts visit={visit} vote={{ ...standing.count, quorum: undefined }} />,
+  );
   return (
     <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>
-      <h2>{refusal.title}</h2>
-      {children}
-      <RefusalGrounds visit={visit} refusal={refusal} />
+      <RefusalGrounds grounds={toGrounds(visit, refusal)} votes={votes}>
+        {children}
+      </RefusalGrounds>
       <More visit={visit}>
         {refusal.quotable && mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" {...refusal.quotable} />}
       </More>
@@ -113,23 +79,28 @@ export function RefusalNotice({ visit, refusal, labels, children }: RefusalProps
   );
 }
 
-interface PageProps extends GroundsProps {
-  /** Shown before the rules, such as what a keeper can do if the material has left all the same. */
+interface PageProps {
+  readonly visit: Visit;
+  readonly refusal: RefusalExplained;
+  /** What a keeper can do if the material has left all the same. */
+  readonly ifLeft?: ComponentChildren;
+  /** Shown under the heading. */
   readonly lead?: ComponentChildren;
   /** The form, with what was typed. */
   readonly children: ComponentChildren;
 }
 
 /** Takes the place of a form's page once a rule has refused a sale, a handover or a request. */
-export function RefusedByRulePage({ visit, refusal, lead, children }: PageProps) {
+export function RefusedByRulePage({ visit, refusal, lead, ifLeft, children }: PageProps) {
   const { refused } = visit.words.materials;
   return (
     <div class="slim">
       <h1>
         <b>{refusal.what ?? refused.heading}</b>
       </h1>
+      {lead}
       <RefusalNotice visit={visit} refusal={refusal}>
-        {lead}
+        {ifLeft}
       </RefusalNotice>
       <Folded label={refused.change}>{children}</Folded>
     </div>

@@ -64,7 +64,7 @@ export function OfferPage({ visit, tables, row, actions, request, refusal, fores
       <RefusedByRulePage
         visit={visit}
         refusal={refusal}
-        lead={<IfHandoverLeft visit={visit} refusal={refusal} lot={row} />}
+        ifLeft={<IfHandoverLeft visit={visit} refusal={refusal} lot={row} />}
       >
         <div class="handover">{form}</div>
       </RefusedByRulePage>

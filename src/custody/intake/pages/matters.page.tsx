@@ -9,6 +9,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { MAX_LISTED, mayManageYard } from './yard.queries.ts';
 import { Headline } from '#web/kit/headline.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { listBreaches } from '../../breaches/breaches.queries.ts';
 import { BreachList } from '../../breaches/pages/lists.tsx';
 import type { PageSources } from '../../breaches/pages/sources.ts';
@@ -38,7 +39,6 @@ export function MattersPage({
   const open = yard.matter.list({ where: { state: 'open' }, limit: MAX_LISTED }).rows;
   const resolved = yard.matter.list({ where: { state: 'resolved' }, order: 'newest' }).rows;
   const reports = listBreaches(sources, { state: 'waiting', limit: MAX_LISTED }).rows;
-  const count = open.length + reports.length;
   const renderMatterRow = (matter: MatterRow) => (
     <li>
       <MaterialSwatch code={matter.material} />
@@ -53,25 +53,20 @@ export function MattersPage({
       <a class="back" href="/yard">
         {back}
       </a>
-      <Headline detail={count === 0 ? words.none : words.waiting({ count })}>
+      <Headline detail={open.length > 0 ? words.waiting({ count: open.length }) : reports.length === 0 && words.none}>
         <b>{words.title}</b>
       </Headline>
-      {reports.length > 0 && (
-        <section>
-          <BreachList sources={sources} rows={reports} />
-        </section>
-      )}
       {open.length > 0 && <ul class="yard-rows">{open.map(renderMatterRow)}</ul>}
+      {reports.length > 0 && (
+        <Section title={visit.words.custody.breaches.answer.waits}>
+          <BreachList sources={sources} rows={reports} />
+        </Section>
+      )}
       {resolved.length > 0 && (
         <>
           <h2>{words.resolved}</h2>
           <ul class="yard-rows">{resolved.map(renderMatterRow)}</ul>
         </>
-      )}
-      {sources.breaches.breach.count() > reports.length && (
-        <p class="foot">
-          <a href={visit.to('/breaches')}>{visit.words.custody.breaches.all}</a>
-        </p>
       )}
     </div>
   );

@@ -1,32 +1,23 @@
 // Answers a phone's entry: it is recorded or refused. If refused material has moved, it becomes a report or an open matter.
-import type { Clause, Denial } from '#community';
 import { describeNameDoubt } from '#web/kit/name-question.tsx';
 import { findMeant } from '#web/kit/typed-name.ts';
 import { findLotUnchecked, materialCustodyView } from '#custody';
 import { loadMaterialNames } from '../../names/pages/known-names.ts';
 import { OpenMatter } from '../intake.commands.ts';
 import { yardView } from '../yard.view.ts';
-import { protocolStatusView } from '#governance';
 import type { Acting } from '#http';
 import { defined, derivedId, Rejection } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
-import { clauseInWords } from '#web/kit/clause.ts';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isRecordedOnBehalf, isCommunityOrFacility } from '../../recorded-handovers/pages/handover-options.ts';
 import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { MAX_EXPLANATION, ReportBreach } from '../../breaches/breach.commands.ts';
-import { withRepeatedAttempts } from '../../breaches/pages/attempts.ts';
-import { stockCountQuestionOf, toRefusalShown } from './refused.ts';
+import { findAttempts } from '../../breaches/pages/attempts.ts';
+import { toGrounds } from '../../enforcement/pages/refusal.page.tsx';
+import { stockCountQuestionOf } from './refused.ts';
 import type { EntryResult } from './screens/index.ts';
 import { lotIdOf, occurredAtOf, recordEntry, validateAndRun, type DatedDraft, type RecordingContext } from './entry.ts';
-
-async function findViolatedClauses({ details }: Rejection, visit: Visit): Promise<Clause[]> {
-  const texts = (await visit.read(protocolStatusView)).protocol;
-  return ((details['clauses'] ?? []) as readonly Denial[]).flatMap(({ protocol, clause }) =>
-    (texts.get(protocol)?.clauses ?? []).filter(({ id }) => id === clause),
-  );
-}
 
 const matterCommandId = ({ commandId }: Acting): string => derivedId(commandId, 'matter');
 
@@ -63,12 +54,13 @@ async function reportEntry(
     return refuseWith(visit.words.form.longest({ limit: visit.say.number(MAX_EXPLANATION) }));
   try {
     const occurredAt = parseTypedTime(visit, leftWhen) ?? occurredAtOf(entry, recording) ?? visit.now;
-    const attempts = await withRepeatedAttempts(visit, attempt ? [attempt] : [], { to, occurredAt, lines: [entry] });
+    const attempts = await findAttempts(visit, attempt ? [attempt] : [], { to, occurredAt, goods: [entry] });
     const report = { to, lines: [{ lot: lotIdOf(entry, recording), quantity }], occurredAt, attempts, explanation };
     return asReported(visit, (await validateAndRun(ReportBreach, report, recording, reportCommandId(acting))).id);
   } catch (error) {
     if (!(error instanceof Rejection) || error.status >= 500) throw error;
-    if (error.name === 'ReportedAlready') return asReported(visit, String(error.details['breach']));
+    // This may be a second load of the same weight. If it is the same one, whoever confirms is warned.
+    if (error.name === 'ReportedAlready' && attempt) return reportEntry(entry, to, undefined, recording);
     return refuseWith(refusalText(visit, error));
   }
 }
@@ -83,15 +75,11 @@ async function handleRefusedEntry(
   if (asked) return { state: 'refused', ...asked };
   const doubt = describeNameDoubt(visit, rejection);
   if (doubt) return { state: 'refused', why: doubt.text, doubt };
-  const clauses = await findViolatedClauses(rejection, visit);
-  if (clauses.length > 0 && clauses.every(({ kind }) => kind === 'two-person')) return { state: 'needs-second' };
   const refusal = await loadRuleRefusal(visit, rejection);
-  const says = refusal?.isExpulsion
-    ? refusal.rules.flatMap((rule) => rule.says)
-    : clauses.map((clause) => clauseInWords(visit, clause));
-  const why = says.join(' ') || refusalText(visit, rejection);
+  if (refusal?.lacksOnlySecond) return { state: 'needs-second' };
+  const why = refusal?.rules.flatMap(({ says }) => says).join(' ') || refusalText(visit, rejection);
   const buyer = refusal && (await findBuyerToReport(entry, recording));
-  const shown = refusal && { refusal: toRefusalShown(visit, refusal), mayReport: buyer !== undefined };
+  const shown = refusal && { grounds: toGrounds(visit, refusal), mayReport: buyer !== undefined };
   if (!entry.hasMoved || !visit.viewer.member || rejection.name === 'NotHappenedYet')
     return { state: 'refused', why, ...shown };
   const reported = buyer && (await reportEntry(entry, buyer, refusal?.quotable?.subject, recording));

@@ -1,17 +1,8 @@
-// Explains why a yard entry was not recorded: the protocols that refused it, or the question it is waiting on.
-import { renderToString } from 'preact-render-to-string';
+// The question that a yard entry waits on if it is dated before a count.
 import type { Instant, Quantity, Rejection } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { RefusalGrounds } from '../../enforcement/pages/refusal.page.tsx';
-import type { CountQuestion, RefusalShown } from './screens/index.ts';
-
-/** The yard's script shows the same grounds as the other forms' refusal page. */
-export const toRefusalShown = (visit: Visit, refusal: RefusalExplained): RefusalShown => ({
-  title: refusal.title,
-  grounds: renderToString(RefusalGrounds({ visit, refusal })),
-});
+import type { CountQuestion } from './screens/index.ts';
 
 export function stockCountQuestionOf(
   visit: Visit,

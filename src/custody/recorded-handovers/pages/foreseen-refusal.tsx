@@ -13,7 +13,8 @@ import { parseLocalTime } from '#web/formats.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
-import { foreseeRefusal } from '../foreseen-refusal.ts';
+import { foreseeHandover } from '../foreseen-refusal.ts';
+import { nameRules } from '../../breaches/pages/wording.ts';
 import { privateBuyersPartyId, isCommunityOrFacility, isKeeper, isRecordedOnBehalf } from './handover-options.ts';
 
 async function findChosenRecipient(visit: Visit): Promise<string | undefined> {
@@ -49,11 +50,9 @@ function readPlannedHandover(visit: Visit, to: string, { row, fields: query }: P
 async function explainForeseenRefusal(
   visit: Visit,
   to: string,
-  lines: readonly PlannedLine[],
-  executor: CommandExecutor,
+  outcomes: readonly ReturnType<typeof foreseeHandover>[],
 ) {
-  const planned = lines.map((line) => readPlannedHandover(visit, to, line));
-  const refusals = planned.flatMap((one) => foreseeRefusal(one, executor.folds) ?? []);
+  const refusals = outcomes.flatMap(({ refusal }) => refusal ?? []);
   // An expelled party is refused even before a lot is chosen.
   if (visit.people.party.get(to)?.expelledBy) refusals.push(custodyRejections.CannotHold({ party: to }));
   if (refusals.length === 0) return undefined;
@@ -70,13 +69,19 @@ export async function renderForeseenRefusal(
 ): Promise<VNode> {
   // Only members are told. An outsider who holds a lot could otherwise probe the rules without leaving a record.
   const to = visit.viewer.member ? await findChosenRecipient(visit) : undefined;
-  const refusal = to === undefined ? undefined : await explainForeseenRefusal(visit, to, lines, executor);
+  const outcomes =
+    to === undefined ? [] : lines.map((line) => foreseeHandover(readPlannedHandover(visit, to, line), executor.folds));
+  const refusal = to === undefined ? undefined : await explainForeseenRefusal(visit, to, outcomes);
+  const broke = refusal ? [] : outcomes.flatMap((one) => one.broke ?? []);
   const mayReport =
     isRecordedOnBehalf(visit, visit.query['to'] ?? '', to) &&
     lines.every(({ row }) => isCommunityOrFacility(visit, row.owner));
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">
+      {broke.length > 0 && (
+        <p class="wrong">{visit.words.custody.breaches.willBeMarked({ rules: nameRules(visit, broke) })}</p>
+      )}
       {refusal && (
         <div class="wrong">
           <p>

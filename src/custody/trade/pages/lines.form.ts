@@ -135,11 +135,14 @@ export async function parseSale(visit: Visit, filled: FilledSale) {
     }),
   }));
   const occurredAt = parseTypedTime(visit, filled.when);
-  await assertFiguresChecked(
-    visit,
-    rows.map((row, index) => ({ lot: row.key, material: row.material, quantity: quantityOf(row), ...lines[index] })),
-  );
-  return { rows, lines, occurredAt };
+  const goods = rows.map((row, i) => ({
+    lot: row.key,
+    material: row.material,
+    quantity: quantityOf(row),
+    ...lines[i],
+  }));
+  await assertFiguresChecked(visit, goods);
+  return { rows, lines, goods, occurredAt };
 }
 
 /** Only a price that was edited is sent. So a form that has been open for a while does not undo another's change. */

@@ -156,12 +156,8 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
       <RefusedByRulePage
         visit={visit}
         refusal={refusal}
-        lead={
-          <>
-            {lines.length > 1 && <RefusedLine visit={visit} refusal={refusal} lines={lines} />}
-            <IfSaleLeft visit={visit} refusal={refusal} lots={chosen} />
-          </>
-        }
+        lead={lines.length > 1 && <RefusedLine visit={visit} refusal={refusal} lines={lines} />}
+        ifLeft={<IfSaleLeft visit={visit} refusal={refusal} lots={chosen} />}
       >
         <div class="selling">{fields}</div>
       </RefusedByRulePage>

@@ -21,6 +21,7 @@ import {
   countRefusedRequests,
   defenceLogView,
   findDeniedOffer,
+  findReportOfOffer,
   findRecordedRefusal,
   findRefusedRequest,
   listDeniedOffers,
@@ -151,7 +152,7 @@ export class RefusalPages {
       visit,
       row,
       lot: custody.lot.require(row.lot),
-      breach: defence.reportedOffer.get(id)?.breach,
+      breach: findReportOfOffer(defence, id),
       what: describeMaterialAmount(visit, custody, row),
       rules: await loadRulesOfRefusal(visit, id),
     });

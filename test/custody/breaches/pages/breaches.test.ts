@@ -1,5 +1,6 @@
 // From a refusal to a marked sale, on the pages without JavaScript.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { strFromU8, unzipSync } from 'fflate';
 import { verifyCaseFile } from '#history/case-files';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../../support/case-file.ts';
@@ -107,7 +108,7 @@ test('a truck that was tried twice waits, is confirmed, and is marked everywhere
   }
 
   await correct(town, `/sales/${sale}`, { lot: line!.lot, arrived: kg(118) });
-  for (const path of ['/', `/parties/${to}`, '/protocols/copper-stays', '/breaches'])
+  for (const path of ['/', `/parties/${to}`, '/protocols/copper-stays'])
     expect(await textOf(path)).toContain('118 kg of copper went to Alder');
 
   const buyer = await town.representative(to, 'Dana');
@@ -123,7 +124,7 @@ test('a declined, withdrawn or cancelled report can be entered again, and leaves
   const first = await reportFrom(await handOver(to));
   expect((await zara.send(`${first}/refusal`, { reason: '' })).status).toBe(400);
   await zara.send(`${first}/refusal`, { reason: 'It was Sunday.' });
-  expect(await textOf('/protocols/copper-stays')).toMatch(/went to Birch.*It was Sunday\.” Declined/);
+  expect(await textOf('/protocols/copper-stays')).toMatch(/went to Birch Declined.*It was Sunday/);
   expect(await textOf('/', kim)).toContain('went to Birch Declined');
   const second = await reportFrom(await kim.open(first));
   await kim.send(`${second}/withdrawal`);
@@ -162,4 +163,40 @@ test('an explanation is asked for if it is missing, and is erased with its autho
   await town.does(await town.operator(), 'POST /erasures', { person: author.id });
   await until(async () => (await town.reads(town.mara, report))['explanation'] === null);
   expect(await textOf(report)).toContain('This text has been erased.');
+});
+
+test('two loads of one weight from the yard become two reports, however often each is sent', async () => {
+  const to = await town.party('external', 'Fir');
+  const entry = { kind: 'offer', keeper: town.kim.id, material: copper, quantity: kg(9), lot, occurredAt: town.ago(0) };
+  async function send(key: string, hasMoved: boolean) {
+    const headers = {
+      authorization: `Bearer ${town.kim.token}`,
+      accept: 'application/json, text/html',
+      'content-type': 'application/json',
+      'idempotency-key': key,
+    };
+    const body = JSON.stringify({ ...entry, hasMoved, body: { to, quantity: kg(9), passes: OWN } });
+    return (await fetch(`${town.url}/yard/entries`, { method: 'POST', headers, body })).json();
+  }
+  const keys = ['first-load', 'second-load'];
+  for (const key of keys) expect(await send(key, false)).toMatchObject({ state: 'refused', mayReport: true });
+  for (const key of [...keys, ...keys]) await send(key, true);
+  expect(await town.reads(town.mara, `/breaches?about=${to}`)).toMatchObject({ rows: [{}, {}] });
+  expect(await refusalsOf(to)).toEqual([]);
+});
+
+test('Sell warns of a day on which an ended protocol forbade it, and the workbook has the mark', async () => {
+  const [tin, to] = [await town.material('Tin'), await town.party('external', 'Gum')];
+  const line = lineFields(await town.lot(tin, 10));
+  await town.enacts('tin-stays', [{ kind: 'untouchable', id: 'stays', parties: 'all-external', materials: [tin] }]);
+  const fields = { to, when: town.in({ days: 1 }).slice(0, 16), ...line };
+  await town.decides({ kind: 'repeal-protocol', protocol: 'tin-stays' });
+  const lee = await browserOf(town.service, town.lee.id);
+  expect(await textOf(`/sales/new?${new URLSearchParams(fields)}`, lee)).toContain('this went against “tin-stays”');
+  expect(await textOf((await lee.send('/sales', fields)).location!, lee)).toContain('This went against “tin-stays”');
+  const workbook = await fetch(`${town.url}/sales.xlsx?buyer=${to}`, {
+    headers: { authorization: `Bearer ${town.lee.token}` },
+  });
+  const parts = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer())));
+  expect(parts.map((part) => strFromU8(part)).join()).toMatch(/Entered.*Went against.*tin-stays/s);
 });

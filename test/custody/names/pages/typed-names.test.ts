@@ -206,11 +206,10 @@ describe('the yard', () => {
     expect(await intake(name)).toMatchObject({ state: 'recorded', material: cardboard });
   });
 
-  test('keeps a load that left offline for the expelled dealer as an open matter, with the vote', async () => {
-    expect(await handover('ferro velho', { hasMoved: true })).toMatchObject({
-      state: 'open-matter',
-      why: expect.stringContaining('voted to expel Sucatas Limão'),
-      rules: [{ link: { href: `/proposals/${expulsion}` } }],
+  test('reports a load that left offline for the expelled dealer, with the vote', async () => {
+    expect(await handover('ferro velho', { hasMoved: true })).toMatchObject({ state: 'open-matter' });
+    expect(await town.reads(town.zara, `/breaches?about=${expelled}`)).toMatchObject({
+      rows: [{ state: 'waiting', lines: [{ broke: [{ proposal: expulsion }] }] }],
     });
   });
 

@@ -10,6 +10,7 @@ import {
   type Entry,
   type Screen,
 } from '#custody/intake/pages/screens';
+import { RefusalGrounds } from '#web/kit/grounds.tsx';
 import { type NearNameQuestion, type Draft } from '../screens/index.ts';
 import { resolveLotId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
@@ -187,7 +188,8 @@ function RefusedEntryAlert(props: EntryProps) {
   const { say, outbox, commit, entry } = props;
   const { entries: words } = say.words;
   if (entry.status.state !== 'refused') return null;
-  const { why, question, doubt, refusal, mayReport } = entry.status;
+  const { why, question, doubt, grounds, mayReport } = entry.status;
+  const ifLeft = mayReport && <AlreadyLeftForm {...props} />;
   if (doubt) return <NameDoubtQuestion {...props} doubt={doubt} why={why} />;
   if (question) return <StockCountQuestion {...props} question={question} why={why} />;
   return (
@@ -197,9 +199,16 @@ function RefusedEntryAlert(props: EntryProps) {
       </svg>
       <h2>{words.refused({ goods: say.what(entry.draft) })}</h2>
       <p>{describeEntry(props)}</p>
-      {refusal ? <h3>{refusal.title}</h3> : <p>{why}</p>}
-      {mayReport && <AlreadyLeftForm {...props} />}
-      {refusal && <div class="barred" dangerouslySetInnerHTML={{ __html: refusal.grounds }} />}
+      {grounds ? (
+        <div class="barred">
+          <RefusalGrounds grounds={grounds}>{ifLeft}</RefusalGrounds>
+        </div>
+      ) : (
+        <>
+          <p>{why}</p>
+          {ifLeft}
+        </>
+      )}
       <div class="acts">
         <ButtonLink href={`/yard?entry=${entry.order}`}>{words.change}</ButtonLink>
         {!entry.draft.hasMoved && !mayReport && (

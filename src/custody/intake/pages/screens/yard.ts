@@ -2,6 +2,7 @@
 import type { EntryKind } from '../../intake.events.ts';
 import type { LoadLimit } from '../../improbable.ts';
 import type { Quantity, Unit } from '#kernel';
+import type { Grounds } from '#web/kit/grounds.tsx';
 
 export interface Named {
   readonly id: string;
@@ -151,13 +152,6 @@ export interface CheckResult {
   readonly draft: Draft | undefined;
 }
 
-/** A refusal by a rule, in the keeper's language. */
-export interface RefusalShown {
-  readonly title: string;
-  /** HTML that the server has escaped. */
-  readonly grounds: string;
-}
-
 /** Asks, in the keeper's language, whether a load was already in its heap at the last stock count. */
 export interface CountQuestion {
   readonly text: string;
@@ -186,7 +180,7 @@ interface Recorded {
 interface Refused {
   readonly state: 'refused' | 'open-matter';
   readonly why: string;
-  readonly refusal?: RefusalShown;
+  readonly grounds?: Grounds;
   /** Whether it can become a report, if the material has left. */
   readonly mayReport?: boolean;
   /** The id of the report that it became. */
