@@ -126,7 +126,7 @@ describe('the example', () => {
   test('has a price on all that it sold in its year, except for one load of slate', async () => {
     const { body } = await people.member.reads('/sales/totals?from=2147-01-01&to=2147-12-31');
     expect(body).toMatchObject({
-      total: [{ amount: '126494.83', currency: 'EUR' }],
+      total: [{ amount: '126502.03', currency: 'EUR' }],
       withoutPrice: [{ amount: '600', unit: 'KGM' }],
     });
   });
