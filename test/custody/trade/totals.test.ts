@@ -279,12 +279,12 @@ test.each([
   }
 });
 
-test('each quota counts what its party was sold, and nothing that was cancelled', async () => {
+test('each quota counts what its party was sold since the vote, and nothing that was cancelled', async () => {
   const { rows } = await town.reads<{ rows: { party: string; taken: { amount: string } }[] }>(town.mara, '/quotas');
   expect(rows).toHaveLength(3);
   for (const { party, taken } of rows)
     expect(Number(taken.amount)).toBe(
-      sum(lines.filter(({ to, material }) => to === party && material === materials[1])),
+      sum(lines.filter(({ to, material, day }) => to === party && material === materials[1] && day === TODAY)),
     );
 });
 
