@@ -51,13 +51,13 @@ export const RefusalGrounds = ({ grounds: { title, barriers, rules, next, onReco
       </div>
     ))}
     <h3>{next.title}</h3>
-    {children}
     {next.lead && <p>{next.lead}</p>}
     <ul>
       {next.ways.map((way) => (
         <li>{renderLine(way)}</li>
       ))}
     </ul>
+    {children}
     {onRecord && <p class="soft">{onRecord}</p>}
   </>
 );

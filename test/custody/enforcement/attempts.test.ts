@@ -131,6 +131,7 @@ describe('a holder’s denied offer', () => {
         from: COMMUNITY,
         intendedReceiver: meridian,
         actor: idOf('kaito'),
+        countsAt: null,
         request: null,
         lot,
         material: 'biosilk',

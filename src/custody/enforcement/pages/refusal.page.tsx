@@ -39,7 +39,7 @@ interface RefusalProps {
   readonly refusal: RefusalExplained | undefined;
   /** The labels of the form's own fields. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** The first thing that the reader can do about a refusal by a rule. */
+  /** One more thing that the reader can do about a refusal by a rule. */
   readonly children?: ComponentChildren;
 }
 
