@@ -31,6 +31,8 @@ interface Departure {
 }
 
 export interface LateFacts {
+  /** Set for a sale with too many lines to reserve. A quota that has ended still judges it, but must not refuse it. */
+  readonly skipsEndedQuota?: boolean;
   /** Set if a keeper says when the lot went to a party without an account. */
   readonly departure?: Departure | undefined;
   /**

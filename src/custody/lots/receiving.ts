@@ -112,8 +112,8 @@ export function buildSurplusChecks(
 
 /** Whether a transfer that is allowed or reported counts against a quota or a ration of its recipient. */
 export function drawsOnAllowance(check: TransferCheck, context: TransferContext): boolean {
-  const { charter, now, departure, reported } = context;
-  if (check.rationed !== undefined || (departure && neededQuotaThen(check, departure))) return true;
+  const { charter, now, departure, reported, skipsEndedQuota } = context;
+  if (check.rationed !== undefined || (departure && !skipsEndedQuota && neededQuotaThen(check, departure))) return true;
   return !reported && checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
 }
 

@@ -7,6 +7,9 @@ import type { Price } from './price.ts';
 
 export const MAX_LINES = 50;
 
+/** A line can need two reservations, and each uses one of a command's 16 tries. */
+export const MAX_LIMITED_LINES = 5;
+
 export interface OnLine {
   /** The lot that changes hands. For a part of a lot, this is the new lot. */
   readonly lot: LotId;

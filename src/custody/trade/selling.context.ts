@@ -12,7 +12,7 @@ import { loadOfferContext, type TransferContext } from '../lots/transfer.context
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import type { QuotaFacts } from '../enforcement/attempt.events.ts';
 import { tradeRejections } from './rejections.ts';
-import { saleFold, type OnLine, type Sale } from './sale.events.ts';
+import { saleFold, MAX_LIMITED_LINES, type OnLine, type Sale } from './sale.events.ts';
 import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
 import { lacksSecondPerson } from './waiting.ts';
 
@@ -45,14 +45,15 @@ class PlannedTakings {
     return planned ? { earlierLines: planned.map(({ material, quantity }) => ({ material, quantity })) } : {};
   }
 
-  /** Returns whether the line counts towards any limit. */
+  /** Returns whether the line needs a reservation. */
   plan(whole: HeldLot, part: Quantity | undefined, transfer: string, context: TransferContext): boolean {
     const { lot, material } = whole;
     const amount = part ?? whole.quantity;
     const check = { ...buildRecipientCheck({ ...whole, quantity: amount }, passes, context), act: 'offer' } as const;
     const buyer = context.recipient.id;
     const share = check.allotted?.to;
-    const accounts = new Set([drawsOnAllowance(check, context) ? buyer : [], share ?? []].flat());
+    const isJudged = drawsOnAllowance(check, { ...context, skipsEndedQuota: false });
+    const accounts = new Set([isJudged ? buyer : [], share ?? []].flat());
     for (const account of accounts) {
       const quantity = check.rationed && account !== share ? inBaseUnit(amount) : massOf(amount);
       if (!quantity) continue;
@@ -66,7 +67,7 @@ class PlannedTakings {
       };
       this.byStream.set(accountStream(account), [...(this.byStream.get(accountStream(account)) ?? []), taking]);
     }
-    return accounts.size > 0;
+    return share !== undefined || (isJudged && drawsOnAllowance(check, context));
   }
 }
 
@@ -104,7 +105,7 @@ export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act
       ...planned.factsFor(to),
       newId,
       destination: undefined,
-      ...(isReported && { reported: { alsoBroke: [] } }),
+      ...(isReported ? { reported: { alsoBroke: [] } } : { skipsEndedQuota: lines.length > MAX_LIMITED_LINES }),
     };
     return { lot, terms, price, context, isLimited: planned.plan(lot, quantity, newId(), context) };
   });
@@ -119,7 +120,8 @@ function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act,
     const lot = requireLineOfSale(id, load);
     const terms = { lot: id, transfer, ...defined({ arrived }) };
     const loaded = loadRecordedHandoverContext(lot, terms, planned.addTo(load), act);
-    const context = { ...loaded, ...act, ...planned.factsFor(loaded.recipient.id) };
+    const skipsEndedQuota = sale.lines.length > MAX_LIMITED_LINES;
+    const context = { ...loaded, ...act, ...planned.factsFor(loaded.recipient.id), skipsEndedQuota };
     return { lot, terms, context, isLimited: planned.plan(lot, arrived, transfer, context) };
   });
 }

@@ -16,7 +16,7 @@ import {
 } from '../recorded-handovers/recorded-handover.ts';
 import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
-import { priceSetEvent, saleFold, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
+import { priceSetEvent, saleFold, MAX_LIMITED_LINES, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
 import type { loadConfirmationContext, loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import type { AcceptSale, ConfirmSale, DeclineSale, Sell, WithdrawSale } from './trade.commands.ts';
 import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
@@ -26,9 +26,6 @@ export type LoadedLine = ReturnType<typeof loadLinesToSell>[number];
 type Selling = Act & { readonly lines: readonly LoadedLine[] };
 type Confirming = Act & ReturnType<typeof loadConfirmationContext>;
 type Answering = Act & ReturnType<typeof loadLinesOnOffer>;
-
-/** A line can need two reservations, and each uses one of a command's 16 tries. */
-const MAX_LIMITED_LINES = 5;
 
 function decideLines<T extends { readonly lot: HeldLot; readonly isLimited: boolean }, E extends Events>(
   lines: readonly T[],

@@ -87,6 +87,20 @@ describe('under a quota of 100 kg in 7 days', () => {
     expect(sales.map((sale) => town.breach(sale)?.state)).toEqual([undefined, 'booked']);
   });
 
+  test.each([false, true])(
+    'once it has ended, a sale of 20 lines is accepted and judged (second person: %s)',
+    async (waits) => {
+      const lines = [];
+      while (lines.length < 20) lines.push({ lot: await town.load(6) });
+      await town.goTo(31);
+      await town.repeal('few');
+      if (waits) await town.enact('two', { kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' });
+      const sale = await town.makes('kaito', Sell, { to: DEALER, lines, occurredAt: day(30) });
+      if (waits) await town.does('lena', ConfirmSale, { sale });
+      expect([town.events('OfferAccepted').length, town.events('BreachRecorded').length]).toEqual([20, 4]);
+    },
+  );
+
   test('what was taken after it was raised makes no earlier slip a breach', async () => {
     await town.enact('few', quota(500));
     await town.goTo(31);
