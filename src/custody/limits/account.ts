@@ -228,8 +228,8 @@ export interface AccountSummaryQuery {
   readonly transfer?: TransferId | undefined;
   /** If the community is giving the material away, the party or purpose whose allocation it would count against. */
   readonly allotTo?: string | undefined;
-  /** The quotas on the material at the time that a keeper stated. */
-  readonly quotasThen?: readonly Quota[] | undefined;
+  /** The rules at the time that a keeper stated. */
+  readonly rulesThen?: Charter | undefined;
 }
 
 function loadOverdueDuties(
@@ -254,7 +254,7 @@ function loadOverdueDuties(
 
 /** Loads the facts that affect a transfer to this party. Reads an account only if a clause in force needs it. */
 export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load: Load): AccountSummary {
-  const { charter, material, transfer, allotTo, now, quotasThen = [] } = query;
+  const { charter, material, transfer, allotTo, now, rulesThen } = query;
   const affiliatesOf = (id: PartyId): readonly PartyId[] => {
     const known = load(party, partyStream(id));
     return isKnownParty(known) ? known.affiliates : [];
@@ -273,7 +273,7 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
   };
   // Quotas can only name registered parties, which include the community's own facilities.
   const takings = collectQuotaTakings(
-    'party' in to ? [...quotasOnMaterial(charter, material), ...quotasThen] : [],
+    'party' in to ? [charter, rulesThen].flatMap((rules) => (rules ? quotasOnMaterial(rules, material) : [])) : [],
     to.id,
     affiliatesOf,
     loadOtherTakings,

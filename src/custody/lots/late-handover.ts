@@ -8,7 +8,6 @@ import {
   quotasOnMaterial,
   protocolBindingsAt,
   type Charter,
-  type Quota,
   type Taking,
   type Takings,
 } from '#community';
@@ -27,7 +26,6 @@ import type { HeldLot, OpenOffer } from '../lot-state/lot.ts';
 interface Departure {
   readonly at: Instant;
   readonly rules: Charter;
-  readonly quotas: readonly Quota[];
 }
 
 export interface LateFacts {
@@ -42,10 +40,9 @@ export interface LateFacts {
   readonly reported?: { readonly alsoBroke: readonly ForbiddingRule[] };
 }
 
-export function loadDeparture(stated: string, { material, now }: AccountSummaryQuery, load: Load): Departure {
+export function loadDeparture(stated: string, now: Instant, load: Load): Departure {
   const at = instantOf(Math.min(msOf(stated), msOf(now)));
-  const rules = findRulesAt(load(charterHistory, CHARTER_STREAM), at);
-  return { at, rules, quotas: quotasOnMaterial(rules, material) };
+  return { at, rules: findRulesAt(load(charterHistory, CHARTER_STREAM), at) };
 }
 
 /** Undefined if it counts today, because a window would reach back further than accounts do. */

@@ -94,10 +94,10 @@ function loadTransferContext(
   );
   const { leftAt, isReported } = offered;
   const isDated = leftAt !== undefined && (isReported || isUnrepresented(parties.recipient, act.now));
-  const departure = isDated ? loadDeparture(leftAt, query, load) : undefined;
+  const departure = isDated ? loadDeparture(leftAt, act.now, load) : undefined;
   const recipientSummary = loadAccountSummary(
     parties.recipient,
-    { ...query, allotTo: shareRecipientOf(lot, offered, standing.charter), quotasThen: departure?.quotas },
+    { ...query, allotTo: shareRecipientOf(lot, offered, standing.charter), rulesThen: departure?.rules },
     load,
   );
   return {

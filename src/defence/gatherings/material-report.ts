@@ -1,7 +1,7 @@
 // Totals the material that came in, went out or was refused at a gathering, using the ledger and the defence log.
 import type { CustodyTables, LedgerTables } from '#custody';
 import type { LedgerEntryRow } from '#custody/ledger';
-import { countsAsRefusal, type DefenceTables } from '../defence-log/index.ts';
+import { findReportOfOffer, type DefenceTables } from '../defence-log/index.ts';
 import { add, inBaseUnit, isPositive, negated, quantityOf, type Quantity } from '#kernel';
 import type { ListOptions, Page } from '#runtime';
 
@@ -122,7 +122,7 @@ export function* buildMaterialReport(site: string | null, sources: MaterialSourc
   const happenings = [
     ...(yield* rowsAddedAfter(ledger.entry, start)),
     ...(yield* rowsAddedAfter(defence.attempt, start)),
-    ...(yield* rowsAddedAfter(defence.deniedOffer, start)).filter(({ key }) => countsAsRefusal(defence, key)),
+    ...(yield* rowsAddedAfter(defence.deniedOffer, start)).filter(({ key }) => !findReportOfOffer(defence, key)),
   ].toSorted((a, b) => a.since - b.since);
   const passages = new SiteFlows(site, sources);
   const refused = new Totals();
