@@ -1,6 +1,8 @@
 // A server that is killed, frozen and started again under load: nothing acknowledged is lost, nothing is in effect twice.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -19,6 +21,7 @@ import {
 } from '#event-log';
 import { systemClock } from '#kernel';
 import { SpawnedServer } from '../../support/eventstoredb-server/index.ts';
+import { Store } from '../../support/eventstoredb-server/store.ts';
 import { positionsInEffect } from '../../support/links.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { NAMESPACE, notes, request, settled } from './eventstoredb-place.ts';
@@ -130,4 +133,36 @@ describe('a server killed under load', () => {
     );
     expect(stdout.trim()).toBe('closed');
   });
+});
+
+it('the test server keeps nothing of an append whose write was cut short, and keeps its resend', () => {
+  const directory = temporaryDirectory();
+  const file = join(directory.path, 'records');
+  const content = {
+    type: 'noted',
+    contentType: 'application/json',
+    data: Buffer.from('{}'),
+    metadata: Buffer.from('{}'),
+  };
+  const events = [randomUUID(), randomUUID()].map((id) => ({ ...content, id }));
+  function startAndAppend() {
+    const store = new Store(file);
+    const outcome = store.append('notes', 'no_stream', events);
+    store.close();
+    return outcome;
+  }
+  try {
+    new Store(file).close();
+    const before = statSync(file).size;
+    startAndAppend();
+    const whole = readFileSync(file);
+    expect(whole.length).toBeGreaterThan(before);
+    for (let length = before; length < whole.length; length++) {
+      writeFileSync(file, whole.subarray(0, length));
+      expect(startAndAppend()).toMatchObject({ revision: 1, again: false });
+      expect(startAndAppend()).toMatchObject({ revision: 1, again: true });
+    }
+  } finally {
+    directory.remove();
+  }
 });

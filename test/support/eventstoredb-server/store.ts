@@ -1,6 +1,6 @@
 // The test server's storage: records in $all order, their streams, and EventStoreDB's rules for appends.
-import { closeSync, existsSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
-import { decodeRecords, encodeRecord } from './record-file.ts';
+import { closeSync, existsSync, openSync, writeFileSync, writeSync } from 'node:fs';
+import { encodeAppend, recoverRecords } from './record-file.ts';
 
 /** Revision of the record that a tombstone leaves. */
 export const TOMBSTONE = Number.POSITIVE_INFINITY;
@@ -74,8 +74,7 @@ export class Store {
   constructor(file?: string, now = Date.now) {
     this.file = file;
     this.now = now;
-    if (file !== undefined && existsSync(file))
-      for (const record of decodeRecords(readFileSync(file))) this.take(record);
+    if (file !== undefined && existsSync(file)) for (const record of recoverRecords(file)) this.take(record);
     if (file !== undefined) this.descriptor = openSync(file, 'a');
     if (this.records.length === 0) this.writeSystemEvents();
   }
@@ -287,7 +286,7 @@ export class Store {
       written.push(record);
       position += lengthOf(record);
     }
-    if (this.descriptor !== undefined) writeSync(this.descriptor, Buffer.concat(written.map(encodeRecord)));
+    if (this.descriptor !== undefined) writeSync(this.descriptor, encodeAppend(written));
     for (const record of written) this.take(record);
     const last = written.at(-1)!;
     for (const listener of this.listeners) listener(written);
@@ -318,7 +317,7 @@ export class Store {
     this.records = kept;
     if (this.file === undefined) return;
     this.close();
-    writeFileSync(this.file, Buffer.concat(kept.map(encodeRecord)));
+    writeFileSync(this.file, encodeAppend(kept));
     this.descriptor = openSync(this.file, 'a');
   }
 
