@@ -5,6 +5,7 @@ import { facts, json, oneOf, temporal, view, type Read, type ReaderOf, type Row,
 import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
 import type { SourceCorrected } from '../names/source.events.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
+import { authorOf, projectSeller, sellerTables, type SaleRecorded } from '../material-custody/seller.rows.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
 import {
   correctedPositionOf,
@@ -106,6 +107,7 @@ const tables = {
   run: temporal({ run: 'text' }),
   ...calendarTables,
   ...figureTables,
+  ...sellerTables,
 } as const;
 
 type Rows = RowsOf<typeof tables>;
@@ -185,7 +187,7 @@ function postToAccounts(
 }
 
 function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
-  const { data, position, time, actor } = event;
+  const { data, position, time } = event;
   const recordedAt = instantOf(time);
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
   const corrects = correctedPositionOf(event);
@@ -219,7 +221,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
       container: after.container ?? before?.container ?? null,
       ...toEntryDetailColumns(event, rows),
       bookedTo,
-      by: actor,
+      by: authorOf(rows, event),
       recordedAt,
       day,
     });
@@ -276,9 +278,9 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
   }
 }
 
-export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected>()({
+export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleRecorded>()({
   name: 'ledger',
-  version: 11,
+  version: 12,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
@@ -299,6 +301,7 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
       projectLedgerEntries(event, rows);
     },
     SourceCorrected: ({ data: { lot, provenance } }, rows) => rows.source.put(lot, { provenance }),
+    SaleRecorded: projectSeller,
     LotRegistered: projectLedgerEntries,
     LotSplit: projectLedgerEntries,
     LotMoved: projectLedgerEntries,

@@ -1,6 +1,7 @@
 // The rows that record each lot's chain of custody.
 import { instantOf, type Recorded } from '#kernel';
 import { facts, json, oneOf, type Row, type RowsOf } from '#runtime';
+import { authorOf, sellerTables } from './seller.rows.ts';
 
 type LinkKind =
   | 'taken-in'
@@ -34,6 +35,7 @@ export const linkTables = {
     },
     [['lot']],
   ),
+  ...sellerTables,
 };
 
 type Link = Row<typeof linkTables.link.columns>;
@@ -42,7 +44,7 @@ type LinkFields = Pick<Link, 'lot' | 'custodian' | 'owner'> &
 
 export function addCustodyLink(
   rows: RowsOf<typeof linkTables>,
-  { actor, time }: Recorded,
+  event: Recorded,
   how: LinkKind,
   hands: LinkFields,
 ): void {
@@ -63,10 +65,10 @@ export function addCustodyLink(
     from,
     owner,
     formerOwner,
-    by: actor,
+    by: authorOf(rows, event),
     offeredBy,
     confirmedBy,
     transfer,
-    at: instantOf(time),
+    at: instantOf(event.time),
   });
 }

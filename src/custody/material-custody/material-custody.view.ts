@@ -34,6 +34,7 @@ import {
   projectCorrectedArrival,
   transferTables,
 } from './transfer.rows.ts';
+import { projectSeller, type SaleRecorded } from './seller.rows.ts';
 
 const tables = {
   material: temporal(
@@ -93,11 +94,12 @@ type CustodyEvent =
   | RequestEvent
   | GrandfatheringEvent
   | DifferenceEvent
-  | PhotosEvent;
+  | PhotosEvent
+  | SaleRecorded;
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 15,
+  version: 16,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -156,6 +158,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
 
     CustodyOffered: projectCustodyOffered,
     TransferConfirmed: projectTransferConfirmed,
+    SaleRecorded: projectSeller,
     OfferAccepted: projectOfferAccepted,
     TransferCancelled: projectTransferCancelled,
     DifferenceExplained: projectDifferenceExplained,

@@ -74,6 +74,17 @@ test('Sell, Hand over and an outsider’s request get the same refusal, with one
   expect(asked.text).not.toContain('A keeper will look');
 });
 
+test('a confirmed report is booked in the name of its keeper, on the heap and on the part that left', async () => {
+  const report = await reportFrom(await sell(await town.party('external', 'Krol')));
+  await zara.send(`${report}/confirmation`);
+  const { sale } = await town.reads<{ sale: string }>(town.mara, report);
+  const [line] = (await town.reads<{ lines: { lot: string }[] }>(town.mara, `/sales/${sale}`)).lines;
+  expect(await textOf(`/lots/${lot}`)).toContain('Kim · Passed on to Krol');
+  const part = await textOf(`/lots/${line!.lot}`);
+  expect(part).toContain('Kim');
+  expect(part).not.toContain('Zara');
+});
+
 test('a truck that was tried twice waits, is confirmed, and is marked everywhere', async () => {
   const to = await town.party('external', 'Alder');
   await handOver(to);
