@@ -45,7 +45,7 @@ export const breaches = {
     booked: 'It has been taken out of our stock, and counts as a sale of that day.',
     declined: 'The report was declined, so nothing was booked. The reason:',
     withdrawn: 'The report was withdrawn, so nothing was booked.',
-    cancelled: 'The sale was cancelled, so this counts nowhere.',
+    cancelled: 'The sale was cancelled, so this no longer counts as having left.',
   },
   unreported: 'It needed no report, because it was no longer forbidden when it was entered.',
   reported: 'Reported. Open it to see how it stands.',

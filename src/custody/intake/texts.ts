@@ -121,7 +121,7 @@ export const intake = {
     hasLeft: 'It is leaving now, or has left',
     newParty: 'A new buyer…',
     partyName: 'Name of the business or organisation (public)',
-    noAccount: 'They have no account, so this records the handover as done.',
+    noAccount: 'They have no account, so they need not accept it.',
     hasLeftHint:
       'If this is ticked and the entry is refused, it stays on record under Open matters. If a rule forbids the sale, it is reported to the stewards.',
     act: message<{ goods: string }>('Hand over {goods}'),
@@ -186,7 +186,7 @@ export const intake = {
   entries: {
     waiting: 'Waiting on this phone',
     recorded: 'Recorded',
-    openMatters: 'Refused, and recorded as open matters',
+    openMatters: 'Refused, but kept on record',
     sent: 'No answer yet. It will not count twice.',
     needsSecond: 'Waiting for a second person to confirm',
     notAccepted: 'Not accepted yet',

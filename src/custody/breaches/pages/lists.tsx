@@ -49,7 +49,7 @@ export function BreachList({ sources, rows }: { readonly sources: PageSources; r
           title={describeBreach(sources, breach)}
           detail={
             <>
-              <OutcomeBadge visit={visit} breach={breach} /> {describeDetail(breach)}
+              <OutcomeBadge visit={visit} breach={breach} /> · {describeDetail(breach)}
             </>
           }
         />

@@ -39,7 +39,7 @@ function AnswerCorrectionForm({ visit, row }: Props) {
   return (
     <>
       <p>
-        {because} {seconds.length > 0 && words.whoCan({ names: visit.say.list(seconds) })}
+        {because} {seconds.length > 0 && words.whoCan({ names: visit.say.list(seconds, 'disjunction') })}
       </p>
       {row.proposedBy === visit.viewer.person && <div class="acts">{renderDropButton(words.withdraw)}</div>}
     </>

@@ -92,7 +92,14 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
         <ProposedFigures {...props} waiting={waiting} />
       )}
       {!mayConfirm && seconds.length > 0 && (
-        <p>{corrections.whoCan({ names: visit.say.list(seconds.map((person) => visit.name(person))) })}</p>
+        <p>
+          {corrections.whoCan({
+            names: visit.say.list(
+              seconds.map((person) => visit.name(person)),
+              'disjunction',
+            ),
+          })}
+        </p>
       )}
       <div class="acts">
         {mayConfirm && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
