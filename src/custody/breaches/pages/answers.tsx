@@ -4,6 +4,7 @@ import { formatExactNumber } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { convert } from '#kernel';
+import { formatNames } from '#web/kit/members.ts';
 import { toLineFields } from '../../trade/pages/cancellation.tsx';
 import { fieldOf } from '../../trade/pages/lines.form.ts';
 import { listBreaches, listConfirmersOf, type Breach } from '../breaches.queries.ts';
@@ -51,10 +52,7 @@ export function Answers(props: BreachProps) {
   const confirmers = listConfirmersOf(visit.people, breach);
   const mayConfirm = confirmers.some((person) => person === visit.viewer.person);
   const isAuthor = breach.enteredBy === visit.viewer.person;
-  const names = visit.say.list(
-    confirmers.map((person) => visit.name(person)),
-    'disjunction',
-  );
+  const names = formatNames(visit, confirmers, 'disjunction');
   return (
     <Section class={mayConfirm ? 'yours no-print' : 'no-print'} title={mayConfirm ? words.asks : words.waits}>
       {mayConfirm && (

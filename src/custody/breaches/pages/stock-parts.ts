@@ -49,11 +49,8 @@ export async function listBreachNews(visit: Visit, since: Instant) {
     .map((breach) => {
       const href = `/breaches/${breach.key}`;
       const outcome = outcomeOf(breach);
-      const rules = nameRules(
-        visit,
-        breach.lines.flatMap((line) => line.broke),
-      );
-      const detail = outcome === 'breach' ? broke({ rules }) : labels[outcome];
+      const broken = breach.lines.flatMap((line) => line.broke);
+      const detail = outcome === 'breach' ? broke({ rules: nameRules(visit, broken) }) : labels[outcome];
       return { subject: href, href, title: describeBreach(sources, breach), detail, isBreach: outcome === 'breach' };
     });
 }

@@ -14,7 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { offerExpiryOptions, onBehalfOf, type LotActionData } from './actions.ts';
 import { NEW_FACILITY } from './inline-registration.ts';
-import { offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
+import { AwaitedSecond, offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
 import { MoreToComeField, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
 import { partyRelativeToReader, partyAsObject } from './naming.ts';
 import type { Recipients } from './recipients.ts';
@@ -22,7 +22,6 @@ import type { Recipients } from './recipients.ts';
 /** Shows an open offer that someone other than the reader has to answer. */
 function PendingOffer({ visit, row, actions: { permissions, offer, missing } }: Props) {
   const { say } = visit;
-  const { clauses } = visit.words;
   const { offered: words, answer } = visit.words.materials;
   if (!offer || permissions.answer.may) return null;
   const seconds = offer.confirmedBy.map((person) => visit.name(person));
@@ -37,18 +36,7 @@ function PendingOffer({ visit, row, actions: { permissions, offer, missing } }: 
         {offer.expiresAt !== null && ` ${answer.until({ when: visit.formatDeadline(offer.expiresAt) })}`}
       </p>
       {seconds.length > 0 && <p>{words.confirmed({ who: say.list(seconds) })}</p>}
-      {missing.length > 0 && (
-        <p>
-          <b>
-            {answer.second({
-              role: say.list(
-                missing.map((role) => clauses.roles[role]),
-                'disjunction',
-              ),
-            })}
-          </b>
-        </p>
-      )}
+      <AwaitedSecond visit={visit} missing={missing} />
       {permissions.withdraw.may && (
         <PostForm
           action={`${offersPathOf(row, offer.key)}/withdrawal`}

@@ -26,9 +26,17 @@ export const ActionPanel = ({ title, children }: { readonly title: string; reado
   </div>
 );
 
+/** Says whose confirmation an offer still lacks. */
+export function AwaitedSecond({ visit, missing }: Pick<Props, 'visit'> & Pick<LotActionData, 'missing'>) {
+  const roles = missing.map((role) => visit.words.clauses.roles[role]);
+  return roles.length === 0 ? null : (
+    <p>
+      <b>{visit.words.materials.answer.second({ role: visit.say.list(roles, 'disjunction') })}</b>
+    </p>
+  );
+}
+
 function AnswerOfferForm({ visit, row, actions: { permissions, offer } }: Props) {
-  const { say } = visit;
-  const { clauses } = visit.words;
   const words = visit.words.materials.answer;
   if (!permissions.answer.may || !offer) return null;
   const { as, missing } = permissions.answer;
@@ -43,18 +51,7 @@ function AnswerOfferForm({ visit, row, actions: { permissions, offer } }: Props)
         })}
         {offer.expiresAt !== null && ` ${words.until({ when: visit.formatDeadline(offer.expiresAt) })}`}
       </p>
-      {missing.length > 0 && (
-        <p>
-          <b>
-            {words.second({
-              role: say.list(
-                missing.map((role) => clauses.roles[role]),
-                'disjunction',
-              ),
-            })}
-          </b>
-        </p>
-      )}
+      <AwaitedSecond visit={visit} missing={missing} />
       <PostForm action={`${to}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
         <div class="acts">
           {missing.length === 0 && (

@@ -6,6 +6,7 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { formatNames } from '#web/kit/members.ts';
 import { sumMoney, valueAt, type Price } from '../price.ts';
 import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
@@ -92,14 +93,7 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
         <ProposedFigures {...props} waiting={waiting} />
       )}
       {!mayConfirm && seconds.length > 0 && (
-        <p>
-          {corrections.whoCan({
-            names: visit.say.list(
-              seconds.map((person) => visit.name(person)),
-              'disjunction',
-            ),
-          })}
-        </p>
+        <p>{corrections.whoCan({ names: formatNames(visit, seconds, 'disjunction') })}</p>
       )}
       <div class="acts">
         {mayConfirm && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
