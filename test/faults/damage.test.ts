@@ -74,6 +74,8 @@ beforeAll(async () => {
   town = await TestTown.found(service);
   await town.addsMaterial('pet-flakes');
   last = await takeAll(0, LOTS);
+  // A view that is behind catches up at the next start. It then has its pages in memory, and never reads the damage.
+  await until(async () => (await read(`/lots?limit=1&waitFor=${last}`)).status === 200, 'the view has every lot');
   // A clean stop puts everything into the files themselves.
   await service.close();
 });
