@@ -174,7 +174,13 @@ export {
   type ProtocolCourse,
   type ProtocolState,
 } from './protocol-status/courses.queries.ts';
-export type { Phase } from './protocol-status/courses.rows.ts';
+export {
+  courseKey,
+  materialsCoveredBy,
+  type CourseRef,
+  type Materials,
+  type Phase,
+} from './protocol-status/courses.rows.ts';
 export type { DecidedVote } from './protocol-status/decided.queries.ts';
 export { withNamesInTitles } from './protocol-status/named-proposals.ts';
 export {

@@ -1,12 +1,12 @@
 // How much of a protocol's materials went to outsiders before and after it first took effect.
 import { coversMaterial } from '#community';
-import { sumMeasure, type LedgerTables } from '#custody';
+import { sumMeasure, toFigureFilter, type LedgerTables } from '#custody';
 import { listRunsInForce, type ProtocolCourse } from '#governance';
 import { addDays, countDays, dayOf, msOf, type Day } from '#kernel';
 import type { BeforeAndAfter } from './dashboard.ts';
 import type { Scope } from './scope.ts';
 
-export const MIN_SPAN_DAYS = 14;
+const MIN_SPAN_DAYS = 14;
 const MAX_SPAN_DAYS = 90;
 
 const daysBetween = (from: Day, to: Day): number => countDays({ from, to }) - 1;
@@ -15,7 +15,7 @@ const daysBetween = (from: Day, to: Day): number => countDays({ from, to }) - 1;
  * The day on which a protocol first took effect, what it covered, and how many days on each side can be compared. That
  * day is in neither span, because it has hours of both. Undefined for a barrier, or a protocol on no material.
  */
-export function findFirstEffect({ timeZone, today, salesFrom }: Scope, course: ProtocolCourse) {
+function findFirstEffect({ timeZone, today, salesFrom }: Scope, course: ProtocolCourse) {
   const [run = []] = listRunsInForce(course);
   const [first] = run;
   const materials = first?.materials ?? course.materials;
@@ -41,7 +41,7 @@ export function compareBeforeAndAfter(
   const after = { from: addDays(effect.day, 1), to: addDays(effect.day, days) };
   const measure = 'passedOn';
   const materials = material === undefined ? effect.materials : [material];
-  const filter = materials === 'all' ? {} : materials.length === 1 ? { material: materials[0] } : { materials };
+  const filter = toFigureFilter(materials);
   const [amountsBefore = [], amountsAfter = []] = sumMeasure(ledger, measure, [before, after], filter);
   return {
     measure,

@@ -13,6 +13,7 @@ import {
   type Amounts,
   type LedgerTables,
   type MaterialFigures,
+  type FigureFilter,
 } from '#custody';
 import type { ProtocolCourse } from '#governance';
 import { UNITS, type Period, type Unit } from '#kernel';
@@ -71,7 +72,7 @@ export interface StockShown {
 }
 
 /** Only the terms of the equation, for a period of any length. */
-export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'material' | 'clearance'>): StockShown {
+export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'clearance'> & FigureFilter): StockShown {
   const materials = sumMaterials(ledger, [scope.period], scope).flat().toSorted(largestFirst);
   const units = FIGURE_UNITS.filter((unit) => materials.some((one) => one.unit === unit));
   return {

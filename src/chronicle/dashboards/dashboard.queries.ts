@@ -1,10 +1,10 @@
 // Puts a period's dashboard together from the same sums as `/series`.
 import { communityView, type CommunityTables } from '#community';
-import { ledgerView } from '#custody';
+import { ledgerView, matchesFilter, readBreachAmounts, sumByUnit } from '#custody';
 import { countSabotageReports, defenceLogView, listSabotageReportsIn, type DefenceTables } from '#defence/defence-log';
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
 import { countVotes, listProtocolCourses, protocolStatusView, type VoteCount } from '#governance';
-import type { Period } from '#kernel';
+import { isInPeriod, type Period } from '#kernel';
 import type { ReadView } from '#runtime';
 import { compareBeforeAndAfter } from './before-and-after.ts';
 import { readCustody, readCustodyTotals } from './custody.queries.ts';
@@ -65,9 +65,14 @@ async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
   ]);
   const courses = listProtocolCourses(governance);
   const refusals = countRefusals(defence, people, scope);
+  const breaches = everything ? await readBreachAmounts(read) : null;
+  const sumBreaches = (rule: string) =>
+    breaches &&
+    sumByUnit(breaches.listBooked(rule).filter((one) => isInPeriod(one.day, period) && matchesFilter(one, scope)));
   const protocols = selectCourses(scope, courses).map((course) => ({
     ...course,
     ...refusals.under(course.key),
+    leftAgainst: sumBreaches(course.key),
     beforeAndAfter: null,
   }));
   const isWhole = material === null;

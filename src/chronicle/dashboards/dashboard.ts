@@ -92,7 +92,7 @@ export interface CustodyShown extends CustodyTotals {
   readonly materials: readonly MaterialShown[];
 }
 
-/** How often material was kept from outsiders, and the two ways in which that happens. */
+/** How often outsiders were refused, and the two ways in which that happens. */
 export interface Kept {
   readonly count: number;
   readonly siphonAttempts: number;
@@ -121,6 +121,8 @@ export interface ProtocolShown extends ProtocolCourse {
   /** Our own offers that it blocked in the period. */
   readonly blockedOffers: number | null;
   readonly keptFromOutsiders: (Kept & { readonly overTime: readonly (Period & Kept)[] }) | null;
+  /** What left against it in the period, by unit. */
+  readonly leftAgainst: readonly Quantity[] | null;
   readonly beforeAndAfter: BeforeAndAfter | null;
 }
 

@@ -1,5 +1,5 @@
-// Routes for figures over time: one measure as a series, and a period's whole dashboard.
-import { Controller, Get } from '@nestjs/common';
+// Routes for figures over time: one measure as a series, a period's whole dashboard, and one protocol's material.
+import { Controller, Get, Param } from '@nestjs/common';
 import { IsIn, IsString, IsUUID, MaxLength } from 'class-validator';
 import { communityView, readCommunity } from '#community';
 import { FIGURE_UNITS } from '#custody';
@@ -19,10 +19,12 @@ import {
   Viewing,
   Views,
   ForAccessKeys,
+  notFound,
 } from '#http';
 import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '#runtime';
+import type { CourseRef } from '#governance';
 import { clearanceOf } from './clearance.ts';
 import { readComparedDashboard } from './dashboard.queries.ts';
 import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
@@ -30,6 +32,8 @@ import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
 import { assertFiltersExist, assertMayRead, readSeries } from './series.queries.ts';
+import { readSinceTheVote } from './since-the-vote.queries.ts';
+import { sinceTheVoteSchema } from './since-the-vote.schemas.ts';
 
 class SeriesListing extends PeriodQuery {
   @Doc('What to measure. `inStock` is the stock at the end of each step, and `turnout` a share between 0 and 1.')
@@ -91,6 +95,7 @@ const PERIOD =
 const PUBLICITY =
   'Without a token, you get what the charter makes public. `totals` releases the refusals, `takenIn`, `received`, ' +
   '`made`, `passedOn`, `wentOut` and `inStock`, and `outflows` the other figures of material.';
+const SINCE_THE_VOTE = `Counts whole days, from when its present list of materials took effect until today or its end. ${PUBLICITY}`;
 const BAD_PERIOD = ['InvalidDay', 'PeriodEndsBeforeStart'];
 
 @Controller()
@@ -138,6 +143,31 @@ export class DashboardsController {
     const { material, compare } = asked;
     await assertFiltersExist(read, { material });
     return timeDependentAnswer(position, await readComparedDashboard(read, { ...query, material, compare }));
+  }
+
+  @Get('protocols/:protocol/since-the-vote')
+  @Public()
+  @ForAccessKeys('read')
+  @Describes('Get where a protocol’s material went', SINCE_THE_VOTE)
+  @Answers('SinceTheVote', sinceTheVoteSchema)
+  @Rejects('NotFound')
+  ofProtocol(@Param('protocol') rule: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    return this.sinceTheVote({ kind: 'protocol', rule }, at, viewer);
+  }
+
+  @Get('barriers/:barrier/since-the-vote')
+  @Public()
+  @ForAccessKeys('read')
+  @Describes('Get where a barrier’s material went', SINCE_THE_VOTE)
+  @Answers('SinceTheVote', sinceTheVoteSchema)
+  @Rejects('NotFound')
+  ofBarrier(@Param('barrier') rule: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    return this.sinceTheVote({ kind: 'barrier', rule }, at, viewer);
+  }
+
+  private async sinceTheVote(ref: CourseRef, at: Reading, viewer: Viewer) {
+    const { position, read, ...query } = await this.open(at, {}, viewer);
+    return timeDependentAnswer(position, (await readSinceTheVote(read, ref, query)) ?? notFound(ref.kind, ref.rule));
   }
 
   private async open(at: Reading, asked: PeriodQuery, viewer: Viewer) {

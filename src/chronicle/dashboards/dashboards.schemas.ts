@@ -24,7 +24,7 @@ import type { SeriesRow } from './series.queries.ts';
 
 const day = (description: string) => ({ type: 'string', format: 'date', description });
 const share = (description: string) => ({ type: ['number', 'null'], minimum: 0, description });
-const materialCodes = (description: string) => ({ anyOf: [listOf(text()), { const: 'all' }], description });
+export const materialCodes = (description: string) => ({ anyOf: [listOf(text()), { const: 'all' }], description });
 
 export const seriesSchema = objectOf<{ rows: unknown }>({
   rows: listOf(
@@ -41,9 +41,9 @@ export const seriesSchema = objectOf<{ rows: unknown }>({
   ),
 });
 
-const period = { from: day('The first day.'), to: day('The last day, which is included.') };
+export const period = { from: day('The first day.'), to: day('The last day, which is included.') };
 
-const amounts = {
+export const amounts = {
   stockAtStart: text('The stock before the first day.'),
   takenIn: text('What was taken in.'),
   made: text('What runs made.'),
@@ -142,7 +142,7 @@ const custody = objectOf<CustodyShown>({
 });
 
 const kept = {
-  count: count('How often material was kept from outsiders: the sum of the two kinds.'),
+  count: count('How often outsiders were refused: the sum of the two kinds.'),
   siphonAttempts: count('Their own requests and acceptances that were refused.'),
   blockedOffers: count('The community’s offers to them that were blocked.'),
 };
@@ -201,8 +201,9 @@ const protocol = objectOf<ProtocolShown>({
       ...kept,
       overTime: listOf(objectOf({ ...period, ...kept }), 'The weeks, or else the steps, that have any.'),
     }),
-    'How often it kept material from outsiders in the period.',
+    'How often it refused outsiders in the period.',
   ),
+  leftAgainst: orNull(listOf(quantity()), 'What left against it in the period, by unit. Null for visitors.'),
   beforeAndAfter: orNull(
     beforeAndAfter,
     'What went to outsiders before and after it, whatever the period. Null if either span would be too short.',

@@ -9,4 +9,6 @@ export * from './protection.ts';
 export * from './rejections.ts';
 export * from './scope.ts';
 export * from './shares.ts';
+export * from './since-the-vote.queries.ts';
+export * from './since-the-vote.ts';
 export * from './so-far.queries.ts';

@@ -40,6 +40,10 @@ export const leavesOutUnits = ({ materials, unit }: CustodyShown): boolean =>
 /** False for a reader who may not see the outflows. */
 export const showsLosses = ({ lost }: Terms<'lost'>): boolean => lost !== null;
 
+/** The terms that are withheld, as one. It follows from those that are public. */
+export const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: ShownAmounts): string =>
+  subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
+
 /** The terms between the stock at the start and at the end that the reader may see. */
 export const listTerms = (amounts: Terms<'lost'>): readonly MaterialMeasure[] =>
   showsLosses(amounts)

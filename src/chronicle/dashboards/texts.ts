@@ -142,10 +142,38 @@ const method = {
   co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 
+type Kind = 'protocol' | 'barrier';
+
+/** On the page of a protocol or a barrier. */
+const since = {
+  title: 'Since the vote',
+  had: sentence<{ from: string; to: string | undefined; whole: string | undefined; materials: string }>(
+    '{hasTo, select, true {From {from} to {to} we had} other {Since {from} we have had}} {hasWhole, select, true {<b>{whole}</b> of} other {no}} {materials}.',
+  ),
+  anyMaterial: 'material',
+  outcome: sentence<{ kind: Kind; hasEnded: boolean; here: string | undefined; against: string | undefined }>(
+    '{hasEnded, select, true {At the end we {hasHere, select, true {still had <b>{here}</b>} other {had <b>none of it</b>}}} other {{hasHere, select, true {We still have <b>{here}</b>} other {<b>None of it</b> is still here}}}}{hasAgainst, select, true {, and <b>{against}</b> left against this {kind, select, barrier {barrier} other {protocol}}} other {}}.',
+  ),
+  reported: message<{ amount: string }>(
+    'Our stock still includes {amount} reported to have left, until that is confirmed.',
+  ),
+  otherBreaches: message<{ kind: Kind; goods: string }>(
+    'Outside these figures, {goods} left against this {kind, select, barrier {barrier} other {protocol}}.',
+  ),
+  stillHere: 'Still here',
+  ofWhichReported: 'of which reported to have left',
+  ofWhichAgainst: message<{ kind: Kind }>('of which against this {kind, select, barrier {barrier} other {protocol}}'),
+  whole: 'All that we had',
+  method: 'This counts whole days, and includes what our members and facilities own.',
+  notCovered: 'Not covered',
+  aboutNotCovered: message<{ kind: Kind }>(
+    'These materials were added later, and this {kind, select, barrier {barrier} other {protocol}} does not name them. They are not in the figures above.',
+  ),
+};
+
 const beforeAndAfter = {
   title: 'Before and after',
   sentence: sentence<{
-    materials: string;
     day: string;
     days: number;
     before: string;
@@ -153,18 +181,14 @@ const beforeAndAfter = {
     first: Link;
     second: Link;
   }>(
-    'Of {materials}, <first>{before}</first> went to outsiders in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
+    'Outsiders got <first>{before}</first> in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
   ),
   brief: sentence<{ days: number; before: string; after: string; first: Link; second: Link }>(
     'Went to outsiders: <first>{before}</first> in the {days} days before, <second>{after}</second> in the {days} after.',
   ),
   nothing: 'nothing',
-  spans: message<{ before: string; after: string }>(
-    'This compares {before} with {after}. Other things may have changed as well, such as the season.',
-  ),
-  notYet: message<{ day: string }>('From {day}, you will see here how much went to outsiders before and after it.'),
-  tooShort: message<{ days: number }>(
-    'To compare what went to outsiders, we need {days} days of records before it took effect, and {days} days in force.',
+  spans: message<{ materials: string; before: string; after: string }>(
+    'This counts {materials}, and compares {before} with {after}. Other things may have changed as well, such as the season.',
   ),
 };
 
@@ -202,7 +226,8 @@ const protocols = {
   allMaterials: 'all materials',
   votesSoFar: message<{ yes: string; no: string }>('{yes} yes, {no} no so far'),
   votedSoFar: message<{ voted: string; roll: string }>('{voted} of {roll} have voted so far'),
-  andMore: message<{ count: number }>('{count} more'),
+  andMore: message<{ count: number }>('{count} other materials'),
+  leftAgainst: message<{ amount: string }>('{amount} left against it'),
   more: message<{ count: number }>('{count} more protocols'),
   discussed: 'Discussion and vote',
   inForce: 'In force',
@@ -318,6 +343,7 @@ export const dashboards = {
   outflow,
   co2e,
   method,
+  since,
   beforeAndAfter,
   charts,
   protocols,

@@ -22,6 +22,9 @@ const wall = {
   voted: message<{ voted: string; roll: string }>('{voted} of {roll} voted'),
   moreOpen: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} open'),
   inForce: 'In force',
+  broken: message<{ breaches: string; days: number; count: number }>(
+    'In {days} days: {breaches}{count, plural, =0 {} =1 {, 1 refusal} other {, {count} refusals}}',
+  ),
   kept: message<{ parts: string; days: number }>('Kept from outsiders in {days} days: {parts}'),
   moreInForce: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} in force'),
   material: 'Material',

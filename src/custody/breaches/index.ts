@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { breachEvents } from './breach.events.ts';
 import { breachesView } from './breaches.view.ts';
 
+export { readBreachAmounts, type BreachAmount } from './amounts.queries.ts';
 export { loadStandingReport } from './breach.context.ts';
 export { breachStream, type BreachEvent } from './breach.events.ts';
 

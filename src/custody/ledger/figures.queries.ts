@@ -60,6 +60,12 @@ export interface FigureFilter {
   readonly unit?: string | undefined;
 }
 
+/** One material is read by its key, which is cheaper than a list. */
+export function toFigureFilter(materials: readonly string[] | 'all'): FigureFilter {
+  if (materials === 'all') return {};
+  return materials.length === 1 ? { material: materials[0] } : { materials };
+}
+
 export const matchesFilter = (row: Record<'material' | 'unit', string>, filter: FigureFilter): boolean =>
   (filter.material === undefined
     ? (filter.materials?.includes(row.material) ?? true)

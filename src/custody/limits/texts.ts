@@ -6,6 +6,10 @@ export const rations = {
   left: message<{ name: string; isYou: boolean; amount: string }>(
     '{isYou, select, true {You have {amount} of your} other {{name} has {amount} of their}} ration left.',
   ),
+  quotas: 'Quotas',
+  quotaUse: message<{ party: string; taken: string; quota: string; window: string; isOver: boolean; rest: string }>(
+    '{party} has used {taken} of its quota of {quota} in {window}. That {isOver, select, true {is {rest} too much} other {leaves {rest} for now}}.',
+  ),
   usedUp: message<{ name: string; isYou: boolean }>(
     '{isYou, select, true {You have used up your} other {{name} has used up their}} ration.',
   ),

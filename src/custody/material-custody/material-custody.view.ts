@@ -44,6 +44,8 @@ const tables = {
       text: ['name', 'formerNames', 'wasteCode'],
     },
   ),
+  /** When each material was added to the catalogue. */
+  addition: temporal({ at: 'instant' }),
   /** Proposed names that are waiting for a second steward, keyed by material. */
   renaming: temporal({ name: 'text', by: 'text' }),
   ...lotTables,
@@ -99,7 +101,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 16,
+  version: 17,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -107,7 +109,8 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       rows.holder.open(party, {});
       if (kind !== 'facility') rows.outsider.open(party, {});
     },
-    MaterialRegistered({ data }, rows) {
+    MaterialRegistered({ data, time }, rows) {
+      rows.addition.open(data.material, { at: instantOf(time) });
       rows.material.open(data.material, {
         name: data.name,
         wasteCode: data.wasteCode ?? null,

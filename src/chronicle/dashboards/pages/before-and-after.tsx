@@ -5,7 +5,7 @@ import { addDays, countDays } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { compareBeforeAndAfter, findFirstEffect, MIN_SPAN_DAYS, readScope, type BeforeAndAfter } from '../index.ts';
+import { compareBeforeAndAfter, readScope, type BeforeAndAfter } from '../index.ts';
 import { linkEntries } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { queryOf } from './load.ts';
@@ -37,7 +37,6 @@ export function BeforeAndAfterSentence({ visit, of, isBrief }: Props) {
   const first = show(before);
   const second = show(after);
   const both = {
-    materials: nameMaterials(visit, materials),
     day: formatDay(visit, addDays(before.to, 1)),
     days: countDays(before),
   };
@@ -54,33 +53,28 @@ export function BeforeAndAfterSentence({ visit, of, isBrief }: Props) {
   );
 }
 
-/** For a protocol's page: the sentence with its dates, or why there is none. Nothing if the protocol covers no material. */
+/** For a protocol's page: the sentence with its dates, if there is anything to compare. */
 export async function renderBeforeAndAfter(visit: Visit, protocol: string) {
   const words = visit.words.dashboards.beforeAndAfter;
   const scope = await readScope((view) => visit.read(view), queryOf(visit));
   const courses = listProtocolCourses(await visit.read(protocolStatusView));
   const course = courses.find(({ kind, key }) => kind === 'protocol' && key === protocol);
-  const effect = course && scope.clearance.totals && findFirstEffect(scope, course);
-  if (!effect) return undefined;
-  const compared = compareBeforeAndAfter(await visit.read(ledgerView), scope, course);
-  if (compared && !hasAnyAmount(compared)) return undefined;
-  if (compared)
-    return (
-      <Section title={words.title}>
-        <p class="big">
-          <BeforeAndAfterSentence visit={visit} of={compared} />
-        </p>
-        <p class="soft small">
-          {words.spans({ before: formatPeriod(visit, compared.before), after: formatPeriod(visit, compared.after) })}
-        </p>
-      </Section>
-    );
-  const day = addDays(effect.day, MIN_SPAN_DAYS);
-  const isToCome = effect.daysBefore >= MIN_SPAN_DAYS && scope.today < day && course.phases.some(({ end }) => !end);
-  const why = isToCome ? words.notYet({ day: formatDay(visit, day) }) : words.tooShort({ days: MIN_SPAN_DAYS });
+  const compared =
+    course && scope.clearance.totals && compareBeforeAndAfter(await visit.read(ledgerView), scope, course);
+  if (!compared || !hasAnyAmount(compared)) return undefined;
+  const { materials, before, after } = compared;
   return (
     <Section title={words.title}>
-      <p class="soft">{why}</p>
+      <p>
+        <BeforeAndAfterSentence visit={visit} of={compared} />
+      </p>
+      <p class="soft small">
+        {words.spans({
+          materials: nameMaterials(visit, materials),
+          before: formatPeriod(visit, before),
+          after: formatPeriod(visit, after),
+        })}
+      </p>
     </Section>
   );
 }

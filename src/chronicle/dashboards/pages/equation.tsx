@@ -1,12 +1,12 @@
 // Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
 import { GAINS } from '#custody';
-import { addDays, subtractAmounts, type Period, type Quantity, type Unit } from '#kernel';
+import { addDays, type Period, type Quantity, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import {
-  total,
   listTerms,
   showsLosses,
   splitThefts,
+  sumOtherChanges,
   type CustodyShown,
   type ShownAmounts,
   type ShownMeasure,
@@ -20,10 +20,6 @@ type Row = Record<ShownMeasure, string | null> &
   ShownAmounts & { readonly name: string; readonly material?: string; readonly unit: Unit };
 
 type Term = ShownMeasure | 'others';
-
-/** The terms that are withheld, as one. It follows from those that are public. */
-const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock }: Row): string =>
-  subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
 
 function amountOfTerm(row: Row, term: Term): string {
   if (term === 'others') return showsLosses(row) ? '0' : sumOtherChanges(row);

@@ -10,7 +10,7 @@ import { KeptInRow, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
-import { nameMaterials } from './wording.ts';
+import { nameMaterials, describeLeftAgainst } from './wording.ts';
 
 interface Props extends ChartProps {
   /** Lines that replace what a protocol covers, by its key. */
@@ -132,7 +132,8 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
   const allOffers = blockedOffers !== null && blockedOffers > kept.blockedOffers ? blockedOffers : 0;
   const offersLink = entryLinks.blockedOffers(dashboard, { ...of, material: dashboard.material ?? undefined });
   const offers = { count: allOffers, formatted: visit.say.number(allOffers) };
-  if (kept.count + allOffers === 0)
+  const leftAgainst = describeLeftAgainst(visit, protocol.leftAgainst);
+  if (kept.count + allOffers === 0 && !leftAgainst)
     return (
       <div class="refused" data-none>
         0
@@ -147,6 +148,11 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
           <Linked to={linkEntries(props, offersLink)}>
             {isOlderReport ? words.blockedOffers(offers) : words.allOffers(offers)}
           </Linked>
+        </small>
+      )}
+      {leftAgainst && (
+        <small class="left-against">
+          <Linked to={linkEntries(props, pathOf(protocol))}>{leftAgainst}</Linked>
         </small>
       )}
     </div>
@@ -226,10 +232,11 @@ function CourseTable({ rows, ...props }: ChartProps & { readonly rows: readonly 
   );
 }
 
-/** How much a protocol deserves a row while the list is folded. Those that have ended come last. */
+/** How much a protocol deserves a row while the list is folded. Broken ones come first, and ended ones last. */
 function weigh(protocol: Row): number {
   const { state, materials, kind } = protocol;
   const refusals = protocol.keptFromOutsiders?.count;
+  if (protocol.leftAgainst?.length) return 6;
   if (hasEnded(protocol)) return refusals && kind === 'protocol' ? 1 : 0;
   if (refusals) return 5;
   return state === 'voting' ? 4 : materials.length > 0 ? 3 : 2;

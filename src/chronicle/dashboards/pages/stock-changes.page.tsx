@@ -4,7 +4,6 @@ import { formatSignedAmount, LedgerEntryList, type Listing } from '#custody/ledg
 import { buildHref } from '#custody/ledger/pages/links.tsx';
 import { MaterialFilter } from '#custody/lots/pages/stock-filters.tsx';
 import { subtractAmounts, type Period } from '#kernel';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -16,7 +15,7 @@ import type { StockInUnit, StockShown } from '../custody.queries.ts';
 import { splitThefts } from '../index.ts';
 import { WideTable } from './chart-parts.tsx';
 import { EquationRows } from './equation.tsx';
-import { withMinus } from './wording.ts';
+import { formatExactAmounts } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -40,8 +39,7 @@ const hasChanged = (row: StockInUnit): boolean => differenceOf(row).amount !== '
 /** Leads with the first unit that changed. Amounts are exact, because rounding could hide the difference. */
 function describeChange({ visit, material, stock: { totals } }: Props) {
   const { changes } = visit.words.dashboards;
-  const exact = (amount: string, { unit }: StockInUnit): string =>
-    withMinus(formatExactQuantity(visit, { amount, unit })).replaceAll(' ', '\u00A0');
+  const exact = (amount: string, { unit }: StockInUnit): string => formatExactAmounts(visit, [{ amount, unit }]);
   const describeDifference = (row: StockInUnit): string => {
     const { amount } = differenceOf(row);
     return changes.difference({ amount: exact(amount.replace('-', ''), row), isMore: !amount.startsWith('-') });

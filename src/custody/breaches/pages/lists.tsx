@@ -71,7 +71,7 @@ export async function renderBreaches(visit: Visit, about: string): Promise<VNode
     .toSorted((a, b) => b.enteredAt.localeCompare(a.enteredAt));
   const { title, earlier } = visit.words.custody.breaches;
   return rows.length === 0 ? undefined : (
-    <Section title={title}>
+    <Section id="breaches" title={title}>
       <BreachList sources={sources} rows={rows.slice(0, MAX_LISTED)} />
       {rows.length > MAX_LISTED && (
         <Folded label={earlier}>

@@ -2,7 +2,6 @@
 // form's page again, with the fields in the query.
 import type { VNode } from 'preact';
 import { ANY_OUTSIDER, custodyRejections, type LotRow } from '#custody';
-import { mandatesView, protocolStatusView } from '#governance';
 import { defined, isUuid, quantity, UNITS, instantOf } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
@@ -10,7 +9,7 @@ import { parseAmount } from '#web/kit/typed-amount.ts';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLocalTime } from '#web/formats.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeHandover } from '../foreseen-refusal.ts';
@@ -55,10 +54,7 @@ async function explainForeseenRefusal(
   const refusals = outcomes.flatMap(({ refusal }) => refusal ?? []);
   // An expelled party is refused even before a lot is chosen.
   if (visit.people.party.get(to)?.expelledBy) refusals.push(custodyRejections.CannotHold({ party: to }));
-  if (refusals.length === 0) return undefined;
-  const governance = await visit.read(protocolStatusView);
-  const mandates = await visit.read(mandatesView);
-  return refusals.map((refusal) => explainRuleRefusal(visit, governance, mandates, refusal)).find(Boolean);
+  return (await Promise.all(refusals.map((refusal) => loadRuleRefusal(visit, refusal, to)))).find(Boolean);
 }
 
 /** The element is always there, so that the script can fill it and a screen reader announces the change. */

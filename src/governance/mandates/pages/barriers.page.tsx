@@ -48,9 +48,15 @@ export function describeBarrierState(visit: Visit, { state, until, liftedUntil }
 export function BarrierPage({
   barrier,
   mandates,
-  breaches,
+  lead,
+  results,
   ...props
-}: Props & { readonly barrier: Barrier; readonly breaches: VNode | undefined; readonly mandates: Mandates }) {
+}: Props & {
+  readonly barrier: Barrier;
+  readonly lead: VNode | undefined;
+  readonly results: VNode;
+  readonly mandates: Mandates;
+}) {
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
   const { key, title, reasons, orderedBy, raisedAt, liftedBy, until } = barrier;
@@ -70,6 +76,7 @@ export function BarrierPage({
       >
         <b>{title}</b>
       </Headline>
+      {lead}
       <section>
         <p>{describeBarrierScope(props, barrier)}</p>
         <p>
@@ -92,7 +99,7 @@ export function BarrierPage({
           )}
         </p>
       </section>
-      {breaches}
+      {results}
       {decisions.map((decision) => (
         <section>
           <p>

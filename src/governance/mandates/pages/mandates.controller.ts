@@ -7,7 +7,7 @@ import { toPageOptions } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { renderBreaches } from '#custody/breaches/pages/lists.tsx';
+import { renderResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { activeBarriers } from '../mandates.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
@@ -61,7 +61,8 @@ export class MandatePages {
     const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
-    const main = BarrierPage({ visit, custody, mandates, barrier, breaches: await renderBreaches(visit, id) });
+    const { lead, results } = await renderResults(visit, { kind: 'barrier', rule: id });
+    const main = BarrierPage({ visit, custody, mandates, barrier, lead, results });
     return this.pages.show(visit, { title: barrier.title, main });
   }
 

@@ -201,6 +201,13 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
     column(figures.names.blockedOffers, 'number', (one) => one.blockedOffers),
     column(figures.names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
   ];
+  const breaches = sumByUnit(protocols.flatMap(({ leftAgainst }) => leftAgainst ?? [])).map(({ unit }) =>
+    column(
+      figures.leftAgainst({ unit: unitName(visit, unit) }),
+      'number',
+      ({ leftAgainst }) => leftAgainst?.find((one) => one.unit === unit)?.amount ?? '0',
+    ),
+  );
   return {
     title: titles.protocols,
     columns: [
@@ -210,6 +217,7 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
       column(figures.inForceFrom, 'day', (one) => toDay(listInForce(one)[0]?.start)),
       column(figures.endedOn, 'day', (one) => toDay(listInForce(one).at(-1)?.end)),
       ...(siphonAttempts ? refusals : []),
+      ...breaches,
     ],
     rows: protocols,
     notes: [

@@ -68,6 +68,7 @@ export const figures = {
   firstDay: 'First day',
   lastDay: 'Last day',
   lastRow: 'The last row is the whole period.',
+  leftAgainst: message<{ unit: string }>('Left against it ({unit})'),
   inForceFrom: 'In force from',
   endedOn: 'Ended on',
   factor: 'CO₂e factor (kg for each kg, litre or piece)',

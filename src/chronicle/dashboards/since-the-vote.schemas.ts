@@ -1,0 +1,53 @@
+// The response type of a protocol's or a barrier's figures.
+import { flag, listOf, objectOf, orNull, quantity, text, textOrNull } from '#http';
+import { UNITS } from '#kernel';
+import { amounts, materialCodes, period } from './dashboards.schemas.ts';
+import type { MaterialAmounts, SinceTheVote, Whereabouts } from './since-the-vote.ts';
+
+const whereabouts = objectOf<Whereabouts>({
+  unit: { enum: UNITS, description: 'Kilograms, litres or pieces.' },
+  whole: text(
+    'The sum of the figures from `stockAtStart` to `otherGains`, and of those from `inStock` to `otherLosses`.',
+  ),
+  stockAtStart: amounts.stockAtStart,
+  takenIn: amounts.takenIn,
+  received: amounts.received,
+  made: amounts.made,
+  found: amounts.found,
+  cameBack: textOrNull('What came back from thefts, beyond what was stolen in the period. Null if withheld.'),
+  otherGains: textOrNull('What the withheld figures add to the stock, on balance. Null if none are withheld.'),
+  inStock: amounts.inStock,
+  passedOn: amounts.passedOn,
+  disposed: amounts.disposed,
+  used: amounts.used,
+  lost: amounts.lost,
+  stolen: amounts.stolen,
+  otherLosses: textOrNull('What the withheld figures take from the stock, on balance. Null if none are withheld.'),
+  leftAgainst: textOrNull('The part of `passedOn` that broke this protocol or barrier. Null for visitors.'),
+  reported: textOrNull(
+    'What has left according to reports that wait. It still counts as `inStock`. Null for visitors.',
+  ),
+});
+
+const byMaterial = listOf(
+  objectOf<MaterialAmounts>({
+    material: text('The material’s code.'),
+    name: text('Its name.'),
+    amounts: listOf(quantity(), 'One sum for each unit that has any.'),
+  }),
+);
+
+export const sinceTheVoteSchema = objectOf<SinceTheVote>({
+  ...period,
+  hasEnded: flag('Whether it is no longer in force. The period then ends on its last day.'),
+  materials: materialCodes('The materials that it keeps here. Empty for a protocol without an `untouchable` clause.'),
+  totals: orNull(listOf(whereabouts), 'One row for each unit that has any figure. Null if withheld.'),
+  otherBreaches: orNull(
+    byMaterial,
+    'What left against it but is outside `totals`, such as products, or what left before `from`. Null for visitors.',
+  ),
+  notCovered: orNull(
+    byMaterial,
+    'The five materials added since then of which most went to outsiders, with those amounts. Null if withheld.',
+  ),
+});
