@@ -74,6 +74,15 @@ export const heaps = {
   optionalNote: 'Note (optional)',
   choose: 'Choose',
   older: 'Older entries',
+  bindsHeap: message<{ rules: string }>(
+    'Bound by {rules}. Merging it binds the whole heap, and that cannot be undone.',
+  ),
+  bindsPart: message<{ rules: string }>(
+    'The heap is bound by {rules}. Merging binds this lot too, and that cannot be undone.',
+  ),
+  leavesUs: message<{ rules: string; isShown: boolean }>(
+    'This material is protected by {rules}. What you dispose of leaves the community{isShown, select, true {, and will show on the page of that protocol or barrier} other {}}.',
+  ),
   nothingToMerge: 'No other available lot has the same material, owner, holder and chain-of-custody model.',
   notPossible: 'You cannot do this with the lot at the moment. Its page shows who holds it and what you can do.',
   successor: 'Where it ended up',

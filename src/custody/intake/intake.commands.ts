@@ -121,6 +121,11 @@ export class OpenMatter {
   @IsUUID()
   readonly party?: string;
 
+  @Doc('The name that was typed instead of choosing a party.')
+  @Optional()
+  @IsText(200)
+  readonly typedParty?: string;
+
   @Doc('Name of the refusal, such as `DeniedByProtocol`.')
   @Matches(/^[A-Z][A-Za-z]{0,63}$/, { message: 'refusal must be the name of a refusal' })
   readonly refusal!: string;

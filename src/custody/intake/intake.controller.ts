@@ -50,6 +50,7 @@ const matterRow = rowOf(yardView.tables.matter, {
   unit,
   lot: 'Id of the lot that the entry named.',
   party: 'Id of the party that the material went to or came from.',
+  typedParty: 'The name that was typed instead of choosing a party.',
   refusal: 'Name of the refusal.',
   occurredAt: 'When the material moved.',
   openedBy: 'Id of the person who made the entry.',

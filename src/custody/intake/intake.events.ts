@@ -45,6 +45,8 @@ type MatterOpened = Event<
     readonly quantity: Quantity;
     readonly lot?: LotId;
     readonly party?: PartyId;
+    /** The name that was typed instead of choosing a party. */
+    readonly typedParty?: string;
     readonly refusal: string;
     readonly occurredAt?: Instant;
   }

@@ -28,6 +28,7 @@ export const openMatterDecider = decider<MatterEvent, Matter>()({
         quantity: { amount, unit },
         lot,
         party,
+        typedParty,
         refusal,
         occurredAt,
       } = command;
@@ -37,7 +38,7 @@ export const openMatterDecider = decider<MatterEvent, Matter>()({
         kind,
         material,
         quantity: quantity(amount, unit),
-        ...defined({ lot, party }),
+        ...defined({ lot, party, typedParty }),
         ...occurredAtField(occurredAt, act.now),
       };
       return accept({ type: 'MatterOpened', data: { matter: act.newId(), ...entry, refusal } });

@@ -241,6 +241,8 @@ export const intake = {
       '{count, plural, =1 {One entry was} other {{count} entries were}} refused after the material had moved.',
     ),
     why: 'Why it was refused',
+    nameInDoubt:
+      'This name was typed offline, and is close to that of a party which a vote restricts. Find out who it was. Then a keeper can record the sale on the lot’s page.',
     resolved: 'Resolved',
     resolve: 'Mark as resolved',
     resolution: 'What was done about it?',

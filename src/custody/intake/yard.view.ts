@@ -24,6 +24,7 @@ const tables = {
       state: oneOf<'open' | 'resolved'>(),
       resolution: 'text?',
       resolvedBy: 'text?',
+      typedParty: 'text?',
     },
     [['state'], ['lot', 'state']],
   ),
@@ -42,7 +43,7 @@ const prependToRecent = (latest: string, earlier: readonly string[]): string[] =
 
 export const yardView = view<LotEvent | IntakeEvent>()({
   name: 'yard',
-  version: 1,
+  version: 2,
   tables,
   project: {
     LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor }, { loads, habit }) {
@@ -76,10 +77,11 @@ export const yardView = view<LotEvent | IntakeEvent>()({
         quantity,
         lot = null,
         party = null,
+        typedParty = null,
         refusal,
         occurredAt = instantOf(time),
       } = data;
-      const entry = { kind, material, ...quantity, lot, party, refusal, occurredAt };
+      const entry = { kind, material, ...quantity, lot, party, typedParty, refusal, occurredAt };
       rows.matter.open(matter, { ...entry, openedBy: actor, state: 'open', resolution: null, resolvedBy: null });
     },
 

@@ -258,7 +258,6 @@ export const materials = {
     choose: 'Choose',
     ours: 'Our community',
     store: 'All of us',
-    newFacility: 'A new facility…',
     newParty: 'A new outside party…',
     newName: 'Name',
     carriers: 'Carriers',

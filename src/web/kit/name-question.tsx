@@ -11,9 +11,10 @@ export function describeNameDoubt({ words, say }: Visit, rejection: Rejection | 
   const { kind, entries, typed, field, mayChoose, another } = rejection.details as NameDoubt;
   const said = words.form.names;
   const isTaken = another === 'name-taken';
-  const describeEntry = ({ name, formerNames, href, restriction }: KnownName) => {
+  const describeEntry = ({ name, formerNames, href, restriction, keptBy }: KnownName) => {
     const former = formerNames.length > 0 && said.alsoKnownAs({ names: say.list(formerNames) });
-    return { name, href, note: [former, restriction && said[restriction]].filter(Boolean).join(' ') };
+    const rule = keptBy ? said.keptBy({ rules: keptBy, name: typed }) : restriction && said[restriction];
+    return { name, href, note: [former, rule].filter(Boolean).join(' ') };
   };
   const names = say.list(
     entries.map(({ name }) => name),

@@ -1,6 +1,6 @@
 // Decides what a typed name means. People choose by name and rules bind by id, so a form must not make a second entry
 // for a party, material or place that is already there.
-import { isLongerOrShorterForm, isSameName, isSpelledAlike, nameKeyOf } from '#engine/kernel/names';
+import { containsName, isLongerOrShorterForm, isSameName, isSpelledAlike, nameKeyOf } from '#engine/kernel/names';
 import { NAME_ANSWER } from '#http';
 import { contentHash, defineRejections, type Rejection } from '#kernel';
 import type { Visit } from '../visit.ts';
@@ -12,6 +12,8 @@ export interface KnownName extends Named {
   readonly href: string;
   /** `rule`: a protocol or a barrier names it. */
   readonly restriction?: 'expulsion' | 'rule' | undefined;
+  /** The quoted titles of the rules that keep this material here, but would not cover a new one. */
+  readonly keptBy?: string | undefined;
 }
 
 export interface KnownNames {
@@ -30,7 +32,7 @@ export type NameDoubt = Readonly<KnownNames> & {
   readonly another: 'allowed' | 'for-stewards' | 'name-taken';
 };
 
-/** An entry's id, or `NEW_OPTION`. Null if nobody can be asked, as for what was entered offline. */
+/** An entry's id, or `NEW_OPTION`. Null for what was entered offline, where only a restricted party is worth a question. */
 export type NameAnswer = string | null | undefined;
 
 const rejections = defineRejections({
@@ -59,7 +61,7 @@ function listNearNames({ kind, entries }: KnownNames, typed: string): KnownName[
     kind === 'place'
       ? isSameName(name, typed)
       : isSpelledAlike(name, typed) || (kind === 'party' && isLongerOrShorterForm(name, typed));
-  return restrictedFirst(entries.filter(({ name, formerNames }) => [name, ...formerNames].some(isNear)));
+  return entries.filter(({ name, formerNames }) => [name, ...formerNames].some(isNear));
 }
 
 /** An answer is only good for the name that was asked about. */
@@ -86,8 +88,13 @@ function askAboutNearNames(
   mayChoose: boolean,
   answer: NameAnswer,
 ): void {
-  const entries = listNearNames(known, typed).slice(0, MAX_ASKED);
-  const needsSteward = entries.some(({ restriction }) => restriction) && !visit.actsAs('steward');
+  const near = listNearNames(known, typed);
+  const isNearRestricted = near.some(({ restriction }) => restriction);
+  if (answer === null && !(known.kind === 'party' && isNearRestricted)) return;
+  // "Copper wire" may well be another material than "Copper", so anybody can say that it is.
+  const contained = known.entries.filter(({ name, keptBy }) => keptBy && containsName(typed, name));
+  const entries = restrictedFirst([...new Set([...near, ...contained])]).slice(0, MAX_ASKED);
+  const needsSteward = isNearRestricted && !visit.actsAs('steward');
   if (entries.length === 0 || (answer === NEW_OPTION && !needsSteward)) return;
   const another = needsSteward ? 'for-stewards' : 'allowed';
   const field = answerFieldOf(known, typed);
@@ -105,7 +112,7 @@ export function resolveName(
   answer = answerInForm(visit, known, typed),
 ): KnownName | undefined {
   const meant = findMeant(visit, known, typed, answer);
-  if (!meant && answer !== null) askAboutNearNames(visit, known, typed, true, answer);
+  if (!meant) askAboutNearNames(visit, known, typed, true, answer);
   return meant;
 }
 

@@ -35,6 +35,9 @@ export const form = {
     alsoKnownAs: message<{ names: string }>('Also known as {names}.'),
     expulsion: 'Expelled by a vote.',
     rule: 'A protocol or a barrier names it.',
+    keptBy: message<{ rules: string; name: string }>(
+      'Protected by {rules}. That will not cover what is taken in as “{name}”.',
+    ),
     same: message<{ name: string }>('Yes, I mean {name}'),
     another: {
       party: message<{ name: string }>('No, “{name}” is somebody else'),

@@ -95,7 +95,7 @@ export function OfferContainerForm({ visit, row, lots, recipients }: Handover) {
     <Section id="hand-over" title={words.title}>
       <MemberSearch visit={visit} recipients={recipients} action={`/containers/${row.key}#hand-over`} />
       <PostForm action={`/containers/${row.key}/offers`} onBehalfOf={onBehalfOf(visit, row.custodian)}>
-        <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
+        <RecipientField visit={visit} recipients={recipients} />
         {lots.every(({ owner }) => viewerActsFor(visit, owner, 'transfers')) ? (
           <Radios visit={visit} name="passes" label={words.passes} options={passes} required />
         ) : (

@@ -12,6 +12,8 @@ import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { quoteTitles, type KeepingRules } from '../../enforcement/pages/warnings.ts';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { changePath, GROUPS, MAX_CHOICES, type ChangeForm } from './change.form.ts';
 import { possibleDestinations, possibleChanges } from './possible-changes.ts';
 
@@ -22,6 +24,7 @@ interface ChangePageProps {
   readonly change: ChangeForm;
   readonly theft: TheftRow | undefined;
   readonly isOnLoan: boolean;
+  readonly keeping: KeepingRules;
   readonly refusal: RefusalExplained | undefined;
 }
 
@@ -42,6 +45,33 @@ function LotChangeForm({
       </div>
       <p class="soft">{note}</p>
     </PostForm>
+  );
+}
+
+/** A merged lot is bound by every rule that bound one of its parts. */
+function MergeWarnings({ visit, lot, keeping, other }: ChangePageProps & { readonly other: LotRow }) {
+  const { bindsHeap, bindsPart } = visit.words.custody.heaps;
+  const ofHeap = keeping(lot.material, lot.madeOf);
+  const ofPart = keeping(other.material, other.madeOf);
+  const newToHeap = quoteTitles(visit, ofPart, ofHeap);
+  const newToPart = quoteTitles(visit, ofHeap, ofPart);
+  return (
+    <>
+      {newToHeap && <b class="hint"> {bindsHeap({ rules: newToHeap })}</b>}
+      {newToPart && <b class="hint"> {bindsPart({ rules: newToPart })}</b>}
+    </>
+  );
+}
+
+/** A rule's page counts neither products nor what outsiders own. */
+function DisposalWarning({ visit, lot, keeping }: ChangePageProps) {
+  const rules = !isOutsider(visit, lot.owner) && quoteTitles(visit, keeping(lot.material, lot.madeOf));
+  if (!rules) return null;
+  const shownBy = quoteTitles(visit, keeping(lot.material));
+  return (
+    <p class="yours">
+      {visit.words.custody.heaps.leavesUs({ rules: shownBy ?? rules, isShown: shownBy !== undefined })}
+    </p>
   );
 }
 
@@ -67,6 +97,7 @@ function MergeForm(seen: ChangePageProps) {
               <span class="hint">
                 {formatLotName(visit, row.key)} · {row.location}
               </span>
+              <MergeWarnings {...seen} other={row} />
             </span>
           </label>
         ))}
@@ -97,6 +128,7 @@ function AmountForm(seen: ChangePageProps) {
   const codes = OPERATIONS.map((code) => [code, `${operations[code]} (${code})`] as const);
   return (
     <LotChangeForm seen={seen}>
+      {change === 'disposed' && <DisposalWarning {...seen} />}
       <AmountField visit={visit} name="amount" label={fields.amount} unit={unit} value={missing ?? asked} required />
       {change === 'disposed' && (
         <Select visit={visit} name="operation" label={fields.operation} options={[['', choose], ...codes]} />

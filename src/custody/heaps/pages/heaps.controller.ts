@@ -12,6 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import { defined } from '#kernel';
 import { InlineRegistration, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
 import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadKeepingRules } from '../../enforcement/pages/warnings.ts';
 import { CHANGES, toChangeCommand, FilledChange } from './change.form.ts';
 import { ChangePage } from './change.page.tsx';
 import { TheftsPage } from './thefts.page.tsx';
@@ -35,7 +36,8 @@ export class HeapPages {
     const theft = findTheftFromLot(await visit.read(heapsView), visit.viewer, lot);
     const refusal = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
     const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
-    const main = ChangePage({ visit, tables, lot, change, theft, isOnLoan, refusal });
+    const keeping = await loadKeepingRules(visit);
+    const main = ChangePage({ visit, tables, lot, change, theft, isOnLoan, keeping, refusal });
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
       alone: true,

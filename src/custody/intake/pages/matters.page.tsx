@@ -13,6 +13,7 @@ import { Section } from '#web/kit/section.tsx';
 import { listBreaches } from '../../breaches/breaches.queries.ts';
 import { BreachList } from '../../breaches/pages/lists.tsx';
 import type { PageSources } from '../../breaches/pages/sources.ts';
+import { explainMatter } from './refused.ts';
 
 interface MatterPageProps {
   readonly visit: Visit;
@@ -21,10 +22,11 @@ interface MatterPageProps {
 
 function MatterSummary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
   const { did, somebody } = visit.words.custody.intake;
+  const unknown = matter.typedParty === null ? somebody : visit.words.people.said({ text: matter.typedParty });
   const what = describeExactAmount(visit, matter, materialInSentence(visit, tables, matter.material));
   return (
     <>
-      <b>{what}</b> {did[matter.kind]({ party: matter.party === null ? somebody : visit.name(matter.party) })}
+      <b>{what}</b> {did[matter.kind]({ party: matter.party === null ? unknown : visit.name(matter.party) })}
     </>
   );
 }
@@ -74,7 +76,6 @@ export function MattersPage({
 
 export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow }) {
   const { visit, tables, matter } = props;
-  const { refusals } = visit.words;
   const words = visit.words.custody.intake.matters;
   const lot = matter.lot === null ? undefined : findLotUnchecked(tables, matter.lot);
   return (
@@ -90,7 +91,7 @@ export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow
       </h1>
       <ErrorSummary visit={visit} labels={{ resolution: words.resolution }} />
       <h2>{words.why}</h2>
-      <p>{refusals(matter.refusal) ?? matter.refusal}</p>
+      <p>{explainMatter(visit, matter.refusal)}</p>
       {lot && (
         <p>
           <a href={visit.to(`/lots/${lot.key}`)}>{formatLotName(visit, lot.key)}</a>

@@ -15,7 +15,7 @@ import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { MAX_EXPLANATION, ReportBreach } from '../../breaches/breach.commands.ts';
 import { findAttempts } from '../../breaches/pages/attempts.ts';
 import { toGrounds } from '../../enforcement/pages/refusal.page.tsx';
-import { stockCountQuestionOf } from './refused.ts';
+import { stockCountQuestionOf, explainMatter } from './refused.ts';
 import type { EntryResult } from './screens/index.ts';
 import { lotIdOf, occurredAtOf, recordEntry, validateAndRun, type DatedDraft, type RecordingContext } from './entry.ts';
 
@@ -74,6 +74,11 @@ async function handleRefusedEntry(
   const asked = stockCountQuestionOf(visit, rejection);
   if (asked) return { state: 'refused', ...asked };
   const doubt = describeNameDoubt(visit, rejection);
+  // The truck has gone, and the keeper may not look at the phone again.
+  if (doubt && recording.answer === null && entry.hasMoved && visit.viewer.member) {
+    await openMatter(entry, rejection, recording);
+    return { state: 'open-matter', why: explainMatter(visit, rejection.name) };
+  }
   if (doubt) return { state: 'refused', why: doubt.text, doubt };
   const refusal = await loadRuleRefusal(visit, rejection);
   if (refusal?.lacksOnlySecond) return { state: 'needs-second' };
@@ -101,6 +106,7 @@ async function openMatter(entry: DatedDraft, rejection: Rejection, recording: Re
     material,
     quantity,
     party,
+    typedParty: entry.newParty,
     occurredAt,
     lot: lotIdOf(entry, recording),
     refusal: rejection.name,
@@ -131,7 +137,7 @@ export async function processEntry(entry: DatedDraft, context: RecordingContext)
   const { visit, acting } = recording;
   // Never retry an entry that became an open matter: somebody may already be correcting the records by hand.
   const matter = (await visit.read(yardView)).matter.get(derivedId(matterCommandId(acting)));
-  if (matter) return { state: 'open-matter', why: visit.words.refusals(matter.refusal) ?? matter.refusal };
+  if (matter) return { state: 'open-matter', why: explainMatter(visit, matter.refusal) };
   const commandId = reportCommandId(acting);
   if (recording.forms.isRepeat({ ...acting, commandId })) return asReported(visit, derivedId(commandId));
   try {

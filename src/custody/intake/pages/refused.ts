@@ -1,9 +1,14 @@
-// The question that a yard entry waits on if it is dated before a count.
+// Words for a yard entry that was refused.
 import type { Instant, Quantity, Rejection } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { CountQuestion } from './screens/index.ts';
 
+/** Why an open matter's entry was refused. */
+export const explainMatter = ({ words }: Visit, refusal: string): string =>
+  refusal === 'NameInDoubt' ? words.custody.intake.matters.nameInDoubt : (words.refusals(refusal) ?? refusal);
+
+/** The question that an entry waits on if it is dated before a count. */
 export function stockCountQuestionOf(
   visit: Visit,
   rejection: Rejection | undefined,

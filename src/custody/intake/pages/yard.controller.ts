@@ -101,7 +101,7 @@ export class YardPages {
     if (entry.keeper !== acting.actor) throw edgeRejections.TokenRequired();
     return processEntry(entry, {
       ...this.recordingContext(visit, acting),
-      answer: entry.isOnline ? entry.meant : null,
+      answer: entry.isOnline ? entry.meant : (entry.meant ?? null),
       earlierKeepers: entry.earlierKeepers,
     });
   }

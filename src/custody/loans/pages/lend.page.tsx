@@ -31,7 +31,7 @@ export function LendPage(seen: LotFormProps & { readonly actions: LotActionData 
       <MemberSearch visit={visit} recipients={recipients} action={action} />
       {recipients && (
         <PostForm action={action} onBehalfOf={onBehalfOf(visit, row.custodian)}>
-          <RecipientField visit={visit} recipients={recipients} mayAddFacility={false} />
+          <RecipientField visit={visit} recipients={recipients} />
           <LoanAmountField visit={visit} row={row} label={words.amount} />
           <Field visit={visit} name="until" type="date" label={words.until} hint={words.untilHint} />
           <BackdateField visit={visit} summary={words.earlier} label={words.when} />

@@ -13,7 +13,6 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
 import { offerExpiryOptions, onBehalfOf, type LotActionData } from './actions.ts';
-import { NEW_FACILITY } from './inline-registration.ts';
 import { AwaitedSecond, offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
 import { MoreToComeField, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
 import { partyRelativeToReader, partyAsObject } from './naming.ts';
@@ -83,18 +82,10 @@ export function MemberSearch({ visit, recipients, action }: RecipientProps & { r
   );
 }
 
-export function RecipientField({
-  visit,
-  recipients,
-  mayAddFacility = true,
-}: RecipientProps & { readonly mayAddFacility?: boolean }) {
+export function RecipientField({ visit, recipients }: RecipientProps) {
   const { offer: words } = visit.words.materials;
   const chosen = visit.refused?.typed.get('to');
-  const kinds = registrablePartyKinds(visit.viewer.roles);
-  const others = [
-    ...(mayAddFacility && kinds.includes('facility') ? [[NEW_FACILITY, words.newFacility]] : []),
-    ...(kinds.includes('external') ? [[NEW_OPTION, words.newParty]] : []),
-  ];
+  const mayAdd = registrablePartyKinds(visit.viewer.roles).includes('external');
   return (
     <>
       <div class="or-new">
@@ -111,11 +102,11 @@ export function RecipientField({
                 ))}
               </optgroup>
             ))}
-            {others.map(([value, label]) => (
-              <option value={value} selected={value === chosen}>
-                {label}
+            {mayAdd && (
+              <option value={NEW_OPTION} selected={chosen === NEW_OPTION}>
+                {words.newParty}
               </option>
-            ))}
+            )}
           </select>
         </div>
         <Field visit={visit} name="newParty" label={words.newName} publicWhen="always" autocomplete="off" />

@@ -1,4 +1,4 @@
-// Adding a material, a place, a facility or a buyer from within another form.
+// Adding a material, a place or a buyer from within another form.
 import { applyDecorators, Injectable } from '@nestjs/common';
 import { IsUUID, ValidateIf } from 'class-validator';
 import { RegisterParty } from '#community/parties/party.commands.ts';
@@ -13,15 +13,12 @@ import { type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { loadMaterialNames, loadPartyNames, loadPlaceNames } from '../../names/pages/known-names.ts';
+import { loadNamesForNewMaterial, loadPartyNames, loadPlaceNames } from '../../names/pages/known-names.ts';
 import { partyCommandId } from './refused-buyers.ts';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
 import { privateBuyersPartyId } from '../../recorded-handovers/pages/handover-options.ts';
 import { countedAs, privateBuyersCommandId } from '#community';
-
-/** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */
-export const NEW_FACILITY = ':facility';
 
 export const IsIdOrNew = (...others: readonly string[]) =>
   applyDecorators(
@@ -40,7 +37,7 @@ export class ChosenPlace {
 }
 
 export class ChosenRecipient {
-  @IsIdOrNew(NEW_FACILITY)
+  @IsIdOrNew()
   readonly to!: string;
 
   @Optional()
@@ -77,7 +74,7 @@ export function requireName(property: string, name: string | undefined): string 
  * @throws Rejection NameInDoubt
  */
 export async function loadCatalogueWith(visit: Visit, typed: readonly string[], answer?: NameAnswer): Promise<Named[]> {
-  const known = await loadMaterialNames(visit);
+  const known = await loadNamesForNewMaterial(visit);
   const meant = typed.flatMap((name) => {
     const id = resolveName(visit, known, name, answer)?.id;
     return id === undefined ? [] : [{ id, name }];
@@ -139,16 +136,15 @@ export class InlineRegistration {
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
       return this.runInOwnName(shared, acting, privateBuyersCommandId(visit.community?.community));
     }
-    if (to !== NEW_OPTION && to !== NEW_FACILITY) return countedAs(visit.people, to);
-    const kind = to === NEW_OPTION ? 'external' : 'facility';
+    if (to !== NEW_OPTION) return countedAs(visit.people, to);
     const name = requireName('newParty', newParty);
     const names = await loadPartyNames(visit);
     const namesake = findByName(names, name);
-    // What was meant to stay with us must not go outside unasked, nor a sale to a facility of ours.
+    // A sale must not go to a facility of ours unasked.
     const isOurs = namesake && visit.people.party.get(namesake.id)?.kind === 'facility';
-    if (namesake && isOurs !== (kind === 'facility') && answer !== null) throw nameTakenBy(namesake, names, name);
+    if (isOurs && answer !== null) throw nameTakenBy(namesake, names, name);
     const known = namesake ?? resolveName(visit, names, name, answer);
-    const command = Object.assign(new RegisterParty(), { kind, name });
+    const command = Object.assign(new RegisterParty(), { kind: 'external', name });
     return known?.id ?? this.runInOwnName(command, acting, partyCommandId(acting.commandId));
   }
 

@@ -7,7 +7,7 @@ import { Pages } from '#web/pages.ts';
 import { safeRedirectPath } from '#community/people/pages/account.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadMaterialNames } from '../../names/pages/known-names.ts';
+import { loadNamesForNewMaterial } from '../../names/pages/known-names.ts';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { FilledNewMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { NewMaterialPage } from './intake.page.tsx';
@@ -36,7 +36,7 @@ export class IntakePages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const known = await loadMaterialNames(visit);
+    const known = await loadNamesForNewMaterial(visit);
     if (mayEditCatalogue(visit) && !this.forms.isRepeat(acting)) assertNameIsFree(visit, known, filled.name);
     return this.forms.carryOut(
       toRegisterMaterialCommand(filled, known.entries),

@@ -4,6 +4,8 @@ import { materialCustodyView, maySeePlace } from '#custody';
 import { activeBarriers, mandatesView, protocolStatusView } from '#governance';
 import type { KnownName, KnownNames } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
+import { NEW_OPTION } from '#web/kit/form.tsx';
+import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 
 const listed = (ids: readonly string[] | string): readonly string[] => (typeof ids === 'string' ? [] : ids);
 
@@ -48,6 +50,15 @@ export async function loadMaterialNames(visit: Visit): Promise<KnownNames> {
     return { id, name, formerNames, href: `/materials/${id}`, restriction: restricted.has(id) ? 'rule' : undefined };
   });
   return { kind: 'material', entries };
+}
+
+/** For a form that adds a material without a vote. It also knows which rules the new one would escape. */
+export async function loadNamesForNewMaterial(visit: Visit): Promise<KnownNames> {
+  const { kind, entries } = await loadMaterialNames(visit);
+  const keeping = await loadKeepingRules(visit);
+  const ofAllMaterials = keeping(NEW_OPTION);
+  const withRules = (one: KnownName) => ({ ...one, keptBy: quoteTitles(visit, keeping(one.id), ofAllMaterials) });
+  return { kind, entries: entries.map((one) => (one.restriction ? withRules(one) : one)) };
 }
 
 /** Two parties can each have a shed. */

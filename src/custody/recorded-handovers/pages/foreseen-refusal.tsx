@@ -14,6 +14,8 @@ import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeHandover } from '../foreseen-refusal.ts';
 import { nameRules } from '../../breaches/pages/wording.ts';
+import { describeCarriedProtocols } from '../../enforcement/pages/warnings.ts';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { privateBuyersPartyId, isCommunityOrFacility, isKeeper, isRecordedOnBehalf } from './handover-options.ts';
 
 async function findChosenRecipient(visit: Visit): Promise<string | undefined> {
@@ -72,9 +74,20 @@ export async function renderForeseenRefusal(
   const mayReport =
     isRecordedOnBehalf(visit, visit.query['to'] ?? '', to) &&
     lines.every(({ row }) => isCommunityOrFacility(visit, row.owner));
+  const mayGoOutside =
+    visit.viewer.member && !refusal && (to === undefined || to === ANY_OUTSIDER || isOutsider(visit, to));
+  const carried = mayGoOutside
+    ? await describeCarriedProtocols(
+        visit,
+        lines.map(({ row }) => row.material),
+      )
+    : [];
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">
+      {carried.map((text) => (
+        <p class="yours">{text}</p>
+      ))}
       {broke.length > 0 && (
         <p class="wrong">{visit.words.custody.breaches.willBeMarked({ rules: nameRules(visit, broke) })}</p>
       )}

@@ -2,7 +2,7 @@
 import { materialCustodyView } from '#custody';
 import { resolveName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
-import { loadMaterialNames } from '../../names/pages/known-names.ts';
+import { loadNamesForNewMaterial } from '../../names/pages/known-names.ts';
 import { splitAnswer } from '../matching.ts';
 import { edgeRejections, malformedField, toValidatedCommand, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
@@ -36,7 +36,7 @@ export async function addMaterials(
   const answers = new Map(material.map(splitAnswer));
   const problems: Problem[] = [];
   // Each name is also compared with those that this form has added before it.
-  const entries = [...(await loadMaterialNames(visit)).entries];
+  const entries = [...(await loadNamesForNewMaterial(visit)).entries];
   const { material: catalogue } = await visit.read(materialCustodyView);
   const wasteCodes = new Map(Array.from(catalogue.scan(), ({ key, wasteCode }) => [key, wasteCode ?? undefined]));
   let position = 0;

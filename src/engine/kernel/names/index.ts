@@ -35,6 +35,15 @@ function areLettersAlike(ours: string, theirs: string): boolean {
 export const isSpelledAlike = (one: string, other: string): boolean =>
   areLettersAlike(lettersOf(one), lettersOf(other));
 
+/** A shorter name is often inside a word by chance: PET in carpet. */
+const MIN_LENGTH_IN_A_WORD = 4;
+
+/** Whether a name has another in it: "Copper wire" has "Copper", and "Altglas" has "Glas". */
+export function containsName(whole: string, part: string): boolean {
+  const key = nameKeyOf(part);
+  return ` ${nameKeyOf(whole)} `.includes(key.length < MIN_LENGTH_IN_A_WORD ? ` ${key} ` : key);
+}
+
 /** People write a firm's legal form in many ways, or leave it out. */
 const LEGAL_FORM = /^(ag|co|eireli|epp|gmbh|inc|kg|lda|limited|llc|ltd|ltda|me|plc|sa|ug)$/;
 

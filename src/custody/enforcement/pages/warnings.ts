@@ -1,0 +1,55 @@
+// Names the votes that an act touches, although it breaks none of them.
+import { coversMaterial } from '#community';
+import {
+  barriersCovering,
+  listCoursesUnderWay,
+  mandatesView,
+  protocolsCovering,
+  protocolStatusView,
+} from '#governance';
+import { materialInWords } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+
+export interface KeepingRule {
+  readonly id: string;
+  readonly title: string;
+}
+
+export type KeepingRules = (material: string, madeOf?: readonly string[] | null) => KeepingRule[];
+
+/** Looks up the barriers, and the protocols with an `untouchable` clause, that keep a material or a product here. */
+export async function loadKeepingRules(visit: Visit): Promise<KeepingRules> {
+  const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
+  return (material, madeOf) => [
+    ...protocolsCovering(governance, material, visit.now, madeOf ?? [])
+      .filter(({ clauses, suspended }) => [...clauses, ...suspended].some(({ kind }) => kind === 'untouchable'))
+      .map(({ protocol: id, title }) => ({ id, title })),
+    ...barriersCovering(mandates, material, visit.now, madeOf ?? []).map(({ barrier: id, title }) => ({ id, title })),
+  ];
+}
+
+/** `“Copper stays” and “Blockade”`. Undefined if there are none beyond those in `except`. */
+export function quoteTitles(
+  { words, say }: Visit,
+  rules: readonly KeepingRule[],
+  except: readonly KeepingRule[] = [],
+): string | undefined {
+  const further = rules.filter((rule) => !except.some(({ id }) => id === rule.id));
+  return say.list(further.map(({ title }) => words.people.said({ text: title }))) || undefined;
+}
+
+/** A sentence for each protocol on these materials that was carried, but is not in force yet. */
+export async function describeCarriedProtocols(visit: Visit, materials: readonly string[]): Promise<string[]> {
+  const governance = await visit.read(protocolStatusView);
+  return [...listCoursesUnderWay(governance)].flatMap((course) => {
+    const covered = [...new Set(materials)].filter((material) => coversMaterial(course, material));
+    if (course.state !== 'passed' || covered.length === 0) return [];
+    const { timelockedUntil, contestableUntil } = governance.proposal.require(course.proposal);
+    const start = timelockedUntil ?? contestableUntil;
+    return visit.words.materials.refused.carried({
+      title: course.title,
+      materials: visit.say.list(covered.map((material) => materialInWords(visit, material))),
+      when: start !== null && start > visit.now ? visit.say.dayAndTime(start) : undefined,
+    });
+  });
+}
