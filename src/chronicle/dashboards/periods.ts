@@ -21,6 +21,10 @@ export function closePeriod(asked: AskedPeriod | undefined, today: Day): Period 
   return leftOut === 'to' ? { from, to: from > today ? from : today } : { from, to };
 }
 
+/** The time since the first entry, if that is less than twelve months. Pages open on it. */
+export const findTimeSoFar = ({ recordsFrom, today }: Pick<Dashboard, 'recordsFrom' | 'today'>): Period | undefined =>
+  recordsFrom > lastTwelveMonths(today).from && recordsFrom <= today ? { from: recordsFrom, to: today } : undefined;
+
 export const isSamePeriod = (a: Period, b: Period | null | undefined): boolean => a.from === b?.from && a.to === b.to;
 
 export const isOver = ({ to, today }: Pick<Dashboard, 'to' | 'today'>): boolean => to < today;
@@ -55,10 +59,18 @@ export function periodBefore(period: Period): Period {
   };
 }
 
-/** The same day a year earlier. The end of February stays the end of February. */
-function yearBefore(day: Day): Day {
-  const month = stepAround(day, 'month', -12);
-  return stepAround(day, 'month').to === day ? month.to : month.from.slice(0, 8) + day.slice(8);
+/** The same date a year earlier. The 29th of February becomes the 28th. */
+const yearBefore = (day: Day): Day =>
+  stepAround(day, 'month', -12).from.slice(0, 8) + (day.endsWith('02-29') ? '28' : day.slice(8));
+
+/** As many days, so that a week meets a week. Only a whole February meets one of another length. */
+function periodLastYear(period: Period): Period {
+  const from = yearBefore(period.from);
+  const february = [period.from, period.to]
+    .map((day) => stepAround(`${day.slice(0, 4)}-02-01`, 'month'))
+    .find((month) => period.from <= month.from && month.to <= period.to);
+  if (!february) return { from, to: addDays(from, countDays(period) - 1) };
+  return { from, to: february.to === period.to ? stepAround(period.to, 'month', -12).to : yearBefore(period.to) };
 }
 
 /**
@@ -70,6 +82,6 @@ export function findEarlierPeriod(
   kind: ComparisonKind,
 ): Period | undefined {
   if (to > today || from <= recordsFrom) return undefined;
-  const earlier = kind === 'previous' ? periodBefore({ from, to }) : { from: yearBefore(from), to: yearBefore(to) };
+  const earlier = kind === 'previous' ? periodBefore({ from, to }) : periodLastYear({ from, to });
   return recordsFrom <= earlier.to && earlier.to < from ? earlier : undefined;
 }

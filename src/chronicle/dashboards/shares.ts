@@ -33,6 +33,15 @@ export type ShownMeasure = keyof ShownAmounts | 'cameBack';
 export const sumInAllUnits = ({ materials }: Pick<CustodyShown, 'materials'>, measure: ShownMeasure): Quantity[] =>
   sumByUnit(materials.map((one) => ({ amount: { ...one, ...splitThefts([one]) }[measure] ?? '0', unit: one.unit })));
 
+const NOTABLE_SHARE = 0.05;
+
+/** What came from outsiders, in the units in which it matters beside the intake. The tile and the equation have it all. */
+export const listNotableReceived = (custody: CustodyShown): Quantity[] =>
+  sumInAllUnits(custody, 'received').filter(
+    ({ amount, unit }) =>
+      Number(amount) > Number(custody.intake.find((one) => one.unit === unit)?.amount ?? 0) * NOTABLE_SHARE,
+  );
+
 /** Whether anything came or left that the sums and shares leave out, because it is in litres or pieces. */
 export const leavesOutUnits = ({ materials, unit }: CustodyShown): boolean =>
   materials.some((one) => one.unit !== unit && (sumIncoming(one) !== '0' || sumLeaving(one) !== '0'));

@@ -11,6 +11,7 @@ const headline = {
     last30Days: 'In the last 30 days',
     lastQuarter: 'Last quarter',
     last12Months: 'In the last 12 months',
+    soFar: 'Since our records began,',
     year: message<{ year: string }>('In {year}'),
     month: message<{ month: string }>('In {month}'),
     day: message<{ day: string }>('On {day}'),
@@ -60,10 +61,17 @@ const periods = {
     last30Days: 'Last 30 days',
     lastQuarter: 'Last quarter',
     last12Months: 'Last 12 months',
+    soFar: 'So far',
     other: 'Other dates',
   },
   /** On a phone. */
-  shortNames: { last30Days: '30 days', lastQuarter: 'Quarter', last12Months: '12 months', other: 'Other' },
+  shortNames: {
+    last30Days: '30 days',
+    lastQuarter: 'Quarter',
+    last12Months: '12 months',
+    soFar: 'So far',
+    other: 'Other',
+  },
   from: 'First day',
   to: 'Last day',
   show: 'Show',
@@ -232,7 +240,10 @@ const protocols = {
   discussed: 'Discussion and vote',
   inForce: 'In force',
   asAmended: 'In force as amended',
-  amended: 'In force; a gap is an amendment',
+  amended: 'Amended',
+  overlap: message<{ total: string }>(
+    'The rows add up to more than {total}, because one refusal can fall under several of them.',
+  ),
   ended: 'Was in force',
   since: message<{ day: string }>('since {day}'),
 };
@@ -320,6 +331,7 @@ const defence = {
   who: 'Who',
   times: 'Times',
   overTime: 'Over time',
+  differs: 'Each party on its own, in this period. Defence counts siphon attempts of all time, and adds affiliates.',
   more: message<{ count: number }>('{count} more parties'),
   reported: message<{ count: number; formatted: string }>(
     'Members also reported {count, plural, =1 {1 attempt} other {{formatted} attempts}}',

@@ -6,9 +6,7 @@ export const trade = {
   ...tradeEvents,
   refusedLine: message<{ material: string; lot: string }>('Nothing went through, because of {material} ({lot}).'),
   difference: 'Difference at the buyer’s scale',
-  withDifference: message<{ losses: string; amount: string }>(
-    '{losses}, with {amount} of difference at the buyer’s scale',
-  ),
+  withDifference: message<{ losses: string; amount: string }>('{losses} (includes {amount} short on buyers’ scales)'),
   less: message<{ amount: string }>('{amount} less'),
   more: message<{ amount: string }>('{amount} more'),
   columns: {
@@ -193,6 +191,6 @@ export const trade = {
     showByBuyer: 'Show by buyer',
     toMembers: 'To members',
     each: 'Each sale',
-    onDashboard: message<{ total: string }>('Sales with a price fetched {total}.'),
+    onDashboard: message<{ total: string }>('Sales brought in {total}, at the prices entered.'),
   },
 };

@@ -2,7 +2,7 @@
 import { listInForce } from '#governance';
 import { countDays, isInPeriod, type Period } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { Masses } from '../index.ts';
+import { listNotableReceived, type Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
 import { dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
 import { formatAlike, withMinus } from './wording.ts';
@@ -19,14 +19,15 @@ type Drawn = 'takenIn' | 'received' | 'passedOn' | 'wentOut';
 
 const isIncoming = (measure: Drawn): boolean => measure === 'takenIn' || measure === 'received';
 
-function listMeasures({ dashboard, isOlderReport }: ChartProps): readonly Drawn[] {
+function listMeasures({ dashboard: { custody }, isOlderReport }: ChartProps): readonly Drawn[] {
   if (isOlderReport) return ['takenIn', 'wentOut'];
-  return Number(dashboard.custody?.received) > 0 ? ['takenIn', 'received', 'passedOn'] : ['takenIn', 'passedOn'];
+  const hasReceived = custody && listNotableReceived(custody).some(({ unit }) => unit === custody.unit);
+  return hasReceived ? ['takenIn', 'received', 'passedOn'] : ['takenIn', 'passedOn'];
 }
 
 /** Whether the chart has any column to draw. */
 export const hasWeightMoved = (props: ChartProps): boolean =>
-  props.dashboard.custody?.bySteps.some((step) => listMeasures(props).some((one) => step[one] !== '0')) ?? false;
+  listMeasures(props).some((one) => props.dashboard.custody?.bySteps.some((step) => step[one] !== '0'));
 
 /** A step's columns: what came in is stacked above the baseline, and what went out hangs below it. */
 function stackColumns(step: Masses, measures: readonly Drawn[]) {
@@ -102,7 +103,8 @@ interface ColumnsProps extends ChartProps {
 
 function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const { visit, dashboard } = props;
-  const stacks = bySteps.map((step) => stackColumns(step, listMeasures(props)));
+  const measures = listMeasures(props);
+  const stacks = bySteps.map((step) => stackColumns(step, measures));
   const farthest = (side: 'up' | 'down'): number => Math.max(...stacks.map((one) => one[side].reach));
   const top = farthest('up');
   const height = farthest('up') + farthest('down');
@@ -136,8 +138,8 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
         </a>
       );
     });
-    // The figures for what came in stand above, and that for what went out below, even if it is negative.
-    const amounts = listMeasures(props)
+    // The figure for what came in stands above, and that for what went out below, even if it is negative.
+    const amounts = measures
       .filter((measure) => isIncoming(measure) === (side === 'up'))
       .map((measure) => Number(bySteps[index]?.[measure]))
       .filter((amount) => amount !== 0);
@@ -150,7 +152,7 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
         y={yOf(side === 'up' ? reach : -reach)}
         dy={side === 'up' ? '-.45em' : '1.3em'}
       >
-        {amounts.map(label).join(' + ')}
+        {label(amounts.reduce((sum, amount) => sum + amount))}
       </text>
     );
     return [shapes, figure];

@@ -15,7 +15,7 @@ import { marksOf } from './marks.ts';
 import type { Visit } from '#web/visit.ts';
 import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
-import { loadDashboardShortfalls, queryOf } from './load.ts';
+import { loadDashboardShortfalls, loadQuery } from './load.ts';
 import { loadNotes } from './notes.ts';
 import { loadPricedOrWeighed } from '#custody/trade/pages/in-figures.tsx';
 import { renderWaitingReports } from '#custody/breaches/pages/lists.tsx';
@@ -30,8 +30,8 @@ async function loadAskedPeriod(visit: Visit): Promise<{ dashboard: Dashboard; wr
     material: visit.query['material'] || undefined,
     compare: parseChoice(visit, 'compare', COMPARISONS),
   };
-  const load = (period?: AskedPeriod) =>
-    readComparedDashboard((view) => visit.read(view), { ...queryOf(visit, period), ...choices });
+  const load = async (period?: AskedPeriod) =>
+    readComparedDashboard((view) => visit.read(view), { ...(await loadQuery(visit, period)), ...choices });
   try {
     const period = parsePeriod(visit.query, visit.say.timeZone);
     return { dashboard: await load(period), wrongDates: undefined };

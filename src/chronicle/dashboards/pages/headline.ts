@@ -5,19 +5,27 @@ import type { Sentence } from '#messages';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import { leavesOutUnits, showsLosses, sumInAllUnits, sumLeaving, type CustodyShown, type Dashboard } from '../index.ts';
+import {
+  leavesOutUnits,
+  showsLosses,
+  sumInAllUnits,
+  sumLeaving,
+  findTimeSoFar,
+  isSamePeriod,
+  listNotableReceived,
+  type CustodyShown,
+  type Dashboard,
+} from '../index.ts';
 import type { Outcome } from '../texts.ts';
 import { findNamedPeriod } from './named-periods.ts';
 import { dayIn, formatPeriod, isWhole } from './time-axis.tsx';
 import { formatShare } from './wording.ts';
 
-/** What came from outsiders is mentioned if it is more than this share of the intake. */
-const NOTABLE = 0.05;
-
 function describeWhen(visit: Visit, dashboard: Dashboard, isLasting: boolean): string {
   const { when } = visit.words.dashboards.headline;
   const period = formatPeriod(visit, dashboard);
   if (isWhole(dashboard, 'year')) return when.year({ year: period });
+  if (!isLasting && isSamePeriod(dashboard, findTimeSoFar(dashboard))) return when.soFar;
   const name = !isLasting && findNamedPeriod(dashboard, dashboard.today);
   if (name) return when[name];
   if (isWhole(dashboard, 'month')) return when.month({ month: period });
@@ -52,12 +60,9 @@ function describeOutcome(visit: Visit, custody: CustodyShown): { outcome: Outcom
 
 /** What came in and what became of it, for the dashboard's headline and the wall's. */
 export function summariseIntake(visit: Visit, custody: CustodyShown) {
-  const { intake } = custody;
-  const isNotable = ({ amount, unit }: Quantity): boolean =>
-    Number(amount) > Number(intake.find((one) => one.unit === unit)?.amount ?? 0) * NOTABLE;
   return {
-    amount: spellOutAll(visit, intake),
-    received: spellOutAll(visit, sumInAllUnits(custody, 'received').filter(isNotable)),
+    amount: spellOutAll(visit, custody.intake),
+    received: spellOutAll(visit, listNotableReceived(custody)),
     ...describeOutcome(visit, custody),
   };
 }

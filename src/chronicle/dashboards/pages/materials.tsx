@@ -8,6 +8,7 @@ import {
   overlaps,
   phaseCovers,
   isOver,
+  listNotableReceived,
   type CustodyShown,
   type MaterialShown,
   type ProtocolShown,
@@ -114,7 +115,7 @@ export function Materials(props: Props) {
   const materials = props.custody.materials.filter((one) => COLUMNS.some((measure) => one[measure] !== '0'));
   const { custody, measures } = visit.words.dashboards;
   const holders = HOLDERS.filter((holder) => materials.some((one) => Number(one.holders?.[holder]) > 0));
-  const hasReceived = materials.some(({ received }) => received !== '0');
+  const hasReceived = listNotableReceived(props.custody).length > 0;
   const columns = COLUMNS.filter((measure) => hasReceived || measure !== 'received');
   const format = formatAlike(
     visit,

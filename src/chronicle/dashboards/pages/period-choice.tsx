@@ -2,8 +2,8 @@
 import { stepAround, type Period, type Rejection } from '#kernel';
 import type { ChartProps } from './chart-parts.tsx';
 import { dashboardPath } from './links.ts';
-import { isSamePeriod } from '../index.ts';
-import { findNamedPeriod, namePeriods, PERIOD_NAMES } from './named-periods.ts';
+import { isSamePeriod, findTimeSoFar } from '../index.ts';
+import { namePeriods } from './named-periods.ts';
 import { formatPeriod } from './time-axis.tsx';
 import { PeriodPicker, type PeriodOption } from '#web/kit/period-picker.tsx';
 
@@ -14,17 +14,21 @@ export interface PeriodChoiceProps extends ChartProps {
 
 export function PeriodChoice({ visit, dashboard, wrongDates }: PeriodChoiceProps) {
   const { names, shortNames } = visit.words.dashboards.periods;
-  const { last30Days, lastQuarter } = namePeriods(dashboard.today);
+  const { last30Days, lastQuarter, last12Months } = namePeriods(dashboard.today);
   const year = stepAround(dashboard.today, 'year', -1);
   const pathOf = (period?: Period): string => dashboardPath(visit, { from: period?.from, to: period?.to });
-  const paths = { last30Days: pathOf(last30Days), lastQuarter: pathOf(lastQuarter), last12Months: pathOf() };
-  const chosen = findNamedPeriod(dashboard, dashboard.today);
-  const options = PERIOD_NAMES.map((one): PeriodOption => ({
-    name: names[one],
-    short: shortNames[one],
-    path: paths[one],
-    isChosen: one === chosen,
-  }));
+  const soFar = findTimeSoFar(dashboard);
+  const toOption = (name: keyof typeof names, period: Period, path = pathOf(period)): PeriodOption => ({
+    name: names[name],
+    short: shortNames[name],
+    path,
+    isChosen: isSamePeriod(period, dashboard),
+  });
+  const options = [
+    ...(dashboard.recordsFrom < last30Days.from ? [toOption('last30Days', last30Days)] : []),
+    ...(dashboard.recordsFrom <= lastQuarter.to ? [toOption('lastQuarter', lastQuarter)] : []),
+    toOption(soFar ? 'soFar' : 'last12Months', soFar ?? last12Months, pathOf()),
+  ];
   if (dashboard.recordsFrom <= year.to)
     options.push({ name: formatPeriod(visit, year), path: pathOf(year), isChosen: isSamePeriod(year, dashboard) });
   return <PeriodPicker {...{ visit, wrongDates, options }} period={dashboard} keeps={['material', 'compare']} />;

@@ -1,6 +1,6 @@
 // Each protocol's state, and its course over the period: discussion and vote, the time in force, and what it refused.
 import { listInForce, type Phase, type ProtocolState } from '#governance';
-import { addDays, countDays, type Period } from '#kernel';
+import { addDays, countDays, isInPeriod, type Period, type Day } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RANKS, isOver, type Dashboard, type ProtocolShown } from '../index.ts';
@@ -81,6 +81,11 @@ function spanOf(dashboard: Dashboard, { start, end }: Phase) {
   return { from, to: Math.max(placeOf(dashboard, end === null ? addDays(last, 1) : last), from + NARROWEST) };
 }
 
+const listAmendmentDays = (dashboard: Dashboard, { phases }: Row): Day[] =>
+  phases
+    .flatMap(({ start, isAmendment }) => (isAmendment ? dayIn(dashboard, start) : []))
+    .filter((day) => isInPeriod(day, dashboard));
+
 function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: Row; readonly most: number }) {
   const { length } = dashboard.steps;
   const spansOf = (kind: Phase['kind']) =>
@@ -115,10 +120,10 @@ function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: 
         <Dots {...span} y="76%" />,
         <Dots {...span} y="89%" />,
       ])}
-      {inForce.map((span, index) => [
-        bar(hasEnded(protocol) ? 'ended' : 'in-force', span),
-        index > 0 && <rect class="gap" x={percent(span.from)} y="66%" width="3" height="32%" />,
-      ])}
+      {inForce.map((span) => bar(hasEnded(protocol) ? 'ended' : 'in-force', span))}
+      {listAmendmentDays(dashboard, protocol).map((day) => (
+        <rect class="amended" x={percent(placeOf(dashboard, day))} y="60%" width="3" height="40%" />
+      ))}
     </svg>
   );
 }
@@ -254,7 +259,9 @@ export function ProtocolTimeline(props: Props) {
     ...all.flatMap(({ keptFromOutsiders }) => keptFromOutsiders?.overTime ?? []).map(({ count }) => count),
   );
   const ranked = all.toSorted((a, b) => weigh(b) - weigh(a));
-  const isAmended = all.some((one) => listInForce(one).filter((phase) => spanOf(dashboard, phase)).length > 1);
+  const isAmended = all.some((one) => listAmendmentDays(dashboard, one).length > 0);
+  const inRows = all.reduce((sum, one) => sum + (one.keptFromOutsiders?.count ?? 0), 0);
+  const inAll = dashboard.keptFromOutsiders?.count ?? 0;
   return (
     <div class="chart protocol-timeline">
       <div class="heads" aria-hidden="true">
@@ -270,6 +277,9 @@ export function ProtocolTimeline(props: Props) {
           </li>
         ))}
       </ul>
+      {!props.isOlderReport && inRows > inAll && (
+        <small class="overlap">{protocols.overlap({ total: visit.say.number(inAll) })}</small>
+      )}
       <div class="under">
         <Legend
           of={[
@@ -277,7 +287,8 @@ export function ProtocolTimeline(props: Props) {
               'proposed',
               protocols.discussed,
             ],
-            ['in-force', isAmended ? protocols.amended : protocols.inForce],
+            ['in-force', protocols.inForce],
+            isAmended && ['amended', protocols.amended],
             all.some(hasEnded) && ['ended', protocols.ended],
             most > 0 && ['refusals', refused],
           ]}

@@ -1,4 +1,4 @@
-// Who material was kept from, and where sabotage was reported.
+// Who was refused, and where sabotage was reported.
 import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { KeptShown, SabotageShown } from '../index.ts';
@@ -37,6 +37,7 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
         </tbody>
       </table>
       <MoreRows id="more-parties" count={parties.length} label={defence.more} />
+      {parties.some(({ siphonAttempts }) => siphonAttempts > 0) && <small>{defence.differs}</small>}
     </div>
   );
 }

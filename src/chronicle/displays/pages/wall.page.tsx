@@ -22,7 +22,7 @@ function describeYear(visit: Visit, { custody, from, timeZone }: Dashboard): Sen
   return words.displays.wall.year({
     ...summary,
     amount: summary.amount,
-    isYoung: dayOf(msOf(community.foundedAt), timeZone) > from && Number(custody.stockAtStart) === 0,
+    isYoung: dayOf(msOf(community.foundedAt), timeZone) >= from && Number(custody.stockAtStart) === 0,
   });
 }
 

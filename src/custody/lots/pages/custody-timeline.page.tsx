@@ -154,7 +154,7 @@ function TimelineAxis({
  */
 const LATE = 0.5;
 
-/** Draws a bar for each protocol that binds the lot, starting when the protocol came into force. */
+/** Names each protocol that binds the lot. One that is younger than the lot gets a bar from its start. */
 function ProtocolBands({
   visit,
   bindings,
@@ -183,17 +183,19 @@ function ProtocolBands({
               </a>{' '}
               {since}
             </p>
-            <svg class="band" width="100%" height="20">
-              <text class="beside" x={formatPercent(at)} dx="-10" y="16" text-anchor="end">
-                {hands.under}{' '}
-                <a href={href}>
-                  <tspan class="strong">{title}</tspan>
-                </a>{' '}
-                {since}
-              </text>
-              <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" class="k-defence" />
-              <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" fill="url(#c-defence)" />
-            </svg>
+            {at > 0 && (
+              <svg class="band" width="100%" height="20">
+                <text class="beside" x={formatPercent(at)} dx="-10" y="16" text-anchor="end">
+                  {hands.under}{' '}
+                  <a href={href}>
+                    <tspan class="strong">{title}</tspan>
+                  </a>{' '}
+                  {since}
+                </text>
+                <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" class="k-defence" />
+                <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" fill="url(#c-defence)" />
+              </svg>
+            )}
           </div>
         );
       })}
@@ -217,12 +219,13 @@ export function CustodyTimeline({
   const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));
   const stays = splitIntoStays(chain, 'custodian', say.now);
   const owners = splitIntoStays(chain, 'owner', say.now);
-  const placed = placeLabels(stays, nameOf);
+  const placed = stays.length > 1 ? placeLabels(stays, nameOf) : undefined;
   const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
+  const hasChanged = stays.length > 1 || owners.length > 1 || bindings.some((one) => one.coversSince > first.at);
   return (
     <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
       {placed && <StayLabelsAbove visit={visit} placed={placed} />}
-      <StaysBar stays={stays} kind="custody" height={56} />
+      {stays.length > 1 && <StaysBar stays={stays} kind="custody" height={56} />}
       {placed && <StayLabelsBelow visit={visit} placed={placed} />}
       <ol>
         {stays.map((stay, i) => (
@@ -232,9 +235,9 @@ export function CustodyTimeline({
         ))}
       </ol>
       <p>{describeOwners(visit, owners)}</p>
-      <StaysBar stays={owners} kind="community" height={20} />
+      {owners.length > 1 && <StaysBar stays={owners} kind="community" height={20} />}
       <ProtocolBands visit={visit} bindings={bindings} {...span} />
-      <TimelineAxis visit={visit} {...span} />
+      {hasChanged && <TimelineAxis visit={visit} {...span} />}
     </Section>
   );
 }
