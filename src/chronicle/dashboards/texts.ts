@@ -99,7 +99,7 @@ const comparison = {
 };
 
 const kept = {
-  title: 'Kept from outsiders',
+  title: 'Refused',
   titles: { siphonAttempts: 'Siphon attempts', blockedOffers: 'Blocked offers in all' },
   times: message<{ count: number }>('{count, plural, =1 {time} other {times}}'),
   siphonAttempts: message<{ count: number; formatted: string }>(
@@ -146,7 +146,7 @@ const method = {
     'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share. Nor has one in which more came back from thefts than was lost.',
   usedHere:
     '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
-  kept: '“Kept from outsiders” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
+  kept: '“Refused” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
   co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 

@@ -25,7 +25,7 @@ const wall = {
   broken: message<{ breaches: string; days: number; count: number }>(
     'In {days} days: {breaches}{count, plural, =0 {} =1 {, 1 refusal} other {, {count} refusals}}',
   ),
-  kept: message<{ parts: string; days: number }>('Kept from outsiders in {days} days: {parts}'),
+  kept: message<{ parts: string; days: number }>('Refused in {days} days: {parts}'),
   moreInForce: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} in force'),
   material: 'Material',
   stocks: 'Largest stocks',

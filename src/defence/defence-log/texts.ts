@@ -26,10 +26,22 @@ export const defence = {
   older: 'Show older',
   report: { title: 'Report something', attempt: 'Report a siphon attempt' },
   kept: {
-    none: message<{ days: number }>('Nothing had to be kept from outsiders in the last {days} days.'),
+    none: message<{ days: number }>('No attempt to get our material was recorded in the last {days} days.'),
+    /** `list` has some of the four that follow. */
+    others: message<{ list: string; days: number; isFurther: boolean }>(
+      '{isFurther, select, true {Also on record} other {On record for the last {days} days}}: {list}.',
+    ),
+    reported: message<{ count: number }>(
+      '{count, plural, =1 {1 attempt that a member reported} other {{count} attempts that members reported}}',
+    ),
+    thefts: message<{ count: number }>('{count, plural, =1 {theft from 1 lot} other {thefts from {count} lots}}'),
+    breaches: message<{ count: number }>('{count, plural, =1 {1 breach} other {{count} breaches}} of a vote'),
+    waiting: message<{ count: number }>(
+      '{count, plural, =1 {1 unconfirmed report} other {{count} unconfirmed reports}} of a breach',
+    ),
     /** Without `days`, it is about all time. `parts` follows it. */
     total: message<{ count: number; times: string; party?: string | undefined; days?: number | undefined }>(
-      'Material {hasDays, select, true {was} other {has been}} kept from {hasParty, select, true {{party}} other {outsiders}} {count, plural, =1 {once} other {{times} times}} {hasDays, select, true {in the last {days} days} other {so far}}:',
+      'We {hasDays, select, true {refused} other {have refused}} {hasParty, select, true {{party}} other {outsiders}} {count, plural, =1 {once} other {{times} times}} {hasDays, select, true {in the last {days} days} other {so far}}:',
     ),
     parts: sentence<{
       attemptCount: number;

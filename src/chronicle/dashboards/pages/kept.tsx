@@ -1,4 +1,4 @@
-// How often material was kept from outsiders. Siphon attempts and blocked offers each have a list of their own.
+// How often outsiders were refused. Siphon attempts and blocked offers each have a list of their own.
 import type { Period } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Kept } from '../index.ts';

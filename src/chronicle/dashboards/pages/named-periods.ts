@@ -2,7 +2,7 @@
 import { addDays, lastTwelveMonths, stepAround, type Day, type Period } from '#kernel';
 import { isSamePeriod } from '../index.ts';
 
-export const PERIOD_NAMES = ['last30Days', 'lastQuarter', 'last12Months'] as const;
+const PERIOD_NAMES = ['last30Days', 'lastQuarter', 'last12Months'] as const;
 type PeriodName = (typeof PERIOD_NAMES)[number];
 
 export const namePeriods = (today: Day): Readonly<Record<PeriodName, Period>> => ({

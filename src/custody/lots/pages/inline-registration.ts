@@ -20,9 +20,9 @@ import { materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts'
 import { privateBuyersPartyId } from '../../recorded-handovers/pages/handover-options.ts';
 import { countedAs, privateBuyersCommandId } from '#community';
 
-export const IsIdOrNew = (...others: readonly string[]) =>
+export const IsIdOrNew = () =>
   applyDecorators(
-    ValidateIf((_, value: string) => ![NEW_OPTION, ...others].includes(value)),
+    ValidateIf((_, value: string) => value !== NEW_OPTION),
     IsUUID(),
   );
 

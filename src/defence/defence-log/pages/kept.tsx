@@ -1,4 +1,4 @@
-// Says how often material was kept from outsiders: their siphon attempts, and our blocked offers to them. Outsiders
+// Says how often outsiders were refused: their siphon attempts, and our blocked offers to them. Outsiders
 // who cannot sign in only ever cause the second kind. Each part is counted with the filter of the list that it opens.
 import type { VNode } from 'preact';
 import { addDays, dayOf, defined, maySee, type Period } from '#kernel';
@@ -39,7 +39,7 @@ function describeKept(visit: Visit, defence: DefenceTables, asked: RefusalFilter
   return { count, offerCount, sentence: count === 0 ? [] : [total, ' ', ...parts, ' '] };
 }
 
-/** For all time. Undefined if nothing was kept, or if the reader is an outsider, who may not know of our offers. */
+/** For all time. Undefined if nothing was refused, or if the reader is an outsider, who may not know of our offers. */
 export function renderKeptSoFar(
   visit: Visit,
   defence: DefenceTables,
@@ -51,7 +51,7 @@ export function renderKeptSoFar(
 }
 
 /** For members. Also mentions the offers that were blocked within the community, such as those over a ration. */
-export function renderKeptLately(visit: Visit, defence: DefenceTables, protocol?: string): VNode {
+export function renderKeptLately(visit: Visit, defence: DefenceTables, protocol?: string): VNode | undefined {
   const { kept } = visit.words.defence;
   const filter = { period: recentPeriod(visit), protocol };
   const days = RECENT_DAYS;
@@ -60,5 +60,5 @@ export function renderKeptLately(visit: Visit, defence: DefenceTables, protocol?
   const link = linkToList(visit, '/denied-offers', filter);
   const allOffers = kept.allOffers({ link, count, times: visit.say.number(count), days, isMixed: sentence.length > 0 });
   const said = count > offerCount ? [...sentence, ...allOffers] : sentence;
-  return <Phrase of={said.length > 0 ? said : [kept.none({ days })]} />;
+  return said.length > 0 ? <Phrase of={said} /> : undefined;
 }

@@ -1,14 +1,17 @@
-// Describes attempts to get our material as lines of a list: refused requests, members' reports and thefts.
-import { heapsView, listThefts } from '#custody';
+// Describes attempts to get our material as lines of a list: refusals, members' reports, thefts and breaches.
+import { heapsView, listThefts, listBreaches } from '#custody';
 import { quantityOf, type Instant, type Viewer } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
+import { loadBreachSources } from '#custody/breaches/pages/sources.ts';
+import { describeBreach, outcomeOf } from '#custody/breaches/pages/wording.ts';
 import { listReportedAttempts, maySeeAllParties, siphoningView } from '../../siphoning/index.ts';
 import type { SummaryNames } from '../../siphoning/pages/summary-names.ts';
 import {
   listDecidingRules,
   defenceLogView,
   listRefusedRequests,
+  listDeniedOffers,
   type DeniedOfferRow,
   type RefusedRequest,
 } from '../index.ts';
@@ -21,7 +24,7 @@ export interface Line {
 }
 
 const MAX_OF_A_KIND = 2;
-const MAX_ROWS = 5;
+const MAX_BREACHES = 200;
 
 /** The titles of the protocols and barriers that refused a request or an offer, as they were then. */
 export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
@@ -44,6 +47,27 @@ export function describeRefusedRequest(visit: Visit, names: SummaryNames, row: R
   };
 }
 
+export function describeBlockedOffer(visit: Visit, names: SummaryNames, row: DeniedOfferRow): Line {
+  const { blocked } = visit.words.defence;
+  return {
+    title: blocked.offered({
+      name: visit.capitalisedName(row.actor),
+      goods: names.what(quantityOf(row), row.material),
+      receiver: visit.name(row.intendedReceiver),
+    }),
+    href: `/denied-offers/${row.key}`,
+    detail: blocked.by({ when: visit.formatDayAndTime(row.at), rules: nameDecidingRules(visit, names, row) }),
+    at: row.at,
+  };
+}
+
+/** With the reports that wait. Their blocked offers no longer count as refusals. */
+export async function loadLatestBreaches(visit: Visit) {
+  const sources = await loadBreachSources(visit);
+  const { rows } = listBreaches(sources, { limit: MAX_BREACHES });
+  return { sources, rows: rows.filter((one) => one.state === 'waiting' || outcomeOf(one) === 'breach') };
+}
+
 /** The newest few of each kind, so that a flood of requests does not hide a theft. */
 export async function listLatestAttempts(visit: Visit, names: SummaryNames): Promise<Line[]> {
   const { viewer, words } = visit;
@@ -53,6 +77,10 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
     ...newest,
     party: findOnlyOwnParty(viewer),
   });
+  const offers = maySeeAllParties(viewer)
+    ? listDeniedOffers(await visit.read(defenceLogView), viewer, newest).rows
+    : [];
+  const breaches = await loadLatestBreaches(visit);
   const reports = listReportedAttempts(await visit.read(siphoningView), viewer, visit, newest);
   const thefts = listThefts(await visit.read(heapsView), viewer, newest);
   const credit = (by: string, at: Instant) => ({
@@ -64,6 +92,12 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
       ...describeRefusedRequest(visit, names, row),
       detail: attempts.refusedAt({ when: visit.formatDayAndTime(row.at) }),
     })),
+    ...offers.map((row) => describeBlockedOffer(visit, names, row)),
+    ...breaches.rows.slice(0, MAX_OF_A_KIND).map((breach) => ({
+      title: describeBreach(breaches.sources, breach),
+      href: `/breaches/${breach.key}`,
+      ...credit(breach.enteredBy, breach.occurredAt),
+    })),
     ...reports.rows.map(({ statement, reporter, occurredAt }) => ({
       title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 60) }),
       href: '/reported-attempts',
@@ -74,7 +108,5 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
       href: `/lots/${lot}`,
       ...credit(by, at),
     })),
-  ]
-    .toSorted((a, b) => b.at.localeCompare(a.at))
-    .slice(0, MAX_ROWS);
+  ].toSorted((a, b) => b.at.localeCompare(a.at));
 }

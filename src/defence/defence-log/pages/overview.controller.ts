@@ -13,10 +13,10 @@ import type { Group } from '../../siphoning/index.ts';
 import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
 import { Trends } from '../../siphoning/trends.service.ts';
 import { countRefusedRequests, defenceLogView, listSabotageReports } from '../index.ts';
-import { renderKeptLately } from './kept.tsx';
 import { listLatestAttempts } from './lately.ts';
 import { DefenceOverviewPage } from './overview.page.tsx';
 import { renderLockedNotice } from '#governance/mandates/pages/locked-notice.tsx';
+import { renderAttemptsLately } from './summary.tsx';
 
 const MAX_SUMMARIES = 5;
 const MAX_REPORTS = 3;
@@ -50,7 +50,7 @@ export class DefenceOverviewPages {
       visit,
       incidents: await loadOpenIncidents(visit),
       locked: await renderLockedNotice(visit),
-      kept: maySeeAllParties(viewer) ? renderKeptLately(visit, defence) : undefined,
+      kept: maySeeAllParties(viewer) ? await renderAttemptsLately(visit) : undefined,
       refused: countRefusedRequests(defence, viewer, {}),
       summaries: {
         shown: groups

@@ -18,7 +18,7 @@ interface Props {
   readonly visit: Visit;
   readonly incidents: OpenIncidents;
   readonly locked: VNode | undefined;
-  /** For members: what was kept from outsiders lately. */
+  /** For members: the recent attempts of every kind. */
   readonly kept: VNode | undefined;
   /** For a representative: how many of their requests were refused. */
   readonly refused: number;

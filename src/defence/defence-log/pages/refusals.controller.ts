@@ -7,7 +7,6 @@ import { mandatesView, protocolStatusView } from '#governance';
 import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { notFound, type Html } from '#http';
-import { quantityOf } from '#kernel';
 import { mapPage } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -28,7 +27,7 @@ import {
   listRefusedRequests,
   type RefusalFilter,
 } from '../index.ts';
-import { describeRefusedRequest, findOnlyOwnParty, nameDecidingRules } from './lately.ts';
+import { describeRefusedRequest, findOnlyOwnParty, describeBlockedOffer } from './lately.ts';
 import { BlockedOfferPage, RefusalPage } from './refusal.page.tsx';
 import { loadBlockingRules, type RuleShown } from './refusal.ts';
 import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
@@ -126,16 +125,9 @@ export class RefusalPages {
     const defence = await visit.read(defenceLogView);
     const names = await loadSummaryNames(visit);
     const filter = requestedFilter(visit);
-    const page = mapPage(listDeniedOffers(defence, visit.viewer, { ...filter, ...requestedPage(visit) }), (row) => ({
-      title: blocked.offered({
-        name: visit.capitalisedName(row.actor),
-        goods: names.what(quantityOf(row), row.material),
-        receiver: visit.name(row.intendedReceiver),
-      }),
-      href: `/denied-offers/${row.key}`,
-      detail: blocked.by({ when: visit.formatDayAndTime(row.at), rules: nameDecidingRules(visit, names, row) }),
-      at: row.at,
-    }));
+    const page = mapPage(listDeniedOffers(defence, visit.viewer, { ...filter, ...requestedPage(visit) }), (row) =>
+      describeBlockedOffer(visit, names, row),
+    );
     const count = countDeniedOffers(defence, visit.viewer, filter);
     const main = BlockedOffersPage({ visit, names, filter, page, count });
     return this.pages.show(visit, { title: blocked.title, tab: 'handovers', main });
