@@ -12,6 +12,7 @@ import { DAYS, MEMBERS } from './year.ts';
 const FEW = 10_000;
 /** The last twelve months. It must name the protocol that was enacted last. */
 const DASHBOARD: Asked = ['/dashboard', 'Material 3 stays here'];
+const PROTOCOL: Asked = ['/protocols/keep-0', 'Still here'];
 const OLD_TODAY: Asked = ['/', 'href="/my-page"'];
 
 const between = (start: number, end: number): string =>
@@ -50,6 +51,7 @@ async function comparePages(
   few: Site,
   many: Site,
   { quick }: BenchOptions,
+  most = 1.3,
 ): Promise<Figure> {
   const showings = quick ? 15 : 40;
   const costOn = (site: Site) => async () => {
@@ -64,7 +66,7 @@ async function comparePages(
   await interleaved(3, contenders);
   const cost = await interleaved(quick ? 5 : 9, contenders);
   const against = 'the same at 10,000 events';
-  return compared({ name, unit: 'ms CPU', ...cost, against, bound: ['at most', 1.3] });
+  return compared({ name, unit: 'ms CPU', ...cost, against, bound: ['at most', most] });
 }
 
 async function compareSeries(name: string, site: Site, rounds: number): Promise<Figure> {
@@ -124,6 +126,8 @@ async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
       await comparePages('dashboard/page', DASHBOARD, few, many, options),
       'The page on a long log, against a short one',
     );
+  if (parts.includes('protocol'))
+    emit(await comparePages('dashboard/protocol', PROTOCOL, few, many, options, 1.5), 'The same for a protocol’s page');
   if (parts.includes('series')) {
     emit(await compareSeries('dashboard/series', few, quick ? 5 : 25), 'A year’s series, against 52 reads of /totals');
     emit(await compareSeries('dashboard/series-large', many, quick ? 5 : 25), 'The same on a long log');
@@ -138,7 +142,7 @@ async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
 
 export const bench: Bench = {
   name: 'dashboard',
-  parts: ['page', 'series', 'changes', 'phone'],
+  parts: ['page', 'protocol', 'series', 'changes', 'phone'],
   async run(options, emit) {
     if (options.parts.some((part) => part !== 'phone')) await compareSizes(options, emit);
     if (options.parts.includes('phone')) await onSlowPhone(options, emit);

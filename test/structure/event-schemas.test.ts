@@ -21,7 +21,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   2: '236246c5764c427d',
   3: '4c6bf1a2bdb7582c',
   4: '348144af2748d640',
-  5: '1caa60046160c460',
+  5: '9986da6bcc0167fb',
 };
 
 test('the events are those of their format', () => {

@@ -159,8 +159,14 @@ const since = {
     '{hasTo, select, true {From {from} to {to} we had} other {Since {from} we have had}} {hasWhole, select, true {<b>{whole}</b> of} other {no}} {materials}.',
   ),
   anyMaterial: 'material',
-  outcome: sentence<{ kind: Kind; hasEnded: boolean; here: string | undefined; against: string | undefined }>(
-    '{hasEnded, select, true {At the end we {hasHere, select, true {still had <b>{here}</b>} other {had <b>none of it</b>}}} other {{hasHere, select, true {We still have <b>{here}</b>} other {<b>None of it</b> is still here}}}}{hasAgainst, select, true {, and <b>{against}</b> left against this {kind, select, barrier {barrier} other {protocol}}} other {}}.',
+  outcome: sentence<{
+    kind: Kind;
+    hasEnded: boolean;
+    isOne: boolean;
+    here: string | undefined;
+    against: string | undefined;
+  }>(
+    '<b>{hasHere, select, true {{here}} other {None of it}}</b> {hasEnded, select, true {stayed here} other {{hasHere, select, true {{isOne, select, true {is} other {are}}} other {is}} still here}}{hasAgainst, select, true {, and <b>{against}</b> left against this {kind, select, barrier {barrier} other {protocol}}} other {}}.',
   ),
   reported: message<{ amount: string }>(
     'Our stock still includes {amount} reported to have left, until that is confirmed.',
@@ -171,8 +177,10 @@ const since = {
   stillHere: 'Still here',
   ofWhichReported: 'of which reported to have left',
   ofWhichAgainst: message<{ kind: Kind }>('of which against this {kind, select, barrier {barrier} other {protocol}}'),
+  ofWhichAllowed: 'of which not against it',
   whole: 'All that we had',
-  method: 'This counts whole days, and includes what our members and facilities own.',
+  method:
+    'This counts whole days since its present list of materials took effect, and includes what our members and facilities own.',
   notCovered: 'Not covered',
   aboutNotCovered: message<{ kind: Kind }>(
     'These materials were added later, and this {kind, select, barrier {barrier} other {protocol}} does not name them. They are not in the figures above.',

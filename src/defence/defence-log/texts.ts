@@ -34,7 +34,7 @@ export const defence = {
     reported: message<{ count: number }>(
       '{count, plural, =1 {1 attempt that a member reported} other {{count} attempts that members reported}}',
     ),
-    thefts: message<{ count: number }>('{count, plural, =1 {theft from 1 lot} other {thefts from {count} lots}}'),
+    thefts: message<{ count: number }>('{count, plural, =1 {1 theft} other {{count} thefts}}'),
     breaches: message<{ count: number }>('{count, plural, =1 {1 breach} other {{count} breaches}} of a vote'),
     waiting: message<{ count: number }>(
       '{count, plural, =1 {1 unconfirmed report} other {{count} unconfirmed reports}} of a breach',

@@ -173,7 +173,7 @@ describe('a protocol', () => {
     for (const path of ['/dashboard', '/protocols/glass-stays']) expect(await textOf(path)).not.toContain('14 days');
   });
 
-  test('counts a sale that it stopped as kept from outsiders', async () => {
+  test('counts a sale that it stopped as refused', async () => {
     await town.tries(town.kim, `POST /lots/${heap}/handovers`, { ...SALE, to: dealer });
     const kept = { count: 1, siphonAttempts: 0, blockedOffers: 1 };
     expect(await figuresOf('/dashboard')).toMatchObject({
@@ -181,7 +181,7 @@ describe('a protocol', () => {
       siphonAttempts: { count: 0, parties: [] },
       protocols: [{ refusals: 0, keptFromOutsiders: kept }],
     });
-    expect(await textOf('/dashboard')).toContain('Kept from outsiders 1 time 1 blocked offer');
+    expect(await textOf('/dashboard')).toContain('Refused 1 time 1 blocked offer');
     expect(await textOf(await linkOn('/dashboard', '1 blocked offer'))).toContain('One offer to outsiders was blocked');
   });
 
@@ -228,7 +228,7 @@ describe('a comparison', () => {
     const text = await textOf(await linkOn(SPRING, 'Compare with last year'));
     expect(text).toContain('1 April to 30 June 2148, compared with 1 April to 30 June 2147.');
     expect(text).toMatch(/Taken in 12 kg 20% more\. Last year: 10 kg Kept here 75% .*?Last year: 53%/);
-    expect(text).toMatch(/Kept from outsiders 0 times .*?Last year: 1 Turnout 50% in 1 vote Last year: 50%/);
+    expect(text).toMatch(/Refused 0 times .*?Last year: 1 Turnout 50% in 1 vote Last year: 50%/);
   });
 
   test('gives no percentage over a tiny base', async () => {
@@ -283,7 +283,7 @@ describe('loads from before the founding', () => {
   });
 });
 
-test('a report counts a gift apart from sales, and our blocked offers among what was kept from outsiders', async () => {
+test('a report counts a gift apart from sales, and our blocked offers among what was refused', async () => {
   const story = await town.makes(town.zara, 'POST /documentaries', {
     title: 'Spring',
     from: '2147-04-01',
@@ -291,7 +291,7 @@ test('a report counts a gift apart from sales, and our blocked offers among what
   });
   const text = await textOf(`/documentaries/${story}/report`, visitor);
   expect(text).toMatch(/Came from outsiders: 2,000 kg Went to outsiders 950 kg Also 3 pieces/);
-  expect(text).toMatch(/glass-stays .*?Kept from outsiders: 1/);
+  expect(text).toMatch(/glass-stays .*?Refused: 1/);
 });
 
 test('landfilling older stock takes back its CO₂e, so that periods add up', async () => {

@@ -68,9 +68,7 @@ test.each([
 
 test('a member sees what a protocol does, what it refused and to whom, and what is left unprotected', async () => {
   const { text, html } = await member.open('/dashboard');
-  expect(text).toMatch(
-    /glass-stays Keeps glass here In force Kept from outsiders: 3 2 siphon attempts 1 blocked offer/,
-  );
+  expect(text).toMatch(/glass-stays Keeps glass here In force Refused: 3 2 siphon attempts 1 blocked offer/);
   expect(text).toMatch(/Meridian 3 2 siphon attempts 1 blocked offer/);
   expect(text).toMatch(/Oil 200 litres 0 200 litres Nothing\. Propose a protocol/);
   expect(linkOn(html, 'Propose a protocol')).toContain(`materials=${oil}`);

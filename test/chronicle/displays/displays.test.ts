@@ -26,7 +26,7 @@ describe('the wall', () => {
     expect(text).toMatch(/Sabotage at Loom\. .*needed\. Emergency decision\. “Wieder.* unless a vote ratifies it\./);
     expect(text).toMatch(/Open votes A member becomes a steward Closes tomorrow, \d\d:\d\d\. 3 of 6 voted Soup on/);
     expect(text).toMatch(/Soup on Sundays Closes tomorrow, \d\d:\d\d\. 3 yes, 0 no/);
-    expect(text).toContain('In force Glass stays Kept from outsiders in 30 days: 2 siphon attempts 2');
+    expect(text).toContain('In force Glass stays Refused in 30 days: 2 siphon attempts 2');
     expect(text).toContain('Largest stocks Glass 29.5 t');
     expect(html).toContain(`data-more="${MANY - 1} more are open"`);
   });

@@ -105,7 +105,7 @@ function inTiles(html: string): Sighting[] {
       amountsIn(plain(amounts), measureNamed(name)),
     );
     if (title === 'Turnout') return [];
-    if (title === 'Kept from outsiders') return count('keptFromOutsiders', figure);
+    if (title === 'Refused') return count('keptFromOutsiders', figure);
     if (title !== 'Kept here') return [...amountsIn(figure, measureNamed(title)), ...notes];
     return [{ measure: 'keptHere', value: Number.parseInt(figure) / 100, slack: 0.01 }, ...notes];
   });
@@ -155,7 +155,7 @@ function inMaterialTable(html: string): Sighting[] {
 
 /** Each test history has one protocol, so its row has all refusals. */
 export const inProtocolRow = (html: string): Sighting[] =>
-  all(html, /class="of-what">Kept from outsiders: <\/span>(?:<[^>]*>)*(\d+)/g).map(([times = '']) =>
+  all(html, /class="of-what">Refused: <\/span>(?:<[^>]*>)*(\d+)/g).map(([times = '']) =>
     count('keptFromOutsiders', times),
   );
 
@@ -171,7 +171,7 @@ export const inWallStocks = (html: string): Sighting[] =>
   );
 
 export const inLast30Days = (html: string, period: Period): Sighting[] =>
-  all(html, /kept from outsiders (once|\d+)|Kept from outsiders in 30 days.*?<b>(\d+)/g).map(([defence, wall]) => ({
+  all(html, /refused outsiders (once|\d+)|Refused in 30 days.*?<b>(\d+)/g).map(([defence, wall]) => ({
     ...count('keptFromOutsiders', (defence ?? wall ?? '').replace('once', '1')),
     period,
   }));
@@ -212,7 +212,7 @@ export const inQuotes = (quotes: readonly ResolvedQuote[]): Sighting[] =>
 export const inQuoteCards = (html: string): Sighting[] =>
   all(html, /<figure class="quoted".*?<b>(?:(\w+): )?(.*?)<\/b>.*?<p class="figure">(.*?)<\/p>/gs).flatMap(
     ([material, name = '', figure = '']) =>
-      name === 'Kept from outsiders'
+      name === 'Refused'
         ? count('keptFromOutsiders', figure)
         : amountsIn(plain(figure), measureNamed(name)).map((one) => ({ ...one, material, slack: 0 })),
   );
@@ -221,7 +221,7 @@ export function inSignedReport(zip: Uint8Array): Sighting[] {
   const { figures } = JSON.parse(Buffer.from(unzipSync(zip)['proof/record.json']!).toString());
   return (figures as { text: string }[]).flatMap(({ text }) => {
     const [, name = '', figure = ''] = /\d{4}\. (.*?): (.*)/.exec(text)!;
-    if (name === 'Kept from outsiders') return count('keptFromOutsiders', figure);
+    if (name === 'Refused') return count('keptFromOutsiders', figure);
     if (figure.includes('%')) return [];
     return amountsIn(plain(figure), measureNamed(name)).map((one) => ({ ...one, slack: 0 }));
   });

@@ -36,5 +36,6 @@ export const breaches: YardTour = {
     const sale = await makes(zara, `POST ${breach}/confirmation`);
     for (const path of ['/breaches', '/breaches?about=little-brass-leaves&state=booked', breach, `/sales/${sale}`])
       await reads(kim, path);
+    await reads(kim, '/protocols/little-brass-leaves/since-the-vote');
   },
 };

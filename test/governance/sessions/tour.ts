@@ -225,6 +225,7 @@ async function guardiansBarrier(town: WatchedTown): Promise<void> {
     until: town.in({ days: 1 }),
   };
   await refuses('GuardianRequired', mira, 'POST /barriers', order);
-  await readsAll(iva, `/barriers/${await makes(goro, 'POST /barriers', order)}`);
+  const barrier = `/barriers/${await makes(goro, 'POST /barriers', order)}`;
+  await readsAll(iva, barrier, `${barrier}/since-the-vote`);
   await refuses('AwaitsRatification', goro, 'POST /barriers', order);
 }

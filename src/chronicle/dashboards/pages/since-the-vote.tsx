@@ -1,7 +1,7 @@
 // What a protocol's or a barrier's page says about its material: a sentence, a bar with its table, and what it misses.
 import { sumByUnit } from '#custody';
 import type { CourseRef } from '#governance';
-import { addDays, subtractAmounts, type Quantity } from '#kernel';
+import { addDays, subtractAmounts, isPositive, type Quantity } from '#kernel';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -26,8 +26,9 @@ export function SinceTheVoteLead({ visit, kind, shown }: Props) {
   const { since } = visit.words.dashboards;
   const { totals, materials, hasEnded, otherBreaches } = shown;
   const sum = (name: Exclude<keyof Whereabouts, 'unit'>): Quantity[] =>
-    sumByUnit((totals ?? []).map((row) => ({ amount: row[name] ?? '0', unit: row.unit })));
-  const format = (amounts: readonly Quantity[]) => formatExactAmounts(visit, amounts) || undefined;
+    sumByUnit((totals ?? []).map((row) => ({ amount: row[name] ?? '0', unit: row.unit }))).filter(isPositive);
+  const format = (amounts: readonly Quantity[]) =>
+    visit.say.list(amounts.map((one) => visit.formatWeighed(one))) || undefined;
   const whole = format(sum('whole'));
   const reported = format(sum('reported'));
   const others = (otherBreaches ?? []).flatMap(({ material, amounts }) =>
@@ -39,7 +40,9 @@ export function SinceTheVoteLead({ visit, kind, shown }: Props) {
     whole,
     materials: materials === 'all' ? since.anyMaterial : nameMaterials(visit, materials),
   });
-  const outcome = since.outcome({ kind, hasEnded, here: format(sum('inStock')), against: format(sum('leftAgainst')) });
+  const here = sum('inStock');
+  const isOne = here.length === 1 && here[0]?.amount === '1';
+  const outcome = since.outcome({ kind, hasEnded, isOne, here: format(here), against: format(sum('leftAgainst')) });
   return (
     <p class="big since-the-vote">
       <Phrase of={had} /> {whole && <Phrase of={outcome} />}
@@ -60,30 +63,28 @@ function linkTerm({ visit, shown, row }: UnitProps, term: Term): string | undefi
   return linkEntries({ visit }, path);
 }
 
-/** What left against it is cut out of what went to outsiders. */
-function listBarParts(row: Whereabouts) {
-  const amounts = { ...row, passedOn: subtractAmounts(row.passedOn ?? '0', row.leftAgainst ?? '0') };
-  return PARTS.flatMap((term) => (term === 'passedOn' ? ([term, 'leftAgainst'] as const) : term))
-    .map((paint) => ({ paint, amount: amounts[paint] ?? '0' }))
-    .filter(({ amount }) => Number(amount) > 0);
-}
-
 function UnitTable(props: UnitProps) {
   const { visit, kind, shown, row } = props;
   const { since, measures, custody } = visit.words.dashboards;
+  const { unit, ...figures } = row;
+  const amounts = { ...figures, allowed: subtractAmounts(row.passedOn ?? '0', row.leftAgainst ?? '0') };
+  const bar = PARTS.flatMap((term) => (term === 'passedOn' ? (['leftAgainst', 'allowed'] as const) : term))
+    .map((paint) => ({ paint, amount: amounts[paint] ?? '0' }))
+    .filter(({ amount }) => Number(amount) > 0);
   const names = {
     ...measures,
     inStock: shown.hasEnded ? custody.stockAtEnd : since.stillHere,
     reported: since.ofWhichReported,
     leftAgainst: since.ofWhichAgainst({ kind }),
+    allowed: since.ofWhichAllowed,
     otherGains: custody.otherChanges,
     otherLosses: custody.otherChanges,
     whole: since.whole,
   };
-  const renderAmount = (name: Exclude<keyof Whereabouts, 'unit'>, to: string | undefined) => (
-    <Linked to={to}>{formatExactAmounts(visit, [{ amount: row[name] ?? '0', unit: row.unit }])}</Linked>
+  const renderAmount = (name: keyof typeof amounts, to: string | undefined) => (
+    <Linked to={to}>{formatExactAmounts(visit, [{ amount: amounts[name] ?? '0', unit }])}</Linked>
   );
-  const renderRow = (name: Exclude<keyof Whereabouts, 'unit'>, to?: string) => (
+  const renderRow = (name: keyof typeof amounts, to?: string) => (
     <tr class={name}>
       <th scope="row">{names[name]}</th>
       <td class="n">{renderAmount(name, to)}</td>
@@ -92,13 +93,14 @@ function UnitTable(props: UnitProps) {
   const parts = PARTS.filter((term) => term === 'inStock' || term === 'passedOn' || !isZero(row[term]));
   return (
     <div class="chart whereabouts">
-      <StackedBar parts={listBarParts(row)} />
+      <StackedBar parts={bar} />
       <table>
         <tbody>
           {parts.map((term) => [
             renderRow(term, linkTerm(props, term)),
             term === 'inStock' && !isZero(row.reported) && renderRow('reported', '#breaches'),
             term === 'passedOn' && !isZero(row.leftAgainst) && renderRow('leftAgainst', '#breaches'),
+            term === 'passedOn' && row.leftAgainst !== null && !isZero(amounts.allowed) && renderRow('allowed'),
           ])}
         </tbody>
         <tfoot>{renderRow('whole')}</tfoot>
@@ -106,8 +108,9 @@ function UnitTable(props: UnitProps) {
       <p class="soft small">
         {SOURCES.filter((term) => !isZero(row[term])).map((term, index) => [
           index > 0 && ' + ',
-          `${names[term]}: `,
-          renderAmount(term, linkTerm(props, term)),
+          <span>
+            {names[term]}: {renderAmount(term, linkTerm(props, term))}
+          </span>,
         ])}
       </p>
     </div>

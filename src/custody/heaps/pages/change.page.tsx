@@ -57,8 +57,8 @@ function MergeWarnings({ visit, lot, keeping, other }: ChangePageProps & { reado
   const newToPart = quoteTitles(visit, ofHeap, ofPart);
   return (
     <>
-      {newToHeap && <b class="hint"> {bindsHeap({ rules: newToHeap })}</b>}
-      {newToPart && <b class="hint"> {bindsPart({ rules: newToPart })}</b>}
+      {newToHeap && <span class="yours binds"> {bindsHeap({ rules: newToHeap })}</span>}
+      {newToPart && <span class="yours binds"> {bindsPart({ rules: newToPart })}</span>}
     </>
   );
 }
@@ -69,7 +69,7 @@ function DisposalWarning({ visit, lot, keeping }: ChangePageProps) {
   if (!rules) return null;
   const shownBy = quoteTitles(visit, keeping(lot.material));
   return (
-    <p class="yours">
+    <p class="yours binds">
       {visit.words.custody.heaps.leavesUs({ rules: shownBy ?? rules, isShown: shownBy !== undefined })}
     </p>
   );

@@ -96,7 +96,8 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
     ...breaches.rows.slice(0, MAX_OF_A_KIND).map((breach) => ({
       title: describeBreach(breaches.sources, breach),
       href: `/breaches/${breach.key}`,
-      ...credit(breach.enteredBy, breach.occurredAt),
+      detail: `${words.custody.breaches.labels[outcomeOf(breach)]} · ${visit.formatDayAndTime(breach.occurredAt)}`,
+      at: breach.occurredAt,
     })),
     ...reports.rows.map(({ statement, reporter, occurredAt }) => ({
       title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 60) }),

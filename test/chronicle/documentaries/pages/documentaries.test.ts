@@ -87,9 +87,9 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   const { text } = await visitor.open(`${path}/report`);
   expect(text).toContain('The period is not over.');
   expect(text).toContain('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed. Status: In force.');
-  expect(text).toMatch(/In 2147 we reclaimed 1,200 kg.*Kept from outsiders 1 time 1 siphon attempt/);
+  expect(text).toMatch(/In 2147 we reclaimed 1,200 kg.*Refused 1 time 1 siphon attempt/);
   expect(text).toContain('+ Taken in = Stock at the end Copper (kg) 0 1,200 1,200');
-  expect(text).toMatch(/Kilograms by month.*Protocol status.*keep-copper.*Kept from outsiders: 1.*How this is counted/);
+  expect(text).toMatch(/Kilograms by month.*Protocol status.*keep-copper.*Refused: 1.*How this is counted/);
 
   const between = await visitor.open(`${await publishes({ from: '2147-03-02', to: '2147-03-03' })}/report`);
   expect(between.text).toContain('Stock at the start = Stock at the end Copper (kg) 1,200 1,200');

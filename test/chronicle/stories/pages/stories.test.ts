@@ -119,7 +119,7 @@ test('a steward answers a claim with quotes, and readers see what has changed si
   );
   const opened = await Promise.all(links.map((href) => visitor.open(href)));
   expect(opened.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
-  expect(opened.at(-1)?.text).toContain('Kept from outsiders 1 time 1 siphon attempt');
+  expect(opened.at(-1)?.text).toContain('Refused 1 time 1 siphon attempt');
   expect((await visitor.open('/')).text).toContain('Our answer');
 
   const everything = [await allPublicAbout(path), ...opened.map((page) => page.html)].join();

@@ -256,16 +256,6 @@ describe('adding something that a form needs', () => {
     expect(await placeNamed('Loft')).toMatchObject([{ party: town.community }]);
   });
 
-  test('a keeper cannot add a facility while offering a lot', async () => {
-    const lot = await lotOf(await town.material());
-    expect((await kim.open(`${lot}/handover`)).text).toMatch(/To whom\?(?!.*A new facility)/);
-    const offer = { to: ':facility', newParty: 'Kiln', unit: 'KGM', passes: 'custody' };
-    expect(await kim.send(`${lot}/handover`, offer)).toMatchObject({
-      status: 403,
-      html: expect.stringContaining('value="Kiln"'),
-    });
-  });
-
   test('adding a material on its own page leads back to where the person came from', async () => {
     expect((await kim.send('/materials', { name: 'Tin' })).location).toBe('/materials');
     expect((await kim.send('/materials', { name: 'Zinc', to: '/yard' })).location).toBe('/yard');
@@ -301,7 +291,11 @@ test('a keeper takes in a load at a facility that nobody represents, and records
 test('an offer to a facility that nobody represents is a task for the keepers, who can accept it', async () => {
   const zara = await browserOf(town.service, town.zara.id);
   const lot = `/lots/${await town.lot(await town.material('Clay'), 7, { custodian: town.zara.id })}`;
-  await zara.send(`${lot}/handover`, { to: ':facility', newParty: 'Tile press', unit: 'KGM', passes: 'custody' });
+  await zara.send(`${lot}/handover`, {
+    to: await town.party('facility', 'Tile press'),
+    unit: 'KGM',
+    passes: 'custody',
+  });
   expect((await lee.open('/')).html).toContain(`href="${lot}"`);
   const arrival = /href="(\/transfers\/[^"]+\/arrival)"/.exec((await lee.open(lot)).html)?.[1] ?? '';
   expect((await lee.open(arrival)).html).not.toContain('on-behalf-of');

@@ -128,11 +128,9 @@ describe('a near name', () => {
   });
 });
 
-test('a new facility is not taken for an outsider of that name, nor a new buyer for our facility', async () => {
+test('a new buyer is not taken for our facility', async () => {
   const lot = await town.lot(cans, 1);
   expect((await sellTo('loom', lot)).text).toContain('We already have Loom');
-  const facility = { to: ':facility', newParty: 'Meridian', passes: 'custody', unit: 'KGM' };
-  expect((await kim.send(`/lots/${lot}/handover`, facility)).text).toContain('We already have Meridian');
 });
 
 test('a dealer’s quota holds however his name is typed', async () => {
@@ -235,7 +233,18 @@ describe('the yard', () => {
     expect(await rowsOf('/open-matters')).toContainEqual(expect.objectContaining({ material: cardboard }));
   });
 
-  test('asks nothing about an entry that was made offline', async () => {
+  test('asks about an offline name that is near an expelled party’s, and takes the answer', async () => {
+    expect(await handover('Ferro Velo')).toMatchObject({ doubt: { answers: { 0: { value: expelled } } } });
+    expect(await handover('Ferro Velo', { meant: expelled })).toMatchObject({ state: 'refused', mayReport: true });
+  });
+
+  test('keeps such a load as an open matter with the typed name, if it has left', async () => {
+    expect(await handover('Ferro Velo', { hasMoved: true })).toMatchObject({ state: 'open-matter' });
+    expect((await kim.open('/open-matters')).text).toContain('“Ferro Velo”');
+    expect(await rowsOf('/parties')).not.toContainEqual(expect.objectContaining({ name: 'Ferro Velo' }));
+  });
+
+  test('asks nothing else about an entry that was made offline', async () => {
     expect(await handover('Meridiann')).toMatchObject({ state: 'recorded' });
   });
 

@@ -55,7 +55,7 @@ describe('a siphon attempt', () => {
       200, 200, 404, 404,
     ]);
     expect((await as('oren').open('/defence')).text).toContain(
-      'Material was kept from outsiders once in the last 30 days: 1 siphon attempt',
+      'We refused outsiders once in the last 30 days: 1 siphon attempt',
     );
     expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
     for (const query of [`party=${meridian}`, 'cursor=7', `party=${meridian}&cursor=7`])

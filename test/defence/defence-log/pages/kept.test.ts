@@ -1,4 +1,4 @@
-// Pages agree on how often material was kept from outsiders, and each part of the figure opens its entries.
+// Pages agree on how often material was refused, and each part of the figure opens its entries.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { journey } from '../../../support/journey.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
@@ -44,25 +44,26 @@ async function countRows(path: string): Promise<number> {
   return html.includes('Show older') ? rows + (await countRows(await follow(path, 'Show older'))) : rows;
 }
 
-test('an offer to our own facility is blocked, but not kept from outsiders', async () => {
-  expect(await textOf('/defence')).toContain('Nothing had to be kept from outsiders in the last 30 days.');
+test('an offer to our own facility is blocked, but is no refusal of an outsider', async () => {
+  expect(await textOf('/defence')).toContain('No attempt to get our material was recorded in the last 30 days.');
   await offerTo(town.loom);
   for (const path of LATELY) {
     expect(await textOf(path)).toContain('In the last 30 days, 1 offer was blocked.');
-    expect(await textOf(path)).not.toContain('kept from outsiders');
+    expect(await textOf(path)).not.toContain('refused outsiders');
   }
 });
 
 test('a blocked sale counts although the buyer never asked, and the buyer is not told of it', async () => {
   await offerTo(town.meridian);
   for (const path of LATELY)
-    expect(await textOf(path)).toContain(
-      'Material was kept from outsiders once in the last 30 days: 1 blocked offer .',
-    );
+    expect(await textOf(path)).toContain('We refused outsiders once in the last 30 days: 1 blocked offer .');
   const rana = await browserOf(town.service, town.rana.id);
   for (const path of [`/parties/${town.meridian}`, `/defence/parties/${town.meridian}`]) {
-    expect(await textOf(path)).toContain('Material has been kept from Meridian once so far: 1 blocked offer .');
-    expect(await rana.open(path)).toMatchObject({ status: 200, text: expect.not.stringMatching(/kept from|blocked/) });
+    expect(await textOf(path)).toContain('We have refused Meridian once so far: 1 blocked offer .');
+    expect(await rana.open(path)).toMatchObject({
+      status: 200,
+      text: expect.not.stringMatching(/We have refused|blocked/),
+    });
   }
 });
 
@@ -73,7 +74,7 @@ test('each part opens a list with exactly that many rows', async () => {
   await town.refuses('DeniedByProtocol', town.rana, 'POST /requests', { ...request, party: town.meridian });
   for (const path of LATELY) {
     expect(await textOf(path)).toContain(
-      'kept from outsiders 13 times in the last 30 days: 1 siphon attempt and 12 blocked offers . ' +
+      'refused outsiders 13 times in the last 30 days: 1 siphon attempt and 12 blocked offers . ' +
         'Counting those to our own members and facilities, 13 offers were blocked.',
     );
     expect(await countRows(await follow(path, '1 siphon attempt'))).toBe(1);
@@ -99,8 +100,6 @@ test('the last 30 days are today and the 29 before, and a protocol also counts a
   for (const path of LATELY) expect(await textOf(path)).toContain('14 times in the last 30 days');
   await town.passes({ days: 1 });
   for (const path of LATELY) expect(await textOf(path)).toContain('once in the last 30 days');
-  expect(await textOf(PROTOCOL)).toContain(
-    'kept from outsiders 14 times so far: 1 siphon attempt and 13 blocked offers',
-  );
+  expect(await textOf(PROTOCOL)).toContain('refused outsiders 14 times so far: 1 siphon attempt and 13 blocked offers');
   expect(await countRows(await follow(PROTOCOL, '13 blocked offers'))).toBe(13);
 });

@@ -94,7 +94,9 @@ describe('a member’s report', () => {
     const { location } = await mara.send('/reported-attempts/new', report);
     expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
     expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
-    expect((await mara.open('/defence')).text).toMatch(/Nothing had to be kept from outsiders.*Lately “Offered cash.”/);
+    expect((await mara.open('/defence')).text).toMatch(
+      /No attempt to get our material was recorded.*Lately “Offered cash.”/,
+    );
 
     expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
     expect(await town.reads(town.rana, '/reported-attempts')).toEqual({ rows: [] });
@@ -233,5 +235,5 @@ test('the front page counts every offer that was blocked in the last 30 days', a
   await town.passes({ days: 31 });
   await Promise.all(Array.from({ length: 101 }, offer));
   const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
-  expect(text).toContain('kept from outsiders 101 times in the last 30 days: 101 blocked offers');
+  expect(text).toContain('refused outsiders 101 times in the last 30 days: 101 blocked offers');
 });

@@ -410,7 +410,7 @@ describe('a protocol', () => {
     });
     for (const path of [PROTOCOL, '/protocols'])
       expect((await browsers.mara.open(path)).text).toMatch(
-        /kept from outsiders once in the last 30 days: 1 siphon attempt.* 40 kg of copper for Harbour Metals/,
+        /refused outsiders once in the last 30 days: 1 siphon attempt.* 40 kg of copper for Harbour Metals/,
       );
     expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).toContain('It has refused nothing');
     const { text } = await visitor.open(PROTOCOL);
@@ -452,12 +452,12 @@ describe('a protocol', () => {
       state: 'in-force',
       refusals: 1,
     });
-    expect((await browsers.mara.open(PROTOCOL)).text).toContain('kept from outsiders once so far: 1 siphon attempt');
+    expect((await browsers.mara.open(PROTOCOL)).text).toContain('refused outsiders once so far: 1 siphon attempt');
   });
 
   test('does not tell visitors how much it refused, unless totals are public', async () => {
     expect((await town.anybody.reads('/protocols?state=all')).body.rows).toMatchObject([{ refusals: null }]);
-    expect((await visitor.open(PROTOCOL)).text).not.toContain('kept from outsiders');
+    expect((await visitor.open(PROTOCOL)).text).not.toContain('refused outsiders');
   });
 });
 

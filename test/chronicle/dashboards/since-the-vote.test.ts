@@ -1,0 +1,129 @@
+// What the pages and the API say of a protocol whose copper got out in every way.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { SinceTheVote } from '#chronicle/dashboards';
+import { cancel, lineFields } from '../../custody/trade/selling.ts';
+import { journey } from '../../support/journey.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { call } from '../../support/requests.ts';
+import { kg } from '../../support/town-builders.ts';
+import { playCopperMonth, type CopperTown } from './copper-month.ts';
+
+journey();
+
+const PAGE = '/protocols/copper-stays';
+const API = `${PAGE}/since-the-vote`;
+
+let town: CopperTown;
+beforeAll(async () => {
+  town = await playCopperMonth();
+});
+afterAll(() => town.close());
+
+const open = async (path: string, who = town.mara) => (await browserOf(town.service, who.id)).open(path);
+const textOf = async (path: string, who = town.mara) =>
+  (await open(path, who)).text.replace(/\s+/g, ' ').replace(/ ([.,])/g, '$1');
+const figures = () => town.reads<SinceTheVote>(town.zara, API);
+
+test('the page names each way and its amount', async () => {
+  const text = await textOf(PAGE);
+  expect(text).toContain('we have had 600 kg of copper. 360 kg are still here, and 120 kg left against this protocol.');
+  expect(text).toMatch(
+    /Still here 360 kg Went to outsiders 160 kg of which against this protocol 120 kg of which not against it 40 kg Disposed of 30 kg Used 20 kg Lost 5 kg Stolen 25 kg All that we had 600 kg/,
+  );
+  expect(text).toMatch(/Not covered .* Went to outsiders Cu 33 kg Propose a change/);
+  expect(text).not.toMatch(/Iron|Before and after/);
+});
+
+test('each figure opens the entries that add up to it', async () => {
+  const links = [...(await open(PAGE)).html.matchAll(/href="(\/movements[^"]+)">(\d+)/g)];
+  expect(links).toHaveLength(9);
+  for (const [, href, amount] of links)
+    expect(/<h1.*?<\/h1>/s.exec((await open(href!.replaceAll('&amp;', '&'))).html)![0]).toMatch(
+      new RegExp(`\\b${amount}\\skg`),
+    );
+});
+
+test('the dashboard, the wall and the list of protocols show the breach beside the refusal', async () => {
+  expect(await textOf('/dashboard')).toContain('Refused: 1 120 kg left against it');
+  expect(await textOf('/?wall')).toContain('120 kg left against it, 1 refusal');
+  expect(await textOf('/protocols')).toContain('120 kg left against it.');
+});
+
+test('Defence counts and lists every kind of attempt', async () => {
+  await town.does(town.kim, 'POST /reported-attempts', { channel: 'gate', statement: 'A dealer at the gate.' });
+  const text = await textOf('/defence');
+  expect(text).toContain(
+    '1 blocked offer. Also on record: 1 attempt that a member reported, 1 theft and 1 breach of a vote.',
+  );
+  for (const line of ['offered 9 kg', 'A dealer at the gate', 'took 25 kg', '120 kg of copper went'])
+    expect(text).toContain(line);
+});
+
+test('a quota says how much is used, there and in its refusal, but not to another outsider', async () => {
+  const used = 'Birch Metals has used 40 kg of its quota of 50 kg in 30 days. That leaves 10 kg for now.';
+  const kim = await browserOf(town.service, town.kim.id);
+  const sell = (to: string) => kim.send('/sales', { to, ...lineFields(town.heap, { amount: '11' }) });
+  expect(await textOf(PAGE)).toContain(used);
+  expect((await sell(town.birch)).text).toContain(used);
+  expect((await sell(town.alder)).text).not.toContain(used);
+  expect(await textOf(PAGE, town.rana)).not.toContain('has used');
+});
+
+test('a read key gets every amount, and a visitor only what the dashboard publishes', async () => {
+  const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Grafana' })).body;
+  expect((await call(town.service.url, 'GET', API, { token: secret as string })).body).toEqual(await figures());
+  expect((await call(town.service.url, 'GET', API)).body).toMatchObject({
+    totals: [{ whole: '600', inStock: '360', passedOn: '160', otherLosses: '80', stolen: null, leftAgainst: null }],
+    otherBreaches: null,
+  });
+  expect(await textOf(PAGE, town.rana)).toContain(
+    'Went to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
+  );
+  for (const path of [PAGE, '/protocols', '/dashboard'])
+    expect(await textOf(path, town.rana)).not.toContain('left against');
+  await town.refuses('NotFound', town.mara, 'GET /barriers/copper-stays/since-the-vote');
+});
+
+test('a report that waits is shown within the stock, and a cancelled breach counts for nothing', async () => {
+  const before = await figures();
+  const report = await town.report(town.heap, 15);
+  expect(await textOf(PAGE)).toContain('Still here 360 kg of which reported to have left 15 kg');
+  await cancel(town, `/sales/${await town.confirm(report)}`);
+  expect(await figures()).toEqual(before);
+});
+
+test('a product that left against it stands outside the sum', async () => {
+  await town.confirm(await town.report(await town.sortOutIron(), 10));
+  expect(await textOf(PAGE)).toContain(
+    '120 kg left against this protocol. Outside these figures, 10 kg of iron left against',
+  );
+});
+
+test('the count begins again only when an amendment changes the materials', async () => {
+  const { from } = await figures();
+  await town.enacts('copper-stays', [{ ...town.clause, quotas: [] }]);
+  expect(await figures()).toMatchObject({ from, totals: [{ leftAgainst: '120' }] });
+  await town.enacts('copper-stays', [{ ...town.clause, materials: [town.copper, town.iron] }]);
+  expect(await figures()).toMatchObject({
+    totals: [{ whole: '360', leftAgainst: '0' }],
+    otherBreaches: [{ amounts: [kg(120)] }, { amounts: [kg(10)] }],
+    notCovered: [],
+  });
+});
+
+test('the figures of a repealed protocol stop on its last day', async () => {
+  await town.decides({ kind: 'repeal-protocol', protocol: 'copper-stays' });
+  await town.passes({ days: 2 });
+  await town.lot(town.copper, 7);
+  expect(await textOf(PAGE)).toContain('we had 360 kg of copper and iron. 360 kg stayed here.');
+});
+
+test('a barrier’s page leads in the same way', async () => {
+  const scope = { materials: 'all', parties: 'all-external' };
+  await town.decides({ kind: 'raise-barrier', scope, reasons: 'Thefts.', until: town.in({ days: 30 }) });
+  await town.confirm(await town.report(town.heap, 60));
+  const { rows } = await town.reads<{ rows: { key: string }[] }>(town.zara, '/barriers');
+  expect(await textOf(`/barriers/${rows[0]!.key}`)).toContain(
+    '367 kg of material. 307 kg are still here, and 60 kg left against this barrier.',
+  );
+});
