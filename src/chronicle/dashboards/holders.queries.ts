@@ -8,7 +8,7 @@ import { total } from './shares.ts';
 
 export async function readHolders(
   read: ReadView,
-): Promise<(of: MaterialFigures) => Pick<MaterialShown, 'holders' | 'lent'>> {
+): Promise<(of: Pick<MaterialFigures, 'material' | 'unit'>) => Pick<MaterialShown, 'holders' | 'lent'>> {
   const [custody, loans, people] = await Promise.all([read(materialCustodyView), read(loansView), read(communityView)]);
   const holdings = Map.groupBy([...custody.holding.scan()], materialKey);
   const community = readCommunity(people)?.community;

@@ -63,14 +63,14 @@ export function periodBefore(period: Period): Period {
 const yearBefore = (day: Day): Day =>
   stepAround(day, 'month', -12).from.slice(0, 8) + (day.endsWith('02-29') ? '28' : day.slice(8));
 
-/** As many days, so that a week meets a week. Only a whole February meets one of another length. */
+/** Less than a month meets as many days. Anything longer meets the same dates, and February's end stays its end. */
 function periodLastYear(period: Period): Period {
   const from = yearBefore(period.from);
-  const february = [period.from, period.to]
-    .map((day) => stepAround(`${day.slice(0, 4)}-02-01`, 'month'))
-    .find((month) => period.from <= month.from && month.to <= period.to);
-  if (!february) return { from, to: addDays(from, countDays(period) - 1) };
-  return { from, to: february.to === period.to ? stepAround(period.to, 'month', -12).to : yearBefore(period.to) };
+  const days = countDays(period);
+  const month = stepAround(period.to, 'month');
+  const endsWithWholeMonth = period.from <= month.from && period.to === month.to;
+  if (endsWithWholeMonth) return { from, to: stepAround(period.to, 'month', -12).to };
+  return { from, to: days < 31 ? addDays(from, days - 1) : yearBefore(period.to) };
 }
 
 /**

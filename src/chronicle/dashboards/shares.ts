@@ -35,11 +35,13 @@ export const sumInAllUnits = ({ materials }: Pick<CustodyShown, 'materials'>, me
 
 const NOTABLE_SHARE = 0.05;
 
+export const isNotable = (received: string, takenIn = '0'): boolean =>
+  Number(received) > Number(takenIn) * NOTABLE_SHARE;
+
 /** What came from outsiders, in the units in which it matters beside the intake. The tile and the equation have it all. */
 export const listNotableReceived = (custody: CustodyShown): Quantity[] =>
-  sumInAllUnits(custody, 'received').filter(
-    ({ amount, unit }) =>
-      Number(amount) > Number(custody.intake.find((one) => one.unit === unit)?.amount ?? 0) * NOTABLE_SHARE,
+  sumInAllUnits(custody, 'received').filter(({ amount, unit }) =>
+    isNotable(amount, custody.intake.find((one) => one.unit === unit)?.amount),
   );
 
 /** Whether anything came or left that the sums and shares leave out, because it is in litres or pieces. */

@@ -7,6 +7,8 @@ import {
   sumByUnit,
   sumMaterials,
   toFigureFilter,
+  yardView,
+  listRejects,
   type BreachAmount,
   type CustodyTables,
 } from '#custody';
@@ -23,19 +25,34 @@ import {
   type ProtocolTextRow,
   type TextTables,
 } from '#governance';
-import { dayOf, isInPeriod, msOf, subtractAmounts, UNITS, type Instant, type Quantity, type Unit } from '#kernel';
+import {
+  dayOf,
+  isInPeriod,
+  msOf,
+  subtractAmounts,
+  UNITS,
+  inBaseUnit,
+  quantityOf,
+  type Instant,
+  type Quantity,
+  type Unit,
+  type Period,
+} from '#kernel';
 import type { ReadView } from '#runtime';
 import { latestProtocolText } from '../adoption/index.ts';
 import { sumStock, type StockInUnit, type StockShown } from './custody.queries.ts';
 import type { DashboardQuery } from './dashboard.ts';
 import { showsLosses, splitThefts, sumOtherChanges, total } from './shares.ts';
 import { SOURCES, type MaterialAmounts, type SinceTheVote } from './since-the-vote.ts';
+import { readHolders } from './holders.queries.ts';
 
 const MAX_NOT_COVERED = 5;
 
 /** The present list of materials, and when it applied. */
 interface Cover {
   readonly materials: Materials;
+  /** The proposal or order that brought in this list. */
+  readonly proposal: string;
   readonly start: Instant;
   readonly end: Instant | null;
 }
@@ -47,22 +64,31 @@ const isSameList = (a: Materials, b: Materials): boolean =>
   a === 'all' || b === 'all' ? a === b : a.length === b.length && a.every((code) => b.includes(code));
 
 /** A renewal, or an amendment that keeps the materials, does not begin the count again. */
-function findStart(texts: TextTables, text: ProtocolTextRow): Instant {
+function findFirstText(texts: TextTables, text: ProtocolTextRow): ProtocolTextRow {
   const before = texts.protocolText.get(protocolTextKey(text.protocol, text.revision - 1));
   const isContinued = before?.endedAt === text.enactedAt && isSameList(listUntouchable(before), listUntouchable(text));
-  return isContinued ? findStart(texts, before) : text.enactedAt;
+  return isContinued ? findFirstText(texts, before) : text;
 }
 
 function findProtocolCover(texts: TextTables, code: string): Cover | undefined {
   const text = latestProtocolText(texts, code);
-  return text && { materials: listUntouchable(text), start: findStart(texts, text), end: text.endedAt };
+  if (!text) return undefined;
+  const { proposal, enactedAt: start } = findFirstText(texts, text);
+  return { materials: listUntouchable(text), proposal, start, end: text.endedAt };
 }
 
 function findBarrierCover(governance: GovernanceTables, ref: CourseRef): Cover | undefined {
   const course = governance.course.get(courseKey(ref));
   if (!course) return undefined;
   const phases = listInForce(course);
-  return phases[0] && { materials: course.materials, start: phases[0].start, end: phases.at(-1)?.end ?? null };
+  return (
+    phases[0] && {
+      materials: course.materials,
+      proposal: course.proposal,
+      start: phases[0].start,
+      end: phases.at(-1)?.end ?? null,
+    }
+  );
 }
 
 /** A reader who may not see the outflows gets them as one figure, which follows from those that are public. */
@@ -85,6 +111,9 @@ function toEquation(row: StockInUnit, { materials }: StockShown) {
   return { unit, whole: total(SOURCES.map((term) => sources[term])), ...sources, ...parts };
 }
 
+const sumIn = (unit: Unit, parts: readonly Quantity[]): string =>
+  total(parts.filter((one) => one.unit === unit).map(({ amount }) => amount));
+
 /** Weights come first, and the largest first. */
 function sumByMaterial({ material: catalogue }: CustodyTables, parts: readonly BreachAmount[]): MaterialAmounts[] {
   const largestFirst = ([a]: readonly Quantity[], [b]: readonly Quantity[]): number =>
@@ -93,6 +122,30 @@ function sumByMaterial({ material: catalogue }: CustodyTables, parts: readonly B
     .map(([material, own]) => ({ material, name: catalogue.get(material)?.name ?? material, amounts: sumByUnit(own) }))
     .filter(({ amounts }) => amounts.length > 0)
     .toSorted((a, b) => largestFirst(a.amounts, b.amounts));
+}
+
+/** The loads that went to an outsider although their entry was refused, and that nobody has seen to yet. */
+async function readOpenMatters(read: ReadView): Promise<BreachAmount[]> {
+  const [{ matter }, { outsider }] = await Promise.all([read(yardView), read(materialCustodyView)]);
+  return [...matter.scan({ state: 'open' })]
+    .filter(({ kind, party }) => kind === 'offer' && (party === null || outsider.get(party)))
+    .map((row) => ({ material: row.material, ...inBaseUnit(quantityOf(row)) }));
+}
+
+/** A material that was added during the vote could not be named either, so it counts too. */
+async function readNotCovered(read: ReadView, cover: Cover, period: Period): Promise<MaterialAmounts[]> {
+  const [ledger, custody, { admission }] = await Promise.all([
+    read(ledgerView),
+    read(materialCustodyView),
+    read(protocolStatusView),
+  ]);
+  const since = admission.get(cover.proposal)?.admittedAt ?? cover.start;
+  const added = [...custody.addition.scan()].filter(({ key, at }) => at > since && !coversMaterial(cover, key));
+  if (added.length === 0 || cover.materials.length === 0) return [];
+  const passedOn = sumMaterials(ledger, [period], toFigureFilter(added.map(({ key }) => key)))
+    .flat()
+    .map(({ material, unit, passedOn: amount }) => ({ material, unit, amount }));
+  return sumByMaterial(custody, passedOn).slice(0, MAX_NOT_COVERED);
 }
 
 /** Undefined if no such protocol or barrier has been in force. */
@@ -121,26 +174,31 @@ export async function readSinceTheVote(
   const { inside = [], outside = [] } = Object.groupBy(breaches.listBooked(ref.rule), (line) =>
     isCovered(line) && isInPeriod(line.day, period) ? 'inside' : 'outside',
   );
-  const waiting = breaches.listWaiting(ref.rule).filter(isCovered);
-  const sumBreaches = (lines: readonly Quantity[], unit: Unit): string | null =>
-    clearance.everything ? total(lines.filter((one) => one.unit === unit).map(({ amount }) => amount)) : null;
+  const waiting = [...breaches.listWaiting(ref.rule), ...(end === null ? await readOpenMatters(read) : [])].filter(
+    isCovered,
+  );
+  // Rejects that are covered themselves are in `disposed` already.
+  const rejects = listRejects(ledger, period).filter(
+    (one) => !isCovered(one) && one.inputs.some((input) => coversMaterial(cover, input)),
+  );
 
   const stock = sumStock(ledger, { period, clearance, ...toFigureFilter(materials) });
+  const holdersOf = clearance.everything && end === null ? await readHolders(read) : null;
+  const sumHeld = (by: 'members' | 'outsiders', unit: Unit): string | null =>
+    holdersOf &&
+    total(stock.materials.filter((one) => one.unit === unit).map((one) => holdersOf(one).holders?.[by] ?? '0'));
   const totals = stock.totals.map((row) => ({
     ...toEquation(row, stock),
-    leftAgainst: sumBreaches(inside, row.unit),
-    reported: sumBreaches(waiting, row.unit),
+    rejects: clearance.outflows ? sumIn(row.unit, rejects) : null,
+    leftAgainst: clearance.everything ? sumIn(row.unit, inside) : null,
+    reported: clearance.everything ? sumIn(row.unit, waiting) : null,
+    withMembers: sumHeld('members', row.unit),
+    withOutsiders: sumHeld('outsiders', row.unit),
   }));
-
-  const added = materials === 'all' || materials.length === 0 ? [] : [...custody.addition.scan()];
-  const newer = added.filter(({ key, at }) => at >= start && !coversMaterial(cover, key)).map(({ key }) => key);
-  const passedOn = sumMaterials(ledger, newer.length > 0 ? [period] : [], toFigureFilter(newer))
-    .flat()
-    .map(({ material, unit, passedOn: amount }) => ({ material, unit, amount }));
   return {
     ...about,
     totals,
     otherBreaches: clearance.everything ? sumByMaterial(custody, outside) : null,
-    notCovered: sumByMaterial(custody, passedOn).slice(0, MAX_NOT_COVERED),
+    notCovered: await readNotCovered(read, cover, period),
   };
 }

@@ -23,9 +23,12 @@ const whereabouts = objectOf<Whereabouts>({
   lost: amounts.lost,
   stolen: amounts.stolen,
   otherLosses: textOrNull('What the withheld figures take from the stock, on balance. Null if none are withheld.'),
+  rejects: textOrNull('What the runs that used it disposed of, also from their other inputs. Null if withheld.'),
+  withMembers: textOrNull('What members hold now. Null for visitors, and once it has ended.'),
+  withOutsiders: textOrNull('What outsiders hold now without owning it. Null like `withMembers`.'),
   leftAgainst: textOrNull('The part of `passedOn` that broke this protocol or barrier. Null for visitors.'),
   reported: textOrNull(
-    'What has left according to reports that wait. It still counts as `inStock`. Null for visitors.',
+    'What has left according to reports that wait and to open matters. It still counts as `inStock`. Null for visitors.',
   ),
 });
 
@@ -48,6 +51,6 @@ export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   ),
   notCovered: orNull(
     byMaterial,
-    'The five materials added since then of which most went to outsiders, with those amounts. Null if withheld.',
+    'The five materials added since that list was proposed of which most went to outsiders, with those amounts. Null if withheld.',
   ),
 });

@@ -10,10 +10,15 @@ export type Term = (typeof SOURCES)[number] | (typeof PARTS)[number];
 export interface Whereabouts extends Readonly<Record<Term, string | null>> {
   readonly unit: Unit;
   readonly whole: string;
+  /** What the runs that used it disposed of. Some of that may come from their other inputs. */
+  readonly rejects: string | null;
   /** A part of `passedOn`. */
   readonly leftAgainst: string | null;
-  /** What has left according to reports that wait. It still counts as `inStock`. */
+  /** What has left according to reports that wait and to open matters. It still counts as `inStock`. */
   readonly reported: string | null;
+  /** Who holds it now, as on the dashboard. Null once the rule has ended. */
+  readonly withMembers: string | null;
+  readonly withOutsiders: string | null;
 }
 
 export interface MaterialAmounts {
@@ -29,6 +34,6 @@ export interface SinceTheVote extends Period {
   readonly totals: readonly Whereabouts[] | null;
   /** What left against it but is outside the totals: products, and what left under an earlier list of materials. */
   readonly otherBreaches: readonly MaterialAmounts[] | null;
-  /** The materials added since then of which most went to outsiders. */
+  /** The materials added since that list was proposed of which most went to outsiders. */
   readonly notCovered: readonly MaterialAmounts[] | null;
 }

@@ -100,7 +100,11 @@ const comparison = {
 
 const kept = {
   title: 'Refused',
-  titles: { siphonAttempts: 'Siphon attempts', blockedOffers: 'Blocked offers in all' },
+  titles: {
+    outsiders: 'Refusals of outsiders',
+    siphonAttempts: 'Siphon attempts',
+    blockedOffers: 'Blocked offers in all',
+  },
   times: message<{ count: number }>('{count, plural, =1 {time} other {times}}'),
   siphonAttempts: message<{ count: number; formatted: string }>(
     '{count, plural, =1 {1 siphon attempt} other {{formatted} siphon attempts}}',
@@ -172,8 +176,15 @@ const since = {
     'Our stock still includes {amount} reported to have left, until that is confirmed.',
   ),
   otherBreaches: message<{ kind: Kind; goods: string }>(
-    'Outside these figures, {goods} left against this {kind, select, barrier {barrier} other {protocol}}.',
+    'Earlier, or as a product, {goods} left against this {kind, select, barrier {barrier} other {protocol}}. That is not in these figures.',
   ),
+  rest: message<{ amount: string; isFurther: boolean }>(
+    '{isFurther, select, true {Another {amount} went in other ways} other {{amount} went in the ways below}}.',
+  ),
+  used: 'Used, sorted or processed',
+  rejects: 'rejects from that work, disposed of',
+  ofWhichWithMembers: 'of which members hold',
+  ofWhichWithOutsiders: 'of which outsiders hold',
   stillHere: 'Still here',
   ofWhichReported: 'of which reported to have left',
   ofWhichAgainst: message<{ kind: Kind }>('of which against this {kind, select, barrier {barrier} other {protocol}}'),
@@ -183,7 +194,7 @@ const since = {
     'This counts whole days since its present list of materials took effect, and includes what our members and facilities own.',
   notCovered: 'Not covered',
   aboutNotCovered: message<{ kind: Kind }>(
-    'These materials were added later, and this {kind, select, barrier {barrier} other {protocol}} does not name them. They are not in the figures above.',
+    'This {kind, select, barrier {barrier} other {protocol}} does not name these materials, which were added later. They are not in the figures above.',
   ),
 };
 
@@ -243,7 +254,7 @@ const protocols = {
   votesSoFar: message<{ yes: string; no: string }>('{yes} yes, {no} no so far'),
   votedSoFar: message<{ voted: string; roll: string }>('{voted} of {roll} have voted so far'),
   andMore: message<{ count: number }>('{count} other materials'),
-  leftAgainst: message<{ amount: string }>('{amount} left against it'),
+  leftAgainst: message<{ amount: string }>('{amount} went out against it'),
   more: message<{ count: number }>('{count} more protocols'),
   discussed: 'Discussion and vote',
   inForce: 'In force',
@@ -265,6 +276,7 @@ const custody = {
   partial: message<{ step: Step }>(
     'Part of a {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
   ),
+  received: message<{ amount: string }>('and {amount} from outsiders'),
   lent: message<{ amount: string }>('{amount} lent'),
   material: 'Material',
   heldBy: 'Who holds it',

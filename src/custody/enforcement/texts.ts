@@ -55,7 +55,7 @@ export const refused = {
     'wait-for-barrier': 'Wait until the barrier ends.',
   },
   carried: message<{ title: string; materials: string; when: string | undefined }>(
-    'The members have voted for “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}, so it does not stop this.',
+    'The members have voted for “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}.',
   ),
   proposeChange: 'If you think the protocol is wrong, any member can propose a change.',
   proposeLifting: 'Any member can propose lifting the barrier.',

@@ -6,6 +6,7 @@ import { facts, json, oneOf, temporal, type Row, type RowsOf } from '#runtime';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
 import type { Posting, Term } from './equation.ts';
 import { NO_CHANGES, STOCK_CHANGES, type StockChange } from './figures.ts';
+import { addToRejects, type rejectTables } from './rejects.rows.ts';
 
 export const figureTables = {
   /** Carriers and external parties. A party's kind never changes. */
@@ -67,7 +68,7 @@ export const figureTables = {
   ),
 };
 
-type Rows = RowsOf<typeof figureTables & typeof calendarTables>;
+type Rows = RowsOf<typeof figureTables & typeof calendarTables & typeof rejectTables>;
 type Sum = Row<typeof figureTables.sum.columns>;
 type Trade = Row<typeof figureTables.trade.columns>;
 
@@ -144,6 +145,7 @@ function prepareSpans(rows: Rows, day: Day): string[] {
 
 interface DatedEntry {
   readonly key: string;
+  readonly lot: string;
   readonly day: Day;
   /** The entry's own log position or, for a correction, that of the entry which it corrects. */
   readonly datedBy: number;
@@ -172,6 +174,7 @@ export function addToFigures(rows: Rows, entry: DatedEntry, posting: Posting): v
   const measure = term === 'disposed' && countsAsRecovered(rows, entry) ? 'recovered' : MEASURE_OF_TERM[term];
   const day = passedOnAt === undefined ? entry.day : findDayOfEntry(rows, passedOnAt);
   const datedBy = passedOnAt ?? entry.datedBy;
+  if (term === 'disposed') addToRejects(rows, entry.lot, day, posting);
   rows.contribution.add({ entry: entry.key, day, datedBy, measure, material, ...quantity, party: party ?? null });
   for (const span of prepareSpans(rows, day)) {
     addToSum(rows, { span, material, unit: quantity.unit }, measure, quantity.amount);

@@ -19,6 +19,7 @@ import { accountKey, applyPosting, postingsOf, type Posting } from './equation.t
 import { addToFigures, figureTables } from './figures.rows.ts';
 import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
 import { isLate } from './timing.ts';
+import { noteRejects, rejectTables } from './rejects.rows.ts';
 
 const tables = {
   entry: facts(
@@ -107,6 +108,7 @@ const tables = {
   run: temporal({ run: 'text' }),
   ...calendarTables,
   ...figureTables,
+  ...rejectTables,
   ...sellerTables,
 } as const;
 
@@ -202,7 +204,8 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const key = `${position}.${index}`;
     if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
-    for (const posting of postings) addToFigures(rows, { key, day, datedBy: corrects ?? position, operation }, posting);
+    for (const posting of postings)
+      addToFigures(rows, { key, lot, day, datedBy: corrects ?? position, operation }, posting);
     rows.entry.add({
       at,
       lot,
@@ -280,7 +283,7 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
 
 export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleRecorded>()({
   name: 'ledger',
-  version: 12,
+  version: 13,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
@@ -289,6 +292,7 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
     },
     RunRecorded({ data, commandId }, rows) {
       rows.run.open(commandId, { run: data.run });
+      noteRejects(rows, data);
       projectRunMasses(data, rows);
     },
     RunCorrected: ({ data }, rows) => projectRunMasses(data, rows),

@@ -1,7 +1,7 @@
 // What the pages and the API say of a protocol whose copper got out in every way.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { SinceTheVote } from '#chronicle/dashboards';
-import { cancel, lineFields } from '../../custody/trade/selling.ts';
+import { cancel, lineFields, sell } from '../../custody/trade/selling.ts';
 import { journey } from '../../support/journey.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import { call } from '../../support/requests.ts';
@@ -28,7 +28,7 @@ test('the page names each way and its amount', async () => {
   const text = await textOf(PAGE);
   expect(text).toContain('we have had 600 kg of copper. 360 kg are still here, and 120 kg left against this protocol.');
   expect(text).toMatch(
-    /Still here 360 kg Went to outsiders 160 kg of which against this protocol 120 kg of which not against it 40 kg Disposed of 30 kg Used 20 kg Lost 5 kg Stolen 25 kg All that we had 600 kg/,
+    /Still here 360 kg Went to outsiders 160 kg of which against this protocol 120 kg of which not against it 40 kg Disposed of 30 kg Used, sorted or processed 20 kg Lost 5 kg Stolen 25 kg All that we had 600 kg/,
   );
   expect(text).toMatch(/Not covered .* Went to outsiders Cu 33 kg Propose a change/);
   expect(text).not.toMatch(/Iron|Before and after/);
@@ -44,9 +44,9 @@ test('each figure opens the entries that add up to it', async () => {
 });
 
 test('the dashboard, the wall and the list of protocols show the breach beside the refusal', async () => {
-  expect(await textOf('/dashboard')).toContain('Refused: 1 120 kg left against it');
-  expect(await textOf('/?wall')).toContain('120 kg left against it, 1 refusal');
-  expect(await textOf('/protocols')).toContain('120 kg left against it.');
+  expect(await textOf('/dashboard')).toContain('Refused: 1 120 kg went out against it');
+  expect(await textOf('/?wall')).toContain('120 kg went out against it, 1 refusal');
+  expect(await textOf('/protocols')).toContain('120 kg went out against it.');
 });
 
 test('Defence counts and lists every kind of attempt', async () => {
@@ -62,10 +62,10 @@ test('Defence counts and lists every kind of attempt', async () => {
 test('a quota says how much is used, there and in its refusal, but not to another outsider', async () => {
   const used = 'Birch Metals has used 40 kg of its quota of 50 kg in 30 days. That leaves 10 kg for now.';
   const kim = await browserOf(town.service, town.kim.id);
-  const sell = (to: string) => kim.send('/sales', { to, ...lineFields(town.heap, { amount: '11' }) });
+  const trySale = (to: string) => kim.send('/sales', { to, ...lineFields(town.heap, { amount: '11' }) });
   expect(await textOf(PAGE)).toContain(used);
-  expect((await sell(town.birch)).text).toContain(used);
-  expect((await sell(town.alder)).text).not.toContain(used);
+  expect((await trySale(town.birch)).text).toContain(used);
+  expect((await trySale(town.alder)).text).not.toContain(used);
   expect(await textOf(PAGE, town.rana)).not.toContain('has used');
 });
 
@@ -80,7 +80,7 @@ test('a read key gets every amount, and a visitor only what the dashboard publis
     'Went to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
   );
   for (const path of [PAGE, '/protocols', '/dashboard'])
-    expect(await textOf(path, town.rana)).not.toContain('left against');
+    expect(await textOf(path, town.rana)).not.toMatch(/(left|out) against/);
   await town.refuses('NotFound', town.mara, 'GET /barriers/copper-stays/since-the-vote');
 });
 
@@ -92,10 +92,37 @@ test('a report that waits is shown within the stock, and a cancelled breach coun
   expect(await figures()).toEqual(before);
 });
 
+test('so are a load that became an open matter, and what members and outsiders hold', async () => {
+  const { kim, mara, does, makes, copper, heap } = town;
+  const entry = {
+    kind: 'offer',
+    material: copper,
+    quantity: kg(11),
+    typedParty: 'Birch Metal',
+    refusal: 'NameInDoubt',
+  };
+  const matter = await makes(kim, 'POST /open-matters', entry);
+  await does(kim, `POST /lots/${heap}/handovers`, { to: town.birch, passes: 'custody', quantity: kg(9) });
+  await does(mara, `POST ${await sell(town, mara.id, { lot: heap, quantity: kg(24) })}/acceptance`);
+  expect(await textOf(PAGE)).toContain(
+    'Still here 360 kg of which reported to have left 11 kg of which outsiders hold 9 kg of which members hold 24 kg',
+  );
+  await does(kim, `POST /open-matters/${matter}/resolution`, { resolution: 'It came back.' });
+  expect(await figures()).toMatchObject({ totals: [{ reported: '0' }] });
+});
+
+test('Not covered has the five of which most went', async () => {
+  for (const amount of [1, 50, 3, 40, 2])
+    await sell(town, town.alder, { lot: await town.lot(await town.material(), amount) });
+  expect((await figures()).notCovered!.flatMap(({ amounts }) => amounts)).toEqual(
+    [50, 40, 33, 3, 2].map((one) => kg(one)),
+  );
+});
+
 test('a product that left against it stands outside the sum', async () => {
   await town.confirm(await town.report(await town.sortOutIron(), 10));
   expect(await textOf(PAGE)).toContain(
-    '120 kg left against this protocol. Outside these figures, 10 kg of iron left against',
+    '120 kg left against this protocol. Another 130 kg went in other ways. Earlier, or as a product, 10 kg of iron left against',
   );
 });
 
@@ -109,6 +136,8 @@ test('the count begins again only when an amendment changes the materials', asyn
     otherBreaches: [{ amounts: [kg(120)] }, { amounts: [kg(10)] }],
     notCovered: [],
   });
+  const [, earlier] = /Earlier versions.*?href="([^"]+)"/s.exec((await open(PAGE)).html)!;
+  expect(await textOf(earlier!)).toContain('Went to outsiders 160 kg');
 });
 
 test('the figures of a repealed protocol stop on its last day', async () => {

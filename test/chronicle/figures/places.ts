@@ -221,7 +221,7 @@ export function inSignedReport(zip: Uint8Array): Sighting[] {
   const { figures } = JSON.parse(Buffer.from(unzipSync(zip)['proof/record.json']!).toString());
   return (figures as { text: string }[]).flatMap(({ text }) => {
     const [, name = '', figure = ''] = /\d{4}\. (.*?): (.*)/.exec(text)!;
-    if (name === 'Refused') return count('keptFromOutsiders', figure);
+    if (name === 'Refusals of outsiders') return count('keptFromOutsiders', figure);
     if (figure.includes('%')) return [];
     return amountsIn(plain(figure), measureNamed(name)).map((one) => ({ ...one, slack: 0 }));
   });

@@ -32,6 +32,8 @@ test('a merge warns beside the bound lot only, and also when the heap is the bou
     'Bound by “copper-stays”',
   ]);
   expect(await textOf(`/lots/${bits}/change/merge`)).toContain('Merging binds this lot too');
+  expect(await textOf(`/yard/take-in?material=${town.iron}&into=${bits}`)).toContain('Merging binds this lot too');
+  expect(await textOf(`/lots/${bits}/change/disposed`)).toContain('leaves the community.');
 });
 
 test('a keeper is told that a longer name is not covered, and may add it all the same', async () => {

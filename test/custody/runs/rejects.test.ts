@@ -105,3 +105,17 @@ test('a run without rejects adds no material, and a mistyped weight comes back w
   expect(status).toBe(400);
   expect(html).toMatch(/value="some".*<option value="R1" selected/s);
 });
+
+test('a protocol on the input shows the rejects under what was used, until the run is struck out', async () => {
+  const { material } = await town.reads(town.kim, `/lots/${mixed}`);
+  await sorts();
+  await town.enacts('stays', [{ kind: 'untouchable', id: 'stays', parties: 'all-external', materials: [material] }]);
+  const { path } = await sorts();
+  expect((await kim.open('/protocols/stays')).text).toMatch(
+    /processed 1,000\skg rejects from that work, disposed of 280\skg/,
+  );
+  await corrects(path, 'cancellation');
+  expect(await town.reads(town.mara, '/protocols/stays/since-the-vote')).toMatchObject({
+    totals: [{ used: '0', rejects: '0' }],
+  });
+});

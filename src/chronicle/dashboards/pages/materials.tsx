@@ -9,6 +9,7 @@ import {
   phaseCovers,
   isOver,
   listNotableReceived,
+  isNotable,
   type CustodyShown,
   type MaterialShown,
   type ProtocolShown,
@@ -134,6 +135,9 @@ export function Materials(props: Props) {
           of={one}
           text={amount === '0' ? amount : format({ amount, unit })}
         />
+        {measure === 'takenIn' && !hasReceived && isNotable(one.received, amount) && (
+          <small>{custody.received({ amount: visit.formatQuantity({ amount: one.received, unit }) })}</small>
+        )}
         {measure === 'inStock' && lent !== null && lent !== '0' && (
           <small>{custody.lent({ amount: format({ amount: lent, unit }) })}</small>
         )}

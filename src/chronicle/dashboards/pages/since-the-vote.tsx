@@ -1,7 +1,7 @@
 // What a protocol's or a barrier's page says about its material: a sentence, a bar with its table, and what it misses.
 import { sumByUnit } from '#custody';
 import type { CourseRef } from '#governance';
-import { addDays, subtractAmounts, isPositive, type Quantity } from '#kernel';
+import { addDays, subtractAmounts, isPositive, negated, type Quantity } from '#kernel';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -28,7 +28,7 @@ export function SinceTheVoteLead({ visit, kind, shown }: Props) {
   const sum = (name: Exclude<keyof Whereabouts, 'unit'>): Quantity[] =>
     sumByUnit((totals ?? []).map((row) => ({ amount: row[name] ?? '0', unit: row.unit }))).filter(isPositive);
   const format = (amounts: readonly Quantity[]) =>
-    visit.say.list(amounts.map((one) => visit.formatWeighed(one))) || undefined;
+    visit.say.list(amounts.map((one) => visit.formatWeighed(one).replaceAll(' ', '\u00A0'))) || undefined;
   const whole = format(sum('whole'));
   const reported = format(sum('reported'));
   const others = (otherBreaches ?? []).flatMap(({ material, amounts }) =>
@@ -42,10 +42,13 @@ export function SinceTheVoteLead({ visit, kind, shown }: Props) {
   });
   const here = sum('inStock');
   const isOne = here.length === 1 && here[0]?.amount === '1';
-  const outcome = since.outcome({ kind, hasEnded, isOne, here: format(here), against: format(sum('leftAgainst')) });
+  const against = sum('leftAgainst');
+  const rest = format(sumByUnit([...sum('whole'), ...[...here, ...against].map(negated)]).filter(isPositive));
+  const outcome = since.outcome({ kind, hasEnded, isOne, here: format(here), against: format(against) });
   return (
     <p class="big since-the-vote">
       <Phrase of={had} /> {whole && <Phrase of={outcome} />}
+      {rest && ` ${since.rest({ amount: rest, isFurther: against.length > 0 })}`}
       {reported && ` ${since.reported({ amount: reported })}`}
       {others.length > 0 && ` ${since.otherBreaches({ kind, goods: visit.say.list(others) })}`}
     </p>
@@ -74,6 +77,10 @@ function UnitTable(props: UnitProps) {
   const names = {
     ...measures,
     inStock: shown.hasEnded ? custody.stockAtEnd : since.stillHere,
+    used: since.used,
+    rejects: since.rejects,
+    withMembers: since.ofWhichWithMembers,
+    withOutsiders: since.ofWhichWithOutsiders,
     reported: since.ofWhichReported,
     leftAgainst: since.ofWhichAgainst({ kind }),
     allowed: since.ofWhichAllowed,
@@ -90,6 +97,7 @@ function UnitTable(props: UnitProps) {
       <td class="n">{renderAmount(name, to)}</td>
     </tr>
   );
+  const renderPart = (name: keyof typeof amounts, to?: string) => !isZero(amounts[name]) && renderRow(name, to);
   const parts = PARTS.filter((term) => term === 'inStock' || term === 'passedOn' || !isZero(row[term]));
   return (
     <div class="chart whereabouts">
@@ -98,9 +106,14 @@ function UnitTable(props: UnitProps) {
         <tbody>
           {parts.map((term) => [
             renderRow(term, linkTerm(props, term)),
-            term === 'inStock' && !isZero(row.reported) && renderRow('reported', '#breaches'),
-            term === 'passedOn' && !isZero(row.leftAgainst) && renderRow('leftAgainst', '#breaches'),
-            term === 'passedOn' && row.leftAgainst !== null && !isZero(amounts.allowed) && renderRow('allowed'),
+            term === 'inStock' && [
+              renderPart('reported', linkEntries({ visit }, '/open-matters')),
+              renderPart('withOutsiders'),
+              renderPart('withMembers'),
+            ],
+            term === 'passedOn' &&
+              !isZero(row.leftAgainst) && [renderPart('leftAgainst', '#breaches'), renderPart('allowed')],
+            term === 'used' && renderPart('rejects'),
           ])}
         </tbody>
         <tfoot>{renderRow('whole')}</tfoot>

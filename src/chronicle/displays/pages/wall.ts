@@ -83,7 +83,10 @@ function listInForce({ protocols }: Dashboard): InForce[] {
     .filter(({ state }) => state === 'in-force' || state === 'suspended')
     .map((protocol) => ({ ...protocol, since: findTimeInForce(protocol.phases)?.since ?? '' }))
     .toSorted(
-      (a, b) => (b.keptFromOutsiders?.count ?? 0) - (a.keptFromOutsiders?.count ?? 0) || b.since.localeCompare(a.since),
+      (a, b) =>
+        (b.leftAgainst?.length ?? 0) - (a.leftAgainst?.length ?? 0) ||
+        (b.keptFromOutsiders?.count ?? 0) - (a.keptFromOutsiders?.count ?? 0) ||
+        b.since.localeCompare(a.since),
     );
 }
 

@@ -77,7 +77,7 @@ export function listSignedFigures(visit: Visit, { custody, keptFromOutsiders }: 
       co2e.title,
       exact([{ amount: custody.co2e.avoided, unit: 'KGM' }]) + (missing ? `. ${co2e.missing({ what: missing })}` : ''),
     ],
-    [kept.title, visit.say.number(keptFromOutsiders.count)],
+    [kept.titles.outsiders, visit.say.number(keptFromOutsiders.count)],
   ];
   return lines.filter((line) => line !== false);
 }

@@ -37,7 +37,7 @@ export interface Dealings {
   readonly requests: readonly RequestRow[];
   /** Whether a protocol has ever refused one of the party's requests. */
   readonly refused: boolean;
-  /** How often material was kept from it, if ever. */
+  /** How often it was refused, if ever. */
   readonly kept: VNode | undefined;
   /** The rendered section on the reports that the party has filed or must still file, if there are any. */
   readonly reports: VNode | undefined;

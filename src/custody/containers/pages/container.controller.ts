@@ -23,7 +23,7 @@ import {
   transferById,
   type OfferEnds,
 } from '#custody';
-import { mandatesView, protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance';
 import {
   Acting,
   Command,
@@ -45,7 +45,7 @@ import {
   ownerOfNewPlace,
 } from '../../lots/pages/inline-registration.ts';
 import { listRecipients } from '../../lots/pages/recipients.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { ContainerPage } from './container.page.tsx';
 import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
@@ -134,7 +134,7 @@ export class ContainerPages {
       recipients: mayOffer
         ? await listRecipients(visit, row.custodian, findBarredParties(), query['member'] || undefined)
         : undefined,
-      refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
+      refusal: await loadRuleRefusal(visit),
       address: `${this.publicUrl.url}/containers/${row.key}`,
     });
     return this.pages.show(visit, { title: row.name, main });

@@ -6,6 +6,7 @@ import {
   mandatesView,
   protocolsCovering,
   protocolStatusView,
+  materialsCoveredBy,
 } from '#governance';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
@@ -38,11 +39,14 @@ export function quoteTitles(
   return say.list(further.map(({ title }) => words.people.said({ text: title }))) || undefined;
 }
 
-/** A sentence for each protocol on these materials that was carried, but is not in force yet. */
+/** A sentence for each protocol that was carried, but does not apply to these materials yet. */
 export async function describeCarriedProtocols(visit: Visit, materials: readonly string[]): Promise<string[]> {
   const governance = await visit.read(protocolStatusView);
   return [...listCoursesUnderWay(governance)].flatMap((course) => {
-    const covered = [...new Set(materials)].filter((material) => coversMaterial(course, material));
+    const inForce = { materials: materialsCoveredBy(governance.protocol.get(course.key)?.clauses ?? []) };
+    const covered = [...new Set(materials)].filter(
+      (one) => coversMaterial(course, one) && !coversMaterial(inForce, one),
+    );
     if (course.state !== 'passed' || covered.length === 0) return [];
     const { timelockedUntil, contestableUntil } = governance.proposal.require(course.proposal);
     const start = timelockedUntil ?? contestableUntil;

@@ -38,6 +38,7 @@ import {
 } from './screens/index.ts';
 import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
 import { breachesView } from '../../breaches/breaches.view.ts';
+import { loadKeepingRules, quoteTitles, type KeepingRules } from '../../enforcement/pages/warnings.ts';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -91,6 +92,12 @@ function withHoldReason<Lot extends YardLot>(visit: Visit, tables: CustodyTables
   const row = findLotUnchecked(tables, lot.id);
   const hold = row && findActiveHoldOnLot(holds, row, visit.now);
   return hold ? { ...lot, hold: describeHoldRefusal(visit, hold) } : lot;
+}
+
+function withBindingWarning(visit: Visit, tables: CustodyTables, keeping: KeepingRules, lot: YardLot): YardLot {
+  const madeOf = findLotUnchecked(tables, lot.id)?.madeOf;
+  const rules = madeOf && quoteTitles(visit, keeping(lot.material, madeOf), keeping(lot.material));
+  return rules ? { ...lot, binds: visit.words.custody.heaps.bindsPart({ rules }) } : lot;
 }
 
 function listOpenOffers(
@@ -212,7 +219,10 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const heaps = habit?.heaps ?? [];
   const bringers = await loadYardBringers(visit, tables);
   const usualHeaps = [...heaps, ...bringers.memberHeaps];
-  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map(addHoldReason);
+  const keeping = await loadKeepingRules(visit);
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map((lot) =>
+    withBindingWarning(visit, tables, keeping, addHoldReason(lot)),
+  );
   const shared = isKeeper(visit) && !people.party.get(privateBuyersPartyId(visit)) ? [privateBuyersPartyId(visit)] : [];
   const { groups } = await listRecipients(visit, '', new Map(), undefined);
   const unregistered = shared.map((id) => {

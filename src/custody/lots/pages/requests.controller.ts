@@ -12,7 +12,7 @@ import {
   transferById,
 } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
-import { mandatesView, protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance';
 import {
   Acting,
   Command,
@@ -29,7 +29,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from './actions.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { RequestPage, RequestsPage } from './requests.page.tsx';
 
 const PAGE_SIZE = 10;
@@ -90,7 +90,6 @@ export class RequestPages {
     const { viewer, people, now, isPast, params, words } = visit;
     const tables = await visit.read(materialCustodyView);
     const governance = await visit.read(protocolStatusView);
-    const mandates = await visit.read(mandatesView);
     if (viewer.person === undefined) assertMembersOnly(viewer);
     const id = params['request'] ?? '';
     const request = requestById(tables, viewer, id) ?? notFound('request', id);
@@ -103,7 +102,7 @@ export class RequestPages {
       lot: request.lot === null ? undefined : lotById(tables, viewer, request.lot),
       actions: request.lot === null ? undefined : await loadLotActions(visit, tables, governance, request.lot),
       takesBack: !isPast && back.may ? back.as : undefined,
-      refusal: explainRuleRefusal(visit, governance, mandates),
+      refusal: await loadRuleRefusal(visit),
       since: instantOf(createPositionTimeLookup(this.log)(request.since)),
     };
     const marks = [{ at: request.since, time: props.since, title: words.materials.request.mark }];

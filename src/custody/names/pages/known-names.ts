@@ -4,7 +4,6 @@ import { materialCustodyView, maySeePlace } from '#custody';
 import { activeBarriers, mandatesView, protocolStatusView } from '#governance';
 import type { KnownName, KnownNames } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
-import { NEW_OPTION } from '#web/kit/form.tsx';
 import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 
 const listed = (ids: readonly string[] | string): readonly string[] => (typeof ids === 'string' ? [] : ids);
@@ -52,12 +51,15 @@ export async function loadMaterialNames(visit: Visit): Promise<KnownNames> {
   return { kind: 'material', entries };
 }
 
-/** For a form that adds a material without a vote. It also knows which rules the new one would escape. */
-export async function loadNamesForNewMaterial(visit: Visit): Promise<KnownNames> {
+/**
+ * For a form that adds or renames a material without a vote. It also knows which rules that material would escape.
+ * @param renamed its code. A new one has none, so only the rules on all materials cover it.
+ */
+export async function loadNamesForNewMaterial(visit: Visit, renamed = ''): Promise<KnownNames> {
   const { kind, entries } = await loadMaterialNames(visit);
   const keeping = await loadKeepingRules(visit);
-  const ofAllMaterials = keeping(NEW_OPTION);
-  const withRules = (one: KnownName) => ({ ...one, keptBy: quoteTitles(visit, keeping(one.id), ofAllMaterials) });
+  const own = keeping(renamed);
+  const withRules = (one: KnownName) => ({ ...one, keptBy: quoteTitles(visit, keeping(one.id), own) });
   return { kind, entries: entries.map((one) => (one.restriction ? withRules(one) : one)) };
 }
 

@@ -6,7 +6,7 @@ import { CorrectSource, RenameMaterial, RenamePlace } from '../name.commands.ts'
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
-import { loadMaterialNames, loadPlaceNames } from './known-names.ts';
+import { loadNamesForNewMaterial, loadPlaceNames } from './known-names.ts';
 
 /** A name that is not in use, for the dry run that checks whether the reader may rename at all. */
 const SAMPLE = '?';
@@ -24,7 +24,7 @@ export const materialNameForm = commandForm(RenameMaterial, {
   async check({ material, name }, _, visit) {
     // The steward who proposed this name has been asked about it.
     const isProposed = (await visit.read(materialCustodyView)).renaming.get(material)?.name === name;
-    if (!isProposed) assertNameIsFree(visit, await loadMaterialNames(visit), name, material);
+    if (!isProposed) assertNameIsFree(visit, await loadNamesForNewMaterial(visit, material), name, material);
   },
 });
 

@@ -4,14 +4,14 @@ import { assertMembersOnly } from '#community';
 import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../recorded-handover.commands.ts';
 import { recordedHandoverRejections } from '../index.ts';
-import { mandatesView, protocolStatusView } from '#governance';
+import { protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { isKeeper, mayRecordReturn } from './handover-options.ts';
 import { FilledReturn, parseLoadFields } from './handover.form.ts';
 import { ReturnPage } from './return.page.tsx';
@@ -26,7 +26,7 @@ export async function loadLotFormData(visit: Visit) {
   const row = await loadRequestedLot(visit);
   const tables = await visit.read(materialCustodyView);
   const governance = await visit.read(protocolStatusView);
-  const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
+  const refusal = await loadRuleRefusal(visit);
   return { visit, row, tables, governance, refusal };
 }
 

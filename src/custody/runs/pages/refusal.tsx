@@ -1,14 +1,13 @@
 // Explains why a run or yield form was rejected: invalid fields, the rules that refused it, or the lots that block it.
 import type { VNode } from 'preact';
 import type { Obstacle } from '../recording/correcting.ts';
-import { mandatesView, protocolStatusView } from '#governance';
 import type { Quantity } from '#kernel';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { FindLink } from '../../corrections/pages/refused.page.tsx';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { salesToCheckOn } from '../../trade/pages/reached-sales.tsx';
 
 interface Details {
@@ -24,7 +23,7 @@ interface Details {
 
 export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   if (!visit.refused || salesToCheckOn(visit)) return null;
-  const byRule = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
+  const byRule = await loadRuleRefusal(visit);
   if (byRule) return <RefusalNotice visit={visit} refusal={byRule} />;
   const words = visit.words.custody.runs;
   const details: Details = visit.refused.rejection.details;

@@ -1,13 +1,12 @@
 // Routes for a sale's page, its delivery note, and the forms on it.
 import { Controller } from '@nestjs/common';
-import { mandatesView } from '#governance';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages, type Tab } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { tradeRejections } from '../rejections.ts';
 import {
   AcceptSale,
@@ -53,7 +52,7 @@ export class TradePages {
     const alone = seen.sales.whole.get(seen.sale) || visit.refused ? undefined : seen.lines.find(isOnOffer);
     const container = alone && seen.custody.lot.get(alone.lot)?.container;
     if (alone) return new SeeOther(visit.to(container ? `/containers/${container}` : `/lots/${alone.lot}`));
-    const refusal = explainRuleRefusal(visit, seen.governance, await visit.read(mandatesView));
+    const refusal = await loadRuleRefusal(visit);
     return this.pages.show(visit, {
       title: formatSaleName(visit, seen.sale),
       tab: tabOf(seen),

@@ -65,7 +65,8 @@ export function describeBlockedOffer(visit: Visit, names: SummaryNames, row: Den
 export async function loadLatestBreaches(visit: Visit) {
   const sources = await loadBreachSources(visit);
   const { rows } = listBreaches(sources, { limit: MAX_BREACHES });
-  return { sources, rows: rows.filter((one) => one.state === 'waiting' || outcomeOf(one) === 'breach') };
+  const standing = rows.filter(({ state }) => state === 'waiting' || state === 'booked');
+  return { sources, rows: standing.filter(({ lines }) => lines.some(({ broke }) => broke.length > 0)) };
 }
 
 /** The newest few of each kind, so that a flood of requests does not hide a theft. */
@@ -99,8 +100,10 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
       detail: `${words.custody.breaches.labels[outcomeOf(breach)]} · ${visit.formatDayAndTime(breach.occurredAt)}`,
       at: breach.occurredAt,
     })),
-    ...reports.rows.map(({ statement, reporter, occurredAt }) => ({
-      title: statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 60) }),
+    ...reports.rows.map(({ party, statement, reporter, occurredAt }) => ({
+      title:
+        (party === null ? '' : `${visit.name(party)}: `) +
+        (statement === null ? words.response.erased : words.people.said({ text: shortenToExcerpt(statement, 60) })),
       href: '/reported-attempts',
       ...credit(reporter, occurredAt),
     })),

@@ -20,7 +20,7 @@ interface Props {
   readonly visit: Visit;
   readonly names: SummaryNames;
   readonly summary: SummaryWithTrend;
-  /** How often material was kept from the party, and from each affiliate. */
+  /** How often the party was refused, and each affiliate. */
   readonly kept: readonly VNode[];
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];

@@ -143,6 +143,7 @@ const TareFields = ({
 function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
   const heaps = heapsThatCanTakeLoad(yard, form.fields);
+  const chosen = heaps.find(({ id }) => id === form.fields['into']);
   const { into, newHeap, usualHeap } = form.fields['unit'] === 'H87' ? words.things : words;
   return (
     <>
@@ -155,7 +156,12 @@ function DestinationFields({ yard, say, form }: SectionProps) {
           ))}
         </SelectInput>
       )}
-      <div class="yard-new-heap" data-unused={heaps.some(({ id }) => id === form.fields['into']) || undefined}>
+      {chosen?.binds && (
+        <p class="yours binds" role="status">
+          {chosen.binds}
+        </p>
+      )}
+      <div class="yard-new-heap" data-unused={chosen && true}>
         <SelectOrNewInput
           form={form}
           say={say}

@@ -30,6 +30,8 @@ export interface YardLot {
    * phone is offline.
    */
   readonly hold?: string | undefined;
+  /** A warning, if the heap is bound by a rule that a fresh load of its material is free of. */
+  readonly binds?: string;
 }
 
 /** Used instead of a material's code or a party's id when the keeper types a new name. */
