@@ -120,6 +120,8 @@ test('a read key opens the figures, the materials and all public data, and no pa
   const opened = [
     ...READS,
     '/protocols/{protocol}',
+    '/protocols/{protocol}/since-the-vote',
+    '/barriers/{barrier}/since-the-vote',
     ...listPublicReads(),
     ...EMBEDS.map((path) => `${path} as a page`),
   ];

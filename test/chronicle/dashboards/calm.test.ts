@@ -21,7 +21,9 @@ afterAll(() => town.close());
 const open = async (path: string) => (await browserOf(town.service, town.mara.id)).open(path);
 
 test('a young community’s page opens on its days so far, and the API on twelve months as ever', async () => {
-  expect((await open('/dashboard')).text).toMatch(/1 to 21\sMarch\s2147.*Since our records began.*Kilograms by day/);
+  expect((await open('/dashboard')).text).toMatch(
+    /1\sMarch to 21\sMarch\s2147.*Since our records began.*Kilograms by day/,
+  );
   expect(await town.reads(town.mara, '/dashboard')).toMatchObject({ from: '2146-04-01', step: 'month' });
 });
 

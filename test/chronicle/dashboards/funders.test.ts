@@ -154,7 +154,7 @@ describe('one material', () => {
     const loan = { until: town.in({ days: 7 }).slice(0, 10) };
     await town.does(kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: 'custody', loan, ...pieces('2') });
     expect(await textOf(`/dashboard?material=${ladders}`)).toMatch(
-      /12 × ladders and kept 75% here.*Pieces by month.*Part of a month.*9 pieces 2 pieces lent/,
+      /12 × ladders and kept 75% here.*Pieces by week.*Part of a week.*9 pieces 2 pieces lent/,
     );
   });
 });
@@ -162,10 +162,10 @@ describe('one material', () => {
 describe('a protocol', () => {
   let start: string;
 
-  test('says from when it can be compared', async () => {
+  test('has no Before and after until there is something to compare', async () => {
     await town.enacts('glass-stays', keep(glass));
     start = town.in({}).slice(0, 10);
-    expect(await textOf('/protocols/glass-stays')).toContain('you will see here how much went to outsiders');
+    expect(await textOf('/protocols/glass-stays')).not.toContain('Before and after');
     await town.passes({ days: 13 });
     expect((await figuresOf('/dashboard')).protocols).toMatchObject([{ beforeAndAfter: null }]);
     await town.passes({ days: 1 });
@@ -189,7 +189,7 @@ describe('a protocol', () => {
     await skipTo('2147-10-01');
     await town.enacts('glass-stays', keep(glass, slate));
     const days = (Date.parse(start) - Date.parse('2147-03-01')) / 86_400_000;
-    const sentence = `Of glass, 650 kg went to outsiders in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
+    const sentence = `Outsiders got 650 kg in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
     for (const reader of [member, visitor]) {
       expect(await textOf('/protocols/glass-stays', reader)).toContain(sentence);
       expect(await textOf('/dashboard', reader)).toContain(

@@ -56,7 +56,11 @@ test('on its first day, a community is told what will appear and where to start'
 });
 
 test.each([
-  ['/dashboard', 'In the last 12 months we reclaimed 40.5 tonnes and 200 litres , and kept 99% of the weight here.'],
+  ['/dashboard', 'Since our records began, we reclaimed 40.5 tonnes'],
+  [
+    '/dashboard?from=2146-05-01',
+    'In the last 12 months we reclaimed 40.5 tonnes and 200 litres , and kept 99% of the weight here.',
+  ],
   [MARCH, 'In March 2147 we reclaimed 40.5 tonnes and kept 99% here.'],
   [APRIL, 'In April 2147 we reclaimed 200 litres , and 50.3 kg went to outsiders.'],
   ['/dashboard?from=2147-01-01&to=2147-03-31', 'Last quarter we reclaimed 40.5 tonnes'],

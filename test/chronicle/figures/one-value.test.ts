@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Dashboard } from '#chronicle/dashboards';
 import type { HeldLot } from '#custody';
-import { addDays, ALL_TIME, dayOf, isInPeriod, lastTwelveMonths, msOf, type Period, type Recorded } from '#kernel';
+import { addDays, ALL_TIME, dayOf, isInPeriod, msOf, type Period, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { expectedFigures, listStockEffects } from '../../custody/ledger/figures-model.ts';
@@ -205,7 +205,8 @@ const last30Days = (today: string): Period => ({ from: addDays(today, -29), to: 
 
 /** A screen link shows only the present. */
 async function readWall(reader: Reader, asOf = ''): Promise<Seen> {
-  const { today, steps } = await jsonAs<Dashboard>('member', `/dashboard?${asOf}`);
+  const { today, recordsFrom: from } = await jsonAs<Dashboard>('member', `/dashboard?${asOf}`);
+  const { steps } = await jsonAs<Dashboard>('member', `/dashboard?from=${from}&${asOf}`);
   const wall = await (reader === 'key'
     ? pageAs('visitor', `/?wall&key=${screenLink}`)
     : pageAs(reader, `/?wall&${asOf}`));
@@ -215,7 +216,7 @@ async function readWall(reader: Reader, asOf = ''): Promise<Seen> {
     places.inWallStocks(wall),
     places.inLast30Days(wall, last30Days(today)),
   ];
-  return [`wall, ${reader}`, lastTwelveMonths(today), parts.flat()];
+  return [`wall, ${reader}`, { from, to: today }, parts.flat()];
 }
 
 async function* readMoment({ position, story, reports }: Moment): AsyncGenerator<Seen> {

@@ -237,7 +237,7 @@ describe('a finished sale that weighed less', () => {
   );
 
   test('has the same figures on the dashboard and in the downloads', async () => {
-    expect(await textOf(`/dashboard?material=${material}`)).toContain('fetched R$18.00');
+    expect(await textOf(`/dashboard?material=${material}`)).toContain('brought in R$18.00');
     expect(await textOf(`/sales?material=${material}&by=buyer`)).toMatch(
       /Dealer R\$18.00 .* 9 kg R\$2.00 per kg R\$18.00/,
     );

@@ -86,7 +86,7 @@ describe('a member’s report', () => {
     expect(await refusal(town.rana, {})).toBe('MayNotReportAttempt');
   });
 
-  test('shuts nobody out, counts in no total, and stays hidden from the party', async () => {
+  test('shuts nobody out, counts as no refusal, and stays hidden from the party', async () => {
     glass = await town.material('Glass');
     const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
     await town.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [glass], closes }]);
@@ -95,7 +95,7 @@ describe('a member’s report', () => {
     expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
     expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
     expect((await mara.open('/defence')).text).toMatch(
-      /No attempt to get our material was recorded.*Lately “Offered cash.”/,
+      /open. On record for the last 30 days: 2 attempts that members reported.*Lately Meridian: “Offered cash.”/,
     );
 
     expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
