@@ -1,5 +1,6 @@
 // What the pages and the API say of a protocol whose copper got out in every way.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { strFromU8, unzipSync } from 'fflate';
 import type { SinceTheVote } from '#chronicle/dashboards';
 import { cancel, lineFields, sell } from '../../custody/trade/selling.ts';
 import { journey } from '../../support/journey.ts';
@@ -47,6 +48,16 @@ test('the dashboard, the wall and the list of protocols show the breach beside t
   expect(await textOf('/dashboard')).toContain('Refused: 1 120 kg went out against it');
   expect(await textOf('/?wall')).toContain('120 kg went out against it, 1 refusal');
   expect(await textOf('/protocols')).toContain('120 kg went out against it.');
+});
+
+test('the dashboard’s workbook has the breach too', async () => {
+  const headers = { authorization: `Bearer ${town.mara.token}` };
+  const workbook = await fetch(`${town.service.url}/dashboard.xlsx`, { headers });
+  const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer())))
+    .map((part) => strFromU8(part))
+    .join();
+  expect(xml).toContain('Left against it (kg)');
+  expect(xml).toContain('<v>120</v></c></row>');
 });
 
 test('Defence counts and lists every kind of attempt', async () => {

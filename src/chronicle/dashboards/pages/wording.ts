@@ -17,7 +17,7 @@ export const formatAmount = (visit: Visit, { amount, unit }: Quantity, largestBe
 export const formatExactAmounts = (visit: Visit, amounts: readonly Quantity[]): string =>
   visit.say.list(amounts.map((one) => withMinus(formatExactQuantity(visit, one)).replaceAll(' ', '\u00A0')));
 
-/** `120 kg left against it`, if anything did. */
+/** `120 kg went out against it`, if anything did. */
 export const describeLeftAgainst = (visit: Visit, amounts: readonly Quantity[] | null): string | undefined =>
   amounts?.length
     ? visit.words.dashboards.protocols.leftAgainst({ amount: formatExactAmounts(visit, amounts) })

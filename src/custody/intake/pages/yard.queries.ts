@@ -38,7 +38,7 @@ import {
 } from './screens/index.ts';
 import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
 import { breachesView } from '../../breaches/breaches.view.ts';
-import { loadKeepingRules, quoteTitles, type KeepingRules } from '../../enforcement/pages/warnings.ts';
+import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -94,10 +94,13 @@ function withHoldReason<Lot extends YardLot>(visit: Visit, tables: CustodyTables
   return hold ? { ...lot, hold: describeHoldRefusal(visit, hold) } : lot;
 }
 
-function withBindingWarning(visit: Visit, tables: CustodyTables, keeping: KeepingRules, lot: YardLot): YardLot {
-  const madeOf = findLotUnchecked(tables, lot.id)?.madeOf;
-  const rules = madeOf && quoteTitles(visit, keeping(lot.material, madeOf), keeping(lot.material));
-  return rules ? { ...lot, binds: visit.words.custody.heaps.bindsPart({ rules }) } : lot;
+async function withBindingWarnings(visit: Visit, tables: CustodyTables, lots: readonly YardLot[]): Promise<YardLot[]> {
+  const keeping = await loadKeepingRules(visit);
+  return lots.map((lot) => {
+    const madeOf = findLotUnchecked(tables, lot.id)?.madeOf;
+    const rules = madeOf && quoteTitles(visit, keeping(lot.material, madeOf), keeping(lot.material));
+    return rules ? { ...lot, binds: visit.words.custody.heaps.bindsPart({ rules }) } : lot;
+  });
 }
 
 function listOpenOffers(
@@ -219,10 +222,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const heaps = habit?.heaps ?? [];
   const bringers = await loadYardBringers(visit, tables);
   const usualHeaps = [...heaps, ...bringers.memberHeaps];
-  const keeping = await loadKeepingRules(visit);
-  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map((lot) =>
-    withBindingWarning(visit, tables, keeping, addHoldReason(lot)),
-  );
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map(addHoldReason);
   const shared = isKeeper(visit) && !people.party.get(privateBuyersPartyId(visit)) ? [privateBuyersPartyId(visit)] : [];
   const { groups } = await listRecipients(visit, '', new Map(), undefined);
   const unregistered = shared.map((id) => {
@@ -236,7 +236,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     owners,
     heaps,
     ...bringers,
-    lots,
+    lots: await withBindingWarnings(visit, tables, lots),
     keeper: { id: person, name: visit.name(person) },
     now: say.now,
     timeZone: say.timeZone,

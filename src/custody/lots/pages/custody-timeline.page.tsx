@@ -221,7 +221,8 @@ export function CustodyTimeline({
   const owners = splitIntoStays(chain, 'owner', say.now);
   const placed = stays.length > 1 ? placeLabels(stays, nameOf) : undefined;
   const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
-  const hasChanged = stays.length > 1 || owners.length > 1 || bindings.some((one) => one.coversSince > first.at);
+  // The holders' bar has its own labels, and the axis would stand far below it.
+  const hasAxis = owners.length > 1 || bindings.some((one) => one.coversSince > first.at);
   return (
     <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
       {placed && <StayLabelsAbove visit={visit} placed={placed} />}
@@ -237,7 +238,7 @@ export function CustodyTimeline({
       <p>{describeOwners(visit, owners)}</p>
       {owners.length > 1 && <StaysBar stays={owners} kind="community" height={20} />}
       <ProtocolBands visit={visit} bindings={bindings} {...span} />
-      {hasChanged && <TimelineAxis visit={visit} {...span} />}
+      {hasAxis && <TimelineAxis visit={visit} {...span} />}
     </Section>
   );
 }

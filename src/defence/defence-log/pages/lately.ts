@@ -27,7 +27,7 @@ const MAX_OF_A_KIND = 2;
 const MAX_BREACHES = 200;
 
 /** The titles of the protocols and barriers that refused a request or an offer, as they were then. */
-export function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
+function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequest | DeniedOfferRow): string {
   return say.list(listDecidingRules(row).map((rule) => names.quotedRule(rule, row.since)));
 }
 
