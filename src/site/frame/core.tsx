@@ -1,5 +1,6 @@
 // The sediment core: the log drawn as layers, newest on top, and the way back in time. Marks lead to the moments of what the page is about.
 import type { Mark } from '#web/pages.ts';
+import { cutBetweenCharacters } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { keptQuery, pathAt } from './past-bar.tsx';
 import { KINDS, type Strata } from './strata.ts';
@@ -32,7 +33,7 @@ function depths({ spans, head }: Strata): (position: number) => number {
 }
 
 const shorter = (title: string): string =>
-  title.length > MAX_LENGTH ? `${title.slice(0, MAX_LENGTH - 1).trimEnd()}…` : title;
+  title.length > MAX_LENGTH ? `${cutBetweenCharacters(title, MAX_LENGTH - 1).trimEnd()}…` : title;
 const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Keeps labels from lying on each other: of what is too close, the newer one stays above. */
