@@ -27,6 +27,7 @@ import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
 import { setTimeline, type Timeline } from './requests/reading.ts';
 import { rowSchemaOf } from './openapi/api-routes.ts';
 import { edgeRejections } from './problems/rejections.ts';
+import { lineUpPages } from './requests/page-line.ts';
 import { representation } from './requests/representation.ts';
 import { installResponseHook } from './responses/responses.ts';
 import { installSecurityHeaders } from './responses/security-headers.ts';
@@ -115,6 +116,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   serveAssets(server);
   compressPages(server);
   installResponseCache(server);
+  lineUpPages(server);
   installEmbeds(server);
   const routes = collectRoutes(server);
   const app = await NestFactory.create<NestFastifyApplication>(root, adapter, {

@@ -146,3 +146,4 @@ export { ApiSchemas, type Schema as JsonSchema } from './openapi/api-schemas.ts'
 export { AccessGuard } from './auth/guard.ts';
 export { ClockDial } from './operations/clock.controller.ts';
 export { waitForLogPosition } from './requests/waiting.ts';
+export { WaitingLine } from './waiting-line.ts';

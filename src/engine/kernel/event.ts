@@ -54,6 +54,8 @@ export interface EventDescription<Data> {
   readonly withheld?: readonly (keyof Data & string)[];
   /** Other streams whose folds also see this event. The command's binding must load each of them. */
   readonly touches?: (data: Data) => readonly string[];
+  /** Set if a whole hall causes this at once. It names the one person whose phone must show it without delay. */
+  readonly routineOf?: (data: Data) => string;
   /** Older wire names, each with a function that converts its data to the current form. */
   readonly upcasters?: Readonly<Record<string, (data: never) => Data>>;
 }
@@ -110,6 +112,10 @@ export class EventCatalogue {
 
   touchedBy({ type, data }: Event): readonly string[] {
     return this.describe(type).touches?.(data as never) ?? [];
+  }
+
+  routineOf({ type, data }: Event): string | undefined {
+    return this.describe(type).routineOf?.(data as never);
   }
 
   audienceOf(event: Event): readonly Audience[] {

@@ -38,11 +38,13 @@ export const ballotEvents = describeEvents<BallotEvent>({
   BallotCast: {
     wire: 'governance.ballot-cast.v2',
     visibility: 'community',
+    routineOf: ({ voter }) => voter,
     upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => withFirstRound(before) },
   },
   BallotWithdrawn: {
     wire: 'governance.ballot-withdrawn.v2',
     visibility: 'community',
+    routineOf: ({ voter }) => voter,
     upcasters: { 'governance.ballot-withdrawn.v1': (before: BallotWithdrawnV1) => withFirstRound(before) },
   },
 });

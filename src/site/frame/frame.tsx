@@ -117,6 +117,7 @@ export function Document({
         data-position={around.newsAfter}
         data-reader={reader}
         data-shared={visit.phone && ''}
+        data-follows={shown.follows}
         data-news={frame.showNews}
       >
         <PhoneContext.Provider value={visit.phone}>

@@ -1,4 +1,5 @@
-// Polls a live page for changes every ten seconds, without holding a connection. New lines load when the reader taps.
+// Polls a live page for changes about every ten seconds, without holding a connection. New lines load when the reader taps.
+import { keepAsking } from './back-off.ts';
 import { timeLimit } from './time-limit.ts';
 
 interface Report {
@@ -34,17 +35,19 @@ function showChanges({ edition, lines }: Report): void {
 }
 
 /** Sends no cookie, so that members also get the shared, cached response. */
-async function pollForChanges(): Promise<void> {
-  if (document.hidden) return;
+async function pollForChanges(): Promise<boolean> {
+  if (document.hidden) return true;
   const headers = { accept: 'application/json', ...(lastEtag !== null && { 'if-none-match': lastEtag }) };
   const request = { headers, credentials: 'omit', cache: 'no-store' } as const;
   try {
     const response = await fetch(location.pathname, { ...request, signal: timeLimit(POLL_INTERVAL_MS) });
-    if (!response.ok) return;
+    if (!response.ok) return response.status === 304;
     showChanges((await response.json()) as Report);
     lastEtag = response.headers.get('etag');
+    return true;
   } catch {
     // Reception is patchy in a crowd. The next poll tries again.
+    return false;
   }
 }
 
@@ -56,6 +59,6 @@ if (page) {
     document.getElementById(newLines > 0 ? 'lines' : 'main')?.scrollIntoView({ behavior: 'instant' });
     location.reload();
   });
-  setInterval(() => void pollForChanges(), POLL_INTERVAL_MS);
+  void keepAsking(POLL_INTERVAL_MS, pollForChanges);
   document.addEventListener('visibilitychange', () => void pollForChanges());
 }

@@ -1,6 +1,7 @@
 // Offers a reload button when new events arrive, so that nothing moves while the user taps. A page marked
 // `data-live` updates by itself instead.
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
+import { backOffFromReload } from './back-off.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
 import { findLiveParts, updateInPlace } from './update-in-place.ts';
@@ -12,9 +13,12 @@ const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
 /** True on pages where nobody types and the reader is waiting for others. */
 const reloadsItself = document.querySelector('[data-live="page"]') !== null;
+/** True where a whole hall has the page open, and other people's ballots and check-ins must not update it. */
+const isQuiet = body.dataset['follows'] === 'quiet';
 const isPast = root.classList.contains('then');
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const DEBOUNCE_MS = 400;
+const RELOAD_DELAY_MS = backOffFromReload(2_000);
 
 let head = shown;
 let button: HTMLButtonElement | undefined;
@@ -40,17 +44,19 @@ function announceNewEvents(): void {
 function onLogPosition(position: number): void {
   if (!(position > head)) return;
   head = position;
-  if (findLiveParts(document).length > 0) return void updateInPlace();
+  if (findLiveParts(document).length > 0) return void updateInPlace(position);
+  // A busy hall leaves no gap between events, so a reload must not wait for one.
+  if (reloadsItself) return void (timer ??= setTimeout(announceNewEvents, RELOAD_DELAY_MS));
   clearTimeout(timer);
   timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }
 
 /**
  * Tabs share one feed: browsers allow six connections per host, so a feed per tab would block the seventh tab. Without
- * SharedWorker, a tab connects only while it is visible.
+ * SharedWorker, and for a quiet feed, which is one page's own, a tab connects only while it is visible.
  */
 function subscribeToFeed(): void {
-  if ('SharedWorker' in window) {
+  if ('SharedWorker' in window && !isQuiet) {
     const { port } = new SharedWorker(workerAddress('feed'));
     port.onmessage = ({ data }: MessageEvent<number>) => onLogPosition(data);
     return;
@@ -58,7 +64,7 @@ function subscribeToFeed(): void {
   let end: (() => void) | undefined;
   const syncWithVisibility = (): void => {
     end?.();
-    end = document.hidden ? undefined : followLogPosition(onLogPosition);
+    end = document.hidden ? undefined : followLogPosition(onLogPosition, isQuiet ? head : undefined);
   };
   document.addEventListener('visibilitychange', syncWithVisibility);
   syncWithVisibility();
@@ -85,4 +91,4 @@ if (!isSharedPhone()) {
   if ((body.dataset['reader'] ?? 'nobody') !== 'nobody') leaveOnceShared();
 }
 
-if (!isPast && shown > 0) subscribeToFeed();
+if (!isPast && shown > 0 && body.dataset['follows'] !== 'none') subscribeToFeed();

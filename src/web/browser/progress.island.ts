@@ -1,7 +1,7 @@
 // Reloads a progress page until the work is done. The live feed is no help here, because views catch up without
 // producing new events.
-const PAUSE_MS = 2_000;
+import { backOffFromReload } from './back-off.ts';
 
-setTimeout(() => location.reload(), PAUSE_MS);
+const PAUSE_MS = 3_000;
 
-export {};
+setTimeout(() => location.reload(), backOffFromReload(PAUSE_MS));

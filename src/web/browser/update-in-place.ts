@@ -1,11 +1,16 @@
 // Brings the parts of a page marked `data-live="in-place"` up to date, without disturbing its reader.
+import { createPacer } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
 
-/** The shortest time between two updates. */
-const PAUSE_MS = 5_000;
+/** The usual pause between two updates. */
+const pace = createPacer(5_000);
 
-let isStale = false;
+/** The log position that the page shows, and the one that it should. */
+let reached = 0;
+let wanted = 0;
 let isRunning = false;
+
+const isBehind = (): boolean => reached < wanted;
 
 export const findLiveParts = (page: Document): Element[] => [...page.querySelectorAll('[data-live="in-place"]')];
 
@@ -45,11 +50,8 @@ function keepFoldsOpen(shown: Element, fresh: Element): void {
 const mustWait = (): boolean =>
   document.hidden || findLiveParts(document).every((part) => part.querySelector('input.f:focus'));
 
-/** Returns false if it has to be tried again. */
-async function update(): Promise<boolean> {
-  if (mustWait()) return false;
-  const { status, responseXML: page } = await fetchPage(location.href);
-  if (status !== 200 || !page || mustWait()) return false;
+/** Returns false if a part had to be left as it was. */
+function show(page: Document): boolean {
   const shown = findLiveParts(document);
   const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.
@@ -67,15 +69,22 @@ async function update(): Promise<boolean> {
   return !shown.some(isWrittenIn);
 }
 
-/** Updates at once, or after the pause that follows the last update. */
-export async function updateInPlace(): Promise<void> {
-  isStale = true;
+/** Updates the page once, unless its reader is in the way. Returns false if the service did not answer. */
+export async function update(): Promise<boolean> {
+  if (mustWait()) return true;
+  const { status, responseXML: page } = await fetchPage(location.href);
+  // A captive portal answers 200 too, but not with one of our pages.
+  const position = Number(page?.body.dataset['position']);
+  if (status !== 200 || !page || Number.isNaN(position)) return false;
+  if (!mustWait() && show(page)) reached = position;
+  return true;
+}
+
+/** Updates until the page shows this log position: at once, or after the pause that follows the last update. */
+export async function updateInPlace(position: number): Promise<void> {
+  wanted = position;
   if (isRunning) return;
   isRunning = true;
-  while (isStale) {
-    isStale = false;
-    if (!(await update())) isStale = true;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-  }
+  while (isBehind()) await pace(update);
   isRunning = false;
 }

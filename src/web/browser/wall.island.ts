@@ -1,11 +1,10 @@
 // Keeps the wall up to date by asking for its own address, which is all that a screen link opens. It swaps the content
 // instead of reloading, because nobody is there to get a screen out of an error page.
+import { keepAsking } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
 
 const SECOND = 1_000;
 const POLL_INTERVAL = 5 * SECOND;
-/** A revoked link is still tried now and then, in case the service was being restored. */
-const REVOKED_INTERVAL = 60 * SECOND;
 /** One lost request is not worth a warning. */
 const STALE_AFTER = 15 * SECOND;
 
@@ -47,7 +46,8 @@ function goBlank(): void {
   delete wall.dataset['edition'];
 }
 
-async function poll(): Promise<void> {
+/** A revoked link counts as a failure. It is still tried now and then, in case the service was being restored. */
+async function poll(): Promise<boolean> {
   const { status, responseXML: page } = await askForWall();
   // A captive portal or a maintenance page answers 200 too, but not with a wall.
   const content = status === 200 ? page?.querySelector<HTMLElement>('.wall main') : undefined;
@@ -55,10 +55,11 @@ async function poll(): Promise<void> {
   if (content || status === 204) {
     confirmedAt = Date.now();
     warning.remove();
-  } else if (status === 401) goBlank();
+    return true;
+  }
+  if (status === 401) goBlank();
   else warnOfAge();
-  pollAfter(status === 401 ? REVOKED_INTERVAL : POLL_INTERVAL);
+  return false;
 }
 
-const pollAfter = (ms: number) => setTimeout(() => void poll(), ms);
-pollAfter(POLL_INTERVAL);
+void keepAsking(POLL_INTERVAL, poll);

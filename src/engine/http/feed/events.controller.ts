@@ -22,6 +22,8 @@ import { Doc, Optional } from '#validation';
 const splitCommaList = ({ value }: { value: unknown }): unknown =>
   typeof value === 'string' ? value.split(',') : value;
 
+const parseTrue = ({ value }: { value: unknown }): unknown => (value === 'true' ? true : value);
+
 class FeedFilter {
   @Doc(
     'Start after this log position. By default `/events` starts at the beginning and `/feed` starts now. ' +
@@ -50,9 +52,18 @@ class FollowFilter extends FeedFilter {
     'Set this to receive only log positions, without the events. Without a starting point, the present one comes first.',
   )
   @Optional()
-  @Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value))
+  @Transform(parseTrue)
   @Equals(true)
   readonly positions?: boolean;
+
+  @Doc(
+    'Set this to receive only log positions, and only after an event that you may see. Other people’s ballots and ' +
+      'check-ins do not count. A full hall’s phones follow this, from the position of their page.',
+  )
+  @Optional()
+  @Transform(parseTrue)
+  @Equals(true)
+  readonly quiet?: boolean;
 }
 
 class EventsFilter extends FeedFilter {
@@ -114,14 +125,14 @@ export class EventsController {
     'Streams the events you may see as Server-Sent Events. The `data` of each message is a `FeedEvent` as JSON, and its ' +
       'id is the log position: reconnect with `Last-Event-ID` to resume. ' +
       'Messages are named after the event’s type, so `onmessage` gets nothing: call `addEventListener(type, …)` for each ' +
-      'type that you want. Only with `positions=true` are they unnamed. ' +
+      'type that you want. Only with `positions=true` or `quiet=true` are they unnamed. ' +
       'A browser’s `EventSource` cannot send a token. On this service’s own origin it sends the sign-in cookie instead. ' +
       'To use a token, read the stream with `fetch` and an `Authorization` header.',
   )
   @Answers(FEED_EVENT, 'one', { mediaType: 'text/event-stream' })
   @Rejects('InvalidLastEventId', 'PositionBeyondHead', 'TooManyListeners')
   async follow(
-    @Listing(FollowFilter) { after, types, positions = false }: FollowFilter,
+    @Listing(FollowFilter) { after, types, quiet = false, positions = quiet }: FollowFilter,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
@@ -153,7 +164,8 @@ export class EventsController {
           after: from,
           types: types && new Set(types),
           positions,
-          sight: () => (positions ? NO_EVENTS : this.computeFeedAccess(caller, recordedOn)),
+          quiet: quiet ? { person: who } : undefined,
+          sight: () => (positions && !quiet ? NO_EVENTS : this.computeFeedAccess(caller, recordedOn)),
           isEntitled: () => this.isStillValid(caller),
           onEnd,
         }),

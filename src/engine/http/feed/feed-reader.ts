@@ -2,7 +2,7 @@
 // memory.
 import type { ServerResponse } from 'node:http';
 import type { Audience } from '#kernel';
-import type { Feed, FeedBatch } from './feed.ts';
+import type { Feed, FeedBatch, FeedEntry } from './feed.ts';
 
 export interface FeedAccess {
   readonly maySee: (audience: readonly Audience[]) => boolean;
@@ -18,6 +18,8 @@ export interface FeedReaderOptions {
   readonly types: ReadonlySet<string> | undefined;
   /** Send only log positions, and no events. */
   readonly positions?: boolean;
+  /** Send a position only for news: an event that the reader may see, and that is not somebody else's routine. */
+  readonly quiet?: { readonly person: string | undefined } | undefined;
   /**
    * Computes what the reader may see now. It is called again when anybody's roles change, or when one of the reader's
    * roles expires.
@@ -32,6 +34,8 @@ export interface FeedReaderOptions {
 const STALL_TIMEOUT_MS = 30_000;
 /** Roughly how many bytes are written to the socket at a time. */
 const CHUNK = 64 * 1024;
+/** The longest that a reader of positions lets events gather, in ms. */
+const GATHERING_MS = 500;
 
 export class FeedReader {
   private readonly feed: Feed;
@@ -44,6 +48,7 @@ export class FeedReader {
   /** The last position sent to the client, as the id of an event or a heartbeat. */
   private told: number;
   private state: 'idle' | 'scheduled' | 'blocked' | 'ended' = 'idle';
+  private isBehind = false;
   private impatience: NodeJS.Timeout | undefined;
 
   constructor(feed: Feed, response: ServerResponse, options: FeedReaderOptions) {
@@ -101,7 +106,16 @@ export class FeedReader {
   private schedule(): void {
     if (this.state !== 'idle') return;
     this.state = 'scheduled';
-    setImmediate(() => this.sendNextBatch());
+    if (!this.options.positions || this.isBehind) setImmediate(() => this.sendNextBatch());
+    else setTimeout(() => this.sendNextBatch(), this.gatheringTime()).unref();
+  }
+
+  /**
+   * The more readers there are, the less often each is told, or a hall's work would grow with the square of its size. A
+   * quiet reader always waits, so that the few events that open or close a vote arrive as one piece of news.
+   */
+  private gatheringTime(): number {
+    return this.options.quiet ? GATHERING_MS : Math.min(GATHERING_MS, this.feed.listenerCount);
   }
 
   private sendNextBatch(): void {
@@ -119,15 +133,21 @@ export class FeedReader {
     if (batch.upTo === this.cursor) return;
     // The reader's access to confidential events has not been recorded today. That is only recorded when a connection
     // opens, so end this one and let the client reconnect.
-    if (!this.sight.isOnRecord()) return this.end('to be put on record');
+    if (!this.options.positions && !this.sight.isOnRecord()) return this.end('to be put on record');
     this.send(batch);
-    if (this.cursor < this.feed.position) this.schedule();
+    this.isBehind = this.cursor < this.feed.position;
+    if (this.isBehind) this.schedule();
+  }
+
+  private isNews({ audience, routineOf }: FeedEntry): boolean {
+    return (routineOf === undefined || routineOf === this.options.quiet?.person) && this.sight.maySee(audience);
   }
 
   private send({ entries, upTo }: FeedBatch): void {
-    const { types, positions } = this.options;
+    const { types, positions, quiet } = this.options;
     if (positions) {
       this.cursor = upTo;
+      if (quiet && !entries.some((entry) => this.isNews(entry))) return;
       this.told = upTo;
       return this.write(`id: ${upTo}\ndata: ${upTo}\n\n`);
     }

@@ -6,7 +6,7 @@ import { edgeRejections } from '../problems/rejections.ts';
  * The most feed connections in total. Anonymous clients share a lower limit (below), because they might all be one
  * person.
  */
-const MAX_READERS = 1_024;
+const MAX_READERS = 4_096;
 const MAX_ANONYMOUS = 512;
 const MAX_OF_ONE_PERSON = 32;
 const MAX_OF_ONE_ADDRESS = 64;

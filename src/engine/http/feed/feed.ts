@@ -20,6 +20,8 @@ export interface FeedEntry {
   readonly position: number;
   readonly type: string;
   readonly audience: readonly Audience[];
+  /** Whose ballot or check-in it is, if it is one. */
+  readonly routineOf: string | undefined;
   /** The published event as one line of JSON. */
   readonly json: string;
 }
@@ -67,6 +69,10 @@ export class Feed {
 
   get position(): number {
     return this.following ? this.head : this.log.head().position;
+  }
+
+  get listenerCount(): number {
+    return this.listeners.size;
   }
 
   /** The next events after a position. If there are none, `upTo` equals that position. */
@@ -123,6 +129,7 @@ export class Feed {
       position: stored.position,
       type,
       audience: this.catalogue.audienceOf(event),
+      routineOf: this.catalogue.routineOf(event),
       json: JSON.stringify(published),
     };
   }
