@@ -69,6 +69,7 @@ export interface VisitFacts {
   readonly signIn?: string | undefined;
   /** False if people sign in through an external issuer. */
   readonly hasOwnSignIns: boolean;
+  readonly sendsEmail: boolean;
   readonly evidenceLimit: number;
   readonly open: (sealed: string) => string | undefined;
   readonly names: NameIndex;
@@ -185,6 +186,11 @@ export class Visit {
   /** Whether the reader can let somebody else sign in on this browser too. */
   get canSharePhone(): boolean {
     return this.facts.hasOwnSignIns && this.signedInBy !== undefined && this.viewer.linked && !this.isPast;
+  }
+
+  /** Whether the service is set up to send email. */
+  get sendsEmail(): boolean {
+    return this.facts.sendsEmail;
   }
 
   /** The page's path with its query. */

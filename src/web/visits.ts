@@ -9,6 +9,7 @@ import {
   LocalIssuer,
   LogReader,
   parseReading,
+  Post,
   type Reading,
   Secrets,
   ServiceClock,
@@ -46,6 +47,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly overtaken: Overtaken,
     private readonly issuer: LocalIssuer,
     private readonly names: NameIndex,
+    private readonly post: Post,
   ) {}
 
   /**
@@ -122,7 +124,10 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   private async createVisit(
-    facts: Omit<VisitFacts, 'viewer' | 'language' | 'hasOwnSignIns' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
+    facts: Omit<
+      VisitFacts,
+      'viewer' | 'language' | 'hasOwnSignIns' | 'sendsEmail' | 'evidenceLimit' | 'open' | 'names' | 'read'
+    >,
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
     if (facts.people) await this.names.catchUpIfQuick({ position: facts.position, tables: facts.people });
@@ -136,6 +141,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       signIn,
       language: contact?.language ?? null,
       hasOwnSignIns: this.issuer.enabled,
+      sendsEmail: this.post.means !== 'file',
       evidenceLimit: this.evidenceLimit.bytes,
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,

@@ -60,6 +60,7 @@ export function reader({
     people: tablesAfter(communityView, past),
     refused,
     hasOwnSignIns: true,
+    sendsEmail: false,
     evidenceLimit: 1024 * 1024,
     open: (sealed) => sealed,
     names: new NameIndex((sealed) => sealed),

@@ -12,12 +12,9 @@ import {
   Creates,
   Describes,
   ForLinkedPersons,
-  HourlyLimits,
   Listing,
   LocalIssuer,
-  LogReader,
   objectOf,
-  Obligations,
   Paging,
   Public,
   Reading,
@@ -28,19 +25,13 @@ import {
   Viewing,
   Views,
 } from '#http';
+import { Acceptances } from './acceptances.service.ts';
 import { isSameCode, personIdOf, type Viewer } from '#kernel';
 import { toListOptions } from '#runtime';
-import { personLinkingProcess } from './joining.process.ts';
 import { readInvitationPreview, listOpenInvitations, type InvitationPreview } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
-import {
-  buildAcceptanceCommand,
-  AcceptInvitation,
-  InviteMember,
-  ReadInvitation,
-  RevokeInvitation,
-} from './invitation.commands.ts';
-import { POSTER_ANSWERS_PER_HOUR, deriveInvitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
+import { AcceptInvitation, InviteMember, ReadInvitation, RevokeInvitation } from './invitation.commands.ts';
+import { deriveInvitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
 import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
 import { PURPOSES } from '../directory/person.ts';
 import { communityRejections } from '../directory/rejections.ts';
@@ -100,11 +91,9 @@ export class InvitationController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
-    private readonly obligations: Obligations,
     private readonly secrets: Secrets,
     private readonly issuer: LocalIssuer,
-    private readonly log: LogReader,
-    private readonly hourly: HourlyLimits,
+    private readonly acceptances: Acceptances,
   ) {}
 
   @Post()
@@ -181,17 +170,11 @@ export class InvitationController {
     @Acting() asking: Acting,
     @Req() request: FastifyRequest,
   ): Promise<LinkedAnswer> {
-    const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
-    const isPoster = tables.invitation.get(said.invitation)?.several ?? false;
-    if (isPoster) this.hourly.take('poster', request, POSTER_ANSWERS_PER_HOUR);
-    const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
+    const command = await this.acceptances.toCommand(said, asking, request);
     const { invitation } = command;
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${invitation}`)) : asking;
-    const ack = await this.commands.run(command, acting);
-    const owed = await this.obligations.settled(ack.position);
-    if (owed.some(({ process, key }) => process === personLinkingProcess.name && key === invitation))
-      throw communityRejections.LinkingDelayed({ retryAfter: 1 });
+    const ack = await this.acceptances.accept(command, acting);
     return new LinkedAnswer(
       ack,
       acting.actor,

@@ -116,7 +116,7 @@ export const invitation: Fold<InvitationEvent, Invitation> = {
  * How many times per hour one IP address may accept a poster's invitation. The limit is high because a whole meeting
  * may share one address, and stewards review every applicant anyway.
  */
-export const POSTER_ANSWERS_PER_HOUR = 100;
+export const POSTER_ANSWERS_PER_HOUR = 1_000;
 
 /** The name of the service-wide secret key from which invitation codes are derived. */
 export const INVITATION_KEY = 'invitation';

@@ -1,6 +1,7 @@
 import { Global, Module } from '@nestjs/common';
 import { CallerStanding, featureModule, LogDisclosures, Renewals } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
+import { Acceptances } from './acceptances.service.ts';
 import { DisclosureController } from './disclosure.controller.ts';
 import { Disclosures } from './disclosures.service.ts';
 import { peopleRegistry } from './index.ts';
@@ -39,6 +40,7 @@ import { peopleTasks } from './pages/tasks.ts';
     ],
     pages: [AccountPages, InvitationPages, JoiningPages, RelinkingPages, SignInPages],
     providers: [
+      Acceptances,
       Disclosures,
       { provide: LogDisclosures, useExisting: Disclosures },
       { provide: Renewals, useClass: SignInRenewals },

@@ -82,6 +82,7 @@ export class SharedPhoneAccess implements PhoneAccess {
     if (!Number.isSafeInteger(round)) throw edgeRejections.PinRequired();
     const outcome = await this.phones.enterPin(phone, author.signIn, pin, round);
     if (outcome?.type === 'PhoneUnlocked') {
+      await Promise.all(this.phones.sharersOf(phone).map((user) => this.renewIfDue(user)));
       const state = this.readState({ phone, unlock: outcome.data.unlock, usedAt: this.clock.now() });
       return this.admit({ ...state, hasPin: wasActive }, exchange);
     }
@@ -119,9 +120,14 @@ export class SharedPhoneAccess implements PhoneAccess {
     const identity = this.browsers.identityOf({ person: active.signedInAs, signIn: active.signIn });
     if (!identity) return undefined;
     if (isByHand(request)) this.keepAwake(cookie, exchange);
-    const shouldRenew = identity.isDue && request.method === 'GET';
-    if (shouldRenew) await this.renewals.renew(active.signedInAs, active.signIn, identity.expiresAt);
+    if (request.method === 'GET') await this.renewIfDue(active);
     return this.limitToUnlock(identity, active, cookie);
+  }
+
+  /** Every unlock does this for everybody on the phone, so that those who only come to the yearly assembly stay on it. */
+  private async renewIfDue({ signedInAs, signIn }: Sharer): Promise<void> {
+    const identity = this.browsers.identityOf({ person: signedInAs, signIn });
+    if (identity?.isDue) await this.renewals.renew(signedInAs, signIn, identity.expiresAt);
   }
 
   private toSharedPhone({ cookie, users, active, hasPin }: PhoneState, exchange: Exchange): SharedPhone | undefined {

@@ -51,6 +51,8 @@ export const phone = {
     proceed: 'Continue',
     another: 'I am somebody else',
     forgotten: 'Forgotten your PIN?',
+    byEmail: 'Forgotten your PIN? Get a link by email',
+    openHere: 'If you have confirmed an address, we send a sign-in link to it. It works on your own device too.',
     recover: message<{ time: string }>(
       'Nobody can read or reset it. If you can sign in on another device or by email, open a sign-in link on this phone and choose a new PIN. Otherwise ask a steward to let you back in, which takes a second person and a wait of {time}.',
     ),

@@ -1,17 +1,8 @@
 // Joining by invitation, from opening the link or QR code to being signed in.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import {
-  POSTER_ANSWERS_PER_HOUR,
-  communityRejections,
-  communityView,
-  readOpenInvitation,
-  personLinkingProcess,
-  type InvitationEvent,
-  type InvitationShown,
-} from '#community';
+import { readOpenInvitation, type InvitationEvent, type InvitationShown } from '#community';
 import { AcceptCharter } from '../../founding/founding.commands.ts';
-import { buildAcceptanceCommand, type AcceptInvitation } from '../invitation.commands.ts';
 import { EnterContact } from '../contact.commands.ts';
 import { SignIn } from '../sign-in.commands.ts';
 import { protocolStatusView } from '#governance';
@@ -19,18 +10,16 @@ import {
   Acting,
   Command,
   Commands,
-  HourlyLimits,
   LocalIssuer,
   LogReader,
   NOBODY,
   Obligations,
   OpenIdIssuer,
-  Post,
   Public,
   SeeOther,
-  Views,
   type Html,
 } from '#http';
+import { Acceptances } from '../acceptances.service.ts';
 import { derivedId, personIdOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -60,9 +49,7 @@ export class JoiningPages {
     private readonly signIns: BrowserSignIns,
     private readonly pages: Pages,
     private readonly visits: Visits,
-    private readonly views: Views,
-    private readonly hourly: HourlyLimits,
-    private readonly post: Post,
+    private readonly acceptances: Acceptances,
     @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
   ) {}
 
@@ -76,6 +63,7 @@ export class JoiningPages {
       this.pages.show(visit, {
         title: join.title,
         alone: true,
+        follows: 'none',
         scripts,
         status: visit.refused?.rejection.status ?? status,
         main,
@@ -94,7 +82,7 @@ export class JoiningPages {
         deeds,
         steps: listJoiningSteps(visit, offer.purpose),
         as: name,
-        isPosted: this.post.means !== 'file',
+        isPosted: visit.sendsEmail,
         account: person === undefined ? this.account?.name : undefined,
       }),
     );
@@ -107,16 +95,14 @@ export class JoiningPages {
     @Acting() asking: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
-    const isPoster = tables.invitation.get(said.invitation)?.several ?? false;
-    if (isPoster) this.hourly.take('poster', request, POSTER_ANSWERS_PER_HOUR);
-    const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
+    const command = await this.acceptances.toCommand(said, asking, request);
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew
       ? asNewIdentity(asking, personIdOf(this.issuer.issuer, `invitation:${command.invitation}`))
       : asking;
     if (isNew) this.signIns.assertCanSignIn(request);
-    const { purpose, ...terms } = await this.acceptAndAwaitLink(command, acting);
+    const accepted = await this.acceptances.accept(command, acting);
+    const { purpose, ...terms } = accepted.dataOf<Accepted>('InvitationAccepted');
     // The form sends several commands. Each gets its own derived id, which stays the same if the form is submitted
     // again.
     const actingForStep = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
@@ -131,17 +117,5 @@ export class JoiningPages {
       await this.obligations.settled((await this.commands.run(new AcceptCharter(), actingForStep('charter'))).position);
     await this.visits.waitForViews(this.log.head());
     return next;
-  }
-
-  /**
-   * Accepts the invitation and waits until the person is linked.
-   * @throws Rejection LinkingDelayed, or any rejection of the invitation
-   */
-  private async acceptAndAwaitLink(command: AcceptInvitation, acting: Acting): Promise<Accepted['data']> {
-    const ack = await this.commands.run(command, acting);
-    const owed = await this.obligations.settled(ack.position);
-    if (owed.some(({ process, key }) => process === personLinkingProcess.name && key === command.invitation))
-      throw communityRejections.LinkingDelayed({ retryAfter: 1 });
-    return ack.dataOf<Accepted>('InvitationAccepted');
   }
 }

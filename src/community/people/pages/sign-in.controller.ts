@@ -16,7 +16,6 @@ import {
   HourlyLimits,
   OpenIdIssuer,
   phoneOf,
-  Post,
   Public,
   SeeOther,
   type Html,
@@ -44,10 +43,10 @@ function readSignInLink({ params, refused }: Visit): SignInLink | undefined {
 }
 
 /**
- * Hourly limits on sign-in emails, per client and per mailbox. They stop anybody from flooding another person with
- * email.
+ * Hourly limits on sign-in emails. A whole hall may share one network address, so it is the limit for each mailbox that
+ * stops anybody from flooding another person with email.
  */
-const REQUESTS_PER_HOUR = 30;
+const REQUESTS_PER_HOUR = 1_000;
 const LINKS_PER_HOUR = 5;
 
 @Controller()
@@ -61,7 +60,6 @@ export class SignInPages {
     private readonly signIns: BrowserSignIns,
     private readonly comingBack: SignInMailer,
     private readonly limits: HourlyLimits,
-    private readonly post: Post,
     private readonly pendingSignIns: PendingSignIns,
     private readonly standing: Standing,
     @Optional() @Inject(OpenIdIssuer) private readonly issuer?: OpenIdIssuer,
@@ -75,7 +73,7 @@ export class SignInPages {
       return this.pages.show(visit, { title, main: NoCommunityPage({ visit, isByAccount: false }) });
     const signedOut = whySignedOut(visit, request && this.browsers.readVerifiedCookie(request), this.standing);
     const isAsked = visit.query['asked'] !== undefined;
-    const isPosted = this.post.means !== 'file';
+    const isPosted = visit.sendsEmail;
     const main =
       this.issuer && !isAsked
         ? await this.renderAccountSignIn(visit, this.issuer, isPosted, signedOut)
@@ -86,7 +84,7 @@ export class SignInPages {
             signedOut,
             hasSteward: isAnyStewardSignedIn(visit, this.standing),
           });
-    const page = await this.pages.show(visit, { title, main });
+    const page = await this.pages.show(visit, { title, main, follows: 'none' });
     const { to = '/' } = visit.query;
     if (!request || this.issuer || returnToQuery(to) === '') return page;
     // A link from another device cannot know which page this browser wanted, so the browser remembers it.
@@ -138,6 +136,7 @@ export class SignInPages {
     return this.pages.show(visit, {
       title: visit.words.frame.signIn,
       alone: true,
+      follows: 'none',
       scripts: ['code'],
       main: SignInByLinkPage({ visit, link: readSignInLink(visit), isByAccount: this.issuer !== undefined }),
     });

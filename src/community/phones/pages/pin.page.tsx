@@ -3,6 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import { AUTHOR_FIELD, submittedFieldsOf, type PhoneUser } from '#http';
 import { isBallotForm } from '#web/browser/phone/ballot-form.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { NewPinFields, PinField } from '#web/kit/pin.tsx';
 import type { Shown } from '#web/pages.ts';
@@ -20,6 +21,23 @@ interface Asking {
   readonly why: string | undefined;
   /** Where anybody else goes after unlocking. */
   readonly to: string;
+}
+
+/** Its field is no `Field`, which would show what somebody typed into the form that met the lock. */
+function LinkByEmailForm({ visit: { words }, to }: { readonly visit: Visit; readonly to: string }) {
+  return (
+    <PostForm action="/sign-in/letters">
+      <input type="hidden" name="to" value={to} />
+      <p>{words.phone.pin.openHere}</p>
+      <div class="field">
+        <label for="address">{words.signIn.address}</label>
+        <input class="f" id="address" name="address" type="email" required />
+      </div>
+      <div class="acts">
+        <button class="btn line">{words.signIn.sendLink}</button>
+      </div>
+    </PostForm>
+  );
 }
 
 function describePinPage(visit: Visit, user: PhoneUser, { action, fields, why, to }: Asking): Shown {
@@ -53,8 +71,9 @@ function describePinPage(visit: Visit, user: PhoneUser, { action, fields, why, t
       <ActionButton action="/phone/lock" values={{ to: namesPath(to) }} variant="link">
         {words.another}
       </ActionButton>
-      <details>
-        <summary>{words.forgotten}</summary>
+      <details open={user.wrongPins > 0 && visit.sendsEmail}>
+        <summary>{visit.sendsEmail ? words.byEmail : words.forgotten}</summary>
+        {visit.sendsEmail && <LinkByEmailForm visit={visit} to={to} />}
         <p>{words.recover({ time: describeRecoveryWait(visit) })}</p>
         <p>
           <a href="/sign-in">{visit.words.signIn.otherwise}</a>

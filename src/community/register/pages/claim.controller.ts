@@ -14,7 +14,6 @@ import {
   NOBODY,
   OpenIdIssuer,
   Public,
-  Post,
   SeeOther,
   Views,
   type Html,
@@ -43,7 +42,6 @@ export class ClaimPages {
     private readonly standing: Standing,
     private readonly views: Views,
     private readonly pages: Pages,
-    private readonly post: Post,
     private readonly visits: Visits,
     @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
   ) {}
@@ -55,8 +53,7 @@ export class ClaimPages {
     const { claim } = visit.words.register;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
-    if (person !== undefined && linked)
-      return renderPage(AccessGrantedPage({ visit, isPosted: this.post.means !== 'file' }));
+    if (person !== undefined && linked) return renderPage(AccessGrantedPage({ visit, isPosted: visit.sendsEmail }));
     const of = person === undefined ? undefined : this.standing.claimOf(person);
     const relinking = of === undefined ? undefined : people.relinking.get(of);
     if (person !== undefined && relinking && relinking.expiresAt > now && relinking.claimedBy.includes(person)) {

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly, communityView } from '#community';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
-import { Acting, Command, ForLinkedPersons, LogReader, Post, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, LogReader, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { alertsView } from '#personal/alerts';
 import { noticesView } from '#personal/notices';
 import { runInSteps } from '#runtime';
@@ -26,7 +26,6 @@ export class ReminderPages {
     private readonly forms: Forms,
     private readonly log: LogReader,
     private readonly pages: Pages,
-    private readonly post: Post,
     private readonly site: PublicUrl,
     private readonly views: Views,
   ) {}
@@ -45,7 +44,7 @@ export class ReminderPages {
     const then = await this.views.read(communityView, { asOf: row.frozenAt, waitFor: row.frozenAt });
     const channels = {
       alerts: await visit.read(alertsView),
-      emails: this.post.means === 'file' ? undefined : await visit.read(noticesView),
+      emails: visit.sendsEmail ? await visit.read(noticesView) : undefined,
     };
     const isAwaited = hasYetToVote(tables, row, then.tables);
     const reaches = reminderReach(visit, tables, row, channels);

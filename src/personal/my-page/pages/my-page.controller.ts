@@ -82,7 +82,7 @@ export class MyPages {
       (what) => actName(words, what) !== undefined,
     );
     const contact = readOwnContact(notices, this.secrets, viewer.person);
-    const isPosted = this.post.means !== 'file';
+    const isPosted = visit.sendsEmail;
     const devices = this.standing.workingDevicesOf(viewer.person);
     return this.pages.show(visit, {
       title: words.frame.me,
@@ -116,7 +116,7 @@ export class MyPages {
       main: EmailSettingsPage({
         visit,
         notices,
-        isPosted: this.post.means !== 'file',
+        isPosted: visit.sendsEmail,
         noEmail: shouldWarnOfNoMail(this.post.means, visit.viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, visit.viewer.person, notices, visit.now),
       }),

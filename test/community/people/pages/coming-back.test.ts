@@ -103,13 +103,15 @@ describe('an address', () => {
     expect(lettersTo(address)).toHaveLength(6);
   });
 
-  test('sign-in links are rate-limited per client', async () => {
+  test('a hall behind one network address can ask for a thousand links at once, but not for many more', async () => {
+    const ask = async (n: number) =>
+      (await new Browser(here.url).send('/sign-in/letters', { address: `n${n}@commons.example` })).status;
     const statuses: number[] = [];
-    for (let i = 0; i < 30; i += 1)
-      statuses.push(
-        (await new Browser(here.url).send('/sign-in/letters', { address: `n${i}@commons.example` })).status,
-      );
-    expect(statuses.at(-1)).toBe(429);
+    for (let n = 0; n < 11; n += 1)
+      statuses.push(...(await Promise.all(Array.from({ length: 100 }, (_, i) => ask(100 * n + i)))));
+    // The tests above have used a few.
+    expect(new Set(statuses.slice(0, 900))).toEqual(new Set([303]));
+    expect(statuses).toContain(429);
   });
 });
 
