@@ -1,4 +1,4 @@
-// A general assembly on three phones: a motion from the floor, the board's election with a runoff, and new statutes.
+// A general assembly on three phones: a mistyped motion from the floor, the board's election with a runoff, and new statutes.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { DESK, inBrowser, signIn } from '../support/browser.ts';
@@ -9,6 +9,7 @@ import { inspect, lock } from './shared-phone.ts';
 import { sharePhones, takes } from './cooperative.ts';
 
 const MOTION = 'We buy a second scale for the gate';
+const MISTYPED = 'We buy a second whale for the gate';
 const STATUTES = 'What we reclaim is ours, and we share it by the hours worked.';
 
 const voteNow = (title: string) => new RegExp(`^Vote now.*${title}`);
@@ -54,7 +55,7 @@ inBrowser('a general assembly', (browser) => {
     await submit(zara, 'Call the meeting');
     const meeting = zara.url();
     await sees(zara, /it must be admitted by/);
-    await sees(zara, /For discussion: make it a proposal by/);
+    await sees(zara, /For discussion. Make it a proposal by/);
     await inspect(zara, 'room-called');
     for (let n = 0; n < 2; n += 1) {
       await home(oren);
@@ -108,6 +109,18 @@ inBrowser('a general assembly', (browser) => {
 
     await home(oren);
     await iva.goto(meeting);
+    await iva.getByLabel('I move that…').fill(MISTYPED);
+    await submit(iva, 'Move it');
+    await follow(zara, voteNow(MISTYPED));
+    await submit(zara, 'Open the vote');
+    await oren.locator('.in-room', { hasText: MISTYPED }).locator('.ballot').waitFor();
+    await sees(iva, 'Mistyped?');
+    await inspect(iva, 'room-mistyped');
+    await follow(iva, 'Withdraw the motion');
+    await submit(iva, 'Yes, withdraw it');
+    for (const page of [zara, oren, screen]) await sees(page, 'Its proposer withdrew it during the ballot.');
+    await inspect(iva, 'room-withdrawn');
+
     let taps = 0;
     const taken = async (tap: Promise<void>) => ((taps += 1), tap);
     await taken(iva.getByLabel('I move that…').click());
@@ -156,6 +169,13 @@ inBrowser('a general assembly', (browser) => {
 
     await follow(oren, voteNow('charter'));
     await submit(oren, 'Open the vote');
+    // Caio goes home without voting, and the vote does not wait for him.
+    await lock(oren);
+    await takes(oren, 'Caio');
+    await submit(oren, 'I am leaving');
+    await lock(oren);
+    await takes(oren, 'Oren');
+    room.get(oren)?.pop();
     await everybodyVotes(/charter/, (name) => [name === 'Oren' ? 'Abstain' : 'Yes']);
     await seesCarried(zara);
     await inspect(zara, 'room-all-decided');
@@ -174,8 +194,10 @@ inBrowser('a general assembly', (browser) => {
       /Bea: 4 votes\.\s+Iva: 4 votes\.\s+Oren: 0 votes\.\s+Rosa: 7 votes\. Elected\.\s+Zara: 7 votes\. Elected\./,
       /Bea: 5 votes\. Elected\.\s+Iva: 2 votes\./,
       `The charter’s text becomes: “${STATUTES}”`,
-      'passed (6 yes, 0 no, 1 abstention; 8 on the roll)',
+      'passed (5 yes, 0 no, 1 abstention; 8 on the roll)',
       'Present from then on: Caio.',
+      'Left: Caio.',
+      'Withdrawn by its proposer during the ballot.',
       '8 March 2147, 09:00 to 09:17',
     ])
       expect(printed).toMatch(told);

@@ -21,7 +21,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   2: '236246c5764c427d',
   3: '4c6bf1a2bdb7582c',
   4: '348144af2748d640',
-  5: '9986da6bcc0167fb',
+  5: 'e9c261d898a31bee',
 };
 
 test('the events are those of their format', () => {

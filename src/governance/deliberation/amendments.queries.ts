@@ -33,6 +33,9 @@ const isOpen = ({ proposal }: Proposals, row: AmendmentRow): boolean => {
   return row.state === 'open' && of?.state === 'deliberation' && of.textRevision === row.against;
 };
 
+export const hasOpenAmendment = ({ amendment }: AmendmentTables, proposals: Proposals, proposal: string): boolean =>
+  [...amendment.scan({ proposal, state: 'open' })].some((row) => isOpen(proposals, row));
+
 function toAmendmentShown(proposals: Proposals, secrets: Pick<Secrets, 'open'>, row: AmendmentRow): AmendmentShown {
   const reason = row.reason === null ? null : (secrets.open(row.reason) ?? null);
   const state = row.state === 'open' && !isOpen(proposals, row) ? 'lapsed' : row.state;

@@ -95,6 +95,8 @@ export type ProposalEvent =
         readonly because?: 'proposer-gone';
         /** If its proposer took the vote back, the copy that they are to correct. */
         readonly correctedBy?: string;
+        /** Set if it was a motion from the floor, and its ballot had begun. */
+        readonly inRoom?: true;
       }
     >
   /** `proposer` takes over from `before`, who is no longer a member. */

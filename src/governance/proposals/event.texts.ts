@@ -86,6 +86,7 @@ export const decisionsEvents = {
     ProposalRebased: '{actor} rewrote {proposal} to fit the rules in force.',
     ProposalSponsored: '{sponsor} supported {proposal}.',
     ProposalWithdrawn: '{proposal} was withdrawn.',
+    'ProposalWithdrawn inRoom': 'The motion {proposal} was withdrawn during its ballot.',
     'ProposalWithdrawn correctedBy': 'The vote on {proposal} was taken back, to correct the text.',
     'RollSealed size=1': 'The roll for {proposal} was fixed, with one eligible voter.',
     RollSealed: 'The roll for {proposal} was fixed, with {size} eligible voters.',

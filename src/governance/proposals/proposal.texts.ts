@@ -18,7 +18,14 @@ export const proposal = {
     hands: message<{ when: string }>(
       'The text is final. A show of hands decides it at the meeting that begins {when}.',
     ),
-    close: 'The result was close, so there is a waiting period before it takes effect.',
+    narrow: message<{ count: number }>(
+      '{count, plural, =1 {One ballot} other {As few as # ballots}} could have changed the result, so there is a waiting period.',
+    ),
+    justMajorityOfAll: message<{ yes: number; needed: number; roll: number }>(
+      'It needed {needed, number} yes votes, the majority of all {roll, number} members, and got {yes, number}.',
+    ),
+    justQuorum: 'Only just enough members voted.',
+    byDelegates: 'A delegate’s ballot stands for several votes.',
     tellers: 'Only the tellers vouch for a show of hands, so even a clear result waits before it takes effect.',
     attested:
       'Only those who ran the vote vouch for some of its votes, such as those on paper. These could have changed the result, so it waits before it takes effect.',

@@ -15,14 +15,31 @@ export const roll = {
   no: 'No',
   abstain: 'Abstain',
   notVoted: 'Not voted',
-  quorum: message<{ votes: string }>('quorum, {votes}'),
-  carried: message<{ count: number; formatted: string }>(
-    '{formatted} of these {count, plural, =1 {vote is} other {votes are}} carried by a delegate.',
-  ),
-  told: message<{ total: string; yes: string; no: string; abstain: string; notVoted: string }>(
-    'Of {total} on the roll: {yes} yes, {no} no, {abstain} abstained, {notVoted} have not voted.',
-  ),
-  needs: message<{ votes: string }>('The result only counts with at least {votes} yes or no votes.'),
+  uncounted: 'Not counted',
+  together: message<{ cast: string; quorum: string }>('Yes and no together: {cast}. The quorum is {quorum}.'),
+  /** What the figures are made of. */
+  sources: {
+    delegated: message<{ count: number; total: number }>(
+      '{count, number} of the {total, number} votes {count, plural, =1 {was} other {were}} delegated.',
+    ),
+    entered: message<{ count: number }>(
+      'Stewards entered {count, plural, =1 {one vote, for a member} other {# votes, for members}} without a sign-in.',
+    ),
+    paper: message<{ count: number }>('{count, plural, =1 {One member} other {# members}} voted on paper.'),
+    unconfirmed: message<{ count: number }>(
+      '{count, plural, =1 {One ballot that a steward entered is} other {# ballots that a steward entered are}} not counted, because no second steward has confirmed {count, plural, =1 {it} other {them}}.',
+    ),
+    spoiled: message<{ count: number }>(
+      '{count, plural, =1 {One sealed vote} other {# sealed votes}} could not be read, and {count, plural, =1 {is} other {are}} not counted.',
+    ),
+    papersLater: 'Papers are counted after the close.',
+    invalid: message<{ count: number }>(
+      '{count, plural, =1 {One paper was} other {# papers were}} invalid or missing, and {count, plural, =1 {is} other {are}} not counted.',
+    ),
+    provisional: message<{ count: number }>(
+      '{count, plural, =1 {One provisional ballot is} other {# provisional ballots are}} not counted, because the claim to a vote was not upheld.',
+    ),
+  },
 };
 
 /** Sentences about what could still change the outcome of an open vote. */

@@ -19,7 +19,7 @@ export const voteTables = {
 };
 
 /** Includes abstentions and paper, delegated and upheld provisional votes, but not spoiled or invalid ballots. */
-function countVotesCast(certificate: Certificate): number {
+export function countVotesCast(certificate: Certificate): number {
   if ('unopened' in certificate) return certificate.unopened;
   return certificate.abstain + ('election' in certificate ? certificate.ballots : certificate.yes + certificate.no);
 }

@@ -17,17 +17,20 @@ import { frozenTermsOf, proposalFold, type Proposal } from '../proposal-state/pr
 import { proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import type { BallotEvent } from '../voting/ballot.events.ts';
 import type { LastBallot } from '../voting/early-close.ts';
+import type { PresenceEvent } from '../voting/presence.ts';
 import type { CloseOnceAllVoted } from './room.commands.ts';
+
+export const SHORTEST_VOTE = { minutes: 2 };
 
 /** A vote is open for at least two minutes, and for 30 seconds after the last change of a ballot. */
 function earliestCloseOf(openedAt: Instant, changedAt: Instant): Instant {
-  const shortest = after(openedAt, { minutes: 2 });
+  const shortest = after(openedAt, SHORTEST_VOTE);
   const quiet = after(changedAt, { seconds: 30 });
   return quiet > shortest ? quiet : shortest;
 }
 
 interface Context extends Act {
-  /** For each person on the roll who was ever recorded as present: their ballot, if they have one. */
+  /** For each person on the roll who was ever recorded as present, unless they left without voting: their ballot, if they have one. */
   readonly inRoom: readonly (LastBallot | undefined)[];
   /** When the latest ballot was cast, in the room or elsewhere. */
   readonly lastCastAt: Instant;
@@ -52,11 +55,20 @@ export const roomClosingDecider = decider<ProposalEvent, Proposal>()({
 const dueOnceQuiet = ({ data: { proposal, inRoomSince }, time }: Recorded<BallotEvent>) =>
   inRoomSince === undefined ? undefined : { key: proposal, due: earliestCloseOf(inRoomSince, instantOf(time)) };
 
-export const roomClosingProcess = process<BallotEvent | ProposalEvent>()({
+export const roomClosingProcess = process<BallotEvent | PresenceEvent | ProposalEvent>()({
   name: 'room-closing',
   version: 1,
-  opens: { BallotCast: dueOnceQuiet, BallotWithdrawn: dueOnceQuiet },
-  discharges: { PollsClosed: proposalIdOf },
+  opens: {
+    BallotCast: dueOnceQuiet,
+    BallotWithdrawn: dueOnceQuiet,
+    // The same 30 seconds let somebody who checked out by mistake come back.
+    CheckedOut: ({ data: { leftVotes = [] }, time }) =>
+      leftVotes.map(({ proposal, inRoomSince }) => ({
+        key: proposal,
+        due: earliestCloseOf(inRoomSince, instantOf(time)),
+      })),
+  },
+  discharges: { PollsClosed: proposalIdOf, ProposalWithdrawn: proposalIdOf },
   run: ({ key }) => commandToRun<CloseOnceAllVoted>('CloseOnceAllVoted', { proposal: key }),
   waitsAfter: 'NotYetDue',
 });

@@ -38,6 +38,16 @@ export const roomRejections = defineRejections({
     'Wait for them, or move a motion of your own.',
   ],
   MoverNotPresent: [403, 'only a member who is present can move a motion', 'Check in first.'],
+  NotAFloorMotion: [
+    409,
+    'only a motion from the floor can be withdrawn during its ballot',
+    'This vote runs to its end. Tell the meeting about the mistake, and vote against it.',
+  ],
+  TooLateToWithdraw: [
+    409,
+    'a motion can be withdrawn only in the first two minutes of its ballot',
+    'This vote runs to its end. Tell the meeting about the mistake, and vote against it.',
+  ],
   NoSeatToFill: [
     409,
     'there is no empty seat that a second round could fill',

@@ -32,6 +32,8 @@ export class MoveMotion extends OnSession {
   readonly proposal!: string;
 }
 
+export class WithdrawMotion extends OnProposal {}
+
 export class RunAgain extends OnProposal {
   @Doc(MINUTES)
   @Optional()

@@ -1,17 +1,18 @@
 // Loads the state that the decisions in room.handlers.ts need.
 import { charter, CHARTER_STREAM, isInForce, isMemberOrSuspended, membership, memberStream } from '#community';
-import { instantOf, type Instant } from '#kernel';
+import { instantOf, type Fold, type Instant } from '#kernel';
 import type { Load } from '#runtime';
 import { personsConcernedBy } from '../proposal-state/measure.ts';
 import { proposalFold, proposalStream, type Proposal } from '../proposal-state/proposal.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { minutesStream, type MinutesEvent } from '../sessions/minutes/minutes.events.ts';
 import { lastPosition } from '../sessions/minutes/minutes.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
 import type { SessionTables } from '../sessions/sessions.queries.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
 import { ballotStream } from '../voting/ballot.events.ts';
 import { lastBallotFold } from '../voting/early-close.ts';
-import { isPresent, presence, presenceStream } from '../voting/presence.ts';
+import { isPresent, ownCheckOut, presence, presenceStream } from '../voting/presence.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { loadVoters } from '../voting/voting.context.ts';
 import { announceBy, announcementOf, findListingTime } from './notice.ts';
@@ -44,6 +45,16 @@ export function loadFirstRound(proposal: string, load: Load) {
   return { first, gone: candidates.filter((one) => !isMemberOrSuspended(load(membership, memberStream(one)))) };
 }
 
+/** Everybody whom the minutes were ever corrected to list. Unticking them there must not shorten a vote either. */
+const everTicked: Fold<MinutesEvent, readonly string[]> = {
+  name: 'ever-ticked',
+  initial: [],
+  evolve(people, { type, data }) {
+    if (type === 'AttendanceCorrected' && data.present) return [...people, data.person];
+    return people;
+  },
+};
+
 /**
  * The ballots of those in the room guard the append. An arrival, or a ballot from outside, in the very instant of the
  * close does not: it is as if it had come just after.
@@ -57,15 +68,15 @@ export async function loadBallotsInRoom(vote: Proposal, load: Load, now: Instant
     present: [...tables.presence.scan({ session })],
     castTimes: [...tables.ballot.scan({ vote: voteKey(proposal, round) })].map(({ castAt }) => castAt),
   }));
-  const inMinutes = await load.closedSet(sessionsView, position, ({ attendee }) => [
-    ...attendee.scan({ session, isListed: true }),
-  ]);
-  const attendees = new Set([...present, ...inMinutes].map(({ person }) => person));
+  const attendees = new Set([...present.map(({ person }) => person), ...load(everTicked, minutesStream(session))]);
   const { voters } = await loadVoters(frozen, load);
   const inRoom = voters
     .filter((voter) => attendees.has(voter))
-    .map((voter) => load(lastBallotFold, ballotStream(proposal, voter)))
-    .map((ballot) => (ballot?.round === round ? ballot : undefined));
+    .flatMap((voter) => {
+      const ballot = load(lastBallotFold, ballotStream(proposal, voter));
+      if (ballot?.round === round) return [ballot];
+      return load(ownCheckOut, presenceStream(session, voter)) ? [] : [undefined];
+    });
   const times = [...castTimes, ...inRoom.flatMap((ballot) => ballot?.castAt ?? [])];
   return { inRoom, lastCastAt: times.reduce((last, time) => (time > last ? time : last), instantOf(0)) };
 }

@@ -1,7 +1,7 @@
 // Routes for deciding in the room.
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
-import { MoveMotion, RunAgain, VoteNow, WithdrawCandidacy } from './room.commands.ts';
+import { MoveMotion, RunAgain, VoteNow, WithdrawCandidacy, WithdrawMotion } from './room.commands.ts';
 
 const OF_THE_MEETING = ['NoSuchSession', 'NoRoomVotes', 'CalledTooLate', 'TimeToVoteOver', 'SessionNotOpen'] as const;
 
@@ -68,6 +68,18 @@ export class RoomController {
     'NotFromTheFloor',
   )
   move(@Command(MoveMotion) command: MoveMotion, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('proposals/:proposal/room-vote/withdrawal')
+  @ForLinkedPersons()
+  @Describes(
+    'Withdraw a motion during its ballot',
+    'For the proposer of a motion from the floor, in the first two minutes of its ballot. No ballot is counted, and ' +
+      'anybody can move the same words again.',
+  )
+  @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'NotOnesOwn', 'NotAFloorMotion', 'TooLateToWithdraw')
+  withdrawMotion(@Command(WithdrawMotion) command: WithdrawMotion, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -9,10 +9,18 @@ import { loadFreezeContext } from '../proposals/proposal.context.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
 import { roomClosingDecider } from './closing.ts';
 import { motionDecider } from './motion.ts';
-import { CloseOnceAllVoted, MoveMotion, RunAgain, VoteNow, WithdrawCandidacy } from './room.commands.ts';
+import {
+  CloseOnceAllVoted,
+  MoveMotion,
+  RunAgain,
+  VoteNow,
+  WithdrawCandidacy,
+  WithdrawMotion,
+} from './room.commands.ts';
 import { loadAnnouncement, loadBallotsInRoom, loadFirstRound, loadIsPresent, loadMeeting } from './room.context.ts';
 import { candidacyDecider, runoffDecider, runoffFold } from './runoff.ts';
 import { voteNowDecider } from './vote-now.ts';
+import { motionWithdrawalDecider } from './withdrawal.ts';
 
 /** Admits a proposal if it needs that, and freezes it for a vote that opens at once. */
 @CommandHandler(VoteNow)
@@ -35,6 +43,15 @@ export class MoveMotionHandler extends DeciderHandler(motionDecider, MoveMotion,
     motion: load(proposalFold, proposalStream(proposal)),
     isPresent: loadIsPresent(session, act.actor, load),
   }),
+}) {}
+
+@CommandHandler(WithdrawMotion)
+export class WithdrawMotionHandler extends DeciderHandler(motionWithdrawalDecider, WithdrawMotion, {
+  stream: ({ proposal }) => proposalStream(proposal),
+  async context({ proposal }, load, _, state) {
+    const session = state.status === 'absent' ? undefined : state.frozen?.room;
+    return { announcement: session === undefined ? undefined : await loadAnnouncement(session, proposal, load) };
+  },
 }) {}
 
 /** Drafts and freezes the second round. The inspection of the first round's roll holds for it too. */

@@ -46,12 +46,14 @@ export const findSecondRound = ({ proposal, runoff }: GovernanceTables, first: s
 /** A vote can also end without a result, if another decision overtakes it before it opens. */
 const UNDER_WAY: readonly ProposalState[] = ['frozen', 'voting', 'polls-closed', 'voting-closed'];
 
+export const isUnderWay = ({ state }: ProposalRow): boolean => UNDER_WAY.includes(state);
+
 /** A meeting's votes, one for each proposal, in the order in which they were called. */
 export const listRoomVotes = ({ sessions, governance }: RoomTables, session: string): ProposalRow[] =>
   (sessions.text.get(session)?.text.items ?? [])
     .flatMap(({ id }) => [governance.proposal.get(id), findSecondRound(governance, id)])
     .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
-    .filter(({ room, state, certificate }) => room === session && (certificate || UNDER_WAY.includes(state)))
+    .filter((row) => row.room === session && (row.certificate || row.state === 'withdrawn' || isUnderWay(row)))
     .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));
 
 /** Those whom the secretary has ticked in the minutes, but who neither checked in nor were ticked off by a steward. */

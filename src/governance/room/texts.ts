@@ -1,5 +1,5 @@
 // Texts for deciding in the room.
-import { message } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { roomEvents } from './event.texts.ts';
 
 export const room = {
@@ -39,7 +39,9 @@ export const room = {
     undecidable: 'For discussion only: it was not announced in time as it now stands.',
     noProposer: 'For discussion only: it was not announced, and its proposer is not present.',
     sealed: 'For discussion only: its ballots would be sealed.',
-    plain: message<{ when: string }>('For discussion: make it a proposal by {when} if the meeting is to decide it.'),
+    plain: sentence<{ link: Link; when: string }>(
+      'For discussion. <link>Make it a proposal</link> by {when} if the meeting is to decide it.',
+    ),
     plainNow: 'For discussion. To decide something, move a motion.',
   },
   ofAll: message<{ needed: number; roll: number }>(
@@ -55,6 +57,24 @@ export const room = {
     consequence:
       'The vote opens at once, for every member on the roll. Nobody can then change the text, or lengthen or shorten the vote.',
     submit: 'Open the vote',
+  },
+  anotherIsOpen: message<{ title: string }>(
+    'The vote on “{title}” is still open. Phones and the screen show that one first, so people may confuse the two.',
+  ),
+  amendmentWaits: 'A suggested change has not been answered yet. If you open the vote, it lapses.',
+  withdraw: {
+    title: 'Withdraw the motion',
+    fields: {},
+    consequence: 'The ballot stops, and no vote is counted. The minutes say so, and anybody can move it again.',
+    submit: 'Yes, withdraw it',
+  },
+  mistyped: 'Mistyped? You have the ballot’s first two minutes.',
+  inPlace: {
+    label: 'Is it for an item on an agenda?',
+    hint: 'The proposal takes that item’s place, so that the meeting can decide it.',
+    choose: 'Choose the item',
+    item: message<{ words: string; meeting: string; day: string }>('{words} ({meeting}, {day})'),
+    submit: 'Admit it in the item’s place',
   },
   onPhones: 'On their phones',
   byHands: 'By a show of hands',
@@ -80,9 +100,7 @@ export const room = {
     undecided: 'Not decided',
     elected: 'The result',
     returned: 'It goes back to discussion, and can be put to the vote again.',
-    unconfirmed: message<{ count: number }>(
-      '{count, plural, =1 {One ballot that a steward entered was} other {{count} ballots that a steward entered were}} not counted, because no second steward confirmed in time.',
-    ),
+    withdrawn: 'Its proposer withdrew it during the ballot. No vote was counted, and anybody can move it again.',
     runoffReturned: 'It goes back to discussion, and now takes an ordinary vote or a later meeting.',
     takesEffect: message<{ when: string; isDisputable: boolean }>(
       'It takes effect {when}{isDisputable, select, true {, unless the vote is disputed} other {}}.',
@@ -93,6 +111,7 @@ export const room = {
     title: 'Move a motion',
     label: 'I move that…',
     act: 'Move it',
+    again: 'Move it again',
     kinds: 'Or start from a kind of proposal',
     atMeeting: message<{ title: string }>('“{title}” is under way, and can decide this at once.'),
     move: 'Move it at the meeting',
@@ -119,6 +138,7 @@ export const room = {
     scan: 'Scan this to vote',
     join: 'Scan this to check in and vote',
     over: 'The meeting is over. Scan this for its minutes.',
+    lost: 'This screen has lost the connection, so it may be out of date. It keeps trying.',
     signIn: 'A member must sign in on this screen for it to show names and turnout.',
   },
   toDecide: message<{ title: string; when: string }>('To be decided at “{title}”, {when}'),

@@ -10,7 +10,7 @@ import {
   type Membership,
 } from '#community';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
-import { isPresent, presence, type Presence, type PresenceEvent } from '../voting/presence.ts';
+import { isPresent, presence, type LeftVote, type Presence, type PresenceEvent } from '../voting/presence.ts';
 import { findActiveSession, type Session, type Sessions } from './session.events.ts';
 import { sessionRejections } from './rejections.ts';
 import { allowsRollCall } from './session.ts';
@@ -44,6 +44,8 @@ interface Context extends Act {
   readonly membership: Membership;
   /** Whether the actor is present by their own check-in. */
   readonly hasCheckedIn?: boolean;
+  /** The open votes in the room that wait for the actor. */
+  readonly leftVotes?: readonly LeftVote[];
 }
 
 export const checkInDecider = decider<PresenceEvent, Presence>()({
@@ -70,10 +72,13 @@ export const checkInDecider = decider<PresenceEvent, Presence>()({
       return accept({ type: 'CheckedIn', data: { session: id, person: actor } });
     },
 
-    CheckOut({ session: id }: CheckOut, state, { sessions, actor }: Context): Decision<PresenceEvent> {
+    CheckOut({ session: id }: CheckOut, state, { sessions, leftVotes = [], actor }: Context): Decision<PresenceEvent> {
       if (!findActiveSession(sessions, id)) return refuse(sessionRejections.NoSuchSession());
       if (!isPresent(state)) return refuse(presenceRejections.NotPresent());
-      return accept({ type: 'CheckedOut', data: { session: id, person: actor } });
+      return accept({
+        type: 'CheckedOut',
+        data: { session: id, person: actor, ...(leftVotes.length > 0 && { leftVotes }) },
+      });
     },
   },
 });

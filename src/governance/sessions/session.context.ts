@@ -1,7 +1,10 @@
 // Loads the state that the decisions in session.handlers.ts need.
 import { admissionsOf, communityView, membership, memberStream, type Admission } from '#community';
+import type { Act } from '#kernel';
 import type { Load } from '#runtime';
+import { hasVoted } from '../protocol-status/awaiting.queries.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import type { LeftVote } from '../voting/presence.ts';
 import {
   CallOffSession,
   CloseSession,
@@ -47,4 +50,19 @@ export async function loadWasAttended({ ended = [] }: Sessions, session: string,
   const last = ended.find((one) => one.session === session);
   if (!last) return false;
   return load.closedSet(protocolStatusView, last.position, ({ presence }) => presence.count({ session }) > 0);
+}
+
+/** The votes that are open in a meeting's room, and in which the actor has no ballot. */
+export async function loadVotesAwaiting(
+  state: Sessions,
+  session: string,
+  load: Load,
+  { actor, now }: Act,
+): Promise<LeftVote[]> {
+  if (!findActiveSession(state, session)?.open) return [];
+  return load.closedSet(protocolStatusView, load.positionAt(now), (tables) =>
+    [...tables.proposal.scan({ state: 'voting' })]
+      .filter((row) => row.room === session && !hasVoted(tables, row, actor))
+      .map(({ key, opensAt }) => ({ proposal: key, inRoomSince: opensAt ?? now })),
+  );
 }

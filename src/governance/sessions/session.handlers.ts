@@ -40,7 +40,13 @@ import {
   WithdrawAgendaItem,
   WithdrawApology,
 } from './session.commands.ts';
-import { droppedProposalIds, loadAdmissions, proposalIdsFor, loadWasAttended } from './session.context.ts';
+import {
+  droppedProposalIds,
+  loadAdmissions,
+  loadVotesAwaiting,
+  proposalIdsFor,
+  loadWasAttended,
+} from './session.context.ts';
 import { findActiveSession, sessions, SESSIONS_STREAM, type Sessions } from './session.events.ts';
 import { sessionDecider } from './session.ts';
 
@@ -118,7 +124,13 @@ const checkInStreams: StreamsOf<typeof checkInDecider> = {
 export class CheckInHandler extends DeciderHandler(checkInDecider, CheckIn, checkInStreams) {}
 
 @CommandHandler(CheckOut)
-export class CheckOutHandler extends DeciderHandler(checkInDecider, CheckOut, checkInStreams) {}
+export class CheckOutHandler extends DeciderHandler(checkInDecider, CheckOut, {
+  ...checkInStreams,
+  async context({ session }, load, act) {
+    const context = loadSessionsAndMembership(load, act);
+    return { ...context, leftVotes: await loadVotesAwaiting(context.sessions, session, load, act) };
+  },
+}) {}
 
 const apologyStreams: StreamsOf<typeof apologyDecider> = {
   stream: ({ session }, { actor }) => apologyStream(session, actor),

@@ -1,6 +1,6 @@
 // Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
 // session, so check-ins do not contend.
-import { describeEvents, ignoreUnknown, type Event, type Fold } from '#kernel';
+import { describeEvents, ignoreUnknown, type Event, type Fold, type Instant } from '#kernel';
 import type { WholeLog } from '#runtime';
 import type { LogReader } from '#event-log';
 
@@ -8,22 +8,38 @@ export const presenceStream = (session: string, person: string): string => `pres
 
 export type PresenceEvent =
   | Event<'CheckedIn', { readonly session: string; readonly person: string }>
-  | Event<'CheckedOut', { readonly session: string; readonly person: string }>
+  | Event<
+      'CheckedOut',
+      {
+        readonly session: string;
+        readonly person: string;
+        /** The meeting’s open votes in which they had no ballot, and which no longer wait for them. */
+        readonly leftVotes?: readonly LeftVote[];
+      }
+    >
   /** Somebody whom a steward had ticked off also checked in themselves. */
   | Event<'PresenceConfirmed', { readonly session: string; readonly person: string }>
   | Event<'MarkedPresent', Marked>
   /** Corrects a mistaken attendance record. The person is left out of the minutes, unlike somebody who checked out. */
   | Event<'MarkedAbsent', Marked>;
 
+export interface LeftVote {
+  readonly proposal: string;
+  /** When the vote opened. */
+  readonly inRoomSince: Instant;
+}
+
 /** `by` is the steward who took attendance. */
 type Marked = { readonly session: string; readonly person: string; readonly by: string };
 
+const routine = { visibility: 'community', routineOf: ({ person }: { readonly person: string }) => person } as const;
+
 export const presenceEvents = describeEvents<PresenceEvent>({
-  CheckedIn: { wire: 'governance.checked-in.v1', visibility: 'community' },
-  CheckedOut: { wire: 'governance.checked-out.v1', visibility: 'community' },
-  PresenceConfirmed: { wire: 'governance.presence-confirmed.v1', visibility: 'community' },
-  MarkedPresent: { wire: 'governance.marked-present.v1', visibility: 'community' },
-  MarkedAbsent: { wire: 'governance.marked-absent.v1', visibility: 'community' },
+  CheckedIn: { wire: 'governance.checked-in.v1', ...routine },
+  CheckedOut: { wire: 'governance.checked-out.v1', ...routine },
+  PresenceConfirmed: { wire: 'governance.presence-confirmed.v1', ...routine },
+  MarkedPresent: { wire: 'governance.marked-present.v1', ...routine },
+  MarkedAbsent: { wire: 'governance.marked-absent.v1', ...routine },
 });
 
 /** The log positions of a person's alternating arrivals and departures. */
@@ -53,6 +69,17 @@ export const ownCheckIn: Fold<PresenceEvent, boolean> = {
   evolve(isCheckedIn, { type }) {
     if (type === 'CheckedOut' || type === 'MarkedPresent' || type === 'MarkedAbsent') return false;
     return type === 'CheckedIn' || type === 'PresenceConfirmed' ? true : ignoreUnknown(isCheckedIn, type);
+  },
+};
+
+/** Whether a person has checked themselves out, and has not been back since. A steward's untick is not that. */
+export const ownCheckOut: Fold<PresenceEvent, boolean> = {
+  name: 'own-check-out',
+  initial: false,
+  evolve(hasLeft, { type }) {
+    if (type === 'CheckedIn' || type === 'MarkedPresent' || type === 'MarkedAbsent') return false;
+    if (type === 'PresenceConfirmed') return hasLeft;
+    return type === 'CheckedOut' ? true : ignoreUnknown(hasLeft, type);
   },
 };
 

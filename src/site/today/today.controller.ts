@@ -4,6 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { renderRoomOnToday, type RoomOnToday } from '#governance/room/pages/lead.tsx';
+import { feedInRoom } from '#governance/room/pages/room.ts';
 import { maySee } from '#kernel';
 import { DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
 import { protocolStatusView } from '#governance';
@@ -26,7 +27,7 @@ import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.t
 import { FeatureTasks } from '../feature-tasks.ts';
 import { Forms } from '#web/forms.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
-import { Pages } from '#web/pages.ts';
+import { Pages, type Shown } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { listComingUp } from './coming-up.ts';
@@ -71,7 +72,8 @@ export class TodayPages {
     const { title } = visit.words.today;
     if (isInside(visit)) {
       const room = await renderRoomOnToday(visit);
-      return this.show(visit, title, await this.forMember(visit, room), room.isLive ? ['time-left'] : []);
+      const inRoom = room.isLive ? { scripts: ['time-left'], follows: feedInRoom(visit) } : {};
+      return this.show(visit, title, await this.forMember(visit, room), inRoom);
     }
     if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
     return this.show(visit, '', await this.forVisitor(visit));
@@ -92,10 +94,10 @@ export class TodayPages {
     return new SeeOther('/', hidingCookie(request, hint));
   }
 
-  private async show(visit: Visit, title: string, main: VNode, scripts: readonly string[] = []): Promise<Html> {
+  private async show(visit: Visit, title: string, main: VNode, options: Partial<Shown> = {}): Promise<Html> {
     // The core, which has the marks, is shown only in the past.
     const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
-    return this.pages.show(visit, { title, marks, main, scripts });
+    return this.pages.show(visit, { title, marks, main, ...options });
   }
 
   private async forMember(visit: Visit, room: RoomOnToday): Promise<VNode> {
@@ -116,7 +118,7 @@ export class TodayPages {
   /** The reader's unconfirmed address, if the service can send a code to it. */
   private async unconfirmed(visit: Visit): Promise<string | undefined> {
     const { person } = visit.viewer;
-    if (person === undefined || this.post.means === 'file') return undefined;
+    if (person === undefined || !visit.sendsEmail) return undefined;
     return readOwnContact(await visit.read(noticesView), visit, person).awaiting?.address;
   }
 

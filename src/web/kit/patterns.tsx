@@ -26,6 +26,10 @@ export function Patterns() {
           <rect width="9" height="9" class="f-marl" />
           <circle cx="4.5" cy="4.5" r="1.6" class="f-ink" />
         </pattern>
+        <pattern id="p-uncounted" width="9" height="9" patternUnits="userSpaceOnUse">
+          <rect width="9" height="9" class="f-shell" />
+          <rect width="9" height="2" y="3" class="f-ink" />
+        </pattern>
       </defs>
     </svg>
   );

@@ -26,6 +26,20 @@ export const room: CastTour = {
       await town.votes(proposal, choice, who);
       await town.passes({ minutes: 15 });
     }
+    const slip = await makes(oren, 'POST /proposals', {
+      title: 'Soap',
+      prose: 'Soap',
+      measure: { kind: 'resolution' },
+    });
+    await does(oren, `POST /proposals/${slip}/submission`);
+    await does(oren, `POST /sessions/${session}/motions`, { proposal: slip });
+    await does(zara, `POST /proposals/${slip}/room-vote`, { session, textRevision: 1 });
+    await town.passes({});
+    await does(zara, `PUT /proposals/${slip}/ballot`, { choice: 'no' });
+    await does(iva, `DELETE /sessions/${session}/presence`);
+    await does(oren, `POST /proposals/${slip}/room-vote/withdrawal`);
+    await does(iva, `PUT /sessions/${session}/presence`);
+
     const motion = await town.admitted('Soup on Fridays');
     await does(iva, `POST /sessions/${session}/motions`, { proposal: motion });
     for (const who of [voters.slice(0, 1), voters]) {

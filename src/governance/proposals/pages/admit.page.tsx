@@ -7,11 +7,15 @@ import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
 import { isReaderAtStake } from './state.ts';
 
-export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suitsEmergency } }: ProposalProps) {
+export function AdmitForm({
+  visit,
+  seen: { row, possible, opensOnAdmission, suitsEmergency, replaceable },
+}: ProposalProps) {
   const { community, now } = visit;
   const { decisions } = visit.words;
   const { calling } = decisions;
   if (!possible.admit || !community) return null;
+  const isMain = !opensOnAdmission && !replaceable.some(({ isLikely }) => isLikely);
   return (
     <PostForm action={`/proposals/${row.key}/admission`} class="yours admit">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
@@ -34,9 +38,7 @@ export function AdmitForm({ visit, seen: { row, possible, opensOnAdmission, suit
         </>
       )}
       <div class="acts">
-        <button class={opensOnAdmission ? 'btn line' : 'btn'}>
-          {opensOnAdmission ? calling.admitOnly : decisions.admit}
-        </button>
+        <button class={isMain ? 'btn' : 'btn line'}>{isMain ? decisions.admit : calling.admitOnly}</button>
         {!isReaderAtStake(visit, row) && (
           <a href={`/proposals/${row.key}/inadmissibility`}>{decisions.forms.decline.submit}</a>
         )}

@@ -16,6 +16,6 @@ export const VoteFigures = ({ visit, standing }: { readonly visit: Visit; readon
         ))}
       </List>
     )}
-    {standing.sentences.length > 0 && <p>{standing.sentences.join(' ')}</p>}
+    {[standing.sentences, standing.sources ?? []].map((some) => some.length > 0 && <p>{some.join(' ')}</p>)}
   </>
 );

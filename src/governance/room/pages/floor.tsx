@@ -1,10 +1,16 @@
 // What a meeting's page says about the room as a whole, and the form for a motion from the floor.
 import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
-import type { Visit } from '#web/visit.ts';
-import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { whyMeetingCannotVote } from '../notice.ts';
 import { listOnlyInMinutes } from '../room.queries.ts';
-import { describeAttendance, describeNotice, isReaderPresent, isSitting, type RoomProps } from './room.ts';
+import {
+  describeAttendance,
+  describeNotice,
+  isReaderPresent,
+  isSitting,
+  titleOfMotion,
+  type RoomProps,
+} from './room.ts';
 
 /** Whether those present are enough, or why the meeting cannot vote. */
 export function RoomStatus(props: RoomProps) {
@@ -20,7 +26,7 @@ export function RoomStatus(props: RoomProps) {
       </p>
     );
   if (obstacle || visit.now < meeting.beginsAt) return null;
-  const unmarked = visit.viewer.member ? listOnlyInMinutes(tables.sessions, tables.governance, meeting.key) : [];
+  const unmarked = visit.actsAs('steward') ? listOnlyInMinutes(tables.sessions, tables.governance, meeting.key) : [];
   const names = visit.say.list(unmarked.map((person) => visit.name(person)));
   return (
     <p class="no-print">
@@ -30,12 +36,12 @@ export function RoomStatus(props: RoomProps) {
   );
 }
 
-function MotionForm({ visit, meeting }: { readonly visit: Visit; readonly meeting: SessionRow }) {
+function MotionForm({ visit, meeting, text }: RoomProps & { readonly text?: string | undefined }) {
   const { motion: words } = visit.words.room;
   return (
     <PostForm action={`/sessions/${meeting.key}/motions`} class="motion">
       <h2>{words.title}</h2>
-      <Field visit={visit} name="text" label={words.label} publicWhen="decision" rows={2} required />
+      <Field visit={visit} name="text" label={words.label} value={text} publicWhen="decision" rows={2} required />
       <div class="acts">
         <button class="btn line">{words.act}</button>
         <a href="/proposals/new">{words.kinds}</a>
@@ -51,13 +57,19 @@ export const MotionOffer = (props: RoomProps) =>
     </section>
   ) : null;
 
-/** Shows a motion that was refused, so that its words are not lost. */
-export const MotionPage = ({ visit, meeting }: RoomProps) => (
-  <div class="slim">
-    <h1>
-      <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>
-    </h1>
-    <ErrorSummary visit={visit} labels={{ text: visit.words.room.motion.label }} />
-    <MotionForm visit={visit} meeting={meeting} />
-  </div>
-);
+const wordsOfMotion = ({ title, prose }: ProposalRow): string =>
+  title === titleOfMotion(prose) ? prose : `${title}\n${prose}`;
+
+/** Shows a motion that was refused, so that its words are not lost, or one that is to be moved `again`. */
+export function MotionPage({ again, ...room }: RoomProps & { readonly again: ProposalRow | undefined }) {
+  const { visit, meeting } = room;
+  return (
+    <div class="slim">
+      <h1>
+        <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>
+      </h1>
+      <ErrorSummary visit={visit} labels={{ text: visit.words.room.motion.label }} />
+      <MotionForm {...room} text={again && wordsOfMotion(again)} />
+    </div>
+  );
+}

@@ -1,5 +1,6 @@
 // What an agenda says about an item: whether the meeting can decide it, who can start the vote, and how that went.
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { describeNextStewards, listNextStewards } from '../../proposals/pages/admitters.ts';
@@ -8,9 +9,10 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
 import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
-import { describeMajorityOfAll, isSitting, type RoomProps } from './room.ts';
+import { describeMajorityOfAll, isSitting, titleOfMotion, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
+import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 
 type Props = RoomProps & { readonly row: ProposalRow };
 
@@ -35,13 +37,15 @@ export const describeStarters = (visit: Visit, row: ProposalRow): string =>
   describeNextStewards(visit, row, visit.words.room.starters).join(' ');
 
 export function VoteNowOffer(props: Props) {
-  const { visit, row } = props;
+  const { visit, tables, meeting, row } = props;
   const { isDecidable, text } = assessItem(props);
+  // Until the deadline, it only says what a steward has yet to do.
+  const isHint = row.state === 'submitted' && visit.now < announceBy(meeting, tables.rules);
   const isDue = isDecidable && isSitting(props) && visit.viewer.member;
   const mayStart = listNextStewards(visit, row).includes(visit.viewer.person ?? '');
   return (
     <>
-      <p class="soft">
+      <p class={isHint ? 'soft no-print' : 'soft'}>
         {text} {isDue && !mayStart && <span class="no-print">{describeStarters(visit, row)}</span>}
       </p>
       {isDue && mayStart && (
@@ -56,24 +60,32 @@ export function VoteNowOffer(props: Props) {
   );
 }
 
-function describePlainItem(props: RoomProps): string | undefined {
-  const { visit, tables, meeting } = props;
-  const { item: words } = visit.words.room;
+function PlainItem({ visit, tables, meeting, words }: RoomProps & { readonly words: string }) {
+  const { plain, plainNow } = visit.words.room.item;
   const deadline = announceBy(meeting, tables.rules);
-  return visit.now < deadline ? words.plain({ when: visit.formatDayAndTime(deadline) }) : words.plainNow;
+  if (visit.now >= deadline) return <p class="soft no-print">{plainNow}</p>;
+  const query = new URLSearchParams({ kind: 'resolution', title: titleOfMotion(words) });
+  const link = linkTo(visit.viewer.member && !visit.isPast ? `/proposals/new?${String(query)}` : undefined);
+  return (
+    <p class="soft no-print">
+      <Phrase of={plain({ link, when: visit.formatDayAndTime(deadline) })} />
+    </p>
+  );
 }
 
 interface ItemProps extends RoomProps {
   /** Undefined for an item that is no proposal. */
   readonly row: ProposalRow | undefined;
+  /** The words of such an item. */
+  readonly words: string | undefined;
   /** The vote at the top of the page, which offers its second round there. */
   readonly leading: ProposalRow | undefined;
 }
 
-export function ItemInRoom({ row, leading, ...room }: ItemProps) {
+export function ItemInRoom({ row, words = '', leading, ...room }: ItemProps) {
   const { visit, tables, meeting } = room;
   const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
-  if (!row) return canVote ? <p class="soft">{describePlainItem(room)}</p> : null;
+  if (!row) return canVote ? <PlainItem {...room} words={words} /> : null;
   const vote = findRoomVote(tables.governance, row);
   const consequence = vote?.room === meeting.key && describeConsequence(visit, vote);
   const second = findSecondRound(tables.governance, row.key);
@@ -91,7 +103,12 @@ export function ItemInRoom({ row, leading, ...room }: ItemProps) {
         </p>
       )}
       {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
-      {row.room === meeting.key && row.key !== leading?.key && <RunoffOffer visit={visit} tables={tables} row={row} />}
+      {row.room === meeting.key &&
+        row.key !== leading?.key && [
+          <RunoffOffer {...room} row={row} />,
+          <WithdrawalOffer {...room} row={row} />,
+          <MoveAgainOffer {...room} row={row} />,
+        ]}
     </>
   );
 }

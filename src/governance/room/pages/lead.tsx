@@ -5,6 +5,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { EnteredBallotsSection } from '../../paper-votes/pages/entering/entering.page.tsx';
+import { dependsOnStewards } from '../../paper-votes/pages/entering/entering.ts';
 import { proposalActionsFor } from '../../proposals/possible.ts';
 import { hasVoted } from '../../protocol-status/awaiting.queries.ts';
 import { isVotingOpen, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
@@ -12,20 +13,25 @@ import { HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
-import { listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
-import { describeRoomTerms, isRoomLive, readRoomTables, type RoomProps } from './room.ts';
+import { isUnderWay, listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
+import { describeRoomTerms, followsTurnout, isRoomLive, readRoomTables, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
-import { Result, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
+import { Result, splitMotion, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
+import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 
-const isUnderWay = ({ certificate }: ProposalRow): boolean => certificate === null;
+/** The log position at which a vote ended. A withdrawal is its proposal's last change. */
+const endOf = ({ pollsClosedAt, since }: ProposalRow): number => pollsClosedAt ?? since;
 
-/** Of several votes under way, the first in which the reader has yet to vote. */
+/** Of several votes under way, one in which the reader has yet to vote: that in the address, or else the first. */
 export function chooseLeadingVote({ visit, tables, meeting }: RoomProps, reader = ''): ProposalRow | undefined {
   const votes = listRoomVotes(tables, meeting.key);
   const underWay = votes.filter(isUnderWay);
-  const awaited = underWay.find((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
-  const lastDecided = votes.toSorted((a, b) => (a.pollsClosedAt ?? 0) - (b.pollsClosedAt ?? 0)).at(-1);
-  return awaited ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? lastDecided : undefined);
+  const awaited = underWay.filter((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
+  const named = awaited.find(({ key }) => key === visit.query['vote']);
+  const lastDecided = votes.toSorted((a, b) => endOf(a) - endOf(b)).at(-1);
+  return (
+    named ?? awaited[0] ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? lastDecided : undefined)
+  );
 }
 
 function OpenVote(props: VoteProps) {
@@ -33,9 +39,15 @@ function OpenVote(props: VoteProps) {
   const { viewer, people, now, words } = visit;
   const admissions = admissionsOf(people, viewer.person ?? '');
   const fixedAt = ballotsFixedAtOf(people, viewer.person);
+  const isSteward = followsTurnout(visit);
+  const isConcerned = isSteward || dependsOnStewards(visit, tables.governance, row, viewer.person ?? '');
   const possible = proposalActionsFor(tables.governance, viewer, row, admissions, now, fixedAt);
   return (
     <>
+      {/* It goes after two minutes. Its wrapper stays, so that an update leaves the ballot alone. */}
+      <div>
+        <WithdrawalOffer {...props} />
+      </div>
       {possible.ballot?.castAt ? (
         <p>
           <b>{words.room.voted}</b> {possible.vote && <a href={`/proposals/${row.key}`}>{words.decisions.change}</a>}
@@ -43,11 +55,9 @@ function OpenVote(props: VoteProps) {
       ) : (
         !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
       )}
-      <Turnout {...props} />
-      {/* It comes and goes with attendance. Its wrapper stays, so that an update leaves the ballot alone. */}
-      <div>
-        <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />
-      </div>
+      <Turnout {...props} isFollowed={isSteward} />
+      {/* So does this one's, which comes and goes with attendance. */}
+      <div>{isConcerned && <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />}</div>
     </>
   );
 }
@@ -72,15 +82,16 @@ export function Stage({ visit, row }: VoteProps) {
 
 export async function renderLeadingVote(props: VoteProps) {
   const { visit, row } = props;
+  const { heading, rest } = splitMotion(visit, row);
   return (
     <section class="in-room no-print" id={`vote-${row.key}`}>
       <Stage {...props} />
-      <h2>
-        <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
+      <h2 class={heading === row.title ? undefined : 'long'}>
+        <a href={visit.to(`/proposals/${row.key}`)}>{heading}</a>
       </h2>
       {isUnderWay(row)
-        ? [<Wording {...props} />, await renderProgress(props)]
-        : [<Result {...props} />, <RunoffOffer {...props} />]}
+        ? [<Wording {...props} prose={rest} />, await renderProgress(props)]
+        : [<Result {...props} />, <RunoffOffer {...props} />, <MoveAgainOffer {...props} />]}
     </section>
   );
 }

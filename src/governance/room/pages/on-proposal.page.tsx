@@ -10,6 +10,7 @@ import { assessItem, VoteNowOffer } from './item.tsx';
 import { findMeetingToMoveAt, readRoomTables, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence, Result, verdictOf } from './vote.tsx';
+import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 
 /** Undefined unless the proposal waits for a meeting that can decide it. */
 export async function findAwaitedMeeting(visit: Visit, row: ProposalRow): Promise<RoomProps | undefined> {
@@ -67,6 +68,8 @@ export async function renderRoomOutcome(visit: Visit, row: ProposalRow) {
         <p>{describeConsequence(visit, vote)}</p>
       )}
       <RunoffOffer {...props} />
+      <WithdrawalOffer {...props} />
+      <MoveAgainOffer {...props} />
       <p class="foot">
         {second && <a href={visit.to(`/proposals/${second.key}`)}>{second.title}</a>}
         <a href={visit.to(`/sessions/${meeting.key}`)}>{meeting.title}</a>

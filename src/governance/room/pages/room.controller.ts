@@ -6,17 +6,17 @@ import { Acting, Command, Commands, ForLinkedPersons, type Html, PublicUrl, SeeO
 import { derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { Forms } from '#web/forms.ts';
-import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
+import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import { requireSession } from '../../sessions/pages/subject.ts';
 import { whyMeetingCannotVoteNow } from '../notice.ts';
 import { roomRejections } from '../rejections.ts';
 import { MoveMotion } from '../room.commands.ts';
 import { MotionPage } from './floor.tsx';
-import { isReaderPresent, readRoomTables, type RoomProps } from './room.ts';
+import { isReaderPresent, readRoomTables, titleOfMotion, type RoomProps } from './room.ts';
 import { ScreenPage } from './screen.page.tsx';
 
 /** Either a motion's words, or a proposal that has been written already. */
@@ -32,8 +32,6 @@ class FilledMotion {
   @IsUUID()
   readonly proposal?: string;
 }
-
-const MAX_TITLE_LENGTH = 190;
 
 async function loadRoom(visit: Visit): Promise<RoomProps> {
   const tables = await readRoomTables(visit);
@@ -54,14 +52,16 @@ export class RoomPages {
     const room = await loadRoom(visit);
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${room.meeting.key}`;
     const main = ScreenPage({ ...room, address });
-    return this.pages.show(visit, { title: room.meeting.title, isBare: true, scripts: ['time-left'], main });
+    const scripts = visit.isPast ? [] : ['time-left', 'screen'];
+    return this.pages.show(visit, { title: room.meeting.title, isBare: true, refreshesItself: true, scripts, main });
   }
 
   @Page('motions')
   async motion(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const room = await loadRoom(visit);
-    if (!visit.refused) return new SeeOther(visit.to(`/sessions/${room.meeting.key}`));
-    return this.pages.show(visit, { title: visit.words.room.motion.title, main: MotionPage(room) });
+    const again = findVisibleProposal(room.tables.governance, visit.viewer, visit.query['again'] ?? '');
+    if (!visit.refused && (!again || visit.isPast)) return new SeeOther(visit.to(`/sessions/${room.meeting.key}`));
+    return this.pages.show(visit, { title: visit.words.room.motion.title, main: MotionPage({ ...room, again }) });
   }
 
   /** Drafts, submits and moves. Each step has its own command id, so a form that is sent again finishes the rest. */
@@ -87,7 +87,7 @@ export class RoomPages {
 
   private async draft(text: string, acting: Acting): Promise<string> {
     const prose = text.trim();
-    const title = shortenToExcerpt(prose, MAX_TITLE_LENGTH);
+    const title = titleOfMotion(prose);
     const command = await toValidatedCommand(DraftProposal, { title, prose, measure: { kind: 'resolution' } });
     return (await this.commands.run(command, acting)).id as string;
   }

@@ -3,15 +3,17 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { eitherOrKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { hasOpenAmendment } from '../../deliberation/amendments.queries.ts';
+import { amendmentsView } from '../../deliberation/amendments.view.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { upcomingSessions } from '../../sessions/sessions.queries.ts';
 import { canDecideByShowOfHands, isOnAgenda } from '../../show-of-hands/pages/hands.ts';
-import { RunAgain, USUAL_MINUTES, VoteNow, WithdrawCandidacy } from '../room.commands.ts';
-import { awaitsVote, findMeetingFor } from '../room.queries.ts';
+import { RunAgain, USUAL_MINUTES, VoteNow, WithdrawCandidacy, WithdrawMotion } from '../room.commands.ts';
+import { awaitsVote, findMeetingFor, listRoomVotes } from '../room.queries.ts';
 import { assessItem, describeStarters } from './item.tsx';
-import { describeAttendance, readRoomTables } from './room.ts';
+import { describeAttendance, readRoomTables, type RoomProps } from './room.ts';
 import { describeRunoff, findRunoff } from './runoff.tsx';
 import { UnableToVote } from './unable.tsx';
 import { Wording } from './vote.tsx';
@@ -31,6 +33,19 @@ const byHandsKind = eitherOrKind(({ room }) => [room.onPhones, room.byHands]);
 /** Stands for the meeting of a proposal that is on no agenda, so that the form is refused. */
 const NO_SESSION = '00000000-0000-0000-0000-000000000000';
 
+function OtherVotesWarning({ visit, tables, meeting }: RoomProps) {
+  const open = listRoomVotes(tables, meeting.key).filter(({ state }) => state === 'voting' || state === 'frozen');
+  return (
+    <>
+      {open.map(({ title }) => (
+        <p class="explanation">
+          <b>{visit.words.room.anotherIsOpen({ title })}</b>
+        </p>
+      ))}
+    </>
+  );
+}
+
 async function loadItem(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const { row } = subject;
@@ -44,6 +59,12 @@ async function loadItem(visit: Visit) {
   const privacy = expectedPrivacyOf(row, tables.rules) === 'open' ? 'open' : 'secret';
   const details = (
     <div class="before-vote">
+      <OtherVotesWarning {...props} />
+      {hasOpenAmendment(await visit.read(amendmentsView), tables.governance, row.key) && (
+        <p class="explanation">
+          <a href={`/proposals/${row.key}#amendments`}>{visit.words.room.amendmentWaits}</a>
+        </p>
+      )}
       <UnableToVote {...props} />
       {renderNewVoters(visit, tables.governance, row, true)}
       <Wording {...props} />
@@ -79,6 +100,7 @@ async function loadFirstRound(visit: Visit) {
   if (!meeting || !runoff) return subject;
   const details = (
     <div class="before-vote">
+      <OtherVotesWarning visit={visit} tables={tables} meeting={meeting} />
       <UnableToVote visit={visit} tables={tables} meeting={meeting} row={row} />
       <p>{describeRunoff({ visit }, runoff)}</p>
     </div>
@@ -100,4 +122,13 @@ const standDownForm = commandForm(WithdrawCandidacy, {
   text: (words) => words.room.standDown,
 });
 
-export const roomForms = [voteNowForm, runAgainForm, standDownForm];
+const withdrawMotionForm = commandForm(WithdrawMotion, {
+  path: 'proposals/:proposal/room-vote/withdrawal',
+  async subject(visit) {
+    const subject = await loadProposalSubject(visit);
+    return subject.row.room === null ? subject : { ...subject, href: `/sessions/${subject.row.room}` };
+  },
+  text: (words) => words.room.withdraw,
+});
+
+export const roomForms = [voteNowForm, withdrawMotionForm, runAgainForm, standDownForm];

@@ -2,6 +2,7 @@
 import { ballotsNeededForQuorum, FOUNDING_RULES, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
 import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { decisionRuleFor } from '../../proposal-state/measure.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
@@ -45,6 +46,11 @@ export function isRoomLive({ visit: { now }, tables, meeting }: RoomProps, leadi
   return leading !== undefined || (isAboutToBegin && !whyMeetingCannotVote(meeting, tables.rules, now));
 }
 
+/** Only stewards follow the turnout on their phones. For a whole hall, that would take a page for every ballot. */
+export const followsTurnout = ({ viewer }: Visit): boolean => viewer.roles.includes('steward');
+
+export const feedInRoom = (visit: Visit) => (followsTurnout(visit) ? undefined : ('quiet' as const));
+
 export const countPresent = ({ sessions }: RoomTables, session: string): number =>
   sessions.attendance.get(session)?.present ?? 0;
 
@@ -79,3 +85,7 @@ export function describeRoomTerms(visit: Visit, row: ProposalRow): string {
   const closing = row.room !== null && row.meeting === null && visit.words.room.closesSooner;
   return [majority, closing].filter(Boolean).join(' ');
 }
+
+const MAX_TITLE_LENGTH = 190;
+
+export const titleOfMotion = (words: string): string => shortenToExcerpt(words, MAX_TITLE_LENGTH);

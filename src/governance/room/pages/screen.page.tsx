@@ -2,19 +2,32 @@
 import { QrCode } from '#web/kit/qr.tsx';
 import { isVotingOpen } from '../../protocol-status/protocol-status.queries.ts';
 import { listAgendaTitles } from '../../sessions/minutes/minutes.queries.ts';
+import { isUnderWay } from '../room.queries.ts';
 import { chooseLeadingVote, Stage } from './lead.tsx';
 import { describeAttendance, describeMajorityOfAll, type RoomProps } from './room.ts';
-import { Result, Turnout, Wording, type VoteProps } from './vote.tsx';
+import { Result, splitMotion, Turnout, Wording, type VoteProps } from './vote.tsx';
 
+/** Above these many characters, a motion's type gets smaller, step by step. */
+const LONG = 120;
+const VERY_LONG = 500;
+
+/** The motion takes what room is left, so that the figures below it are always on the screen. */
 function VoteOnScreen(props: VoteProps) {
   const { visit, row } = props;
+  const { heading, rest } = splitMotion(visit, row);
+  const isOpen = isUnderWay(row);
+  const title = isOpen ? heading : row.title;
+  const length = isOpen ? heading.length + rest.length : title.length;
   return (
     <div class="in-room" id={`vote-${row.key}`}>
       <Stage {...props} />
-      <h2>{row.title}</h2>
-      {row.certificate ? <Result {...props} /> : <Wording {...props} />}
-      {!row.certificate && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}
-      {isVotingOpen(row) && <Turnout {...props} />}
+      <div class={['moved', length > LONG && 'long', length > VERY_LONG && 'very-long'].filter(Boolean).join(' ')}>
+        <h2>{title}</h2>
+        {isOpen && <Wording {...props} prose={rest} />}
+      </div>
+      {!isOpen && <Result {...props} />}
+      {isOpen && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}
+      {isVotingOpen(row) && <Turnout {...props} isFollowed={visit.viewer.member} />}
     </div>
   );
 }
@@ -42,17 +55,22 @@ export function ScreenPage({ address, ...room }: RoomProps & { readonly address:
   const invitation = isAhead ? screen.join : screen.over;
   const caption = row && isVotingOpen(row) ? screen.scan : invitation;
   return (
-    <div class="room-screen" data-live={visit.isPast ? undefined : 'in-place'}>
-      <h1>{meeting.title}</h1>
-      {row ? <VoteOnScreen visit={visit} tables={tables} row={row} /> : <AgendaOnScreen {...room} />}
-      <div class="way-in">
-        <QrCode text={address} label={caption} isLasting />
-        <p>
-          <b>{caption}</b>
-        </p>
-        {isAhead && <p>{describeAttendance(room)}</p>}
-        {isAhead && !visit.viewer.member && <p>{screen.signIn}</p>}
+    <>
+      <p class="lost-service" role="alert" hidden>
+        {screen.lost}
+      </p>
+      <div class="room-screen" data-live={visit.isPast ? undefined : 'in-place'}>
+        <h1>{meeting.title}</h1>
+        {row ? <VoteOnScreen visit={visit} tables={tables} row={row} /> : <AgendaOnScreen {...room} />}
+        <div class="way-in">
+          <QrCode text={address} label={caption} isLasting />
+          <p>
+            <b>{caption}</b>
+          </p>
+          {isAhead && <p>{describeAttendance(room)}</p>}
+          {isAhead && !visit.viewer.member && <p>{screen.signIn}</p>}
+        </div>
       </div>
-    </div>
+    </>
   );
 }

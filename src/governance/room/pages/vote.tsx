@@ -8,14 +8,14 @@ import { earliestEnactment } from '../../counting/enactment-delays.ts';
 import { describeMeasureEffects, writtenProseOf } from '../../proposals/pages/effect.ts';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
-import { describeProposalState, disputableUntil } from '../../proposals/pages/state.ts';
+import { describeProposalState, disputableUntil, explainWait } from '../../proposals/pages/state.ts';
 import { runoffOf } from '../../proposal-state/measure.ts';
-import { currentVoteKey, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '../../voting/early-close.queries.ts';
 import type { RoomTables } from '../room.queries.ts';
 import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
 import { DECIDED_STATES } from '../../proposal-state/machine.ts';
-import { countPresent, describeMajorityOfAll } from './room.ts';
+import { countPresent, describeMajorityOfAll, titleOfMotion } from './room.ts';
 
 export interface VoteProps {
   readonly visit: Visit;
@@ -23,14 +23,27 @@ export interface VoteProps {
   readonly row: ProposalRow;
 }
 
+/** A motion's title is the start of its words, which must not be shown twice. */
+export function splitMotion(visit: Visit, row: ProposalRow): { readonly heading: string; readonly rest: string } {
+  const prose = writtenProseOf(visit, row) ?? '';
+  if (row.title !== titleOfMotion(prose)) return { heading: row.title, rest: prose };
+  // A title that breaks off in mid-sentence is no heading.
+  const [heading = ''] = prose.startsWith(row.title) ? [row.title] : prose.split('\n', 1);
+  return { heading, rest: prose.slice(heading.length).trim() };
+}
+
 /** What is voted on, apart from its title. */
-export function Wording({ visit, tables, row }: VoteProps) {
+export function Wording({
+  visit,
+  tables,
+  row,
+  prose = writtenProseOf(visit, row),
+}: VoteProps & { readonly prose?: string | undefined }) {
   const { measure } = row;
-  const prose = writtenProseOf(visit, row);
   const effects = describeMeasureEffects(visit, measure, tables.governance, row);
   return (
     <div class="wording">
-      {prose !== undefined && <UserText>{prose}</UserText>}
+      {prose && <UserText>{prose}</UserText>}
       {measure.kind === 'change-charter-text' ? (
         <CharterTextChange visit={visit} change={measure} />
       ) : (
@@ -40,14 +53,14 @@ export function Wording({ visit, tables, row }: VoteProps) {
   );
 }
 
-/** How many have voted, but never how. */
-export function Turnout({ visit, tables, row }: VoteProps) {
+/** The time left and, on a page that keeps up with the ballots, how many have voted, but never how. */
+export function Turnout({ visit, tables, row, isFollowed }: VoteProps & { readonly isFollowed: boolean }) {
   const { turnout, timeLeft } = visit.words.room;
   const cast = (row.rollSize ?? 0) - countMissingBallots(tables.governance, row);
   const left = Math.max(0, msOf(row.closesAt ?? visit.now) - msOf(visit.now));
   return (
     <p class="turnout">
-      {visit.viewer.member && <span>{turnout({ cast, present: countPresent(tables, row.room ?? '') })} </span>}
+      {isFollowed && <span>{turnout({ cast, present: countPresent(tables, row.room ?? '') })} </span>}
       <span>
         {timeLeft}:{' '}
         <b role="timer" data-seconds-left={Math.ceil(left / 1_000)}>
@@ -71,6 +84,7 @@ export function verdictOf(visit: Visit, row: ProposalRow): string {
 export function describeConsequence(visit: Visit, row: ProposalRow): string | undefined {
   const { result } = visit.words.room;
   const { state, outcome, contestableUntil, timelockedUntil, aftermath } = row;
+  if (state === 'withdrawn') return result.withdrawn;
   if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
   if (outcome === 'NoQuorum') return runoffOf(row.measure) ? result.runoffReturned : result.returned;
   if (state === 'passed' && runoffOf(row.measure)) return result.withFirstRound;
@@ -83,14 +97,13 @@ export function describeConsequence(visit: Visit, row: ProposalRow): string | un
 
 export function Result({ visit, tables, row }: VoteProps) {
   const standing = describeVoteStanding(visit, tables.governance, row);
-  const consequence = describeConsequence(visit, row);
-  const count = visit.viewer.member ? tables.governance.unconfirmedBallot.count({ vote: currentVoteKey(row) }) : 0;
+  const wait = row.state === 'contestable' && explainWait(visit, row);
+  const consequence = [wait, describeConsequence(visit, row)].filter(Boolean).join(' ');
   // The verdict above says so already.
   const isPlain = row.kind !== 'choose-one' && (row.outcome === 'passed' || row.outcome === 'NotApproved');
   return (
     <>
       {standing && <VoteFigures visit={visit} standing={isPlain ? { ...standing, sentences: [] } : standing} />}
-      {count > 0 && <p>{visit.words.room.result.unconfirmed({ count })}</p>}
       {consequence && <p>{consequence}</p>}
     </>
   );

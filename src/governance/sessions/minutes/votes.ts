@@ -19,6 +19,7 @@ const MINUTED_EVENTS = [
   'ProposalAnnulled',
   'ProposalVetoed',
   'VetoUpheld',
+  'ProposalWithdrawn',
 ] as const;
 
 export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS)[number] }>;
@@ -49,8 +50,9 @@ export interface MinutedVote {
 
 type History = readonly Recorded<ProposalEvent>[];
 
+/** Other withdrawals are left out, because minutes have been approved without them. */
 const isMinuted = (event: Recorded<ProposalEvent>): event is Recorded<MinutedEvent> =>
-  MINUTED_EVENTS.some((type) => type === event.type);
+  event.type === 'ProposalWithdrawn' ? event.data.inRoom === true : MINUTED_EVENTS.some((type) => type === event.type);
 
 const isWording = (event: Recorded<ProposalEvent>) =>
   event.type === 'ProposalDrafted' || event.type === 'ProposalRevised' || event.type === 'ProposalRebased';

@@ -10,6 +10,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
+import { Wording } from '../../room/pages/vote.tsx';
 import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { writtenOf } from '../minutes/minutes.queries.ts';
@@ -187,8 +188,15 @@ function AgendaListItem(props: ItemProps) {
       {item.hasChanged && <span>{sessions.changed}</span>}
       {item.wasRejected && <p>{sessions.rejected}</p>}
       {item.isUnratified && [<p>{sessions.unratified}</p>, <RatifyLink {...props} />]}
+      {item.proposal && seen.row.state === 'convened' && (
+        <div class="on-paper">
+          <Wording {...seen.room} row={item.proposal} />
+        </div>
+      )}
       <ItemShowOfHandsStatus {...props} />
-      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} row={item.proposal} leading={seen.leading} />}
+      {isReadable && !item.isTakenOff && (
+        <ItemInRoom {...seen.room} row={item.proposal} words={item.words} leading={seen.leading} />
+      )}
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>

@@ -1,7 +1,7 @@
 // Serves the list of sessions, each session's page, and its forms.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, listRoleHolders } from '#community';
-import { Acting, Command, ForLinkedPersons, LogReader, notFound, Post, PublicUrl, type Html, SeeOther } from '#http';
+import { Acting, Command, ForLinkedPersons, LogReader, notFound, PublicUrl, type Html, SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
@@ -9,6 +9,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { chooseLeadingVote, renderLeadingVote } from '../../room/pages/lead.tsx';
+import { feedInRoom, isRoomLive } from '../../room/pages/room.ts';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
 import { upcomingSessions, pastSessions } from '../sessions.queries.ts';
@@ -39,7 +40,6 @@ export class SessionPages {
     private readonly forms: Forms,
     private readonly log: LogReader,
     private readonly pages: Pages,
-    private readonly post: Post,
     private readonly site: PublicUrl,
   ) {}
 
@@ -81,12 +81,13 @@ export class SessionPages {
       present: sessions.attendance.get(row.key)?.present ?? 0,
       items: await loadAgendaItems(visit, row, sessions, governance),
       address: `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}`,
-      isPosted: this.post.means !== 'file',
+      isPosted: visit.sendsEmail,
       possible: sessionActionsFor({ sessions, governance, rules }, viewer, row, admissions, now),
     };
     return this.pages.show(visit, {
       title: row.title,
       scripts: [...SHARE_SCRIPTS, ...(rules.roomVotes ? ['time-left'] : [])],
+      follows: isRoomLive(room, leading) ? feedInRoom(visit) : undefined,
       marks: timelineMarksOf(visit, row, this.log),
       main: SessionPage({ visit, seen }),
     });

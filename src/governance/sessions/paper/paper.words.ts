@@ -187,6 +187,9 @@ export const paperWordsIn = translatable('papers', {
     ProposalCertified: message<{ outcome: string; counts: string; roll: number }>(
       'Result: {outcome} ({counts}; {roll} on the roll)',
     ),
+    ProposalWithdrawn: message(
+      'Withdrawn by its proposer during the ballot. No vote was counted, and anybody can move it again',
+    ),
     ProposalEnacted: message('Enacted'),
     EnactmentFailed: message<{ cause: string }>('Passed, but could not be carried out: {cause}'),
     ProposalSuperseded: message('Passed, but another decision had already settled it'),

@@ -114,6 +114,11 @@ function quoteText(
 export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }: Setting): Line[] {
   return vote.entries.flatMap((entry): Line[] => {
     const { what, position } = entry;
+    if (what.type === 'ProposalWithdrawn')
+      return [
+        ...quoteText(voice, vote, heading, { isEarlier: false, isOverride: false }),
+        describeEntry(voice, vote, entry),
+      ];
     if (what.type !== 'ProposalCertified') return [describeEntry(voice, vote, entry)];
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [

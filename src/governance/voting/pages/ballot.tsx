@@ -2,6 +2,7 @@
 // voters can change their ballot.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Swatch } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ignoresDelegations } from '../../delegation/delegation.queries.ts';
 import type { ChooseOne, Option } from '../../proposal-state/measure.ts';
@@ -18,11 +19,6 @@ import { describeRoomTerms } from '../../room/pages/room.ts';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
-const CHOICE_FILLS = {
-  yes: { class: 'f-verdigris' },
-  no: { fill: 'url(#p-no)' },
-  abstain: { fill: 'url(#p-abstain)' },
-} as const;
 /** The code of the "no change" option in a ranking. */
 const STATUS_QUO = 'status-quo';
 
@@ -38,9 +34,7 @@ function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen
     <>
       {CHOICES.map((choice) => (
         <label class="c">
-          <svg aria-hidden="true">
-            <rect width="100%" height="100%" {...CHOICE_FILLS[choice]} />
-          </svg>
+          <Swatch part={choice} />
           <span>{decisions.choice[choice]}</span>
           <input type="radio" name="choice" value={choice} required checked={choice === chosen} />
         </label>

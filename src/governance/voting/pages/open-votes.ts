@@ -2,6 +2,7 @@
 import type { Instant } from '#kernel';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { InterimTally } from '../../delegation/interim-tally.ts';
+import { countUncounted } from '../../proposals/pages/sources.ts';
 import {
   currentVoteKey,
   isElectionVote,
@@ -30,7 +31,7 @@ function standing(tables: GovernanceTables, row: ProposalRow, counted: Counted):
     return { turnout: { roll, cast: marked + abstain } };
   }
   const counts = counted(row);
-  if (counts) return { bar: { ...counts, roll } };
+  if (counts) return { bar: { ...counts, roll, uncounted: countUncounted(tables, row) } };
   // So many delegate that what it comes to is only counted at the close.
   const { yes = 0, no = 0, abstain = 0 } = tables.tally.get(currentVoteKey(row)) ?? {};
   return { turnout: { roll, cast: yes + no + abstain } };

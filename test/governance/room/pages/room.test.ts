@@ -26,7 +26,7 @@ test('an agenda says which items can be decided, and Today names them to every m
   const session = await a.calls([bench, board]);
   await a.town.does(a.rosa, `POST /sessions/${session}/items`, { words: 'The roof' });
   expect(await textOf(rosa, `/sessions/${session}`)).toMatch(
-    /A bench.*This meeting can decide it.*Board.*it must be admitted by.*The roof.*make it a proposal by/s,
+    /A bench.*This meeting can decide it.*Board.*it must be admitted by.*The roof.*Make it a proposal by/s,
   );
   expect(await textOf(await as(a.dina), '/')).toMatch(/To be decided at “Assembly”.* A bench/s);
 
@@ -91,7 +91,7 @@ test('the screen shows turnout but no count, and a returned motion says why, als
       expect(await textOf(reader, path)).toMatch(
         /Not decided.*It lacked the majority of all members.*back to discussion/s,
       );
-  expect(await textOf(rosa, `/sessions/${session}?asOf=${during}`)).toMatch(/The vote is open.*3 members have voted/s);
+  expect(await textOf(zara, `/sessions/${session}?asOf=${during}`)).toMatch(/The vote is open.*3 members have voted/s);
   expect(await textOf(rosa, `/sessions/${session}/minutes`)).toContain('lacked the majority of all members (3 yes');
 });
 
@@ -157,4 +157,15 @@ test('the form names a member without a sign-in, whose ballot can be entered onl
   expect((await a.shown(tea)).state).toBe('voting');
   await a.town.passes({ minutes: 1 });
   expect((await a.shown(tea)).certificate).toMatchObject({ outcome: 'passed', yes: 5, entered: 1 });
+  expect(await textOf(zara, `/sessions/${session}/screen`)).toContain('Stewards entered one vote');
+
+  // Nobody confirms her next ballot. She has voted all the same.
+  const coffee = await a.moves(session, 'Coffee');
+  await a.triesVote(session, coffee);
+  await a.town.does(a.zara, `PUT /proposals/${coffee}/ballot-entries/${edna}`, { choice: 'no' });
+  await a.cast(coffee, ['yes', 'yes', 'yes', 'yes']);
+  await a.town.passes({ minutes: 15 });
+  for (const reader of [rosa, new Browser(a.town.url)])
+    for (const path of [`/sessions/${session}/screen`, `/proposals/${coffee}`])
+      expect(await textOf(reader, path)).toMatch(/Not counted 1 Not voted 4.*no second steward has confirmed it/s);
 });

@@ -1,0 +1,35 @@
+// Offers to withdraw a mistyped motion, and to move a withdrawn one again.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { startingPointPath } from '../../proposals/pages/proposing/starts.tsx';
+import { findAnnouncement } from '../room.queries.ts';
+import { withdrawableUntil } from '../withdrawal.ts';
+import { isReaderPresent, isSitting } from './room.ts';
+import type { VoteProps } from './vote.tsx';
+
+export function WithdrawalOffer({ visit, tables, row }: VoteProps) {
+  const { mistyped, withdraw } = visit.words.room;
+  const isOwnBallot = row.state === 'voting' && row.proposer === visit.viewer.person && !visit.isPast;
+  const meeting = isOwnBallot && row.rule?.ofAllMembers && tables.sessions.session.get(row.room ?? '');
+  if (!meeting || row.opensAt === null || findAnnouncement(tables, meeting, row) !== 'floor') return null;
+  if (visit.now >= withdrawableUntil(row.opensAt)) return null;
+  return (
+    <p>
+      {mistyped} <a href={`/proposals/${row.key}/room-vote/withdrawal`}>{withdraw.title}</a>
+    </p>
+  );
+}
+
+/** A resolution starts from its words. Any other kind of proposal has its own form. */
+export function MoveAgainOffer({ visit, tables, row }: VoteProps) {
+  const meeting = row.state === 'withdrawn' && tables.sessions.session.get(row.room ?? '');
+  if (!meeting || !isSitting({ visit, tables, meeting }) || !isReaderPresent({ visit, tables, meeting })) return null;
+  const href =
+    row.kind === 'resolution' ? `/sessions/${meeting.key}/motions?again=${row.key}` : startingPointPath(row.kind);
+  return (
+    <p class="no-print">
+      <ButtonLink variant="secondary" href={href}>
+        {visit.words.room.motion.again}
+      </ButtonLink>
+    </p>
+  );
+}
