@@ -17,9 +17,12 @@ export class Reader {
   }
 
   static async of(service: Running, data: string, n: number): Promise<Reader> {
-    const token = (await Voters.of(data, n + 1)).token(n);
+    return Reader.signIn(service, await Voters.of(data, n + 1), n);
+  }
+
+  static async signIn(service: Running, voters: Voters, n: number): Promise<Reader> {
     const headers = {
-      authorization: `Bearer ${token}`,
+      authorization: `Bearer ${voters.token(n)}`,
       'idempotency-key': randomUUID(),
       'content-type': 'application/json',
     };

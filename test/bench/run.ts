@@ -14,6 +14,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['dashboard', () => import('./dashboard.bench.ts')],
   ['defence', () => import('./defence.bench.ts')],
   ['downloads', () => import('./downloads.bench.ts')],
+  ['hall', () => import('./hall.bench.ts')],
   ['live', () => import('./live.bench.ts')],
   ['pages', () => import('./pages.bench.ts')],
   ['peers', () => import('./peers.bench.ts')],

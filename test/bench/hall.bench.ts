@@ -1,0 +1,130 @@
+// A full hall votes on a motion from the floor. Every member has a phone on the meeting's page or on Today, and votes
+// within 20 seconds of a two-minute vote. All share one address, under the usual rate limit, and a projector is on.
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { SESSIONS_STREAM, type SessionEvent } from '#governance/sessions/session.events.ts';
+import { instantOf } from '#kernel';
+import { compared, quantile, stated, type Bench, type Emit } from './harness.ts';
+import { idOf, memberOf, seeded, type Chapter } from './history.ts';
+import { filledStore, startProduct, Voters } from './product.ts';
+import { Reader } from './reader.ts';
+import { ScriptedPhone } from './scripted-phone.ts';
+
+const DAY = 86_400_000;
+const SESSION = idOf('session', 0);
+const MEETING = `/sessions/${SESSION}`;
+/** The founders, who come first. */
+const STEWARDS = 3;
+const VOTING_MS = 20_000;
+/** Nobody taps sooner than this after seeing the ballot. */
+const READING_MS = 1_000;
+/** The time from the motion to its vote. */
+const DEBATE_MS = 10_000;
+/** A phone that has not got something by the end of the vote counts with this time. */
+const GIVE_UP_MS = 150_000;
+const ARRIVING_AT_ONCE = 8;
+
+function callMeeting(): Chapter {
+  const [by, now] = [memberOf(0), Date.now()];
+  const times = { beginsAt: instantOf(now), endsAt: instantOf(now + DAY / 2) };
+  const agenda = ['Welcome', 'The accounts', 'The roof'].map((words) => ({ words, id: randomUUID() }));
+  const data = { session: SESSION, kind: 'ordinary', by, title: 'Assembly', place: 'Hall', ...times, agenda } as const;
+  const events: SessionEvent[] = [{ type: 'SessionConvened', data }];
+  return { stream: SESSIONS_STREAM, before: 0, actor: by, events, at: now - 4 * DAY };
+}
+
+async function openHall(members: number, runsScripts: boolean) {
+  const size = { members, open: 0, events: 0, rules: { roomVotes: true }, foundedAt: Date.now() - 5 * DAY } as const;
+  const data = await filledStore(size, [callMeeting()]);
+  const voters = await Voters.of(data, members);
+  const service = await startProduct(data, { isRateLimited: true });
+  const signIn = async (n: number) =>
+    new ScriptedPhone(service.port, (await Reader.signIn(service, voters, n)).cookie, runsScripts);
+  const chair = await signIn(0);
+  await chair.open(MEETING);
+  await chair.submit(`${MEETING}/opening`);
+  const projector = await signIn(0);
+  await projector.open(`${MEETING}/screen`);
+  const phones = [chair];
+  let next = 1;
+  async function letIn(): Promise<void> {
+    for (let n = next++; n < members; n = next++) {
+      const phone = (phones[n] = await signIn(n));
+      await phone.open(MEETING);
+      await phone.submit(`${MEETING}/presence`);
+      if (n % 2 === 0) await phone.open('/');
+    }
+  }
+  await Promise.all(Array.from({ length: ARRIVING_AT_ONCE }, letIn));
+  async function close(): Promise<void> {
+    for (const phone of [...phones, projector]) phone.close();
+    await service.stop();
+  }
+  return { phones, chair, projector, close };
+}
+
+const countRefreshes = (phones: readonly ScriptedPhone[]): number =>
+  phones.slice(STEWARDS).reduce((sum, { refreshes }) => sum + refreshes, 0);
+
+const orGiveUp = (time: Promise<number>): Promise<number> =>
+  Promise.race([time, sleep(GIVE_UP_MS, undefined, { ref: false }).then(() => performance.now())]);
+
+/** Without scripts, the phones are handed the ballot before the clock starts. That is the floor. */
+async function holdVote(members: number, runsScripts: boolean) {
+  const { phones, chair, projector, close } = await openHall(members, runsScripts);
+  const forCheckIns = countRefreshes(phones);
+  const mover = phones[1] as ScriptedPhone;
+  await mover.submit(`${MEETING}/motions`, { text: 'We spend 50 euros on a second scale for the gate.' });
+  const at = /href="(\/proposals\/[\da-f-]{36})"/.exec(mover.html)?.[1] ?? '';
+  await sleep(DEBATE_MS);
+  await chair.open(`${at}/room-vote`);
+  const opened = performance.now();
+  await chair.submit(`${at}/room-vote`, { minutes: '2' });
+  if (!runsScripts) for (const phone of phones) await phone.open(MEETING);
+  const began = runsScripts ? opened : performance.now();
+  const before = countRefreshes(phones);
+  const random = seeded(members);
+  const votes = await Promise.all(
+    phones.map(async (phone) => {
+      const plannedAt = began + random() * VOTING_MS;
+      const arrivedAt = await orGiveUp(phone.shows(`action="${at}/ballot"`));
+      await sleep(Math.max(plannedAt - performance.now(), READING_MS));
+      const tappedAt = performance.now();
+      const next = phone.submit(`${at}/ballot`, { choice: 'yes' }).then(
+        () => performance.now(),
+        () => tappedAt + GIVE_UP_MS,
+      );
+      return { arrival: (arrivedAt - opened) / 1_000, wait: ((await orGiveUp(next)) - tappedAt) / 1_000 };
+    }),
+  );
+  const pagesEach = (countRefreshes(phones) - before) / (members - STEWARDS);
+  if (runsScripts) await orGiveUp(projector.shows('Carried'));
+  const counted = Number(/Yes<\/dt><dd>([\d,]+)/.exec(projector.html)?.[1]?.replace(',', '') ?? 0);
+  await close();
+  const waits = votes.map(({ wait }) => wait);
+  return { counted, forCheckIns, pagesEach, waits, slowestArrival: Math.max(...votes.map(({ arrival }) => arrival)) };
+}
+
+async function measure(members: number, emit: Emit): Promise<void> {
+  const floor = await holdVote(members, false);
+  const { counted, forCheckIns, pagesEach, waits, slowestArrival } = await holdVote(members, true);
+  const name = `hall/${members}`;
+  const most = (limit: number) => (members <= 500 ? (['at most', limit] as const) : undefined);
+  const p99 = quantile(waits, 0.99);
+  const against = { ours: [p99], theirs: [quantile(floor.waits, 0.99)], against: 'phones that never refresh' };
+  emit(stated(`${name}/counted`, 'ballots', counted, 1, ['at least', members]), `${members} phones: counted`);
+  emit(stated(`${name}/arrival`, 's', slowestArrival, members, most(10)), '  The last phone has the ballot after');
+  emit(stated(`${name}/next-page-p99`, 's', p99, members, most(2)), '  99 of 100 see their next page within');
+  emit(compared({ name: `${name}/floor`, unit: 's', ...against }), '  The same, against phones that never refresh');
+  emit(stated(`${name}/next-page-p50`, 's', quantile(waits, 0.5), members));
+  emit(stated(`${name}/pages`, 'pages', pagesEach, members), '  Refreshes of a member’s phone during the vote');
+  emit(stated(`${name}/check-ins`, 'pages', forCheckIns, members, ['at most', 0]), '  Refreshes for all check-ins');
+}
+
+export const bench: Bench = {
+  name: 'hall',
+  parts: ['500', '2000'],
+  async run({ quick, parts }, emit) {
+    for (const members of quick ? [100] : parts.map(Number)) await measure(members, emit);
+  },
+};
