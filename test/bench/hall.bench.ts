@@ -18,8 +18,8 @@ const STEWARDS = 3;
 const VOTING_MS = 20_000;
 /** Nobody taps sooner than this after seeing the ballot. */
 const READING_MS = 1_000;
-/** The time from the motion to its vote. */
-const DEBATE_MS = 10_000;
+/** The time from the motion to its vote. It is so short that phones are still fetching the new agenda, or pausing. */
+const DEBATE_MS = 3_000;
 /** A phone that has not got something by the end of the vote counts with this time. */
 const GIVE_UP_MS = 150_000;
 const ARRIVING_AT_ONCE = 8;
@@ -106,16 +106,20 @@ async function holdVote(members: number, runsScripts: boolean) {
 }
 
 async function measure(members: number, emit: Emit): Promise<void> {
-  const floor = await holdVote(members, false);
+  const isTarget = members <= 500;
+  const floor = isTarget && (await holdVote(members, false));
   const { counted, forCheckIns, pagesEach, waits, slowestArrival } = await holdVote(members, true);
   const name = `hall/${members}`;
-  const most = (limit: number) => (members <= 500 ? (['at most', limit] as const) : undefined);
+  const most = (limit: number) => (isTarget ? (['at most', limit] as const) : undefined);
   const p99 = quantile(waits, 0.99);
-  const against = { ours: [p99], theirs: [quantile(floor.waits, 0.99)], against: 'phones that never refresh' };
   emit(stated(`${name}/counted`, 'ballots', counted, 1, ['at least', members]), `${members} phones: counted`);
   emit(stated(`${name}/arrival`, 's', slowestArrival, members, most(10)), '  The last phone has the ballot after');
   emit(stated(`${name}/next-page-p99`, 's', p99, members, most(2)), '  99 of 100 see their next page within');
-  emit(compared({ name: `${name}/floor`, unit: 's', ...against }), '  The same, against phones that never refresh');
+  // In a larger hall the ballots reach the phones so late that they are cast at another pace than the floor's.
+  if (floor) {
+    const against = { ours: [p99], theirs: [quantile(floor.waits, 0.99)], against: 'phones that never refresh' };
+    emit(compared({ name: `${name}/floor`, unit: 's', ...against }), '  The same, against phones that never refresh');
+  }
   emit(stated(`${name}/next-page-p50`, 's', quantile(waits, 0.5), members));
   emit(stated(`${name}/pages`, 'pages', pagesEach, members), '  Refreshes of a member’s phone during the vote');
   emit(stated(`${name}/check-ins`, 'pages', forCheckIns, members, ['at most', 0]), '  Refreshes for all check-ins');

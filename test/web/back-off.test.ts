@@ -4,7 +4,7 @@ import { backOff } from '#web/browser/back-off.ts';
 
 test.each([
   ['a quick answer', { tookMs: 50 }, 5_000],
-  ['a slow answer', { tookMs: 6_000 }, 12_000],
+  ['a slow answer', { tookMs: 12_000 }, 12_000],
   ['two failures', { failures: 2 }, 20_000],
   ['a long outage', { failures: 2_000 }, 30_000],
 ])('after %s, it waits between half and all of its pause', (_, last, pause) => {

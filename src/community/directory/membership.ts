@@ -68,12 +68,21 @@ export type MembershipEvent =
 
 export const membershipEvents = describeEvents<MembershipEvent>({
   ...standingEvents,
-  MembershipApplied: { wire: 'community.membership-applied.v1', visibility: ({ person }) => ['community', { person }] },
+  MembershipApplied: {
+    wire: 'community.membership-applied.v1',
+    visibility: ({ person }) => ['community', { person }],
+    routineOf: ({ person }) => person,
+  },
   AdmissionSupported: {
     wire: 'community.admission-supported.v1',
+    routineOf: ({ person }) => person,
     visibility: ({ person }) => ['community', { person }],
   },
-  MemberAdmitted: { wire: 'community.member-admitted.v1', visibility: ({ person }) => ['community', { person }] },
+  MemberAdmitted: {
+    wire: 'community.member-admitted.v1',
+    visibility: ({ person }) => ['community', { person }],
+    routineOf: ({ person }) => person,
+  },
   MemberReadmitted: {
     wire: 'community.member-readmitted.v1',
     visibility: 'community',

@@ -51,7 +51,11 @@ export type PersonEvent =
 
 export const personEvents = describeEvents<PersonEvent>({
   ...relinkingEvents,
-  PersonLinked: { wire: 'community.person-linked.v1', visibility: ({ person }) => ['community', { person }] },
+  PersonLinked: {
+    wire: 'community.person-linked.v1',
+    visibility: ({ person }) => ['community', { person }],
+    routineOf: ({ person }) => person,
+  },
   NameCorrected: { wire: 'community.name-corrected.v1', visibility: ({ person }) => ['community', { person }] },
   TokenMinted: { wire: 'community.token-minted.v1', visibility: ({ person }) => [{ person }] },
   TokensEnded: { wire: 'community.tokens-ended.v1', visibility: ({ person }) => [{ person }] },

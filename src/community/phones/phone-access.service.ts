@@ -124,7 +124,7 @@ export class SharedPhoneAccess implements PhoneAccess {
     return this.limitToUnlock(identity, active, cookie);
   }
 
-  /** Every unlock does this for everybody on the phone, so that those who only come to the yearly assembly stay on it. */
+  /** Every unlock does this for everybody on the phone, so that those who seldom use it stay on it. */
   private async renewIfDue({ signedInAs, signIn }: Sharer): Promise<void> {
     const identity = this.browsers.identityOf({ person: signedInAs, signIn });
     if (identity?.isDue) await this.renewals.renew(signedInAs, signIn, identity.expiresAt);

@@ -47,6 +47,8 @@ export type ProposalEvent =
         readonly renews?: string;
         /** For a copy made to correct a text, the proposal whose vote was taken back. */
         readonly corrects?: string;
+        /** Id of the agenda item that it was written for. */
+        readonly forItem?: string;
       }
     >
   /**

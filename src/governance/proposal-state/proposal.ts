@@ -217,7 +217,7 @@ const ACTIVITY_EVENTS: ReadonlySet<ProposalEvent['type']> = new Set([
 function evolve(state: Proposal, event: Recorded<ProposalEvent>): Proposal {
   const nextStates = nextStatesFor(state.status, event.type);
   if (event.type === 'ProposalDrafted') {
-    const { proposal, proposer, writtenAgainst, renews: _, corrects: __, ...text } = event.data;
+    const { proposal, proposer, writtenAgainst, renews: _, corrects: __, forItem: ___, ...text } = event.data;
     return state.status === 'absent'
       ? {
           status: 'draft',

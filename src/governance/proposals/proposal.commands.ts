@@ -130,7 +130,14 @@ class WrittenText extends StatedText {
   readonly writtenAgainst?: number;
 }
 
-export class DraftProposal extends WrittenText {}
+export class DraftProposal extends WrittenText {
+  @Doc(
+    'Id of the agenda item that it is written for. The page offers the admitting steward to put it in that item’s place.',
+  )
+  @Optional()
+  @IsUUID()
+  readonly forItem?: string;
+}
 
 /** Replaces the text before the freeze. */
 export class ReviseProposal extends WrittenText {

@@ -79,7 +79,7 @@ function decideDraft(command: DraftProposal, state: Proposal, context: Context):
   if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
   if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
   const text = toProposedText(command);
-  const { writtenAgainst } = command;
+  const { writtenAgainst, forItem } = command;
   const fault =
     checkBaseRevision(text, writtenAgainst, charter) ??
     checkProposedText(text, charter, context) ??
@@ -87,7 +87,13 @@ function decideDraft(command: DraftProposal, state: Proposal, context: Context):
   if (fault) return refuse(fault);
   return accept({
     type: 'ProposalDrafted',
-    data: { proposal: newId(), proposer: actor, writtenAgainst: writtenAgainst ?? charter.revision, ...text },
+    data: {
+      proposal: newId(),
+      proposer: actor,
+      writtenAgainst: writtenAgainst ?? charter.revision,
+      ...(forItem && { forItem }),
+      ...text,
+    },
   });
 }
 

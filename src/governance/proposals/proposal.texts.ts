@@ -19,16 +19,16 @@ export const proposal = {
       'The text is final. A show of hands decides it at the meeting that begins {when}.',
     ),
     narrow: message<{ count: number }>(
-      '{count, plural, =1 {One ballot} other {As few as # ballots}} could have changed the result, so there is a waiting period.',
+      '{count, plural, =1 {One ballot} other {As few as # ballots}} might have changed the result, so there is a waiting period.',
     ),
     justMajorityOfAll: message<{ yes: number; needed: number; roll: number }>(
       'It needed {needed, number} yes votes, the majority of all {roll, number} members, and got {yes, number}.',
     ),
     justQuorum: 'Only just enough members voted.',
-    byDelegates: 'A delegate’s ballot stands for several votes.',
+    byDelegates: 'Delegates cast several votes each.',
     tellers: 'Only the tellers vouch for a show of hands, so even a clear result waits before it takes effect.',
     attested:
-      'Only those who ran the vote vouch for some of its votes, such as those on paper. These could have changed the result, so it waits before it takes effect.',
+      'Only those who ran the vote vouch for some of its votes, such as entered ballots or papers. With a few other ballots, these might have changed the result, so there is a waiting period.',
     contest: 'The charter requires a waiting period, in case somebody disputes the vote.',
     disputable: message<{ until: string }>('The vote can be disputed until {until}.'),
     disputed: 'The vote is disputed, and the judges have yet to rule.',

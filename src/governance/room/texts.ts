@@ -19,6 +19,7 @@ export const room = {
   present: message<{ count: number; members: number }>(
     '{count} of {members, plural, =1 {1 member} other {{members} members}} {count, plural, =1 {is} other {are}} present.',
   ),
+  countedAt: message<{ time: string }>('(Counted at {time}.)'),
   onlyInMinutes: message<{ names: string }>(
     'Only the minutes list {names}. To be counted here, they check in, or a steward ticks them off.',
   ),
@@ -59,7 +60,7 @@ export const room = {
     submit: 'Open the vote',
   },
   anotherIsOpen: message<{ title: string }>(
-    'The vote on “{title}” is still open. Phones and the screen show that one first, so people may confuse the two.',
+    'The vote on “{title}” is still open. If both run at once, people may vote on the wrong one.',
   ),
   amendmentWaits: 'A suggested change has not been answered yet. If you open the vote, it lapses.',
   withdraw: {
@@ -68,7 +69,7 @@ export const room = {
     consequence: 'The ballot stops, and no vote is counted. The minutes say so, and anybody can move it again.',
     submit: 'Yes, withdraw it',
   },
-  mistyped: 'Mistyped? You have the ballot’s first two minutes.',
+  mistyped: 'Mistyped? Time left to withdraw it',
   inPlace: {
     label: 'Is it for an item on an agenda?',
     hint: 'The proposal takes that item’s place, so that the meeting can decide it.',
@@ -78,7 +79,8 @@ export const room = {
   },
   onPhones: 'On their phones',
   byHands: 'By a show of hands',
-  minutesHint: 'From 2 to 60. A vote on phones closes sooner once everybody present has voted.',
+  minutesHint:
+    'From 2 to 60. A vote on phones closes sooner once everybody present has voted. It also waits for anybody who was unticked.',
   privacy: { open: 'Members can see each ballot that is cast on a phone.', secret: 'The ballot is secret.' },
   unable: {
     noSignIn: message<{ names: string }>('{names} cannot vote without a sign-in.'),
@@ -139,6 +141,7 @@ export const room = {
     join: 'Scan this to check in and vote',
     over: 'The meeting is over. Scan this for its minutes.',
     lost: 'This screen has lost the connection, so it may be out of date. It keeps trying.',
+    readOn: 'Read the whole text on your phone.',
     signIn: 'A member must sign in on this screen for it to show names and turnout.',
   },
   toDecide: message<{ title: string; when: string }>('To be decided at “{title}”, {when}'),

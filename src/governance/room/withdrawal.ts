@@ -12,7 +12,7 @@ import type { WithdrawMotion } from './room.commands.ts';
 export const withdrawableUntil = (opensAt: Instant): Instant => after(opensAt, SHORTEST_VOTE);
 
 interface Context extends Act {
-  /** Undefined if the motion has been taken off the agenda. */
+  /** Undefined unless the proposal is on the agenda of the meeting that votes on it. */
   readonly announcement: Announcement | undefined;
 }
 
@@ -21,10 +21,10 @@ export const motionWithdrawalDecider = decider<ProposalEvent, Proposal>()({
   decide: {
     WithdrawMotion(_: WithdrawMotion, state, { announcement, actor, now }: Context): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'voting', (vote) => {
-        const { room, rule, opensAt } = frozenTermsOf(vote);
+        const { rule, opensAt } = frozenTermsOf(vote);
         if (vote.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
         if (vote.takenOver) return refuse(proposalRejections.NotOnesOwn());
-        const isFromTheFloor = room !== undefined && rule.ofAllMembers && announcement !== 'amended';
+        const isFromTheFloor = rule.ofAllMembers && announcement === 'floor';
         if (!isFromTheFloor) return refuse(roomRejections.NotAFloorMotion());
         if (now >= withdrawableUntil(opensAt)) return refuse(roomRejections.TooLateToWithdraw());
         return accept({ type: 'ProposalWithdrawn', data: { proposal: vote.proposal, admitted: true, inRoom: true } });

@@ -92,7 +92,7 @@ export type EntryEvent = Event<
 >;
 
 export const entryEvents = describeEvents<EntryEvent>({
-  BallotEntered: { wire: 'governance.ballot-entered.v1', visibility: 'community' },
+  BallotEntered: { wire: 'governance.ballot-entered.v1', visibility: 'community', routineOf: ({ voter }) => voter },
 });
 
 export type UnconfirmedBallot = EntryEvent['data'] | null;

@@ -7,7 +7,7 @@ const LONGEST_PAUSE_MS = 30_000;
  * so that a hall's phones do not all ask at the same moment.
  */
 export function backOff(usualMs: number, { tookMs = 0, failures = 0 } = {}): number {
-  return Math.min(LONGEST_PAUSE_MS, Math.max(usualMs * 2 ** failures, 2 * tookMs)) * (1 - Math.random() / 2);
+  return Math.min(LONGEST_PAUSE_MS, Math.max(usualMs * 2 ** failures, tookMs)) * (1 - Math.random() / 2);
 }
 
 /** For a page that reloads itself. Call it as the script starts, which tells how long the page took to arrive. */

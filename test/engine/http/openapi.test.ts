@@ -99,6 +99,7 @@ describe('the document', () => {
     ]);
     expect(named(of('get', '/feed'))).toEqual([
       'query positions',
+      'query quiet',
       'query after',
       'query types',
       'header Last-Event-ID',

@@ -57,8 +57,8 @@ class FollowFilter extends FeedFilter {
   readonly positions?: boolean;
 
   @Doc(
-    'Set this to receive only log positions, and only after an event that you may see. Other people’s ballots and ' +
-      'check-ins do not count. A full hall’s phones follow this, from the position of their page.',
+    'Set this to receive only log positions, and only after an event that you may see. Other people’s ballots, ' +
+      'check-ins and joining do not count. A full hall’s phones follow this, from the position of their page.',
   )
   @Optional()
   @Transform(parseTrue)

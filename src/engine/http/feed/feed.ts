@@ -20,7 +20,7 @@ export interface FeedEntry {
   readonly position: number;
   readonly type: string;
   readonly audience: readonly Audience[];
-  /** Whose ballot or check-in it is, if it is one. */
+  /** Whose ballot, check-in or joining it is, if it is one. */
   readonly routineOf: string | undefined;
   /** The published event as one line of JSON. */
   readonly json: string;

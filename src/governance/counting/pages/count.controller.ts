@@ -1,7 +1,7 @@
 // The page for checking a closed vote. Everybody can read how it was counted, and members also get a recount from the
 // log.
 import { Controller } from '@nestjs/common';
-import { Inquiries, notFound, Secrets, type Html } from '#http';
+import { Inquiries, notFound, SeeOther, Secrets, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -22,11 +22,12 @@ export class CountPages {
   ) {}
 
   @Page('')
-  async count(@Visiting() visit: Visit): Promise<Html> {
+  async count(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, position } = visit;
     const { proposal = '' } = visit.params;
     const tables = await visit.read(protocolStatusView);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    if (row.state === 'withdrawn') return new SeeOther(visit.to(`/proposals/${proposal}`));
     const certificate = row.certificate ?? undefined;
     const counted =
       certificate && viewer.member && viewer.person !== undefined

@@ -15,7 +15,7 @@ export function AdmitForm({
   const { decisions } = visit.words;
   const { calling } = decisions;
   if (!possible.admit || !community) return null;
-  const isMain = !opensOnAdmission && !replaceable.some(({ isLikely }) => isLikely);
+  const isMain = !opensOnAdmission && !replaceable.some(({ isMeant }) => isMeant);
   return (
     <PostForm action={`/proposals/${row.key}/admission`} class="yours admit">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />

@@ -17,8 +17,9 @@ const countUnconfirmed = (tables: GovernanceTables, row: ProposalRow): number =>
 /** Until the result, no paper is counted. */
 function countPapers({ onPaper }: GovernanceTables, row: ProposalRow) {
   if (!row.certificate) return { marked: onPaper.count({ vote: currentVoteKey(row) }), counted: 0 };
-  const { marked = 0, papers = 0 } = row.certificate.paper ?? {};
-  return { marked, counted: Math.min(marked, papers) };
+  const { marked = 0, invalid = 0, differences = [] } = row.certificate.paper ?? {};
+  const missing = differences.reduce((sum, station) => sum + Math.max(0, station.marked - station.papers), 0);
+  return { marked, counted: Math.max(0, marked - invalid - missing) };
 }
 
 /** How many people on the roll have voted, but are in none of the figures. */

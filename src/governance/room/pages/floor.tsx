@@ -6,6 +6,7 @@ import { listOnlyInMinutes } from '../room.queries.ts';
 import {
   describeAttendance,
   describeNotice,
+  followsTurnout,
   isReaderPresent,
   isSitting,
   titleOfMotion,
@@ -30,7 +31,8 @@ export function RoomStatus(props: RoomProps) {
   const names = visit.say.list(unmarked.map((person) => visit.name(person)));
   return (
     <p class="no-print">
-      {describeAttendance(props)} {names && <b>{words.onlyInMinutes({ names })}</b>}{' '}
+      {describeAttendance(props)} {!followsTurnout(visit) && words.countedAt({ time: visit.say.time(visit.now) })}{' '}
+      {names && <b>{words.onlyInMinutes({ names })}</b>}{' '}
       <a href={visit.to(`/sessions/${meeting.key}/screen`)}>{words.screen.link}</a>
     </p>
   );

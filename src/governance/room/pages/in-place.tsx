@@ -1,7 +1,8 @@
 // Lets the steward who admits a proposal put it on an agenda, in the place of the item that it was written for.
-import { toValidatedCommand } from '#http';
+import { toValidatedCommand, type LogReader } from '#http';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { proposalStream } from '../../proposal-state/proposal.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { itemIdOf } from '../../sessions/agenda.ts';
 import { sessionRejections } from '../../sessions/rejections.ts';
@@ -14,15 +15,17 @@ export interface ReplaceableItem {
   /** The ids of its meeting and of itself, with a slash between them. */
   readonly key: string;
   readonly label: string;
-  /** Whether the proposal's title still has the item's words. */
-  readonly isLikely: boolean;
+  /** Whether the proposal was written from this item's link. */
+  readonly isMeant: boolean;
 }
 
 /** The plain items of the meetings for which a proposal can still be announced. None if it is on an agenda already. */
-export async function listReplaceableItems(visit: Visit, row: ProposalRow): Promise<ReplaceableItem[]> {
+export async function listReplaceableItems(visit: Visit, row: ProposalRow, log: LogReader): Promise<ReplaceableItem[]> {
   const tables = await readRoomTables(visit);
   if (findMeetingFor(tables, row.key, visit.now)) return [];
   const meetings = listVotingMeetings(tables, visit.now).filter((one) => visit.now < announceBy(one, tables.rules));
+  const [drafted] = log.readStream(proposalStream(row.key), { limit: 1 });
+  const { forItem } = (drafted?.data ?? {}) as { readonly forItem?: string };
   return meetings.flatMap(({ key, title: meeting, beginsAt, agenda }) =>
     agenda
       .filter((item) => 'words' in item)
@@ -33,7 +36,7 @@ export async function listReplaceableItems(visit: Visit, row: ProposalRow): Prom
           meeting,
           day: visit.say.day(beginsAt),
         }),
-        isLikely: row.title.toLowerCase().includes(titleOfMotion(item.words).toLowerCase()),
+        isMeant: itemIdOf(item) === forItem,
       })),
   );
 }
@@ -47,13 +50,13 @@ interface Props {
 export function AdmitInPlaceForm({ visit, row, items }: Props) {
   if (items.length === 0) return null;
   const { label, hint, choose, submit } = visit.words.room.inPlace;
-  const likely = items.find(({ isLikely }) => isLikely);
+  const meant = items.find(({ isMeant }) => isMeant);
   const options = [['', choose] as const, ...items.map((item) => [item.key, item.label] as const)];
   return (
     <PostForm action={`/proposals/${row.key}/admission`} class="yours in-place">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
-      <Select visit={visit} name="item" label={label} hint={hint} options={options} value={likely?.key} required />
-      <button class={likely ? 'btn' : 'btn line'}>{submit}</button>
+      <Select visit={visit} name="item" label={label} hint={hint} options={options} value={meant?.key} required />
+      <button class={meant ? 'btn' : 'btn line'}>{submit}</button>
     </PostForm>
   );
 }

@@ -6,13 +6,14 @@ import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { describeNextStewards, listNextStewards } from '../../proposals/pages/admitters.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
 import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
 import { describeMajorityOfAll, isSitting, titleOfMotion, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
-import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
+import { WithdrawalOffer } from './withdrawal.tsx';
 
 type Props = RoomProps & { readonly row: ProposalRow };
 
@@ -60,11 +61,11 @@ export function VoteNowOffer(props: Props) {
   );
 }
 
-function PlainItem({ visit, tables, meeting, words }: RoomProps & { readonly words: string }) {
+function PlainItem({ visit, tables, meeting, item }: RoomProps & Pick<ItemProps, 'item'>) {
   const { plain, plainNow } = visit.words.room.item;
   const deadline = announceBy(meeting, tables.rules);
   if (visit.now >= deadline) return <p class="soft no-print">{plainNow}</p>;
-  const query = new URLSearchParams({ kind: 'resolution', title: titleOfMotion(words) });
+  const query = new URLSearchParams({ kind: 'resolution', title: titleOfMotion(item.words ?? ''), forItem: item.id });
   const link = linkTo(visit.viewer.member && !visit.isPast ? `/proposals/new?${String(query)}` : undefined);
   return (
     <p class="soft no-print">
@@ -74,18 +75,16 @@ function PlainItem({ visit, tables, meeting, words }: RoomProps & { readonly wor
 }
 
 interface ItemProps extends RoomProps {
-  /** Undefined for an item that is no proposal. */
-  readonly row: ProposalRow | undefined;
-  /** The words of such an item. */
-  readonly words: string | undefined;
+  readonly item: Pick<AgendaItemOnPage, 'id' | 'words' | 'proposal'>;
   /** The vote at the top of the page, which offers its second round there. */
   readonly leading: ProposalRow | undefined;
 }
 
-export function ItemInRoom({ row, words = '', leading, ...room }: ItemProps) {
+export function ItemInRoom({ item, leading, ...room }: ItemProps) {
+  const row = item.proposal;
   const { visit, tables, meeting } = room;
   const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
-  if (!row) return canVote ? <PlainItem {...room} words={words} /> : null;
+  if (!row) return canVote ? <PlainItem {...room} item={item} /> : null;
   const vote = findRoomVote(tables.governance, row);
   const consequence = vote?.room === meeting.key && describeConsequence(visit, vote);
   const second = findSecondRound(tables.governance, row.key);
@@ -103,12 +102,9 @@ export function ItemInRoom({ row, words = '', leading, ...room }: ItemProps) {
         </p>
       )}
       {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
-      {row.room === meeting.key &&
-        row.key !== leading?.key && [
-          <RunoffOffer {...room} row={row} />,
-          <WithdrawalOffer {...room} row={row} />,
-          <MoveAgainOffer {...room} row={row} />,
-        ]}
+      {row.room === meeting.key && row.key !== leading?.key && <RunoffOffer visit={visit} tables={tables} row={row} />}
+      {/* After moving it, the proposer's phone shows this item, and not the top of the page. */}
+      <WithdrawalOffer visit={visit} tables={tables} row={row} />
     </>
   );
 }

@@ -13,7 +13,7 @@ import { HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
-import { isUnderWay, listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
+import { awaitsVote, isUnderWay, listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
 import { describeRoomTerms, followsTurnout, isRoomLive, readRoomTables, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { Result, splitMotion, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
@@ -22,16 +22,24 @@ import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 /** The log position at which a vote ended. A withdrawal is its proposal's last change. */
 const endOf = ({ pollsClosedAt, since }: ProposalRow): number => pollsClosedAt ?? since;
 
-/** Of several votes under way, one in which the reader has yet to vote: that in the address, or else the first. */
-export function chooseLeadingVote({ visit, tables, meeting }: RoomProps, reader = ''): ProposalRow | undefined {
+/** A withdrawn motion gives way to the next one, which may be its correction. */
+const isOvertaken = ({ tables, meeting }: RoomProps, vote: ProposalRow): boolean =>
+  vote.state === 'withdrawn' &&
+  meeting.agenda.some((item) => {
+    const row = 'proposal' in item && tables.governance.proposal.get(item.proposal);
+    return row && awaitsVote(row) && row.since > vote.since;
+  });
+
+/** Of several votes under way, the one that the address names, or else the first in which the reader has yet to vote. */
+export function chooseLeadingVote(room: RoomProps, reader = ''): ProposalRow | undefined {
+  const { visit, tables, meeting } = room;
   const votes = listRoomVotes(tables, meeting.key);
   const underWay = votes.filter(isUnderWay);
-  const awaited = underWay.filter((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
-  const named = awaited.find(({ key }) => key === visit.query['vote']);
+  const awaited = underWay.find((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
+  const named = underWay.find(({ key }) => key === visit.query['vote']);
   const lastDecided = votes.toSorted((a, b) => endOf(a) - endOf(b)).at(-1);
-  return (
-    named ?? awaited[0] ?? underWay.at(-1) ?? (meeting.state === 'open' && !visit.isPast ? lastDecided : undefined)
-  );
+  const isLastShown = meeting.state === 'open' && !visit.isPast && lastDecided && !isOvertaken(room, lastDecided);
+  return named ?? awaited ?? underWay.at(-1) ?? (isLastShown ? lastDecided : undefined);
 }
 
 function OpenVote(props: VoteProps) {
@@ -44,7 +52,7 @@ function OpenVote(props: VoteProps) {
   const possible = proposalActionsFor(tables.governance, viewer, row, admissions, now, fixedAt);
   return (
     <>
-      {/* It goes after two minutes. Its wrapper stays, so that an update leaves the ballot alone. */}
+      {/* This part and the last come and go. Their wrappers stay, so that an update leaves the ballot alone. */}
       <div>
         <WithdrawalOffer {...props} />
       </div>
@@ -56,7 +64,6 @@ function OpenVote(props: VoteProps) {
         !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
       )}
       <Turnout {...props} isFollowed={isSteward} />
-      {/* So does this one's, which comes and goes with attendance. */}
       <div>{isConcerned && <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />}</div>
     </>
   );

@@ -25,6 +25,7 @@ function VoteOnScreen(props: VoteProps) {
         <h2>{title}</h2>
         {isOpen && <Wording {...props} prose={rest} />}
       </div>
+      {length > VERY_LONG && <p>{visit.words.room.screen.readOn}</p>}
       {!isOpen && <Result {...props} />}
       {isOpen && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}
       {isVotingOpen(row) && <Turnout {...props} isFollowed={visit.viewer.member} />}

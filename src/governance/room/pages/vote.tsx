@@ -1,6 +1,6 @@
 // A vote in the room, as the meeting's page, Today and the screen show it: the motion, the turnout and the result.
 import { CharterTextChange } from '#community/charter/pages/text-change.tsx';
-import { msOf } from '#kernel';
+import type { Instant } from '#kernel';
 import { formatTimeLeft } from '#web/kit/time-left.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -53,19 +53,24 @@ export function Wording({
   );
 }
 
+export function Countdown({ visit, until }: { readonly visit: Visit; readonly until: Instant }) {
+  const seconds = Math.ceil(Math.max(0, visit.msUntil(until)) / 1_000);
+  return (
+    <b role="timer" data-seconds-left={seconds}>
+      {formatTimeLeft(seconds)}
+    </b>
+  );
+}
+
 /** The time left and, on a page that keeps up with the ballots, how many have voted, but never how. */
 export function Turnout({ visit, tables, row, isFollowed }: VoteProps & { readonly isFollowed: boolean }) {
   const { turnout, timeLeft } = visit.words.room;
   const cast = (row.rollSize ?? 0) - countMissingBallots(tables.governance, row);
-  const left = Math.max(0, msOf(row.closesAt ?? visit.now) - msOf(visit.now));
   return (
     <p class="turnout">
       {isFollowed && <span>{turnout({ cast, present: countPresent(tables, row.room ?? '') })} </span>}
       <span>
-        {timeLeft}:{' '}
-        <b role="timer" data-seconds-left={Math.ceil(left / 1_000)}>
-          {formatTimeLeft(left / 1_000)}
-        </b>
+        {timeLeft}: <Countdown visit={visit} until={row.closesAt ?? visit.now} />
       </span>
     </p>
   );

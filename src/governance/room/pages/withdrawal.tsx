@@ -4,17 +4,19 @@ import { startingPointPath } from '../../proposals/pages/proposing/starts.tsx';
 import { findAnnouncement } from '../room.queries.ts';
 import { withdrawableUntil } from '../withdrawal.ts';
 import { isReaderPresent, isSitting } from './room.ts';
-import type { VoteProps } from './vote.tsx';
+import { Countdown, type VoteProps } from './vote.tsx';
 
 export function WithdrawalOffer({ visit, tables, row }: VoteProps) {
   const { mistyped, withdraw } = visit.words.room;
   const isOwnBallot = row.state === 'voting' && row.proposer === visit.viewer.person && !visit.isPast;
   const meeting = isOwnBallot && row.rule?.ofAllMembers && tables.sessions.session.get(row.room ?? '');
   if (!meeting || row.opensAt === null || findAnnouncement(tables, meeting, row) !== 'floor') return null;
-  if (visit.now >= withdrawableUntil(row.opensAt)) return null;
+  const until = withdrawableUntil(row.opensAt);
+  if (visit.now >= until) return null;
   return (
     <p>
-      {mistyped} <a href={`/proposals/${row.key}/room-vote/withdrawal`}>{withdraw.title}</a>
+      {mistyped}: <Countdown visit={visit} until={until} />.{' '}
+      <a href={`/proposals/${row.key}/room-vote/withdrawal`}>{withdraw.title}</a>
     </p>
   );
 }

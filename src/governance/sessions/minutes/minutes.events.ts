@@ -87,7 +87,11 @@ export const minutesEvents = describeEvents<MinutesEvent>({
   AgreementStruck: { wire: 'governance.agreement-struck.v1', visibility: sessionReaders },
   AgreementTicked: { wire: 'governance.agreement-ticked.v1', visibility: sessionReaders },
   PastSessionEntered: { wire: 'governance.past-session-entered.v1', visibility: sessionReaders },
-  AttendanceCorrected: { wire: 'governance.attendance-corrected.v1', visibility: 'community' },
+  AttendanceCorrected: {
+    wire: 'governance.attendance-corrected.v1',
+    visibility: 'community',
+    routineOf: ({ person }) => person,
+  },
   MinutesObjectedTo: { wire: 'governance.minutes-objected-to.v1', visibility: 'community' },
   MinutesObjectionWithdrawn: { wire: 'governance.minutes-objection-withdrawn.v1', visibility: 'community' },
   MinutesApproved: { wire: 'governance.minutes-approved.v1', visibility: sessionReaders },

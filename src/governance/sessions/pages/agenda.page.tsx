@@ -194,9 +194,7 @@ function AgendaListItem(props: ItemProps) {
         </div>
       )}
       <ItemShowOfHandsStatus {...props} />
-      {isReadable && !item.isTakenOff && (
-        <ItemInRoom {...seen.room} row={item.proposal} words={item.words} leading={seen.leading} />
-      )}
+      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>

@@ -39,6 +39,7 @@ export const hasReadableBallots = ({ privacy, state, frozenAt, certificate, meet
   frozenAt !== null &&
   meeting === null &&
   state !== 'frozen' &&
+  state !== 'withdrawn' &&
   (privacy === 'open' || (privacy === 'sealed' && certificate !== null));
 
 export async function loadVotersPage(

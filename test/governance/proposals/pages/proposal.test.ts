@@ -170,7 +170,7 @@ describe('a proposal’s list of next steps', () => {
       data: { proposal: P, until, outcome: 'passed' },
     });
     expect(explainProposalStatus(reader({ now: CLOSES }), row, [])).toMatch(
-      /^The result was close, so there is a waiting period before it takes effect\. The vote can be disputed until /,
+      /^Only just enough members voted\. One ballot might have changed the result, so there is a waiting period\. The vote can be disputed until /,
     );
   });
 });

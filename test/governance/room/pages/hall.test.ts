@@ -1,6 +1,7 @@
 // What keeps a full hall's phones from asking for a page at every ballot, and how a meeting is prepared.
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
+import { hiddenFields } from '../../../support/shared-phone.ts';
 import { listen } from '../../../support/sse.ts';
 import { until } from '../../../support/until.ts';
 import { election, openAssembly, type Assembly } from '../assembly.ts';
@@ -26,7 +27,7 @@ test('a member’s pages follow the quiet feed and show no turnout, and a stewar
   }
 });
 
-test('the quiet feed is silent at other people’s ballots, check-ins and sign-ins, and speaks of one’s own', async () => {
+test('the quiet feed is silent at other people’s ballots, check-ins, sign-ins and joining, and speaks of one’s own', async () => {
   const session = await a.opens(await a.calls(), a.members.slice(0, 4));
   const jam = await a.moves(session, 'Jam');
   const before = await a.town.passes({});
@@ -35,6 +36,8 @@ test('the quiet feed is silent at other people’s ballots, check-ins and sign-i
   await a.cast(jam, ['yes', 'no', 'yes']);
   await a.town.does(a.bea, `PUT /sessions/${session}/presence`);
   await browserOf(a.town.service, a.caio.id);
+  await a.town.does(a.zara, `PUT /sessions/${session}/attendees/${a.dina.id}`, { present: true });
+  await a.town.member('Edna');
   const follow = (after: number) => listen(`${a.town.url}/feed?quiet=true&after=${after}`, { cookie: rosa.cookie });
   const [upToDate, behind] = [await follow(opened), await follow(before)];
 
@@ -50,11 +53,15 @@ test('an item becomes a proposal, which the admitting steward puts in its place'
   const session = await a.calls([], 100);
   for (const words of ['Welcome', 'The roof', 'Cake'])
     await a.town.does(a.bea, `POST /sessions/${session}/items`, { words });
-  const link = '/proposals/new?kind=resolution&title=The+roof';
-  expect((await rosa.open(`/sessions/${session}`)).html).toContain(`href="${link.replace('&', '&amp;')}"`);
-  expect((await rosa.open(link)).html).toMatch(/name="title"[^>]* value="The roof"/);
+  const { html } = await rosa.open(`/sessions/${session}`);
+  const link = /href="([^"]*title=The\+roof[^"]*)"/.exec(html)?.[1]?.replaceAll('&amp;', '&') ?? '';
+  const writing = await rosa.open(link);
+  expect(writing.html).toMatch(/name="title"[^>]* value="The roof"/);
+  const text = { title: 'Buy new tiles', prose: 'It leaks.' };
+  const { location } = await rosa.send('/proposals', { ...hiddenFields(writing, '/proposals'), ...text });
+  const roof = location?.split('/')[2] ?? '';
+  await rosa.send(`/proposals/${roof}/submission`);
 
-  const roof = await a.submitted('Mend the roof');
   const review = await zara.open(`/proposals/${roof}`);
   expect(review.text).not.toContain('Admit and open the vote');
   const item =
@@ -66,7 +73,7 @@ test('an item becomes a proposal, which the admitting steward puts in its place'
     { proposal: roof },
     { words: 'Cake', by: a.bea.id },
   ]);
-  expect((await rosa.open(`/sessions/${session}`)).text).toMatch(/Mend the roof.*This meeting can decide it/s);
+  expect((await rosa.open(`/sessions/${session}`)).text).toMatch(/Buy new tiles.*This meeting can decide it/s);
 
   const rival = await a.submitted('A new roof');
   expect((await zara.send(`/proposals/${rival}/admission`, { ...form, 'idempotency-key': 'late' })).status).toBe(422);
@@ -84,7 +91,8 @@ test('the printed notice has each wording and the candidates', async () => {
 
 test('a crowd behind one address can answer the poster at once', async () => {
   const { invitation, code } = (await a.town.does(a.zara, 'POST /invitations', { several: true })).body;
-  const answer = (n: number) => new Browser(a.town.url).send(`/join/${invitation}`, { code, name: `Guest ${n}` });
+  const answer = (n: number) =>
+    new Browser(a.town.url).send(`/join/${invitation}`, { code: String(code), name: `Guest ${n}` });
   const answers = await Promise.all(Array.from({ length: 120 }, (_, n) => answer(n)));
   expect(new Set(answers.map(({ location }) => location))).toEqual(new Set(['/my-page']));
 });

@@ -49,7 +49,9 @@ describe('a motion from the floor', () => {
         /500 euros.*Withdrawn by its proposer during the ballot\. No vote was counted, and anybody can move it again\./s,
       );
     }
-    expect((await zara.open(`/proposals/${motion}/receipt`)).location).toBe(`/proposals/${motion}`);
+    for (const page of ['receipt', 'recount'])
+      expect((await zara.open(`/proposals/${motion}/${page}`)).location).toBe(`/proposals/${motion}`);
+    expect(await textOf(zara, `/proposals/${motion}`)).not.toContain('How people voted');
   });
 
   test('can then be moved again by anybody who is present, in the same words', async () => {
@@ -60,6 +62,7 @@ describe('a motion from the floor', () => {
     expect((await bea.open(meeting)).html).toContain(`href="${again}"`);
     expect((await bea.open(again)).html).toContain('>We sell the van</textarea>');
     const { location } = await bea.send(`${meeting}/motions`, { text: 'We sell the van' });
+    expect(await textOf(bea, meeting)).not.toContain('Move it again');
     expect(await a.triesVote(meeting.slice(10), location?.split('#item-')[1] ?? '')).toBe('opened');
   });
 
@@ -89,6 +92,8 @@ test('an announced proposal cannot be withdrawn during its ballot, even after an
     await a.town.refuses('NotAFloorMotion', a.rosa, withdrawal(proposal));
   }
   expect(await textOf(rosa, `/sessions/${session}`)).not.toContain('Withdraw the motion');
+  await a.town.does(a.zara, `PUT /sessions/${session}/agenda`, { proposals: [] });
+  await a.town.refuses('NotAFloorMotion', a.rosa, withdrawal(roof));
 });
 
 test('Vote now warns of a vote that is running, and of an amendment that waits', async () => {
@@ -166,7 +171,7 @@ describe('once five of the six in the room have voted', () => {
     for (const path of [`${meeting}/screen`, `/proposals/${motion}`]) {
       const text = await textOf(zara, path);
       expect(text).toContain(
-        'It needed 5 yes votes, the majority of all 8 members, and got 5. One ballot could have changed',
+        'It needed 5 yes votes, the majority of all 8 members, and got 5. One ballot might have changed',
       );
       expect(text).not.toMatch(/\bclose\b/);
     }

@@ -105,6 +105,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
       {!lack && (
         <ProposalForm sheet={sheet} form={form} action="/proposals">
           <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
+          {!sheet.isBlank('forItem') && <input type="hidden" name="forItem" value={sheet.get('forItem')} />}
           <div class="acts">
             <button class="btn">{skipsPreview(sheet) ? words.urgent.act : words.act}</button>
           </div>

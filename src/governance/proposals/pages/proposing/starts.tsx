@@ -51,7 +51,19 @@ function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   return start === 'choose-one' ? [kind, ['options.0.kind', 'resolution'], ['options.1.kind', 'resolution']] : [kind];
 }
 
-const PRESELECTED = ['title', 'person', 'role', 'until', 'party', 'protocol', 'clause', 'barrier', 'decision', 'hold'];
+const PRESELECTED = [
+  'title',
+  'forItem',
+  'person',
+  'role',
+  'until',
+  'party',
+  'protocol',
+  'clause',
+  'barrier',
+  'decision',
+  'hold',
+];
 
 type Query = Readonly<Record<string, string | undefined>>;
 
