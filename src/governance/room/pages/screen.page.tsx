@@ -1,5 +1,6 @@
 // A meeting's page for a projector. It shows no running count, and nothing about whoever is signed in there.
 import { QrCode } from '#web/kit/qr.tsx';
+import { describeMeasureEffects } from '../../proposals/pages/effect.ts';
 import { isVotingOpen } from '../../protocol-status/protocol-status.queries.ts';
 import { listAgendaTitles } from '../../sessions/minutes/minutes.queries.ts';
 import { isUnderWay } from '../room.queries.ts';
@@ -17,7 +18,7 @@ function VoteOnScreen(props: VoteProps) {
   const { heading, rest } = splitMotion(visit, row);
   const isOpen = isUnderWay(row);
   const title = isOpen ? heading : row.title;
-  const length = isOpen ? heading.length + rest.length : title.length;
+  const { length } = isOpen ? [heading, rest, ...describeMeasureEffects(visit, row.measure)].join(' ') : title;
   return (
     <div class="in-room" id={`vote-${row.key}`}>
       <Stage {...props} />
