@@ -1,5 +1,8 @@
 // A mistyped motion, two votes at once, and people who leave in the middle of one.
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { verifyCaseFile } from '#history/case-files';
+import { catalogue } from '#registry.ts';
+import { keyShownTo, roundsChecked } from '../../../support/case-file.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { SharedBrowser } from '../../../support/shared-phone.ts';
 import { openAssembly, type Assembly } from '../assembly.ts';
@@ -52,6 +55,13 @@ describe('a motion from the floor', () => {
     for (const page of ['receipt', 'recount'])
       expect((await zara.open(`/proposals/${motion}/${page}`)).location).toBe(`/proposals/${motion}`);
     expect(await textOf(zara, `/proposals/${motion}`)).not.toContain('How people voted');
+
+    await a.town.does(a.zara, `POST ${meeting}/close`);
+    const { html } = await zara.open(meeting.replace('/sessions', '/case-files/meeting'));
+    expect(html).toContain('Withdrawn by its proposer during the ballot');
+    const key = await keyShownTo(zara);
+    expect(() => verifyCaseFile(Buffer.from(html), key, catalogue)).not.toThrow();
+    expect(await roundsChecked({ url: a.town.url, token: a.zara.token }, motion)).toEqual([]);
   });
 
   test('can then be moved again by anybody who is present, in the same words', async () => {
