@@ -8,7 +8,7 @@ import type { Announcement } from './notice.ts';
 import { roomRejections } from './rejections.ts';
 import type { WithdrawMotion } from './room.commands.ts';
 
-/** No vote closes before this, so nobody withdraws a motion once its result is known. */
+/** No vote closes before this, so a withdrawal never competes with a result. */
 export const withdrawableUntil = (opensAt: Instant): Instant => after(opensAt, SHORTEST_VOTE);
 
 interface Context extends Act {

@@ -1,6 +1,6 @@
 // Pages take turns, and none is made for a client that has gone.
-import { EventEmitter } from 'node:events';
-import type { ServerResponse } from 'node:http';
+import { IncomingMessage, ServerResponse } from 'node:http';
+import { Socket } from 'node:net';
 import { expect, test } from '@jest/globals';
 import { PageLine } from '#engine/http/requests/page-line.ts';
 import { until } from '../../support/until.ts';
@@ -9,9 +9,11 @@ function openLine() {
   const line = new PageLine();
   const started: string[] = [];
   function join(name: string, isRefresh: boolean) {
-    const response = Object.assign(new EventEmitter(), { socket: { writable: true } });
-    line.join(response as unknown as ServerResponse, isRefresh, () => started.push(name));
-    return response;
+    const socket = new Socket();
+    const response = new ServerResponse(new IncomingMessage(socket));
+    response.assignSocket(socket);
+    line.join(response, isRefresh, () => started.push(name));
+    return socket;
   }
   return { started, join };
 }
@@ -27,7 +29,7 @@ test('a page that somebody opens goes before the refreshes that are waiting', as
 
 test('no page is made for a client that has gone', async () => {
   const { started, join } = openLine();
-  for (const isRefresh of [true, false]) join('gone', isRefresh).socket.writable = false;
+  for (const isRefresh of [true, false]) join('gone', isRefresh).destroy();
   join('still there', true);
   await until(() => started.length > 0);
   expect(started).toEqual(['still there']);

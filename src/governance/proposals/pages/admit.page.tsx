@@ -3,6 +3,7 @@ import { after } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { willBeSealed } from '../../privacy/pages/keys.ts';
+import { findMeantItem } from '../../room/pages/in-place.tsx';
 import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
 import { isReaderAtStake } from './state.ts';
@@ -15,7 +16,7 @@ export function AdmitForm({
   const { decisions } = visit.words;
   const { calling } = decisions;
   if (!possible.admit || !community) return null;
-  const isMain = !opensOnAdmission && !replaceable.some(({ isMeant }) => isMeant);
+  const isMain = !opensOnAdmission && !findMeantItem(replaceable);
   return (
     <PostForm action={`/proposals/${row.key}/admission`} class="yours admit">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />

@@ -41,6 +41,8 @@ export async function listReplaceableItems(visit: Visit, row: ProposalRow, log: 
   );
 }
 
+export const findMeantItem = (items: readonly ReplaceableItem[]) => items.find(({ isMeant }) => isMeant);
+
 interface Props {
   readonly visit: Visit;
   readonly row: ProposalRow;
@@ -50,7 +52,7 @@ interface Props {
 export function AdmitInPlaceForm({ visit, row, items }: Props) {
   if (items.length === 0) return null;
   const { label, hint, choose, submit } = visit.words.room.inPlace;
-  const meant = items.find(({ isMeant }) => isMeant);
+  const meant = findMeantItem(items);
   const options = [['', choose] as const, ...items.map((item) => [item.key, item.label] as const)];
   return (
     <PostForm action={`/proposals/${row.key}/admission`} class="yours in-place">
