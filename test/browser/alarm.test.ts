@@ -1,6 +1,6 @@
 // A member's phone at a label, where the network comes and goes.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, wake } from '../support/browser.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
@@ -43,7 +43,7 @@ inBrowser('the alarm', (browser) => {
     await page.reload();
     await nobodyTold.waitFor();
     network.restore();
-    await page.evaluate('dispatchEvent(new Event("online"))');
+    await wake(page, 'online');
     await page.getByRole('heading', { name: 'Leak at East yard' }).waitFor();
     const onMyWay = await page.getByRole('button', { name: 'I’m on my way' }).boundingBox();
     expect(onMyWay && onMyWay.y + onMyWay.height).toBeLessThan(PHONE.height);
@@ -61,7 +61,7 @@ inBrowser('the alarm', (browser) => {
     expect(await barriers(page)).toEqual([]);
     expect(await alarmsAt('Loom')).toEqual([]);
     network.restore();
-    await page.evaluate('dispatchEvent(new Event("online"))');
+    await wake(page, 'online');
     await page.getByRole('heading', { name: 'Injury at Loom' }).waitFor();
     expect(await alarmsAt('Loom')).toEqual([1]);
     expect(await barriers(page)).toEqual([]);

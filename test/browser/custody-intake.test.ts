@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { QrCode } from '#web/kit/qr.tsx';
-import { barriers, inBrowser, PHONE } from '../support/browser.ts';
+import { barriers, inBrowser, PHONE, wake } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { journey } from '../support/journey.ts';
 import { browserOf } from '../support/plain-browser.ts';
@@ -21,8 +21,6 @@ const press = (page: Page, name: string) => page.getByRole('button', { name }).c
 const entry = (page: Page, list: string, hasText: string) =>
   page.getByRole('list', { name: list, exact: true }).getByRole('listitem').filter({ hasText });
 const waiting = (page: Page, text: string) => entry(page, 'Waiting on this phone', text);
-/** Spares the wait for the phone's next attempt. */
-const wake = (page: Page) => page.evaluate('dispatchEvent(new Event("online"))');
 
 async function isAccessible(page: Page): Promise<void> {
   expect(await barriers(page)).toEqual([]);
@@ -118,7 +116,7 @@ inBrowser('the yard', (browser) => {
     await isAccessible(page);
 
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     await entry(page, 'Recorded', 'Not accepted yet').waitFor();
     expect(await rows('/lots?material=glass')).toMatchObject([
       { amount: '200', location: 'Glass bay' },
@@ -143,7 +141,7 @@ inBrowser('the yard', (browser) => {
     await press(page, 'Accept 10,200 kg');
     await waiting(page, 'Waiting for a second person').waitFor();
     await town.does(town.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);
-    await wake(page);
+    await wake(page, 'online');
     await entry(page, 'Recorded', 'from Mara').waitFor();
     const accepted = { amount: '10200', custodian: town.community };
     const refused = { amount: '1200', custodian: town.mara.id };
@@ -227,7 +225,7 @@ inBrowser('the yard', (browser) => {
       [{ reason: 'Entered twice' }, 'Struck out'],
     ] as const) {
       await town.does(town.kim, `POST ${lot}/corrections`, correction);
-      await wake(page);
+      await wake(page, 'online');
       await entry(page, 'Recorded', shown).waitFor();
     }
   });
@@ -258,7 +256,7 @@ inBrowser('the yard', (browser) => {
       await waiting(page, amount).waitFor();
     }
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     await entry(page, 'Recorded', '7,000').waitFor();
     const { state, loads } = await town.reads<{ state: string; loads: string[] }>(town.kim, `/requests/${request}`);
     expect([state, loads.length]).toEqual(['offered', 2]);
@@ -278,7 +276,7 @@ inBrowser('the yard', (browser) => {
     await press(page, 'Hand over 900 kg');
     for (const amount of [1, 2, 3]) await town.lot(brass, amount);
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     await waiting(page, 'Waiting for an earlier entry').waitFor();
     await page.getByRole('alert').getByRole('link', { name: 'Change' }).click();
     await page.getByLabel('900 kg is right').check();
@@ -298,7 +296,7 @@ inBrowser('the yard', (browser) => {
     await page.getByText('No network since').waitFor();
     await page.context().clearCookies();
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     await page.getByRole('heading', { name: 'Kim is no longer signed in' }).waitFor();
     expect(await page.evaluate('caches.keys()')).toEqual([]);
 
@@ -337,7 +335,7 @@ inBrowser('the yard', (browser) => {
     await page.getByLabel('Will they own it?').selectOption('yes');
     await press(page, 'Hand over 80 kg');
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     const sale = entry(page, 'Recorded', 'to Tinsmith');
     await sale.waitFor();
     expect(await sale.innerText()).not.toContain('Not accepted yet');
@@ -367,7 +365,7 @@ inBrowser('the yard', (browser) => {
     await town.passes({ hours: 1 });
     await town.does(town.lee, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1200) }] });
     network.restore();
-    await wake(page);
+    await wake(page, 'online');
     await page.getByRole('heading', { name: 'Was the load in the lot when it was counted?' }).waitFor();
     await isAccessible(page);
     await press(page, 'Yes, keep the counted amount');
@@ -397,7 +395,7 @@ inBrowser('the yard', (browser) => {
 
     const sold = (await rows('/lots?search=lead')).find(({ amount }) => amount === '50');
     await town.does(town.zara, `PUT /parties/${String(sold?.['owner'])}/name`, { name: 'Huber' });
-    await wake(page);
+    await wake(page, 'online');
     await follow(page, '50 kg of lead to Huber');
     await page.getByRole('heading', { name: /50\skg of lead/ }).waitFor();
   });

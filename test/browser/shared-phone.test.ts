@@ -1,7 +1,7 @@
 // What a real browser keeps of the person who used a shared phone last.
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import type { Page, Request } from 'playwright-core';
-import { inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { inBrowser, PHONE, signIn, wake } from '../support/browser.ts';
 import { signInUrl } from '../support/plain-browser.ts';
 import { SharedBrowser } from '../support/shared-phone.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
@@ -14,8 +14,6 @@ const CUT = { expects: /net::ERR_/ };
 
 const isYardRefresh = (request: Request) => request.resourceType() === 'fetch' && /\/yard(\?|$)/.test(request.url());
 const copiesOn = (page: Page) => page.evaluate<string[]>('caches.keys()');
-/** Spares the wait for the page's next check. */
-const wake = (page: Page) => page.evaluate('document.dispatchEvent(new Event("visibilitychange", { bubbles: true }))');
 
 async function takeIn(page: Page, amount: number, material: string): Promise<void> {
   await page.getByLabel('The scale shows').fill(String(amount));
@@ -139,9 +137,9 @@ inBrowser('a shared phone', (browser) => {
   test('leaves the screen after ten minutes, although the page keeps refreshing itself', async () => {
     const page = await openAsKim(await browser.page(PHONE), '/yard');
     await town.passes({ minutes: 6 });
-    await Promise.all([page.waitForResponse(`${network.url}/yard`), wake(page)]);
+    await Promise.all([page.waitForResponse(`${network.url}/yard`), wake(page, 'visibilitychange')]);
     await town.passes({ minutes: 6 });
-    await wake(page);
+    await wake(page, 'visibilitychange');
     await seesNames(page);
     await submit(page, /^Kim/);
     await page.getByLabel('Your PIN').fill('0000');

@@ -172,3 +172,10 @@ export async function barriers(page: Page): Promise<readonly string[]> {
     await debug.detach();
   }
 }
+
+/**
+ * Spares the wait for a page's next attempt. That attempt may be under way already, and lead to another page:
+ * `waitForFunction` survives this, and `evaluate` does not.
+ */
+export const wake = (page: Page, event: 'online' | 'visibilitychange') =>
+  page.waitForFunction((type) => document.dispatchEvent(new Event(type, { bubbles: true })), event);
