@@ -151,6 +151,15 @@ async function sendOne(
   return [result, ...other.taken.map((one) => one.to)];
 }
 
+test('every connection greets with the name of the public host', async () => {
+  const server = await smtpServer(0, { offersUtf8: true });
+  const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}`), 'https://commons.example:8443');
+  await mail.send(letter({ to: 'jürgen@quay.example' }));
+  mail.close();
+  await server.close();
+  expect(server.greetings).toEqual(['commons.example', 'commons.example']);
+});
+
 test('a refusal after DATA never proves that a mailbox is gone', async () => {
   expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([{ outcome: 'deferred', cause: '550 5.1.1' }]);
 });

@@ -12,6 +12,8 @@ interface Taken {
 export interface SmtpServer {
   readonly port: number;
   readonly taken: readonly Taken[];
+  /** The names that clients gave in `EHLO`. */
+  readonly greetings: readonly string[];
   /** The rejection for an address's `RCPT TO`, such as `550 5.1.1 no such mailbox`. */
   readonly answers: Map<string, string>;
   /** Drops open connections, and tells new ones to try again later. */
@@ -30,6 +32,7 @@ export interface Manners {
 /** @param port by default, any free port */
 export async function smtpServer(port = 0, { certificate, offersUtf8, afterData }: Manners = {}): Promise<SmtpServer> {
   const taken: Taken[] = [];
+  const greetings: string[] = [];
   const answers = new Map<string, string>();
   const sockets = new Set<Socket>();
   const state = { busy: false };
@@ -43,6 +46,7 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
     let inData = false;
     const line = (text: string): void => {
       const [verb = ''] = text.toUpperCase().split(/[ :]/, 1);
+      if (verb === 'EHLO') greetings.push(text.slice(5));
       if (verb === 'RCPT') {
         to = /<(.*)>/.exec(text)?.[1] ?? '';
         say(answers.get(to) ?? '250 2.1.5 ok');
@@ -75,6 +79,7 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
   return {
     port: (server.address() as { port: number }).port,
     taken,
+    greetings,
     answers,
     get busy() {
       return state.busy;

@@ -1,8 +1,9 @@
 // Sends mail with nodemailer, either over SMTP or, by default, as .eml files in a directory.
 import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { errorCodeOf } from '#kernel';
+import { defined, errorCodeOf } from '#kernel';
 import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail } from './mail.ts';
 
 /** The most simultaneous connections to the server. */
@@ -37,12 +38,19 @@ const toNodemailerMessage = ({ id, to, subject, text, language, unsubscribe }: L
 
 /**
  * @param url `smtp://user:password@host:587?from=notices@town.example`, `smtps://…`, or `file:///directory`
+ * @param publicUrl where people reach the service
  */
-export function openMail(url: URL): Mail {
+export function openMail(url: URL, publicUrl?: string): Mail {
   const from = url.searchParams.get('from') ?? DEFAULT_FROM;
   return url.protocol === 'file:'
     ? new MailDirectory(fileURLToPath(new URL(url.pathname, 'file://')), from)
-    : new SmtpMail(url, from);
+    : new SmtpMail(url, from, findGreetingName(publicUrl));
+}
+
+/** The name for EHLO. Without one, nodemailer greets as `[127.0.0.1]` from a container, which some relays refuse. */
+function findGreetingName(publicUrl: string | undefined): string | undefined {
+  const host = publicUrl === undefined ? '' : new URL(publicUrl).hostname;
+  return host.includes('.') && isIP(host) === 0 ? host : undefined;
 }
 
 const allowsSelfSigned = (url: URL): boolean => url.searchParams.get('certificate') === 'self-signed';
@@ -108,12 +116,14 @@ class SmtpMail implements Mail {
   readonly kind = 'smtp';
   private readonly url: URL;
   private readonly from: string;
+  private readonly name: string | undefined;
   private transport: ReturnType<SmtpMail['connect']> | undefined;
   private askingForUtf8: Promise<boolean> | undefined;
 
-  constructor(url: URL, from: string) {
+  constructor(url: URL, from: string, name: string | undefined) {
     this.url = url;
     this.from = from;
+    this.name = name;
   }
 
   async send(letter: Letter): Promise<Delivery> {
@@ -147,7 +157,7 @@ class SmtpMail implements Mail {
     const { username, password } = this.url;
     const { createTransport } = await loadNodemailer();
     return createTransport({
-      ...toConnectionOptions(this.url),
+      ...toConnectionOptions(this.url, this.name),
       pool: true,
       maxConnections: CONNECTIONS,
       ...(username === '' ? {} : { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } }),
@@ -158,19 +168,20 @@ class SmtpMail implements Mail {
    * Whether the server accepts non-ASCII addresses (SMTPUTF8). Letters that are sent at the same time share one check.
    */
   private offersUtf8(): Promise<boolean> {
-    return (this.askingForUtf8 ??= fetchSmtpExtensions(this.url)
+    return (this.askingForUtf8 ??= fetchSmtpExtensions(this.url, this.name)
       .then((extensions) => /^250[ -]SMTPUTF8\b/im.test(extensions))
       .finally(() => (this.askingForUtf8 = undefined)));
   }
 }
 
-function toConnectionOptions(url: URL) {
+function toConnectionOptions(url: URL, name: string | undefined) {
   const { protocol, hostname, port, username } = url;
   const secure = protocol === 'smtps:';
   return {
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' ? (secure ? 465 : 587) : Number(port),
     secure,
+    ...defined({ name }),
     // A password is never sent in the clear.
     requireTLS: !secure && username !== '',
     ...(allowsSelfSigned(url) ? { tls: { rejectUnauthorized: false } } : {}),
@@ -192,9 +203,9 @@ const needsUtf8 = (address: string): boolean =>
  * Fetches the server's reply to EHLO, which lists its extensions. nodemailer's pool does not expose that reply, and
  * would send a UTF-8 address even to a server that does not support it.
  */
-async function fetchSmtpExtensions(url: URL): Promise<string> {
+async function fetchSmtpExtensions(url: URL, name: string | undefined): Promise<string> {
   const { default: Connection } = await import('nodemailer/lib/smtp-connection');
-  const connection = new Connection(toConnectionOptions(url));
+  const connection = new Connection(toConnectionOptions(url, name));
   return new Promise((resolve, reject) => {
     connection.on('error', reject).on('end', () => reject(new Error('the server closed the connection')));
     connection.connect((error) => {

@@ -17,7 +17,13 @@ export function sendHttpPost(
   { url, headers, body, agent }: PostRequest,
   timeoutMs = RESPONSE_TIMEOUT_MS,
 ): Promise<number | Error> {
-  const options = { method: 'POST', headers, agent, signal: AbortSignal.timeout(timeoutMs) };
+  // Discord may block a request that has no User-Agent.
+  const options = {
+    method: 'POST',
+    headers: { 'user-agent': 'Biolithic', ...headers },
+    agent,
+    signal: AbortSignal.timeout(timeoutMs),
+  };
   return new Promise((resolve) => {
     httpClientFor(new URL(url))
       .request(url, options, (response) => resolve(response.resume().statusCode ?? 0))
