@@ -58,9 +58,7 @@ function Tools({ visit }: { readonly visit: Visit }) {
         {frame.search}
       </a>
       {visit.viewer.member ? (
-        <a class="on-phone" href="/alarm">
-          {frame.alarm}
-        </a>
+        <a href="/alarm">{frame.alarm}</a>
       ) : (
         visit.viewer.person === undefined && (
           <a class="on-phone" href={visit.signInPath}>

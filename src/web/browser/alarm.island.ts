@@ -23,6 +23,8 @@ const reader = document.body.dataset['reader'] ?? '';
 /** The site id is read from the URL, because offline every label opens the same cached page. */
 const site = /^\/alarm\/([0-9a-f-]{36})$/.exec(location.pathname)?.[1];
 
+const isInTrial = document.querySelector('.alarm[data-trial]') !== null;
+
 let unsent = loadUnsentAlarms(reader);
 let isSending = false;
 
@@ -73,7 +75,8 @@ async function retryUnsentAlarms(): Promise<void> {
 
 async function raiseAlarm(kind: string): Promise<void> {
   const again = findUnsent(kind);
-  const alarm = again ?? { key: newIdempotencyKey(), reader, body: { kind, site, tappedAt: new Date().toISOString() } };
+  const body = { kind, site, tappedAt: new Date().toISOString() };
+  const alarm = again ?? { key: newIdempotencyKey(), reader, body, isInTrial };
   if (!again) unsent = [...unsent, alarm];
   storeAlarm(alarm);
   showAdvice(alarm);

@@ -8,6 +8,8 @@ export interface UnsentAlarm {
   readonly key: string;
   readonly reader: string;
   readonly body: { readonly kind: string; readonly site: string | undefined; readonly tappedAt: string };
+  /** True if the service's clock is simulated. The browser's time would then make the alarm look late. */
+  readonly isInTrial?: boolean;
 }
 
 export type Delivery =
@@ -56,11 +58,15 @@ async function readDelivery(answer: Response): Promise<Delivery> {
 }
 
 /** Only a request that gets no answer counts as waiting. A fault in this script rejects, because waiting will not mend it. */
-function postAlarm({ key, body }: UnsentAlarm, path: string, headers: Record<string, string>): Promise<Delivery> {
+function postAlarm(
+  { key, body, isInTrial }: UnsentAlarm,
+  path: string,
+  headers: Record<string, string>,
+): Promise<Delivery> {
   const request = new Request(path, {
     method: 'POST',
     headers: { ...headers, 'content-type': 'application/json', 'idempotency-key': key },
-    body: JSON.stringify(body),
+    body: JSON.stringify(isInTrial ? { ...body, tappedAt: undefined } : body),
     signal: timeLimit(REQUEST_TIMEOUT_MS),
   });
   return fetch(request).then(readDelivery, (): Delivery => ({ state: 'waiting' }));
