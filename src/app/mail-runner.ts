@@ -3,6 +3,7 @@ import type { Config } from './config.ts';
 import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
 import { errorMessageOf, type Instant } from '#kernel';
+import { alertsView } from '#personal/alerts';
 import { NoticeMailer, noticesProcess } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import {
@@ -51,13 +52,14 @@ export function createMailRunner({
   written,
   run,
 }: SendingParts & { readonly written: (outcome: string) => void }): MailRunner {
-  const mail = openMail(config.mail);
+  const mail = openMail(config.mail, config.publicUrl);
   for (const option of unknownMailOptions(config.mail)) {
     logger.warn(`option ${option} of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed`);
   }
   const postman = new NoticeMailer({
     executor,
     views,
+    readAlerts: async (position) => (await views.read(alertsView, { asOf: position, waitFor: position })).tables,
     log,
     secrets,
     mail,

@@ -38,10 +38,16 @@ export class Forms {
   }
 
   /** Also runs `sequel`, which saves the user a step. The form has succeeded even if a rule refuses that one. */
-  async carryOutWith(command: object, sequel: object, acting: Acting, to: Next): Promise<SeeOther> {
+  async carryOutWith(
+    command: object,
+    sequel: object | ((done: Acknowledgement) => object),
+    acting: Acting,
+    to: Next,
+  ): Promise<SeeOther> {
     const done = await this.commands.run(command, acting);
     const commandId = derivedId(acting.commandId, 'sequel');
-    const last = await this.commands.run(sequel, { ...acting, commandId }).catch((error: unknown) => {
+    const next: object = typeof sequel === 'function' ? sequel(done) : sequel;
+    const last = await this.commands.run(next, { ...acting, commandId }).catch((error: unknown) => {
       if (error instanceof Rejection && error.status < 500) return done;
       throw error;
     });

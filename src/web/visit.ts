@@ -65,6 +65,7 @@ export interface VisitFacts {
   /** The language that the reader has chosen for emails and pages. */
   readonly language: string | null;
   readonly refused: RefusedForm | undefined;
+  readonly hasFullDates?: true;
   /** The id of the sign-in that the reader's cookie belongs to. */
   readonly signIn?: string | undefined;
   /** False if people sign in through an external issuer. */
@@ -113,7 +114,7 @@ export class Visit {
     const accepted = matchAcceptedLanguage(request.headers['accept-language']) ?? null;
     const spoken = pickNoticeLanguage(language, accepted, this.community?.language ?? null);
     this.words = wordsIn(spoken);
-    this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', now);
+    this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', facts.hasFullDates ? 0 : now);
     this.path = request.url.replace(/\?.*/s, '');
     // If a query parameter is repeated, use its first value.
     this.query = Object.fromEntries(
@@ -139,6 +140,11 @@ export class Visit {
     const people = await this.facts.read(communityView, position);
     const nameOf = (id: string) => people.party.get(id)?.name ?? this.nameOf(id);
     return new Visit({ ...this.facts, position, people, nameOf, now: 0 });
+  }
+
+  /** A copy of this visit for paper, where no day is "today" and every date has its year. */
+  withFullDates(): Visit {
+    return new Visit({ ...this.facts, hasFullDates: true });
   }
 
   inLanguage(language: Language): Visit {

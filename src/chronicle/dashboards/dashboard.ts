@@ -145,6 +145,7 @@ export interface SabotageShown extends Counted {
     readonly facility: string | null;
     readonly at: Instant;
     readonly isOpen: boolean;
+    readonly isFalseAlarm: boolean;
   }[];
 }
 

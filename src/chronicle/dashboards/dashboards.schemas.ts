@@ -246,6 +246,7 @@ const sabotage = objectOf<SabotageShown>({
       facility: textOrNull('The facility’s name. Null if it happened anywhere else.'),
       at: instant('When it happened.'),
       isOpen: flag('Whether its incident is still open.'),
+      isFalseAlarm: flag('Whether its incident was closed as a false alarm.'),
     }),
     'The latest reports of the period.',
   ),

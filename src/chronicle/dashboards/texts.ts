@@ -357,9 +357,6 @@ const defence = {
     'Members also reported {count, plural, =1 {1 attempt} other {{formatted} attempts}}',
   ),
   sabotage: 'Sabotage',
-  elsewhere: 'Not at a facility',
-  open: 'Open',
-  closed: 'Closed',
   allReports: message<{ count: number; formatted: string }>(
     '{count, plural, =1 {1 report} other {{formatted} reports}} in this period',
   ),

@@ -1,5 +1,15 @@
 // Queries for thefts, places and lots that could be merged.
-import { dimensionOf, maySee, type Viewer } from '#kernel';
+import {
+  compare,
+  dimensionOf,
+  isPositive,
+  maySee,
+  negated,
+  subtract,
+  type Instant,
+  type Quantity,
+  type Viewer,
+} from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
@@ -29,6 +39,34 @@ export function findTheftFromLot(
 ): TheftRow | undefined {
   const row = theft.get(theftKey(key, owner));
   return row && maySee(viewer, whoMaySeeTheft(row)) ? row : undefined;
+}
+
+/** One theft. A `TheftRow` adds up all those from one lot. */
+export interface Theft extends Omit<TheftRow, 'key' | 'since'> {
+  /** The log position of its booking. */
+  readonly position: number;
+  readonly recoveries: readonly { readonly quantity: Quantity; readonly at: Instant; readonly by: string }[];
+}
+
+/** A lot's thefts, oldest first. What comes back counts for the latest theft first. Does no access control. */
+export function listTheftsOfLot({ booking }: HeapTables, lot: string): Theft[] {
+  const thefts: Theft[] = [];
+  for (const { key, since: _, change, isRecovery, ...booked } of booking.scan({ lot })) {
+    if (!isRecovery) {
+      const taken = negated(change);
+      thefts.unshift({ ...booked, position: Number(key), taken, missing: taken, recoveries: [] });
+      continue;
+    }
+    let rest = change;
+    for (const [index, theft] of thefts.entries()) {
+      const quantity = compare(rest, theft.missing) < 0 ? rest : theft.missing;
+      if (!isPositive(quantity)) continue;
+      const recoveries = [...theft.recoveries, { quantity, at: booked.at, by: booked.by }];
+      thefts[index] = { ...theft, missing: subtract(theft.missing, quantity), recoveries };
+      rest = subtract(rest, quantity);
+    }
+  }
+  return thefts.filter(({ taken }) => isPositive(taken)).toReversed();
 }
 
 export const maySeePlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));

@@ -32,11 +32,14 @@ function listMovedUnder(tables: HoldTables, hold: string, cursor?: string): stri
   return next === undefined ? lots : [...lots, ...listMovedUnder(tables, hold, next)];
 }
 
+/** Whether the lot is at the hold's site, or was moved to safety from there. The hold may have ended. */
+export const isCoveredByHold = (tables: HoldTables, lot: LotRow, hold: HoldRow): boolean =>
+  isAtHoldSite(lot, hold) || (tables.moved.get(lot.key)?.holds.includes(hold.key) ?? false);
+
 /** The lot's active hold that ends last, or undefined if it has none. */
 export function findActiveHoldOnLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
-  const moved = tables.moved.get(lot.key)?.holds ?? [];
   return activeHolds(tables, now)
-    .filter((row) => moved.includes(row.key) || isAtHoldSite(lot, row))
+    .filter((row) => isCoveredByHold(tables, lot, row))
     .toSorted((a, b) => b.until.localeCompare(a.until))[0];
 }
 

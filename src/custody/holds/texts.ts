@@ -24,6 +24,10 @@ export const holds = {
   more: message<{ count: number }>('and {count} more'),
   seePlace: 'See all lots at this place',
   ended: 'The hold has ended',
+  mayBeSpoiled: 'This material may be spoiled',
+  ranOut: message<{ place: string; until: string }>(
+    'The hold at {place} ran out on {until}, but its incident is still open. Check the material before you use it or hand it out.',
+  ),
   liftedBy: message<{ name: string }>('{name} lifted it early.'),
   needsVote: message<{ day: string }>('Until {day}, repeating the hold needs a vote.'),
   propose: 'Propose repeating it',

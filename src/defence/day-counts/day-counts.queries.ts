@@ -154,13 +154,13 @@ export function listEntries<R>(
   tables: Tables,
   selection: Selection,
   { after, limit = PAGE }: RequestedPage,
-  findRow: (id: string) => R | undefined,
+  findRow: (id: string, position: number) => R | undefined,
 ): Page<R> {
   const rows: R[] = [];
   let skipped = 0;
   let last: Place | undefined;
   for (const entry of walkEntries(tables, selection, after === undefined ? undefined : parseCursor(after))) {
-    const row = findRow(entry.id);
+    const row = findRow(entry.id, entry.position);
     if (last && (row === undefined ? skipped === MAX_SKIPPED : rows.length === limit))
       return { rows, next: toCursor(last) };
     if (row === undefined) skipped += 1;

@@ -11,7 +11,6 @@ import {
   PathId,
   Reading,
   Rejects,
-  Secrets,
   Viewing,
   Views,
   withTotal,
@@ -25,7 +24,6 @@ import {
   countRefusedRequests,
   countRefusedRequestsForLot,
   listRefusedRequests,
-  listSabotageReports,
 } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
 import {
@@ -37,6 +35,8 @@ import {
   pageSchema,
   refusedRow,
 } from './defence-log.schemas.ts';
+import { listSabotageReports } from '../sabotage/sabotage.queries.ts';
+import { Statements } from '../sabotage/statements.service.ts';
 import { reportRow } from '../sabotage/sabotage.schemas.ts';
 
 @Controller('refused-requests')
@@ -125,7 +125,7 @@ export class DeniedOfferController {
 export class DefenceLogController {
   constructor(
     private readonly views: Views,
-    private readonly secrets: Secrets,
+    private readonly statements: Statements,
   ) {}
 
   @Get()
@@ -148,7 +148,7 @@ export class DefenceLogController {
     return answer(position, {
       refusedRequests: listRefusedRequests(tables, viewer),
       deniedOffers: listDeniedOffers(tables, viewer),
-      sabotage: listSabotageReports(tables, viewer, this.secrets),
+      sabotage: listSabotageReports(tables, viewer, await this.statements.readerFor(viewer)),
     });
   }
 }

@@ -3,6 +3,7 @@ import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { SiphoningModule } from '#defence/siphoning/siphoning.module.ts';
+import { Statements } from '../sabotage/statements.service.ts';
 import { DefenceLogController, DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
@@ -22,6 +23,7 @@ import { RefusalPages } from './pages/refusals.controller.ts';
       RefusalController,
     ],
     pages: [DefenceOverviewPages, RefusalPages],
+    providers: [Statements],
   }),
 )
 export class DefenceLogModule {}

@@ -1,7 +1,8 @@
 // Counts refusals and sabotage reports in periods. Does no access control.
 import type { Period } from '#kernel';
 import { countEntries, countEntriesBySteps, countGroups, listEntries, type GroupCount } from '../day-counts/index.ts';
-import type { DefenceTables, SabotageRow } from './defence-log.queries.ts';
+import { findCountedReport, type SabotageRow } from '../sabotage/sabotage.queries.ts';
+import type { DefenceTables } from './defence-log.queries.ts';
 
 export interface RefusalCount {
   /**
@@ -45,16 +46,17 @@ export function countRefusalsByRule({ attempts, outsider }: DefenceTables): Read
 }
 
 /**
- * A report counts on the day on which the sabotage happened, or else on which it was made. It cannot be withdrawn, and
- * still counts after a false alarm, as it is still listed.
+ * A report counts on the day on which the sabotage happened, or else on which it was made. It still counts after a false
+ * alarm, and if its words were withdrawn, as it is still listed.
  */
 export const countSabotageReports = (defence: DefenceTables, steps: readonly Period[]): number[] =>
   countEntriesBySteps(defence, 'sabotage', steps);
 
 /** The period's latest reports, newest first. Their statements are still encrypted. */
 export const listSabotageReportsIn = (defence: DefenceTables, period: Period, limit: number): readonly SabotageRow[] =>
-  listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id) => defence.sabotage.get(id))
-    .rows;
+  listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id, position) =>
+    findCountedReport(defence, id, position),
+  ).rows;
 
 /** The offers that were blocked between two states of the log, and that count as refusals in the later one. */
 export function countOffersBlockedSince(before: DefenceTables, after: DefenceTables): number {

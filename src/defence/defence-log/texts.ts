@@ -9,10 +9,28 @@ export const defence = {
     membersOnly: 'Only members can report sabotage. If you are one, sign in first.',
     where: 'Where?',
     what: 'What happened?',
-    whatHint: 'Describe what you saw. All members can read it.',
+    whatHint: 'Describe what you saw, not whom you suspect. All members can read it.',
+    when: 'When did it happen?',
+    stolen: 'Say what is missing, and how much. A keeper can then book the theft.',
+    needsPlace: 'A report needs a place, and this incident has none yet.',
+    joins:
+      'The report joins the incident, and nobody is alerted. Other members who saw it can then confirm the damage.',
     photo: 'A photo, video, recording or document, if you have one',
     act: 'Report it',
-    next: 'This also raises the alarm. Other members who saw it can then confirm your report.',
+    next: 'This also raises the alarm. Other members who saw it can then confirm the damage.',
+  },
+  correct: {
+    title: 'Correct my report',
+    consequence:
+      'Witnesses and photos stay. Members can still read the earlier wording, but printouts and outsiders get only this one.',
+    submit: 'Save the correction',
+  },
+  withdraw: {
+    title: 'Withdraw my words',
+    fields: {},
+    consequence:
+      'The report stays, with its witnesses and photos, and says that you withdrew your words. Members can still look them up, but printouts and outsiders do not get them. You can write new words later.',
+    submit: 'Withdraw my words',
   },
   sabotage: 'Sabotage',
   sabotageList: {
@@ -113,7 +131,8 @@ export const defence = {
     offered: message<{ name: string; goods: string; receiver: string }>('{name} offered {goods} to {receiver}'),
     by: message<{ when: string; rules: string }>('<capital>{when}</capital>. Blocked by {rules}.'),
   },
-  states: { open: 'Open', confirmed: 'Confirmed', unconfirmed: 'Unconfirmed', falseAlarm: 'False alarm' },
+  witnessed: { reported: 'Unconfirmed', confirmed: 'Damage confirmed' },
+  withdrawn: 'Words withdrawn',
 
   refusedTitle: 'A siphon attempt',
   asked: 'Asked',
@@ -141,10 +160,15 @@ export const defence = {
 
   sabotageAt: message<{ facility: string }>('Sabotage at {facility}'),
   endings: {
-    confirmed: 'Witnesses have confirmed the sabotage',
-    unconfirmed: 'The sabotage was not confirmed',
+    confirmed: 'Witnesses have confirmed the damage',
+    unconfirmed: 'Not enough witnesses confirmed the damage',
     falseAlarm: 'The sabotage report was a false alarm',
   },
+  onlyTheDamage: 'Witnesses confirm the damage, not who did it.',
+  withdrawnBy: message<{ name: string; when: string }>('{name} withdrew the words of this report, {when}.'),
+  correctedAt: message<{ when: string }>('Corrected {when}.'),
+  ofEarlierWording: 'The report had an earlier wording then.',
+  earlier: 'Earlier wordings, which no longer stand',
   happened: message<{ when: string }>('It happened on {when}.'),
   picture: message<{ number: number }>('Picture {number}, filed as evidence'),
   file: message<{ kind: string; kilobytes: string }>(
@@ -161,7 +185,7 @@ export const defence = {
   didYouSee: 'Did you see it too?',
   whatYouKnow: 'What do you know about it?',
   whatYouKnowHint: 'You can leave this empty. Members see your name and what you write.',
-  corroborate: 'I can confirm it',
+  corroborate: 'I can confirm the damage',
   sawNothing: 'I saw nothing',
   ...defenceEvents,
 };

@@ -1,4 +1,4 @@
-// The decider for raising the alarm. An alarm opens an incident, or joins the one already open at that site.
+// The decider for raising the alarm. An alarm opens an incident, or joins a recent one at that site.
 import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
@@ -17,7 +17,7 @@ export interface Scene {
   readonly site: Site | undefined;
   /** The contacts in the site's plan who are still members in good standing. */
   readonly contacts: readonly string[];
-  /** The incident currently open at the site, if there is one. */
+  /** The incident to join, if there is one. */
   readonly open: Incident;
 }
 

@@ -13,7 +13,7 @@ import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 type MemberContext = Act & { readonly membership: Membership };
-type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
+export type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
 type ClosingDetails = ClosingNote & { readonly outcome: IncidentEnding };
 
 export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
@@ -34,7 +34,7 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
 });
 
 /** @param all an incident and its parts */
-function mayClose(
+export function mayClose(
   all: readonly KnownIncident[],
   outcome: IncidentEnding,
   { membership, actor }: MemberContext,

@@ -100,12 +100,20 @@ export class CorrectClosingNote extends CloseIncident {}
 
 export class CorrectFalseAlarmReason extends CloseFalseAlarm {}
 
+export class LinkTheft extends OnIncident {
+  @Doc('Id of the stolen lot, as listed by `GET /thefts`.')
+  @IsUUID()
+  readonly lot!: string;
+}
+
+export class UnlinkTheft extends LinkTheft {}
+
 export class SaveAlarmPlan {
   @Doc('Id of the place or facility.')
   @IsUUID()
   readonly site!: string;
 
-  @Doc('Ids of the members to alert. Without any, all keepers and stewards are alerted.')
+  @Doc('Ids of the members to alert. If none can be reached, all keepers and stewards are alerted.')
   @Optional()
   @IsArray()
   @ArrayMaxSize(50)

@@ -11,13 +11,16 @@ import {
   type LoadNow,
 } from '#community';
 import { facilityFold, facilityStream, placeFold, placeStream, type PlaceEvent } from '#custody';
-import type { Act } from '#kernel';
+import { after, defined, type Act } from '#kernel';
 import type { Load } from '#runtime';
 import { planFold, planStream, type AlarmPlan } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
 import { incidentStream, sceneOf, sceneStream, type IncidentKind, type Site } from './incident.events.ts';
 import { incidentFold, sceneFold, type Incident, type KnownIncident } from './incident.ts';
 import { alarmPlanLookupIds, resolveSite, type SiteLookup } from './site.ts';
+
+/** After this long without an alarm, the next one is another emergency, even if nobody has closed the last. */
+const JOINING_PERIOD = { hours: 24 };
 
 export const loadMembership = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
 
@@ -44,18 +47,26 @@ export const loadAlarmPlan = (site: Site, load: LoadNow): AlarmPlan | undefined 
     .find((one) => one !== null);
 
 /**
- * Loads a site's contacts, and any incident that is open there.
+ * Loads a site's contacts, and the incident that an alarm there would join: the newest open one, if it is recent.
  * Loading the scene's stream adds it to the append's concurrency check. If two alarms race, the second is retried and
  * joins the first.
  * The stream of `newIncidentId` is loaded too, because an event may only be written to streams that were loaded.
  */
-export function loadScene(site: Site | undefined, kind: IncidentKind, newIncidentId: string, load: Load): Scene {
+export function loadScene(
+  site: Site | undefined,
+  kind: IncidentKind,
+  newIncidentId: string,
+  load: Load,
+  { now }: Act,
+): Scene {
   const plan = loadAlarmPlan(site ?? {}, load);
-  const open = load(sceneFold, sceneStream(sceneOf(site ?? {}, kind)));
+  const { open } = load(sceneFold, sceneStream(sceneOf(site ?? {}, kind)));
+  const newest = load(incidentFold, incidentStream(open.at(-1) ?? newIncidentId));
+  const isRecent = newest.status === 'open' && now < after(newest.lastAlarmAt, JOINING_PERIOD);
   return {
     site,
     contacts: (plan?.contacts ?? []).filter((person) => isInGoodStanding(load, person)),
-    open: load(incidentFold, incidentStream(open ?? newIncidentId)),
+    open: isRecent ? newest : load(incidentFold, incidentStream(newIncidentId)),
   };
 }
 
@@ -71,12 +82,12 @@ export interface ChosenScene extends Scene {
 export function loadChosenScene(
   { site, newPlace }: { readonly site?: string | undefined; readonly newPlace?: string | undefined },
   load: Load,
-  { newId }: Act,
+  act: Act,
 ): ChosenScene {
-  const loadSceneAt = (found: Site | undefined) => loadScene(found, 'other', newId('incident'), load);
+  const loadSceneAt = (found: Site | undefined) => loadScene(found, 'other', act.newId('incident'), load, act);
   if (newPlace === undefined)
     return { ...loadSceneAt(site === undefined ? undefined : loadSite(site, load)), registration: [] };
-  const place = newId('place');
+  const place = act.newId('place');
   const name = newPlace.trim();
   const founded = load(charter, CHARTER_STREAM);
   load(placeFold, placeStream(place));
@@ -87,8 +98,20 @@ export function loadChosenScene(
   };
 }
 
+/** The scene of an incident that is named outright, however old it is. */
+export function loadSceneOfIncident(id: string, load: Load): ChosenScene {
+  const open = load(incidentFold, incidentStream(id));
+  const { place, facility, location }: Site = open.status === 'absent' ? {} : open;
+  return { site: defined({ place, facility, location }), contacts: [], open, registration: [] };
+}
+
 export const incidentStreamForCommand = ({ incident }: { readonly incident: string }): string =>
   incidentStream(incident);
+
+export const loadIncidentParts = (whole: KnownIncident, load: LoadNow): KnownIncident[] =>
+  whole.joinedBy
+    .map((id) => load(incidentFold, incidentStream(id)))
+    .filter((part): part is KnownIncident => part.status === whole.status && part.partOf === whole.incident);
 
 /**
  * Loads the context for locating or closing an incident, or for correcting its closing note, with the incidents that
@@ -97,8 +120,5 @@ export const incidentStreamForCommand = ({ incident }: { readonly incident: stri
 export function loadIncidentContext(_: object, load: Load, act: Act, state: Incident) {
   if (state.status === 'absent') return { ...loadMembership(load, act), parts: [] };
   load(sceneFold, sceneStream(sceneOf(state, state.kind)));
-  const parts = state.joinedBy
-    .map((id) => load(incidentFold, incidentStream(id)))
-    .filter((part): part is KnownIncident => part.status === state.status && part.partOf === state.incident);
-  return { ...loadMembership(load, act), parts };
+  return { ...loadMembership(load, act), parts: loadIncidentParts(state, load) };
 }

@@ -31,7 +31,7 @@ export const sceneOf = ({ place, facility }: Site, kind: IncidentKind): string =
 
 /**
  * The stream of one alarm location (see `sceneOf`). Opening, locating or closing an incident also writes to this stream, so that
- * a location can have only one open incident.
+ * alarms that race there end up in one incident.
  */
 export const sceneStream = (scene: string): string => `scene-${scene}`;
 
@@ -40,8 +40,8 @@ export interface Alarm extends Site {
   readonly kind: IncidentKind;
   readonly by: string;
   /**
-   * The site's contacts, without the person who raised the alarm. If the list is empty, all keepers and stewards are
-   * alerted.
+   * The site's contacts, without the person who raised the alarm. If the list is empty, or none of them can be reached,
+   * all keepers and stewards are alerted.
    */
   readonly contacts: readonly string[];
   /** When the button was tapped. Set only if the phone sent the alarm late. */
@@ -77,6 +77,8 @@ export type IncidentEvent =
         readonly partOf?: string;
       }
     >
+  /** A sabotage report was made from the incident. It is no alarm, so nobody is alerted. */
+  | Event<'IncidentReportAdded', { readonly incident: string; readonly sabotage: string; readonly by: string }>
   | Event<
       'IncidentNoteAdded',
       {
@@ -116,6 +118,11 @@ export const incidentEvents = describeEvents<IncidentEvent>({
       sceneStream(formerScene),
       partOf === undefined ? sceneStream(scene) : incidentStream(partOf),
     ],
+  },
+  IncidentReportAdded: {
+    wire: 'incidents.report-added.v1',
+    visibility: 'community',
+    touches: ({ incident }) => [incidentStream(incident)],
   },
   IncidentNoteAdded: { wire: 'incidents.incident-note-added.v1', visibility: 'community' },
   IncidentClosed: {

@@ -1,6 +1,7 @@
 // Command handlers for alarms, incidents and alarm plans.
 import { CommandHandler } from '@nestjs/cqrs';
 import { evidenceDecider, evidenceStream } from '#community';
+import { lotStream } from '#custody';
 import { DeciderHandler } from '#http';
 import { alarmPlanDecider, emergencyNumberDecider } from './alarm-plan.decider.ts';
 import { EMERGENCY_NUMBER_STREAM, planStream } from './alarm-plan.ts';
@@ -12,11 +13,13 @@ import {
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
+  LinkTheft,
   LocateIncident,
   RaiseAlarm,
   RaiseAlarmFromLockedPhone,
   SaveAlarmPlan,
   SetEmergencyNumber,
+  UnlinkTheft,
 } from './incident.commands.ts';
 import {
   loadChosenScene,
@@ -27,7 +30,9 @@ import {
   loadSite,
   incidentStreamForCommand,
 } from './incident.context.ts';
+import { incidentFold } from './incident.ts';
 import { locateIncidentDecider } from './locating.decider.ts';
+import { bookedTheftsFold, theftLinkDecider, theftLinkStream } from './theft-link.ts';
 import type { StreamsOf } from '#runtime';
 
 const alarmStreams: StreamsOf<typeof alarmDecider> = {
@@ -37,7 +42,7 @@ const alarmStreams: StreamsOf<typeof alarmDecider> = {
     const actor = command instanceof RaiseAlarmFromLockedPhone ? command.lockedPhoneOf : act.actor;
     return {
       ...loadMembership(load, { ...act, actor }),
-      scene: loadScene(site === undefined ? {} : loadSite(site, load), kind, act.newId(), load),
+      scene: loadScene(site === undefined ? {} : loadSite(site, load), kind, act.newId(), load, act),
     };
   },
 };
@@ -93,6 +98,21 @@ export class CorrectFalseAlarmReasonHandler extends DeciderHandler(closeIncident
   stream: incidentStreamForCommand,
   context: loadIncidentContext,
 }) {}
+
+const theftLinkStreams: StreamsOf<typeof theftLinkDecider> = {
+  stream: ({ lot }) => theftLinkStream(lot),
+  context(command, load, act) {
+    const incident = load(incidentFold, incidentStreamForCommand(command));
+    const thefts = load(bookedTheftsFold, lotStream(command.lot));
+    return { ...loadIncidentContext(command, load, act, incident), incident, thefts };
+  },
+};
+
+@CommandHandler(LinkTheft)
+export class LinkTheftHandler extends DeciderHandler(theftLinkDecider, LinkTheft, theftLinkStreams) {}
+
+@CommandHandler(UnlinkTheft)
+export class UnlinkTheftHandler extends DeciderHandler(theftLinkDecider, UnlinkTheft, theftLinkStreams) {}
 
 @CommandHandler(SaveAlarmPlan)
 export class SaveAlarmPlanHandler extends DeciderHandler(alarmPlanDecider, SaveAlarmPlan, {

@@ -1,7 +1,14 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
 import { listActiveHolders, type CommunityTables, type Correctable } from '#community';
 import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
-import { INCIDENT_ENDINGS, type Alarm, type IncidentEvent, type IncidentKind, type Site } from './incident.events.ts';
+import {
+  INCIDENT_ENDINGS,
+  sceneOf,
+  type Alarm,
+  type IncidentEvent,
+  type IncidentKind,
+  type Site,
+} from './incident.events.ts';
 
 export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
@@ -11,7 +18,10 @@ export interface KnownIncident extends Site {
   readonly incident: string;
   /** The kind of the first alarm. */
   readonly kind: IncidentKind;
-  /** Everybody who raised an alarm, in order. */
+  /** The kinds of its alarms and reports. */
+  readonly kinds: readonly IncidentKind[];
+  readonly lastAlarmAt: Instant;
+  /** Everybody who raised an alarm or added a report, in order. */
   readonly raisers: readonly string[];
   /** The contacts listed in any of the incident's alarms. */
   readonly contacts: readonly string[];
@@ -40,6 +50,8 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
   const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
   return {
     ...state,
+    kinds: union(state.kinds, [kind]),
+    lastAlarmAt: instantOf(time),
     raisers: passedOn ? state.raisers : union(state.raisers, [by]),
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
@@ -59,18 +71,24 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
   if (type === 'IncidentOpened') {
     const { incident, kind, by, contacts, place, facility, location, sabotage } = data;
     const site = { ...defined({ place, facility, location }), isPlaceConfirmed: sabotage !== undefined };
-    const alertedAt = { [kind]: instantOf(time) };
-    return { status: 'open', incident, kind, ...site, raisers: [by], contacts, alertedAt, joinedBy: [] };
+    const alarms = { kinds: [kind], lastAlarmAt: instantOf(time), alertedAt: { [kind]: instantOf(time) } };
+    return { status: 'open', incident, kind, ...site, ...alarms, raisers: [by], contacts, joinedBy: [] };
   }
   if (state.status === 'absent') return state;
-  // The stream also has events about the incidents that are part of this one.
-  if (data.incident !== state.incident)
-    return type === 'IncidentLocated' ? { ...state, joinedBy: union(state.joinedBy, [data.incident]) } : state;
+  // The stream also has events about the incidents that are part of this one. Their alarms go out again as they join.
+  if (data.incident !== state.incident) {
+    if (type !== 'IncidentLocated') return state;
+    return { ...state, joinedBy: union(state.joinedBy, [data.incident]), lastAlarmAt: instantOf(time) };
+  }
   switch (type) {
     case 'AlarmJoined':
       return addAlarm(state, data, time);
     case 'IncidentLocated':
       return relocate(state, data);
+    case 'IncidentReportAdded': {
+      const raisers = union(state.raisers, [data.by]);
+      return { ...state, kinds: union(state.kinds, ['sabotage']), raisers, isPlaceConfirmed: true };
+    }
     case 'IncidentClosed':
       return { ...state, status: data.outcome, closing: { by: data.by, corrections: 0 } };
     case 'ClosingNoteCorrected': {
@@ -86,26 +104,50 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
 
 export const incidentFold: Fold<IncidentEvent, Incident> = { name: 'incident', initial: { status: 'absent' }, evolve };
 
-/** Tracks the id of the incident that is open at one alarm location (see `sceneOf`), or null if there is none. */
-export const sceneFold: Fold<IncidentEvent, string | null> = {
+interface OpenAtScene {
+  /** Undefined until the first incident there. */
+  readonly scene?: string;
+  /** The ids of the incidents that are open there, oldest first, without those that are part of another. */
+  readonly open: readonly string[];
+}
+
+/** Tracks the incidents that are open at one alarm location (see `sceneOf`). */
+export const sceneFold: Fold<IncidentEvent, OpenAtScene> = {
   name: 'scene',
-  initial: null,
-  evolve(open, { type, data }) {
-    if (type === 'IncidentOpened') return open ?? data.incident;
-    if (type === 'IncidentClosed') return open === data.incident ? null : open;
-    // Locating an incident touches the scene that it leaves, and the one that it moves to.
-    if (type === 'IncidentLocated') return open === data.incident ? null : (open ?? data.incident);
-    if (type === 'AlarmJoined' || type === 'IncidentNoteAdded' || type === 'ClosingNoteCorrected') return open;
-    return ignoreUnknown(open, type);
+  initial: { open: [] },
+  evolve(state, { type, data }) {
+    const others = state.open.filter((incident) => incident !== data.incident);
+    switch (type) {
+      case 'IncidentOpened':
+        return { scene: sceneOf(data, data.kind), open: [...others, data.incident] };
+      // Locating an incident touches the scene that it leaves, and the one that it moves to.
+      case 'IncidentLocated':
+        return data.formerScene === state.scene
+          ? { ...state, open: others }
+          : { scene: data.scene, open: [...others, data.incident] };
+      case 'IncidentClosed':
+        return { ...state, open: others };
+      case 'AlarmJoined':
+      case 'IncidentReportAdded':
+      case 'IncidentNoteAdded':
+      case 'ClosingNoteCorrected':
+        return state;
+      default:
+        return ignoreUnknown(state, type);
+    }
   },
 };
 
 /**
- * The people to alert: the site's contacts, or all keepers and stewards if it has none. The person who raised the alarm
- * is never included.
+ * The people to alert: the site's contacts, and also all keepers and stewards unless one of the contacts can be reached.
+ * The person who raised the alarm is never included.
  */
-export function peopleToAlert({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
-  if (contacts.length > 0) return [...contacts];
+export function peopleToAlert(
+  { contacts, by }: Pick<Alarm, 'contacts' | 'by'>,
+  people: CommunityTables,
+  canBeReached: (person: string) => boolean,
+): string[] {
+  if (contacts.some(canBeReached)) return [...contacts];
   const officers = (['keeper', 'steward'] as const).flatMap((role) => listActiveHolders(people, role));
-  return [...new Set(officers)].filter((person) => person !== by);
+  return union(contacts, officers).filter((person) => person !== by);
 }

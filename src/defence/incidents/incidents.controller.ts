@@ -1,7 +1,8 @@
 // Routes for alarms, incidents, alarm plans and the emergency number.
-import { Controller, Get, Post, Put } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { listWordings } from '#community';
+import { heapsView } from '#custody';
 import {
   Acting,
   answer,
@@ -29,10 +30,12 @@ import {
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
+  LinkTheft,
   LocateIncident,
   RaiseAlarm,
   SaveAlarmPlan,
   SetEmergencyNumber,
+  UnlinkTheft,
 } from './incident.commands.ts';
 import { INCIDENT_STATES, type IncidentState } from './incident.ts';
 import {
@@ -41,6 +44,7 @@ import {
   incidentById,
   listIncidents,
   listIncidentNotes,
+  listIncidentThefts,
   findAlarmPlan,
   maySeeIncidents,
 } from './incidents.queries.ts';
@@ -69,8 +73,9 @@ export class IncidentsController {
   @ForLinkedPersons()
   @Describes(
     'Raise the alarm about an incident',
-    'For members. It opens an incident, or joins the one that is open at the same place. Either way, the event in the ' +
-      'response names the `incident`. The place’s contacts are alerted, or all keepers and stewards if it has none.',
+    'For members. It opens an incident, or joins the newest open one at the same place if that had an alarm in the ' +
+      'last 24 hours. Either way, the event in the response names the `incident`. The place’s contacts are alerted. ' +
+      'If none of them has alerts or a confirmed email address, so are all keepers and stewards.',
   )
   @Rejects('MayNotRaiseAlarm', 'NoSuchSite')
   raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting) {
@@ -81,8 +86,8 @@ export class IncidentsController {
   @ForLinkedPersons()
   @Describes(
     'Say where an incident is, or correct its place',
-    'For members. Its alarms go out again, as if they had been raised there. If an incident is open there already, ' +
-      'this one becomes part of it and closes with it.',
+    'For members. Its alarms go out again, as if they had been raised there. If an alarm there would join an ' +
+      'incident, this one becomes part of it and closes with it.',
   )
   @Rejects(
     'NoSuchIncident',
@@ -146,6 +151,25 @@ export class IncidentsController {
     return this.commands.run(command, acting);
   }
 
+  @Post(':incident/thefts')
+  @ForLinkedPersons()
+  @Describes(
+    'Add a booked theft to an incident',
+    'For those who can close it, also afterwards. It changes no amount. Of several thefts from the lot, it takes the latest that has no incident.',
+  )
+  @Rejects('NoSuchIncident', 'MayNotLinkThefts', 'NothingStolen', 'TheftLinkedAlready')
+  linkTheft(@Command(LinkTheft) command: LinkTheft, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':incident/thefts/:lot')
+  @ForLinkedPersons()
+  @Describes('Remove a theft from an incident', 'For those who can close it, also afterwards. The theft stays booked.')
+  @Rejects('NoSuchIncident', 'MayNotLinkThefts', 'TheftNotLinked')
+  unlinkTheft(@Command(UnlinkTheft) command: UnlinkTheft, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post('plans/:site')
   @ForLinkedPersons()
   @Describes(
@@ -206,13 +230,17 @@ export class IncidentsController {
 
   @Get(':incident')
   @ForLinkedPersons()
-  @Describes('Get an incident, with its alarms and notes')
+  @Describes('Get an incident, with its alarms, notes and thefts')
   @Answers('IncidentDetail', incidentInFull)
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
     const notes = listIncidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
     const wordings = listWordings(tables.wording, id);
-    return answer(position, { ...row, alarms: listIncidentAlarms(tables, row), notes, wordings });
+    const heaps = await this.views.read(heapsView, { asOf: position, waitFor: position });
+    const thefts = listIncidentThefts(tables, heaps.tables, row).map(
+      ({ lot, material, at: takenAt, taken, missing }) => ({ lot, material, at: takenAt, taken, missing }),
+    );
+    return answer(position, { ...row, alarms: listIncidentAlarms(tables, row), notes, wordings, thefts });
   }
 }

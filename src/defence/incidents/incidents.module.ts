@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
+import { DefenceLogModule } from '#defence/defence-log/defence-log.module.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
@@ -12,10 +13,12 @@ import { closureForm, correctionForms, emergencyNumberForm, falseAlarmForm, plan
 import { IncidentPages } from './pages/incidents.controller.ts';
 import { LocationPages } from './pages/location.controller.ts';
 import { incidentsTasks } from './pages/tasks.ts';
+import { theftLinkForms, TheftPages } from './pages/theft.controller.ts';
 import { IncidentScreen } from './pages/incident-screen.ts';
 
 @Module(
   featureModule({
+    imports: [DefenceLogModule],
     registry: incidentsRegistry,
     handlers: [handlers],
     controllers: [IncidentsController],
@@ -23,6 +26,8 @@ import { IncidentScreen } from './pages/incident-screen.ts';
       AlarmPages,
       IncidentPages,
       LocationPages,
+      TheftPages,
+      ...theftLinkForms,
       closureForm,
       falseAlarmForm,
       ...correctionForms,

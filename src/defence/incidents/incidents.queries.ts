@@ -1,4 +1,5 @@
 // Queries on incidents and alarm plans. Only members may read them; the emergency number is public.
+import { listTheftsOfLot, type HeapTables, type Theft } from '#custody';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import { union, type IncidentState } from './incident.ts';
@@ -14,6 +15,7 @@ export type IncidentRow = RowIn<'incident'>;
 export type AlarmRow = RowIn<'alarm'>;
 export type NoteRow = RowIn<'note'>;
 export type ClosingWording = RowIn<'wording'>;
+export type IncidentTheft = Theft & { readonly incident: string };
 export type PlanRow = RowIn<'plan'>;
 
 export const maySeeIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);
@@ -44,6 +46,12 @@ export const withKindsOfParts = (tables: IncidentTables, row: IncidentRow): Inci
   ),
 });
 
+/** The incident as the pages show it: a part leads to the whole. Does no access control. */
+export function findWholeIncident(tables: IncidentTables, id: string): IncidentRow | undefined {
+  const row = tables.incident.get(id);
+  return row && withKindsOfParts(tables, row.partOf === null ? row : tables.incident.require(row.partOf));
+}
+
 /** Like `listIncidents`, but an incident and its parts are one row. */
 export function listWholeIncidents(...query: Parameters<typeof listIncidents>): Page<IncidentRow> {
   const [tables] = query;
@@ -62,6 +70,28 @@ const decryptOrNull = (encrypted: string | null, open: Decrypt): string | null =
 /** An incident's notes, decrypted, oldest first. */
 export const listIncidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
   [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }));
+
+export interface IncidentEntries {
+  readonly alarms: readonly AlarmRow[];
+  readonly notes: readonly NoteRow[];
+}
+
+/** The alarms and notes of an incident and its parts, oldest first. */
+export function listIncidentEntries(tables: IncidentTables, row: IncidentRow, open: Decrypt): IncidentEntries {
+  const all = [row, ...listIncidentParts(tables, row)];
+  return {
+    alarms: all.flatMap((one) => listIncidentAlarms(tables, one)).toSorted((a, b) => a.since - b.since),
+    notes: all.flatMap((one) => listIncidentNotes(tables, one, open)).toSorted((a, b) => a.since - b.since),
+  };
+}
+
+/** The thefts that belong to an incident or its parts, as their bookings stand now. One that was struck out is gone. */
+export const listIncidentThefts = (tables: IncidentTables, heaps: HeapTables, row: IncidentRow): IncidentTheft[] =>
+  [row, ...listIncidentParts(tables, row)]
+    .flatMap(({ key }) => [...tables.theft.scan({ incident: key })])
+    .flatMap(({ key, lot, incident }) =>
+      listTheftsOfLot(heaps, lot).flatMap((theft) => (String(theft.position) === key ? { ...theft, incident } : [])),
+    );
 
 /** The alarm plan of the first of `sites` that has one. */
 export function findAlarmPlan(tables: IncidentTables, sites: readonly string[], open: Decrypt): PlanRow | undefined {

@@ -1,8 +1,9 @@
 // Response schemas for incidents and alarm plans.
 import { wordingsOf } from '#community/wordings/wordings.schemas.ts';
-import { objectOf, rowOf, uuids, withProperties } from '#http';
+import { instant, listOf, objectOf, quantity, rowOf, text, uuid, uuids, withProperties } from '#http';
 import { INCIDENT_KINDS } from './incident.events.ts';
 import { INCIDENT_STATES } from './incident.ts';
+import type { IncidentTheft } from './incidents.queries.ts';
 import { incidentsView } from './incidents.view.ts';
 
 export const incidentRow = rowOf(incidentsView.tables.incident, {
@@ -35,8 +36,9 @@ const alarmRow = rowOf(incidentsView.tables.alarm, {
   incident: 'The incident’s id.',
   kind: { enum: INCIDENT_KINDS, description: 'The kind of alarm.' },
   by: 'Id of the member who raised it.',
-  contacts: uuids('Ids of the contacts to alert. If it is empty, all keepers and stewards are alerted.'),
-  repeats: 'Whether the same alarm had gone out in the ten minutes before, so that nobody was alerted again.',
+  contacts: uuids('Ids of the contacts to alert. If none can be reached, all keepers and stewards are alerted.'),
+  repeats:
+    'Whether nobody was alerted, because the same alarm had gone out in the ten minutes before, or because a report was made from the incident.',
   sabotage: 'Id of the sabotage report that raised it, if one did.',
   tappedAt: 'When the button was tapped, if the alarm could only be sent later.',
   at: 'When it arrived.',
@@ -54,9 +56,18 @@ const noteRow = rowOf(incidentsView.tables.note, {
   at: 'When it was added.',
 });
 
+const theft = objectOf<Pick<IncidentTheft, 'lot' | 'material' | 'at' | 'taken' | 'missing'>>({
+  lot: uuid('Id of the stolen lot.'),
+  material: text('The material’s code.'),
+  at: instant('When it was taken.'),
+  taken: quantity('How much was taken, after any corrections.'),
+  missing: quantity('How much has not been recovered.'),
+});
+
 export const incidentInFull = withProperties(incidentRow, {
   alarms: { type: 'array', items: alarmRow, description: 'Its alarms, oldest first.' },
   notes: { type: 'array', items: noteRow, description: 'Notes and photos that members added, oldest first.' },
+  thefts: listOf(theft, 'The thefts that belong to it, or to the incidents that joined it.'),
   wordings: wordingsOf(incidentsView.tables.wording, {
     cause: 'What the closing note gave as the cause, or as the reason for a false alarm.',
     lost: 'The material that was lost, if any was recorded.',

@@ -1,10 +1,11 @@
-// The view of incidents with their alarms and notes, plus alarm plans and the emergency number.
+// The view of incidents with their alarms, notes and thefts, plus alarm plans and the emergency number.
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
 import { union, type IncidentState } from './incident.ts';
 import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
+import type { TheftLinkEvent } from './theft-link.ts';
 
 const tables = {
   incident: temporal(
@@ -29,7 +30,7 @@ const tables = {
     [['state'], ['scene'], ['partOf']],
     { text: ['kind', 'location', 'cause', 'lost', 'change'], code: 'kind' },
   ),
-  /** One row for each alarm, keyed by its log position. */
+  /** One row for each alarm, and for each report that was added without one, keyed by its log position. */
   alarm: temporal(
     {
       incident: 'text',
@@ -50,6 +51,8 @@ const tables = {
   note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: json<readonly string[]>(), at: 'instant' }, [
     ['incident'],
   ]),
+  /** The thefts that belong to incidents, keyed by the log position of their booking. */
+  theft: temporal({ incident: 'text', lot: 'text' }, [['incident']]),
   /** Every wording of each incident's closing note. */
   wording: wordingsTable({ cause: 'text', lost: 'text?', change: 'text?' }),
   /** Alarm plans, keyed by place or facility id. `call` and `phone` are encrypted. */
@@ -87,9 +90,9 @@ function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>
   rows.wording.add({ ...wordingColumns(incident, by, time), cause, lost, change });
 }
 
-export const incidentsView = view<IncidentEvent | PlanEvent>()({
+export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()({
   name: 'incidents',
-  version: 5,
+  version: 6,
   tables,
   project: {
     IncidentOpened(event, rows) {
@@ -104,6 +107,15 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
       rows.incident.change(incident, { kinds: union(rows.incident.require(incident).kinds, [kind]) });
       addAlarm(event, rows);
     },
+    IncidentReportAdded({ data, position, time }, rows) {
+      const { incident } = data;
+      const { kinds, location } = rows.incident.require(incident);
+      const silent = { contacts: [], repeats: true, tappedAt: null, passedOn: false, lockedPhoneOf: null };
+      rows.incident.change(incident, { kinds: union(kinds, ['sabotage']) });
+      rows.alarm.open(String(position), { ...data, ...silent, kind: 'sabotage', location, at: instantOf(time) });
+    },
+    TheftLinked: ({ data: { theft, incident, lot } }, rows) => rows.theft.open(String(theft), { incident, lot }),
+    TheftUnlinked: ({ data }, rows) => rows.theft.close(String(data.theft)),
     IncidentLocated: (
       { data: { incident, scene, place = null, facility = null, location = null, partOf = null } },
       rows,

@@ -38,6 +38,22 @@ export const incidentRejections = defineRejections({
     'only the people who could have closed this incident can correct its closing note',
     'Add a note with what you know, and ask a keeper or a steward.',
   ],
+  MayNotLinkThefts: [
+    403,
+    'only keepers, stewards, guardians and the place’s contacts can say which thefts belong to an incident',
+    'Ask one of them.',
+  ],
+  NothingStolen: [
+    409,
+    'no theft is booked on this lot',
+    'Book the theft first. A stolen part becomes a lot of its own.',
+  ],
+  TheftLinkedAlready: [
+    409,
+    'this theft already belongs to an incident',
+    'If that is the wrong one, remove it there first.',
+  ],
+  TheftNotLinked: [409, 'this theft does not belong to the incident', 'You do not need to do anything else.'],
   MayNotPrepareAlarms: [
     403,
     'only keepers and stewards can change alarm plans and the emergency number',

@@ -1,4 +1,4 @@
-// The decider for reporting sabotage, which also raises the alarm.
+// The decider for reporting sabotage, which also raises the alarm unless the report is made from an incident.
 import {
   evidenceRejections,
   isMember,
@@ -9,8 +9,14 @@ import {
   type Party,
 } from '#community';
 import type { PlaceEvent } from '#custody';
-import { accept, decider, defined, instantOf, msOf, refuse, type Act } from '#kernel';
-import { incidentRejections, toAlarmEvent, type ChosenScene, type IncidentEvent } from '../incidents/index.ts';
+import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Rejection } from '#kernel';
+import {
+  incidentRejections,
+  toAlarmEvent,
+  type ChosenScene,
+  type Incident,
+  type IncidentEvent,
+} from '../incidents/index.ts';
 import type { ReportSabotage } from './sabotage.commands.ts';
 import { findUnfiledHashes, sabotageRejections, type SabotageEvent } from './sabotage.ts';
 
@@ -23,7 +29,14 @@ interface ReportContext extends Act {
   readonly facility: Party | undefined;
   /** The state of each piece of evidence that the report names. */
   readonly evidence: readonly Evidence[];
+  /** With the incident that the command names, if it names one. */
   readonly scene: ChosenScene;
+}
+
+function checkIncidentToJoin(incident: Incident): Rejection | undefined {
+  if (incident.status === 'absent') return incidentRejections.NoSuchIncident();
+  if (incident.status !== 'open') return incidentRejections.IncidentOver();
+  return incident.location === undefined ? sabotageRejections.ReportNeedsPlace() : undefined;
 }
 
 /**
@@ -38,8 +51,11 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
     ReportSabotage(command: ReportSabotage, _: null, context: ReportContext) {
       const { membership, charter, facility, scene, now, actor, newId } = context;
       if (!isMember(membership) || charter.status === 'absent') return refuse(sabotageRejections.MayNotReport());
-      if ([command.facility, command.site, command.newPlace].filter((one) => one !== undefined).length !== 1)
+      const { incident } = command;
+      if ([command.facility, command.site, command.newPlace, incident].filter((one) => one !== undefined).length !== 1)
         return refuse(incidentRejections.NeedsOnePlace());
+      const obstacle = incident === undefined ? undefined : checkIncidentToJoin(scene.open);
+      if (obstacle) return refuse(obstacle);
       if (facility && !(isRegistered(facility) && facility.kind === 'facility'))
         return refuse(sabotageRejections.NotAFacility());
       if (!scene.site) return refuse(incidentRejections.NoSuchSite());
@@ -61,7 +77,9 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
       return accept<ReportEvent>(
         ...scene.registration,
         { type: 'SabotageReported', data: report },
-        toAlarmEvent({ incident: newId('incident'), kind: 'sabotage', sabotage: newId() }, scene, context),
+        incident === undefined
+          ? toAlarmEvent({ incident: newId('incident'), kind: 'sabotage', sabotage: newId() }, scene, context)
+          : { type: 'IncidentReportAdded', data: { incident, sabotage: newId(), by: actor } },
       );
     },
   },

@@ -5,7 +5,7 @@ import { Doc, IsInstant, IsSha256, IsText, Optional } from '#validation';
 import { MAX_EVIDENCE } from './sabotage.ts';
 
 export class ReportSabotage {
-  @Doc('Id of the facility. Give exactly one of `facility`, `site` and `newPlace`.')
+  @Doc('Id of the facility. Give exactly one of `facility`, `site`, `newPlace` and `incident`.')
   @Optional()
   @IsUUID()
   readonly facility?: string;
@@ -19,6 +19,11 @@ export class ReportSabotage {
   @Optional()
   @IsText(200)
   readonly newPlace?: string;
+
+  @Doc('Id of an open incident. The report takes its place and joins it, and nobody is alerted.')
+  @Optional()
+  @IsUUID()
+  readonly incident?: string;
 
   @Doc('What you saw.')
   @Personal()
@@ -37,6 +42,26 @@ export class ReportSabotage {
   @Optional()
   @IsInstant()
   readonly occurredAt?: string;
+}
+
+export class CorrectSabotageReport {
+  @IsUUID()
+  readonly sabotage!: string;
+
+  @Doc('What you saw. It replaces your earlier words.')
+  @Personal()
+  @IsText(10_000)
+  readonly statement!: string;
+
+  @Doc('When the sabotage happened, if known. Leaving it out removes an earlier time.')
+  @Optional()
+  @IsInstant()
+  readonly occurredAt?: string;
+}
+
+export class WithdrawSabotageStatement {
+  @IsUUID()
+  readonly sabotage!: string;
 }
 
 export class AddSabotageEvidence {

@@ -1,5 +1,5 @@
-// Routes for reporting sabotage, corroborating a report, and reading reports.
-import { Controller, Get, Post } from '@nestjs/common';
+// Routes for reporting sabotage, correcting and corroborating a report, and reading reports.
+import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import {
   Acting,
   answer,
@@ -16,23 +16,30 @@ import {
   PathId,
   Reading,
   Rejects,
-  Secrets,
   Viewing,
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
 import { timeZoneOf } from '../day-counts/index.ts';
-import { findSabotageReport, listSabotageReports } from '../defence-log/defence-log.queries.ts';
+import { findSabotageReport, listSabotageReports } from './sabotage.queries.ts';
+import { Statements } from './statements.service.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { reportPage, reportRow, SabotageListing } from './sabotage.schemas.ts';
-import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate, ReportSabotage } from './sabotage.commands.ts';
+import {
+  AddSabotageEvidence,
+  CorrectSabotageReport,
+  CorroborateSabotage,
+  DeclineToCorroborate,
+  ReportSabotage,
+  WithdrawSabotageStatement,
+} from './sabotage.commands.ts';
 
 @Controller('sabotage')
 export class SabotageController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
-    private readonly secrets: Secrets,
+    private readonly statements: Statements,
   ) {}
 
   @Post()
@@ -40,15 +47,47 @@ export class SabotageController {
   @Describes(
     'Report sabotage at a place or a facility',
     'Members only. Upload any files with `POST /evidence` first. The statement is stored encrypted. Next, other ' +
-      'members confirm the report with `POST /sabotage/{sabotage}/corroborations`. Reporting also opens an ' +
-      'incident or joins one, but the response lists only the events for the report and any new place.',
+      'members confirm the report with `POST /sabotage/{sabotage}/corroborations`. Unless it names an ' +
+      '`incident`, reporting also raises the alarm. The response lists only the events for the report and any new place.',
   )
   @Creates()
-  @Rejects('MayNotReport', 'NeedsOnePlace', 'NoSuchSite', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
+  @Rejects(
+    'MayNotReport',
+    'NeedsOnePlace',
+    'NoSuchSite',
+    'NotAFacility',
+    'NoSuchIncident',
+    'IncidentOver',
+    'ReportNeedsPlace',
+    'EvidenceNotFiled',
+    'NotYetHappened',
+  )
   async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
     const done = await this.commands.run(command, acting);
-    // Leave out the alarm, which comes last, because existing API clients expect the report to be the only event.
+    // Leave out the incident's event, which comes last, because existing API clients expect the report to be the only event.
     return Object.assign(done, { events: done.events.slice(0, -1) });
+  }
+
+  @Put(':sabotage/statement')
+  @ForLinkedPersons()
+  @Describes(
+    'Correct a sabotage report',
+    'For its author. It replaces the words and the time. Witnesses, evidence and `state` stay, and members can still read the earlier wording.',
+  )
+  @Rejects('MayNotReport', 'NoSuchReport', 'NotTheReporter', 'HappenedAfterReport', 'TooManyCorrections')
+  correct(@Command(CorrectSabotageReport) command: CorrectSabotageReport, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':sabotage/statement')
+  @ForLinkedPersons()
+  @Describes(
+    'Withdraw the words of a sabotage report',
+    'For its author. Its `statement` becomes null, and the rest stays. A correction gives it words again.',
+  )
+  @Rejects('MayNotReport', 'NoSuchReport', 'NotTheReporter', 'StatementWithdrawnAlready')
+  withdraw(@Command(WithdrawSabotageStatement) command: WithdrawSabotageStatement, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
   }
 
   @Post(':sabotage/evidence')
@@ -73,7 +112,7 @@ export class SabotageController {
   @ForLinkedPersons()
   @Describes(
     'Corroborate a sabotage report',
-    'Any member but the reporter can do this once. Enough corroborations confirm the report.',
+    'Any member but the reporter can do this once. Enough corroborations confirm the damage, but not who did it.',
   )
   @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
   corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting) {
@@ -115,7 +154,8 @@ export class SabotageController {
   ) {
     const { position, tables } = await this.views.read(defenceLogView, at);
     const period = parsePeriod(filter, timeZoneOf(tables));
-    return answer(position, listSabotageReports(tables, viewer, this.secrets, { ...filter, period, after: cursor }));
+    const reader = await this.statements.readerFor(viewer);
+    return answer(position, listSabotageReports(tables, viewer, reader, { ...filter, period, after: cursor }));
   }
 
   @Get(':sabotage')
@@ -131,7 +171,7 @@ export class SabotageController {
     const { position, tables } = await this.views.read(defenceLogView, at);
     return answer(
       position,
-      findSabotageReport(tables, viewer, this.secrets, sabotage, { after: cursor, limit }) ??
+      findSabotageReport(tables, viewer, await this.statements.readerFor(viewer), sabotage, { after: cursor, limit }) ??
         notFound('sabotage', sabotage),
     );
   }

@@ -11,21 +11,32 @@ import {
   partyStream,
 } from '#community';
 import { DeciderHandler } from '#http';
-import { loadChosenScene } from '../incidents/index.ts';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { loadChosenScene, loadSceneOfIncident } from '../incidents/index.ts';
+import { reportCorrectionDecider } from './correction.decider.ts';
 import { reportSabotageDecider } from './report.decider.ts';
-import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate, ReportSabotage } from './sabotage.commands.ts';
+import {
+  AddSabotageEvidence,
+  CorrectSabotageReport,
+  CorroborateSabotage,
+  DeclineToCorroborate,
+  ReportSabotage,
+  WithdrawSabotageStatement,
+} from './sabotage.commands.ts';
 import { addEvidenceDecider, corroborationDecider, sabotageStream } from './sabotage.ts';
 
 /** Records a report for other members to corroborate, and raises the alarm there. */
 @CommandHandler(ReportSabotage)
 export class ReportSabotageHandler extends DeciderHandler(reportSabotageDecider, ReportSabotage, {
   stream: (_, act) => sabotageStream(act.newId()),
-  context: ({ facility, site = facility, newPlace, evidence = [] }, load, act) => ({
+  context: ({ facility, site = facility, newPlace, incident, evidence = [] }, load, act) => ({
     membership: load(membership, memberStream(act.actor)),
     charter: load(charter, CHARTER_STREAM),
     facility: facility === undefined ? undefined : load(party, partyStream(facility)),
     evidence: evidence.map((hash) => load(evidenceDecider, evidenceStream(hash))),
-    scene: loadChosenScene({ site, newPlace }, load, act),
+    scene:
+      incident === undefined ? loadChosenScene({ site, newPlace }, load, act) : loadSceneOfIncident(incident, load),
   }),
 }) {}
 
@@ -39,14 +50,35 @@ export class AddSabotageEvidenceHandler extends DeciderHandler(addEvidenceDecide
   }),
 }) {}
 
+const reportStreams = {
+  stream: ({ sabotage }: { readonly sabotage: string }) => sabotageStream(sabotage),
+  context: (_: object, load: Load, act: Act) => ({ membership: load(membership, memberStream(act.actor)) }),
+};
+
 @CommandHandler(CorroborateSabotage)
-export class CorroborateSabotageHandler extends DeciderHandler(corroborationDecider, CorroborateSabotage, {
-  stream: ({ sabotage }) => sabotageStream(sabotage),
-  context: (_, load, act) => ({ membership: load(membership, memberStream(act.actor)) }),
-}) {}
+export class CorroborateSabotageHandler extends DeciderHandler(
+  corroborationDecider,
+  CorroborateSabotage,
+  reportStreams,
+) {}
 
 @CommandHandler(DeclineToCorroborate)
-export class DeclineToCorroborateHandler extends DeciderHandler(corroborationDecider, DeclineToCorroborate, {
-  stream: ({ sabotage }) => sabotageStream(sabotage),
-  context: (_, load, act) => ({ membership: load(membership, memberStream(act.actor)) }),
-}) {}
+export class DeclineToCorroborateHandler extends DeciderHandler(
+  corroborationDecider,
+  DeclineToCorroborate,
+  reportStreams,
+) {}
+
+@CommandHandler(CorrectSabotageReport)
+export class CorrectSabotageReportHandler extends DeciderHandler(
+  reportCorrectionDecider,
+  CorrectSabotageReport,
+  reportStreams,
+) {}
+
+@CommandHandler(WithdrawSabotageStatement)
+export class WithdrawSabotageStatementHandler extends DeciderHandler(
+  reportCorrectionDecider,
+  WithdrawSabotageStatement,
+  reportStreams,
+) {}

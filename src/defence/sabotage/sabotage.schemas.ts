@@ -1,5 +1,6 @@
 // The filters and response schemas for sabotage reports.
 import { IsIn, IsUUID } from 'class-validator';
+import { wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { listOf, rowOf, text } from '#http';
 import { DatedListing } from '../day-counts/day-counts.schemas.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
@@ -24,11 +25,13 @@ const REPORT_FIELDS = {
   location: 'The name of that place at the time; null if the report names a facility.',
   outcome: { enum: [...INCIDENT_ENDINGS, null], description: 'How the report’s incident ended; null until it has.' },
   awaitsWitnesses: 'Whether members are asked to corroborate it: until it is confirmed or its incident is closed.',
+  correctedAt: 'When its author last corrected it or withdrew their words; null if they never did.',
+  isWithdrawn: 'Whether its author has withdrawn their words.',
 };
 const DECRYPTED_STATEMENT = {
   statement: {
     type: ['string', 'null'],
-    description: 'The person’s statement; null if there is none or it was erased.',
+    description: 'The person’s statement; null if there is none, or it was withdrawn or erased.',
   },
 };
 export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, DECRYPTED_STATEMENT);
@@ -43,11 +46,18 @@ export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
           at: 'When they corroborated it.',
           key: '`<report id>/<person id>`.',
         },
-        DECRYPTED_STATEMENT,
+        {
+          ...DECRYPTED_STATEMENT,
+          isOfEarlierWording: { type: 'boolean', description: 'Whether the report has been changed since.' },
+        },
       ),
     ),
     description: 'A page of the report’s corroborations.',
   },
+  wordings: wordingsOf(shapes.reportWording, {
+    text: 'The statement; null for a withdrawal, or if it was erased. Only members get any wordings.',
+    occurredAt: 'When the sabotage happened according to this wording, if it says.',
+  }),
 });
 
 export class SabotageListing extends DatedListing {

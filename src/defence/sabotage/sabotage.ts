@@ -7,6 +7,7 @@ import {
   defineRejections,
   describeEvents,
   ignoreUnknown,
+  instantOf,
   refuse,
   type Act,
   type Audience,
@@ -78,6 +79,22 @@ export type SabotageEvent =
         readonly k: number;
       }
     >
+  /** Replaces the reporter's words, and the time if any. Witnesses and evidence stay. */
+  | Event<
+      'SabotageReportCorrected',
+      {
+        readonly sabotage: SabotageId;
+        readonly facility?: string;
+        readonly by: string;
+        readonly statement: Encrypted;
+        readonly occurredAt?: Instant;
+      }
+    >
+  /** The reporter takes back their words. The report stays, with its time, witnesses and evidence. */
+  | Event<
+      'SabotageStatementWithdrawn',
+      { readonly sabotage: SabotageId; readonly facility?: string; readonly by: string }
+    >
   /** The member saw nothing, and is not asked again. It does not count against the report. */
   | Event<'CorroborationDeclined', { readonly sabotage: SabotageId; readonly by: string }>;
 
@@ -90,6 +107,8 @@ export const sabotageEvents = describeEvents<SabotageEvent>({
   SabotageCorroborated: { wire: 'defence.sabotage-corroborated.v1', visibility: sabotageVisibility },
   SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: sabotageVisibility },
   SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: sabotageVisibility },
+  SabotageReportCorrected: { wire: 'defence.sabotage-report-corrected.v1', visibility: sabotageVisibility },
+  SabotageStatementWithdrawn: { wire: 'defence.sabotage-statement-withdrawn.v1', visibility: sabotageVisibility },
   CorroborationDeclined: { wire: 'defence.corroboration-declined.v1', visibility: ({ by }) => [{ person: by }] },
 });
 
@@ -97,7 +116,11 @@ export const sabotageRejections = defineRejections({
   MayNotReport: [403, 'only members in good standing can report or confirm sabotage', 'Tell a member what you saw.'],
   NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or name the place instead.'],
   NotYetHappened: [422, 'the time you entered is in the future', 'Enter when the incident happened.'],
+  HappenedAfterReport: [422, 'the time you entered is after you made the report', 'Enter when it happened.'],
   NoSuchReport: [404, 'this report could not be found', 'Check the link, or look for it in the list.'],
+  ReportNeedsPlace: [409, 'this incident has no place yet', 'Say where it is on the incident’s page first.'],
+  NotTheReporter: [403, 'only its author can change a report', 'Write what you know in a note on the incident.'],
+  StatementWithdrawnAlready: [409, 'you have already withdrawn these words', 'You do not need to do anything else.'],
   OwnReport: [403, 'you cannot confirm your own report', 'Ask other members who saw what happened.'],
   CorroboratedAlready: [409, 'you have already confirmed this report', 'You do not need to do anything else.'],
   DeclinedAlready: [409, 'you have already said that you saw nothing', 'You do not need to do anything else.'],
@@ -131,6 +154,9 @@ export type Sabotage =
       /** The ids of the members who said that they saw nothing. */
       readonly declined: readonly string[];
       readonly evidence: readonly EvidenceHash[];
+      readonly reportedAt: Instant;
+      readonly corrections: number;
+      readonly isWithdrawn: boolean;
     };
 
 export interface CorroborationContext extends Act {
@@ -148,7 +174,8 @@ export const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: reado
 function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   if (event.type === 'SabotageReported') {
     const { facility, reporter, needed, evidence } = event.data;
-    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [], declined: [] };
+    const wording = { reportedAt: instantOf(event.time), corrections: 0, isWithdrawn: false };
+    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [], declined: [], ...wording };
   }
   if (state.status === 'absent') return state;
   switch (event.type) {
@@ -160,12 +187,16 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
       return { ...state, evidence: [...state.evidence, ...event.data.evidence] };
     case 'SabotageConfirmed':
       return { ...state, status: 'confirmed' };
+    case 'SabotageReportCorrected':
+      return { ...state, corrections: state.corrections + 1, isWithdrawn: false };
+    case 'SabotageStatementWithdrawn':
+      return { ...state, isWithdrawn: true };
     default:
       return ignoreUnknown(state, event);
   }
 }
 
-const sabotageFold: Fold<SabotageEvent, Sabotage> = { name: 'sabotage', initial: { status: 'absent' }, evolve };
+export const sabotageFold: Fold<SabotageEvent, Sabotage> = { name: 'sabotage', initial: { status: 'absent' }, evolve };
 
 export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,

@@ -29,6 +29,7 @@ const LESSER = [
   'TransferCancelled',
   'ContainerMoved',
   'PlaceRegistered',
+  'IncidentReportAdded',
   'AlarmJoined',
   'IncidentOpened',
   'ProposalRevised',

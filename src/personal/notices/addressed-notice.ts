@@ -1,6 +1,6 @@
 // A notice that is ready to send: who gets it, and the values for its text.
 import type { Certificate } from '#governance';
-import type { IncidentKind } from '#defence/incidents';
+import type { IncidentKind, NamedIncident } from '#defence/incidents';
 import type { Instant } from '#kernel';
 
 /** The values that fill in an email's text. */
@@ -21,6 +21,10 @@ export interface Facts {
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */
   readonly alarm?: IncidentKind;
+  /** What the incident of an alarm or an ending is named after. */
+  readonly incident?: NamedIncident;
+  /** Set if an incident was closed while another is open at its place. */
+  readonly isAnotherOpen?: true;
   /** Set if an incident was closed as a false alarm. */
   readonly isFalseAlarm?: true;
   /** The ids of the incidents that had become part of a closed one. */

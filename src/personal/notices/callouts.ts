@@ -3,20 +3,24 @@ import type { CommunityTables } from '#community';
 import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
+  findWholeIncident,
   INCIDENT_KINDS,
   listIncidentAlarms,
   listIncidentParts,
   peopleToAlert,
+  withKindsOfParts,
   type IncidentRow,
   type IncidentTables,
+  type NamedIncident,
 } from '#defence/incidents';
 import { listResponders, type ResponseTables } from '#defence/response';
 import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
+import { canReachByAlarm, type ReachTables } from './alarm-reach.ts';
 import type { PendingNotice } from './notice.ts';
 
-export interface CalloutTables {
+export interface CalloutTables extends ReachTables {
   readonly community: CommunityTables;
   readonly incidents: IncidentTables;
   readonly responses: ResponseTables;
@@ -31,10 +35,15 @@ export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person
   community.member.get(person)?.status === 'member';
 
 /** @param movedTo the incident's place, if it was named after the alarm: a retry must not send anybody to the old one */
-export function describeAlarm({ subject, since, facts = {} }: PendingNotice, movedTo: string | undefined): Facts {
+export function describeAlarm(
+  { subject, since, facts = {} }: PendingNotice,
+  incident: NamedIncident,
+  movedTo: string | undefined,
+): Facts {
   const { title = '', alarm, at = since } = facts;
   return {
     title: movedTo ?? title,
+    incident,
     ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
     at,
     path: `/incidents/${subject}`,
@@ -43,22 +52,24 @@ export function describeAlarm({ subject, since, facts = {} }: PendingNotice, mov
 
 export function findAlarmRecipients(
   { facts = {} }: PendingNotice,
-  community: CommunityTables,
+  tables: ReachTables & Pick<CalloutTables, 'community'>,
 ): Omit<AddressedNotice, 'facts'> {
   const { by = '', contacts = '' } = facts;
+  const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   return {
-    persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, community),
-    concerns: (person) => isMember({ community }, person),
+    persons: peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person)),
+    concerns: (person) => isMember(tables, person),
   };
 }
 
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables): AddressedNotice | undefined {
   const incident = tables.incidents.incident.get(owed.subject);
   if (incident?.state !== 'open') return undefined;
+  const whole = findWholeIncident(tables.incidents, incident.key) ?? incident;
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
-    ...findAlarmRecipients(owed, tables.community),
-    facts: describeAlarm(owed, wasLocated ? (incident.location ?? '') : undefined),
+    ...findAlarmRecipients(owed, tables),
+    facts: describeAlarm(owed, whole, wasLocated ? (incident.location ?? '') : undefined),
   };
 }
 
@@ -83,7 +94,9 @@ export function addressCallForHelp(
 function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callout {
   const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
   const people = new Set([
-    ...alarms.flatMap((alarm) => peopleToAlert(alarm, tables.community)),
+    ...alarms.flatMap((alarm) =>
+      peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, alarm.since)),
+    ),
     ...listResponders(tables.responses, incident).map(({ by }) => by),
   ]);
   return {
@@ -105,9 +118,13 @@ function describeClosedIncident({ subject, since }: PendingNotice, tables: Callo
   const incident = tables.incidents.incident.get(subject);
   if (!incident || incident.partOf !== null) return undefined;
   const parts = listIncidentParts(tables.incidents, incident);
+  const isAnotherOpen =
+    tables.incidents.incident.find({ where: { scene: incident.scene, state: 'open' }, limit: 1 }).rows.length > 0;
   return {
     facts: {
       title: incident.location ?? '',
+      incident: withKindsOfParts(tables.incidents, incident),
+      ...(isAnotherOpen && { isAnotherOpen }),
       alarm: incident.kind,
       path: `/incidents/${subject}`,
       ...(incident.state === 'false-alarm' && { isFalseAlarm: true }),

@@ -1,4 +1,5 @@
 // Composes a notice's subject and text in the reader's language.
+import { nameIncident } from '#defence/incidents';
 import { describeVoteResult } from '#governance';
 import { formatDeadlineInWords, formatTimeInWords, msOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
@@ -41,7 +42,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, alarm, isFalseAlarm, isOverdue, movedTo, note, decides }: Facts,
+  { title, at, certificate, byHands, isOverdue, movedTo, note, decides, ...alarm }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -50,7 +51,8 @@ export function composeNoticeText(
   const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? formatTimeInWords : formatDeadlineInWords;
   const wording =
     (byHands && phrases.showOfHands) ??
-    (isFalseAlarm && phrases.falseAlarm) ??
+    (alarm.isAnotherOpen && phrases.anotherOpen) ??
+    (alarm.isFalseAlarm && phrases.falseAlarm) ??
     (isOverdue && phrases.overdueLoan) ??
     (movedTo === undefined ? phrases.of[kind] : phrases.movedSession);
   const [subject, text] = wording({
@@ -60,7 +62,8 @@ export function composeNoticeText(
     result: certificate === undefined ? '' : describeVoteResult(language, certificate),
     code,
     place: toSubjectLine(movedTo ?? ''),
-    alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),
+    alarm: alarm.incident ? nameIncident(language, alarm.incident) : '',
+    what: phrases.alarms[alarm.alarm ?? 'other'],
   });
   const body = note ? `${text} ${phrases.notes[note]}` : text;
   const agenda = decides ? ['', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];

@@ -127,9 +127,9 @@ export const letterWordsIn = translatable('letters', {
       'Meeting cancelled: {title}',
       'The meeting “{title}” on {at} has been cancelled.',
     ),
-    alarm: pair<{ at: string; alarm: string }>(
+    alarm: pair<{ at: string; alarm: string; what: string }>(
       'Alarm: {alarm}',
-      'The alarm was raised on {at}. Open the incident to see what to do.',
+      '{what}. The alarm was raised on {at}. Open the incident to see what to do.',
     ),
     'call-for-help': pair<{ title: string; at: string }>(
       'Help needed: {title}',
@@ -162,6 +162,11 @@ export const letterWordsIn = translatable('letters', {
   showOfHands: pair<{ title: string; at: string }>(
     'To be decided at a meeting: {title}',
     '“{title}” will be decided by a show of hands at the meeting on {at}. There is no online vote, so come if you want a say.',
+  ),
+  /** Replaces `incident-closed` where an all-clear would be wrong. */
+  anotherOpen: pair<{ at: string; alarm: string }>(
+    'Closed, but another is open: {alarm}',
+    'This incident was closed on {at}. Another one at the same place is still open.',
   ),
   /** Replaces `incident-closed` for a false alarm. */
   falseAlarm: pair<{ at: string; alarm: string }>(

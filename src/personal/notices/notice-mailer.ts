@@ -16,13 +16,13 @@ import {
   type CommandExecutor,
   type Delivery,
   type Mail,
-  type ReaderOf,
   type Secrets,
   type Submission,
   type Views,
 } from '#runtime';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressNotice, type NoticeTables } from './addressing.ts';
+import type { ReachTables } from './alarm-reach.ts';
 import { composeNoticeEmail, type SiteInfo } from './letters.ts';
 import type { HoldPost, RecordNotice } from './notice.commands.ts';
 import {
@@ -41,6 +41,8 @@ import { unsubscribeTokenOf } from './unsubscribing.ts';
 export interface NoticeMailerParts {
   readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
   readonly views: Views;
+  /** Reads who has alerts at a log position. It is passed in because alerts are built on notices. */
+  readonly readAlerts: (position: number) => Promise<ReachTables['alerts']>;
   readonly log: { head(): { readonly position: number } };
   readonly secrets: Pick<Secrets, 'open' | 'key'>;
   readonly mail: Mail;
@@ -79,10 +81,6 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'loan-due',
   ...ENDINGS,
 ];
-
-interface Tables extends NoticeTables {
-  readonly notices: ReaderOf<(typeof noticesView)['tables']>;
-}
 
 type SendResult =
   | (Delivery & { readonly letter: string })
@@ -165,7 +163,7 @@ export class NoticeMailer {
     return executor.execute({ command: executor.commandNamed('RecordNotice', body), actor: SYSTEM_ACTOR, commandId });
   }
 
-  private async readTables(): Promise<Tables> {
+  private async readTables(): Promise<NoticeTables> {
     const { views, log } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
@@ -215,11 +213,12 @@ export class NoticeMailer {
       calls: calls.tables,
       gatherings: gatherings.tables,
       notices: notices.tables,
+      alerts: await this.parts.readAlerts(position),
       sessions: sessions.tables,
     };
   }
 
-  private async sendRound(owed: PendingNotice, about: AddressedNotice, tables: Tables): Promise<Round> {
+  private async sendRound(owed: PendingNotice, about: AddressedNotice, tables: NoticeTables): Promise<Round> {
     const { clock } = this.parts;
     const round: Round = { sent: 0, served: [], failed: [], deferred: [] };
     const began = clock.monotonic();
@@ -253,7 +252,7 @@ export class NoticeMailer {
     { kind, tries = 0 }: PendingNotice,
     person: string,
     written: SendResult,
-    { notices }: Tables,
+    { notices }: NoticeTables,
   ): void {
     const row = notices.contact.get(person);
     const contact = (kind === 'confirmation' ? row?.awaiting : row?.contact) ?? undefined;
@@ -274,7 +273,7 @@ export class NoticeMailer {
     person: string,
     owed: PendingNotice,
     about: AddressedNotice,
-    { notices, community }: Tables,
+    { notices, community }: NoticeTables,
   ): Promise<SendResult> {
     const { secrets, mail, site } = this.parts;
     const row = notices.contact.get(person);

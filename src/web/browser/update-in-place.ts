@@ -41,9 +41,13 @@ function patch(shown: ChildNode, fresh: ChildNode): void {
 
 const nameOf = (fold: Element): string => fold.id || fold.className;
 
+/** A fold that is new to the page stays as the service sent it. */
 function keepFoldsOpen(shown: Element, fresh: Element): void {
-  const open = [...shown.querySelectorAll('details[open]')].map(nameOf);
-  for (const fold of fresh.querySelectorAll('details')) fold.open = open.includes(nameOf(fold));
+  const folds = [...shown.querySelectorAll('details')];
+  for (const fold of fresh.querySelectorAll('details')) {
+    const before = folds.filter((one) => nameOf(one) === nameOf(fold));
+    if (before.length > 0) fold.open = before.some(({ open }) => open);
+  }
 }
 
 /** Typing holds back only its own part, so there is nothing to fetch if that is the only one. */

@@ -32,9 +32,11 @@ interface ListProps extends Props {
   readonly files: readonly EvidenceRow[];
   /** True if the page already says who added the files, and when. */
   readonly isCredited?: boolean;
+  /** True if the list is hidden on the screen. Not every browser would load lazy pictures for printing. */
+  readonly isForPrint?: boolean;
 }
 
-export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidencePath }: ListProps) {
+export function EvidenceList({ visit, files, isCredited, isForPrint, pathOf = defaultEvidencePath }: ListProps) {
   const { words, say } = visit;
   const { defence } = words;
   const formatKilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
@@ -44,7 +46,11 @@ export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidenc
         <li>
           {canStripMetadata(file) && (
             <a href={pathOf(file)}>
-              <img src={pathOf(file)} alt={defence.picture({ number: n + 1 })} loading="lazy" />
+              <img
+                src={pathOf(file)}
+                alt={defence.picture({ number: n + 1 })}
+                loading={isForPrint ? 'eager' : 'lazy'}
+              />
             </a>
           )}
           <EvidenceLink

@@ -7,14 +7,17 @@ interface Props {
   readonly label: string;
   /** The list's URL, if it can differ from the current page's. */
   readonly path?: string;
+  /** The query parameters to pass on. */
+  readonly keeps?: readonly string[];
 }
 
 export const searchQueryOf = ({ query }: Visit): string => query['search']?.trim() ?? '';
 
-export function SearchForm({ visit, label, path = visit.path }: Props) {
+export function SearchForm({ visit, label, path = visit.path, keeps = [] }: Props) {
   return (
     <form class="find" action={path} role="search">
       <AsOfField visit={visit} />
+      {keeps.map((name) => visit.query[name] && <input type="hidden" name={name} value={visit.query[name]} />)}
       <input
         class="f"
         type="search"

@@ -32,7 +32,8 @@ async function raises(by: string, alarm: Partial<RaiseAlarm> = {}, on?: SentOn) 
 }
 
 const incidents = () => [...town.tables(incidentsView).incident.scan()];
-const alerted = (alarm: Alarm) => peopleToAlert(alarm, town.tables(communityView)).toSorted();
+const alerted = (alarm: Alarm, canBeReached: (person: string) => boolean = () => true) =>
+  peopleToAlert(alarm, town.tables(communityView), canBeReached).toSorted();
 const people = (...names: string[]) => names.map(idOf).toSorted();
 const refused = async (sent: Promise<unknown>) => (await refusal(sent)).name;
 
@@ -48,6 +49,30 @@ describe('an alarm', () => {
     await town.does('kaito', SaveAlarmPlan, { site: works, contacts: people('kaito') });
     expect(alerted(await raises('mara'))).toEqual(people('kaito'));
     expect(alerted(await raises('kaito'))).toEqual(people('zara'));
+  });
+
+  test('also alerts the keepers and stewards unless one of the contacts can be reached', async () => {
+    await town.does('kaito', SaveAlarmPlan, { site: works, contacts: people('nils', 'iva') });
+    const alarm = await raises('zara');
+    expect(alerted(alarm, (person) => person === idOf('iva'))).toEqual(people('nils', 'iva'));
+    expect(alerted(alarm, () => false)).toEqual(people('nils', 'iva', 'kaito'));
+  });
+
+  test('joins only within 24 hours of the last alarm, and then the newest incident; the older one stays open', async () => {
+    const old = await raises('mara');
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 23 }));
+    await raises('nils');
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 46 }));
+    expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident: old.incident });
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 70 }));
+    const { type, incident } = await raises('iva');
+    expect(type).toBe('IncidentOpened');
+    expect(await raises('mara')).toMatchObject({ type: 'AlarmJoined', incident });
+    await town.does('zara', CloseIncident, { incident, cause: 'Rust' });
+    const third = await raises('mara');
+    expect(incidents().map(({ state }) => state)).toEqual(['open', 'closed', 'open']);
+    await town.does('zara', CloseIncident, { incident: old.incident, cause: 'Frost' });
+    expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident: third.incident });
   });
 
   test('joins the open incident, and alerts again unless the same alarm went out in the last ten minutes', async () => {
@@ -91,6 +116,25 @@ describe('an incident', () => {
     const sabotage = await town.makes('mara', ReportSabotage, report);
     expect(incidents()).toMatchObject([{ kind: 'sabotage', facility: works, state: 'open' }]);
     expect(town.tables(incidentsView).alarm.count({ sabotage })).toBe(1);
+  });
+
+  test('takes a report that is made from it, however old it is, without an alarm', async () => {
+    const { incident } = await raises('mara');
+    town.clock.advanceTo(after(MIDSUMMER, { days: 3 }));
+    const reports = (of: string) => town.does('nils', ReportSabotage, { incident: of, statement: 'It was sawn.' });
+    expect((await reports(incident)).events).toMatchObject([
+      { type: 'SabotageReported', data: { facility: works } },
+      { type: 'IncidentReportAdded', data: { incident } },
+    ]);
+    expect(incidents()).toMatchObject([{ kinds: ['leak', 'sabotage'] }]);
+    expect(await raises('iva')).toMatchObject({ type: 'IncidentOpened' });
+    expect(await refused(town.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' }))).toBe(
+      'MayNotCloseIncident',
+    );
+    await town.does('zara', CloseIncident, { incident, cause: 'A saw' });
+    expect(await refused(reports(incident))).toBe('IncidentOver');
+    expect(await refused(reports(idOf('nothing')))).toBe('NoSuchIncident');
+    expect(await refused(reports(await town.makes('mara', RaiseAlarm, { kind: 'hurt' })))).toBe('ReportNeedsPlace');
   });
 
   test('accepts notes from members, with text or with files that are on record', async () => {
@@ -207,6 +251,14 @@ describe('an alarm without a place', () => {
     expect(incidents().map(({ cause }) => cause)).toEqual(['Ice', 'Ice']);
     expect(await refused(locates({ newPlace: 'Shed' }))).toBe('IncidentOver');
     expect(await raises('nils')).toMatchObject({ type: 'IncidentOpened' });
+  });
+
+  test('stays an incident of its own at a place whose open incident is old, and later alarms there join it', async () => {
+    await raises('nils');
+    town.clock.advanceTo(after(MIDSUMMER, { days: 2 }));
+    await locates({ site: works });
+    expect(incidents().map(({ partOf }) => partOf)).toEqual([null, null]);
+    expect(await raises('iva')).toMatchObject({ type: 'AlarmJoined', incident });
   });
 
   test('leaves an incident that it joined by mistake, and stays open when that one closes', async () => {

@@ -8,6 +8,9 @@ export const incidents: YardTour = {
     AlarmJoined: MEMBERS,
     IncidentLocated: MEMBERS,
     IncidentNoteAdded: MEMBERS,
+    IncidentReportAdded: MEMBERS,
+    TheftLinked: MEMBERS,
+    TheftUnlinked: MEMBERS,
     IncidentClosed: MEMBERS,
     ClosingNoteCorrected: MEMBERS,
     AlarmPlanSaved: MEMBERS,
@@ -29,6 +32,12 @@ export const incidents: YardTour = {
     const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, `POST /incidents/${incident}/notes`, { text: 'The valve is stuck.' });
+    await does(zara, 'POST /sabotage', { incident, statement: 'Somebody bent the valve.' });
+    const lot = await town.lot(await town.material('Pellets'), 75);
+    await does(kim, `POST /lots/${lot}/write-offs`, { cause: 'taken', reason: 'The sacks are gone.' });
+    await does(kim, `POST /incidents/${incident}/thefts`, { lot });
+    await does(zara, `DELETE /incidents/${incident}/thefts/${lot}`);
+    await does(kim, `POST /incidents/${incident}/thefts`, { lot });
     await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it monthly.' });
     await does(zara, `PUT /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it weekly.' });
     await reads(zara, `/incidents/${incident}`);

@@ -9,6 +9,8 @@ export const sabotage: CastTour = {
     SabotageEvidenceAdded: { ...MEMBERS, parties: ['facility'] },
     SabotageCorroborated: { ...MEMBERS, parties: ['facility'] },
     SabotageConfirmed: { ...MEMBERS, parties: ['facility'] },
+    SabotageReportCorrected: { ...MEMBERS, parties: ['facility'] },
+    SabotageStatementWithdrawn: { ...MEMBERS, parties: ['facility'] },
     CorroborationDeclined: { ...AUDITORS, persons: ['by'] },
   },
 
@@ -45,6 +47,9 @@ export const sabotage: CastTour = {
     await does(oren, `POST ${path}/corroborations`, { statement: personal('I heard the saw from the weir.') });
     await refuses('CorroboratedAlready', oren, `POST ${path}/corroborations`, {});
     await does(zara, `POST ${path}/saw-nothing`);
+    await refuses('NotTheReporter', oren, `DELETE ${path}/statement`);
+    await does(mira, `DELETE ${path}/statement`);
+    await does(mira, `PUT ${path}/statement`, { statement, occurredAt: town.in({ days: -2 }) });
     await does(goro, `POST ${path}/corroborations`, {});
     await refuses('SabotageConfirmedAlready', zara, `POST ${path}/corroborations`, {});
     await readsAll(

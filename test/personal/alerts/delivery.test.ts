@@ -110,11 +110,12 @@ describe('an alarm', () => {
     const incident = await raise(await newPlace('Digester'));
     expect(await town.reads(town.mara, `/alerts/reach/${incident}`)).toMatchObject({ people: 2, webhooks: 2 });
     const path = `/incidents/${incident}`;
-    expect(kims.shown()).toMatchObject([{ title: 'Alarm: Too hot – Digester', path, isUrgent: true }]);
-    expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Zu heiß – Digester' }]);
+    expect(kims.shown()).toMatchObject([{ title: 'Alarm: Overheating at Digester', path, isUrgent: true }]);
+    expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Überhitzung (Digester)' }]);
     expect(maras.shown()).toEqual([]);
     const data = { id: incident, url: `https://commons.example${path}`, kind: 'heat', location: 'Digester' };
     for (const hook of [chat, siren]) expect(hook.verified()).toMatchObject([{ type: 'alarm.raised', data }]);
+    expect(receivers.at('chat')[0]?.headers).toMatchObject({ 'user-agent': 'Biolithic' });
   });
 
   test('is signed with the key that browsers subscribe with', async () => {
@@ -140,7 +141,40 @@ describe('an alarm', () => {
         .shown()
         .map(({ title }) => String(title))
         .toSorted(),
-    ).toEqual(['Alarm: Break-in – Shed', 'Alarm: Somebody is hurt – Shed']);
+    ).toEqual(['Alarm: Break-in at Shed', 'Alarm: Injury and break-in at Shed']);
+  });
+
+  test('goes to the keepers and stewards if no contact can be reached, and so does its ending', async () => {
+    const incident = await alarmAt('Loft', [town.lee]);
+    await passes({});
+    expect(await missed(incident)).toContainEqual(expect.objectContaining({ person: town.lee.id, cause: 'NoDevice' }));
+    const kim = await browserOf(town.service, town.kim.id);
+    expect((await kim.open(`/incidents/${incident}`)).text).toContain('No alert or email could reach Lee, so');
+    const { place } = await town.reads<{ place: string }>(town.kim, `/incidents/${incident}`);
+    expect((await kim.open(`/incidents/plans/${place}`)).text).toContain('Kim Lee (cannot be reached) Mara');
+
+    // Whoever was alerted hears the ending, although the contact can be reached by then.
+    const lees = await town.makes(town.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
+    await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
+    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Loft', 'All clear: Overheating at Loft']);
+    await does(town.lee, `DELETE /my-page/push/${lees}`);
+  });
+
+  test('is not raised by a report that is made from its incident', async () => {
+    const incident = await alarmAt('Attic');
+    await later();
+    await does(town.mara, 'POST /sabotage', { incident, statement: 'The fan was jammed.' });
+    expect([...kims.shown(), ...chat.verified()]).toEqual([]);
+  });
+
+  test('gets no all-clear when an older incident at its place is closed', async () => {
+    const site = await newPlace('Silo');
+    const old = await raise(site);
+    await passes({ days: 2 });
+    await raise(site);
+    await later();
+    await does(town.zara, `POST /incidents/${old}/closure`, { cause: 'A stuck fan' });
+    expect(titlesOn(kims)).toEqual(['Closed, but another is open: Overheating at Silo']);
   });
 
   test('lists the people it could not reach, for members only', async () => {
@@ -168,7 +202,7 @@ describe('an alarm that gets its place afterwards', () => {
     await passes({ minutes: 1 });
     await does(town.lee, `POST /incidents/${incident}/closure`, { cause: 'A loose hose' });
     for (const phone of [maras, kims])
-      expect(titlesOn(phone)).toEqual(['Alarm: Leak – Cistern', 'All clear: Leak – Cistern']);
+      expect(titlesOn(phone)).toEqual(['Alarm: Leak at Cistern', 'All clear: Leak at Cistern']);
   });
 
   test('tells webhooks the place, but does not ring a siren that asked to ring once', async () => {
@@ -207,9 +241,9 @@ describe('an alarm that gets its place afterwards', () => {
     await does(town.lee, `POST /incidents/${whole}/closure`, { cause: 'A stuck fan' });
     // Zara was alerted only to the part. Mara was never alerted, but is on her way.
     expect([kims, zaras, maras].map(titlesOn)).toEqual([
-      ['All clear: Too hot – Forge'],
-      ['Entwarnung: Zu heiß – Forge'],
-      ['All clear: Too hot – Forge'],
+      ['All clear: Overheating at Forge'],
+      ['Entwarnung: Überhitzung (Forge)'],
+      ['All clear: Overheating at Forge'],
     ]);
   });
 
@@ -329,7 +363,7 @@ describe('an ending', () => {
     await does(town.zara, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
     const path = `/incidents/${incident}`;
     expect(kims.shown()).toMatchObject([
-      { title: 'False alarm: Too hot – Attic', path, replaces: [path], isUrgent: false },
+      { title: 'False alarm: Overheating at Attic', path, replaces: [path], isUrgent: false },
     ]);
     expect([zaras.shown(), maras.shown(), siren.ids(), chat.ids(), log.ids()].flat()).toEqual([]);
   });
@@ -339,7 +373,7 @@ describe('an ending', () => {
     const call = await callForIce(incident);
     await later();
     await does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
-    expect(maras.shown()).toMatchObject([{ title: 'All clear: Too hot – Mill' }]);
+    expect(maras.shown()).toMatchObject([{ title: 'All clear: Overheating at Mill' }]);
     expect(zaras.shown()).toMatchObject([{ replaces: [`/incidents/${incident}`, `/calls-for-help/${call}`] }]);
     const data = { id: incident, kind: 'heat', location: 'Mill', falseAlarm: false, urgent: false };
     expect(log.verified()).toMatchObject([{ type: 'incident.closed', data }]);
@@ -557,7 +591,7 @@ describe('on My page', () => {
     const renewal = await town.does(town.lee, 'PUT /my-page/push', { ...phone.subscription, signIn });
     await alarmAt('Roof', [town.lee]);
     await passes({});
-    expect(titlesOn(phone)).toEqual(['Alarm: Zu heiß – Roof']);
+    expect(titlesOn(phone)).toEqual(['Alarm: Überhitzung (Roof)']);
     const stored = town.service.service.stores.log.readAll(Number(renewal.body['position']) - 1);
     expect(JSON.stringify(stored)).not.toContain(phone.subscription.auth);
   });

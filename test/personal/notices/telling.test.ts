@@ -498,6 +498,7 @@ describe('when nobody has an address', () => {
         Promise.resolve({ position: 0, tables: tablesAfter(of, recorded(past)) }),
     };
     const postman = new NoticeMailer({
+      readAlerts: async () => ({ subscriber: { getAt: () => undefined } }),
       executor: {
         commandNamed: (_name: string, body: object) => body,
         execute: ({ command }: { readonly command: object }) =>

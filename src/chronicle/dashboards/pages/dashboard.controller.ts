@@ -4,6 +4,9 @@ import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { sumShortfalls } from '#custody';
 import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
 import { defenceLogView } from '#defence/defence-log';
+import { incidentsView } from '#defence/incidents';
+import { loadOpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
+import { describeIncidentOfReport } from '#defence/sabotage/pages/report.ts';
 import { listCoursesUnderWay, protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, notFound, Views, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } from '#kernel';
@@ -67,12 +70,27 @@ export class DashboardPages {
       visit,
       ({ material }, leftOn) => (dashboard.material ?? material) === material && leftOn <= dashboard.to,
     );
-    const main = DashboardPage({ visit, dashboard, wrongDates, notes, proposed, sold, shortfalls, reported });
+    const [defence, incidentTables] = await Promise.all([visit.read(defenceLogView), visit.read(incidentsView)]);
+    const threats = {
+      incidents: await loadOpenIncidents(visit),
+      describeReport: (id: string) => describeIncidentOfReport(visit, incidentTables, defence.sabotage.require(id)),
+    };
+    const main = DashboardPage({
+      visit,
+      dashboard,
+      wrongDates,
+      notes,
+      proposed,
+      sold,
+      shortfalls,
+      reported,
+      ...threats,
+    });
     const about = { material: dashboard.material ?? undefined, changesFigures: true } as const;
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
-      marks: visit.isPast ? marksOf(visit, governance, await visit.read(defenceLogView)) : [],
+      marks: visit.isPast ? marksOf(visit, governance, defence) : [],
       scripts: ['folds'],
       main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main) : main,
     });

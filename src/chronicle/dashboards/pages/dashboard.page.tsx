@@ -1,6 +1,7 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
 import { type VNode } from 'preact';
 import type { SaleLine } from '#custody';
+import { IncidentBanners, type OpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import type { ProtocolCourse } from '#governance';
 import { maySee, type Quantity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -20,12 +21,13 @@ import { Materials } from './materials.tsx';
 import { Method } from './method.tsx';
 import { WhereItWent } from './outflow.tsx';
 import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
-import { Threats } from './threats.tsx';
+import { Threats, type ThreatProps } from './threats.tsx';
 import { Tiles } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
 import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
 
-interface Props extends PeriodChoiceProps {
+interface Props extends PeriodChoiceProps, Pick<ThreatProps, 'describeReport'> {
+  readonly incidents: OpenIncidents;
   readonly notes: ReadonlyMap<string, string>;
   readonly proposed: readonly ProtocolCourse[];
   /** The reports that wait, and so are missing from the figures. */
@@ -120,6 +122,9 @@ export function DashboardPage(props: Props) {
       <Headline detail={explainScope(shown)} actions={actions.length > 0 && actions}>
         <Phrase of={describeCustody(visit, dashboard)} />
       </Headline>
+      <div class="no-print">
+        <IncidentBanners visit={visit} incidents={props.incidents} />
+      </div>
       {props.reported}
       <PeriodChoice {...props} />
       <ComparisonChoice {...shown} />
@@ -137,7 +142,7 @@ export function DashboardPage(props: Props) {
           <Materials {...shown} custody={custody} proposed={proposed} />
         </Section>
       )}
-      <Threats {...shown} />
+      <Threats {...shown} describeReport={props.describeReport} />
       <Missing {...shown} />
       <Method {...shown} />
     </div>

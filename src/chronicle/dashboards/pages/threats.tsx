@@ -1,5 +1,7 @@
 // Who was refused, and where sabotage was reported.
-import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { IncidentBadge } from '#defence/sabotage/pages/list.page.tsx';
+import type { describeIncidentOfReport } from '#defence/sabotage/pages/report.ts';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { KeptShown, SabotageShown } from '../index.ts';
 import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
@@ -42,21 +44,25 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
   );
 }
 
-function Sabotage({ reports: { count, latest }, ...props }: ChartProps & { readonly reports: SabotageShown }) {
-  const { visit, dashboard } = props;
+export interface ThreatProps extends ChartProps {
+  /** A report's name and state, which are those of its incident. */
+  readonly describeReport: (sabotage: string) => ReturnType<typeof describeIncidentOfReport>;
+}
+
+function Sabotage({ reports: { count, latest }, ...props }: ThreatProps & { readonly reports: SabotageShown }) {
+  const { visit, dashboard, describeReport } = props;
   const { defence } = visit.words.dashboards;
   return (
     <Section title={defence.sabotage}>
       <List>
-        {latest.map(({ sabotage, facility, at, isOpen }) => (
-          <ListItem
-            title={facility ?? defence.elsewhere}
-            href={linkEntries(props, `/sabotage/${sabotage}`)}
-            detail={visit.say.day(at)}
-          >
-            <Badge tone={isOpen ? 'alarm' : undefined}>{isOpen ? defence.open : defence.closed}</Badge>
-          </ListItem>
-        ))}
+        {latest.map(({ sabotage, at }) => {
+          const { title, state } = describeReport(sabotage);
+          return (
+            <ListItem title={title} href={linkEntries(props, `/sabotage/${sabotage}`)} detail={visit.say.day(at)}>
+              <IncidentBadge visit={visit} state={state} />
+            </ListItem>
+          );
+        })}
       </List>
       {count > latest.length && (
         <p class="aside">
@@ -70,7 +76,7 @@ function Sabotage({ reports: { count, latest }, ...props }: ChartProps & { reado
 }
 
 /** Visitors get neither parties nor reports. */
-export function Threats(props: ChartProps) {
+export function Threats(props: ThreatProps) {
   const { visit, dashboard } = props;
   const { defence, kept: words } = visit.words.dashboards;
   const { keptFromOutsiders: kept, reportedAttempts, blockedOffers, sabotageReports } = dashboard;

@@ -1,4 +1,5 @@
 // The wall: one screen for the hall, with nothing to open. `wall.island.ts` keeps it up to date.
+import { nameIncident } from '#defence/incidents';
 import { assetPath, Html } from '#http';
 import { dayOf, msOf } from '#kernel';
 import type { Sentence } from '#messages';
@@ -27,13 +28,13 @@ function describeYear(visit: Visit, { custody, from, timeZone }: Dashboard): Sen
 }
 
 function renderBand(visit: Visit, { sabotage, emergencies: [emergency] }: WallShown) {
-  const { displays, incidents } = visit.words;
+  const { displays } = visit.words;
   if (!sabotage && !emergency) return null;
   return (
     <div class="yours">
       {sabotage && (
         <p>
-          <b>{incidents.named({ what: incidents.wrong.sabotage, place: sabotage.facility })}.</b>{' '}
+          <b>{nameIncident(visit.say.language, { kinds: ['sabotage'], location: sabotage.facility })}.</b>{' '}
           {sabotage.needs.join(' ')} {sabotage.others > 0 && displays.wall.moreSabotage({ count: sabotage.others })}
         </p>
       )}

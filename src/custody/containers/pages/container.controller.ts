@@ -51,6 +51,7 @@ import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
 import { isRecordedOnBehalf, isSale } from '../../recorded-handovers/pages/handover-options.ts';
 import { derivedId } from '#kernel';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 class FilledContainer extends IntersectionType(OmitType(RegisterContainer, ['place'] as const), ChosenPlace) {}
 
@@ -137,7 +138,7 @@ export class ContainerPages {
       refusal: await loadRuleRefusal(visit),
       address: `${this.publicUrl.url}/containers/${row.key}`,
     });
-    return this.pages.show(visit, { title: row.name, main });
+    return this.pages.show(visit, { title: row.name, main: await withSpoilageWarning(visit, lots, main) });
   }
 
   @Form('', 'fresh')

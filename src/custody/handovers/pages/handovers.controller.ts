@@ -46,6 +46,7 @@ import { RecordPage } from './record.page.tsx';
 import { formatSaleName } from '../../trade/pages/wording.ts';
 import { isRecordedOnBehalf } from '../../recorded-handovers/pages/handover-options.ts';
 import { RecordHandover } from '../../recorded-handovers/recorded-handover.commands.ts';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
 async function loadHandoverPageData(visit: Visit) {
@@ -97,16 +98,11 @@ export class HandoverPages {
     const actions = await loadLotActions(visit, seen.tables, seen.governance, lot);
     if (!actions?.permissions.offer.may && !refused) return new SeeOther(visit.to(`/lots/${lot}`));
     const request = requestById(seen.tables, viewer, refused?.typed.get('request') ?? query['request'] ?? '');
+    const foreseen = await renderForeseenRefusal(visit, [{ row, fields: query }], this.executor);
     return this.pages.show(visit, {
       title: words.materials.offer.title,
       scripts: ['handover'],
-      main: OfferPage({
-        ...seen,
-        row,
-        actions,
-        request,
-        foreseen: await renderForeseenRefusal(visit, [{ row, fields: query }], this.executor),
-      }),
+      main: await withSpoilageWarning(visit, [row], OfferPage({ ...seen, row, actions, request, foreseen })),
     });
   }
 

@@ -1,7 +1,7 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { heapsView, findTheftFromLot, listThefts } from '../index.ts';
+import { heapsView, findMergeableLots, findTheftFromLot, listThefts } from '../index.ts';
 import { loansView, lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -12,9 +12,10 @@ import { defined } from '#kernel';
 import { InlineRegistration, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
 import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { loadKeepingRules } from '../../enforcement/pages/warnings.ts';
-import { CHANGES, toChangeCommand, FilledChange } from './change.form.ts';
+import { CHANGES, MAX_CHOICES, toChangeCommand, FilledChange } from './change.form.ts';
 import { ChangePage } from './change.page.tsx';
 import { TheftsPage } from './thefts.page.tsx';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 const requireLotFromPath = ({ viewer, params: { lot = '' } }: Visit, tables: CustodyTables): LotRow =>
   lotById(tables, viewer, lot) ?? notFound('lot', lot);
@@ -40,7 +41,11 @@ export class HeapPages {
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
       alone: true,
-      main,
+      main: await withSpoilageWarning(
+        visit,
+        change === 'merge' ? [lot, ...findMergeableLots(tables, lot, MAX_CHOICES)] : [lot],
+        main,
+      ),
     });
   }
 

@@ -39,6 +39,7 @@ import {
 import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
 import { breachesView } from '../../breaches/breaches.view.ts';
 import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
+import { describeSpoilage, loadExpiredHolds, type FindExpiredHold } from '../../holds/pages/spoilage.tsx';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -88,10 +89,18 @@ function selectYardLots(
   return all.filter((row) => isAvailable(row) && parties.includes(row.custodian)).map(toYardLot);
 }
 
-function withHoldReason<Lot extends YardLot>(visit: Visit, tables: CustodyTables, holds: HoldTables, lot: Lot): Lot {
+function withHoldReason<Lot extends YardLot>(
+  visit: Visit,
+  tables: CustodyTables,
+  holds: HoldTables,
+  findExpired: FindExpiredHold,
+  lot: Lot,
+): Lot {
   const row = findLotUnchecked(tables, lot.id);
   const hold = row && findActiveHoldOnLot(holds, row, visit.now);
-  return hold ? { ...lot, hold: describeHoldRefusal(visit, hold) } : lot;
+  if (hold) return { ...lot, hold: describeHoldRefusal(visit, hold) };
+  const expired = row && findExpired(row);
+  return expired ? { ...lot, warning: `${visit.words.holds.mayBeSpoiled}. ${describeSpoilage(visit, expired)}` } : lot;
 }
 
 async function withBindingWarnings(visit: Visit, tables: CustodyTables, lots: readonly YardLot[]): Promise<YardLot[]> {
@@ -209,7 +218,8 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     visit.read(protocolStatusView),
     visit.read(holdsView),
   ]);
-  const addHoldReason = <Lot extends YardLot>(lot: Lot): Lot => withHoldReason(visit, tables, holds, lot);
+  const expired = await loadExpiredHolds(visit);
+  const addHoldReason = <Lot extends YardLot>(lot: Lot): Lot => withHoldReason(visit, tables, holds, expired, lot);
   const actsFor = [...partiesReaderActsFor(visit), person];
   const tended = partiesForReaderTasks(visit);
   const { us, me } = words.materials.intake;

@@ -30,6 +30,7 @@ import { LendPage } from './lend.page.tsx';
 import { FilledLoan, FilledLoanReturn } from './loan.form.ts';
 import { LoansPage } from './loans.page.tsx';
 import { mayRecordLoanReturn, ReturnPage } from './return.page.tsx';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 /** Call this before registering a new borrower, whose name would otherwise become public even though the loan fails. */
 function refuseUnlessDaysFit({ say, now }: Visit, until: string | undefined, lentAt: string | undefined): void {
@@ -62,7 +63,8 @@ export class LoanPages {
     const mayLend = actions?.permissions.offer.may && !(await visit.read(loansView)).loan.get(key);
     if (!mayLend && !visit.refused) return new SeeOther(visit.to(`/lots/${key}`));
     const { title } = visit.words.custody.loans.lend;
-    return this.pages.show(visit, { title, alone: true, main: LendPage({ ...seen, actions }) });
+    const main = await withSpoilageWarning(visit, [seen.row], LendPage({ ...seen, actions }));
+    return this.pages.show(visit, { title, alone: true, main });
   }
 
   /** A borrower with an account gets an offer, and accepts it themselves. */

@@ -20,6 +20,7 @@ import { namesParts } from '../../names/pages/stock-parts.ts';
 import { reportsParts } from '../../limits/pages/stock-parts.tsx';
 import { tradeParts } from '../../trade/pages/stock-parts.tsx';
 import { breachParts } from '../../breaches/pages/stock-parts.ts';
+import { renderSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 const ALL = [
   loansParts,
@@ -63,5 +64,5 @@ export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: Custod
     const part = (await pages.onLot?.(visit, lot, tables)) ?? {};
     return hold && STOPPED_BY_HOLD.includes(pages) ? { ...part, links: [] } : part;
   });
-  return [hold ?? {}, ...(await Promise.all(parts))];
+  return [hold ?? { notice: await renderSpoilageWarning(visit, [lot]) }, ...(await Promise.all(parts))];
 }

@@ -31,6 +31,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from './actions.ts';
 import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { RequestPage, RequestsPage } from './requests.page.tsx';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 const PAGE_SIZE = 10;
 const REFUSED_PER_PAGE = 5;
@@ -109,7 +110,7 @@ export class RequestPages {
     return this.pages.show(visit, {
       title: words.materials.requests.title,
       marks,
-      main: RequestPage(props),
+      main: await withSpoilageWarning(visit, props.lot ? [props.lot] : [], RequestPage(props)),
     });
   }
 

@@ -1,6 +1,6 @@
 // Tasks that come from offers, requests and the yard.
 import { loansView, materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
-import type { Waiting } from '#personal/my-page';
+import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
 import { Visit } from '#web/visit.ts';
@@ -21,7 +21,7 @@ function describeLotOrRequest(visit: Visit, custody: CustodyTables, lotOrRequest
   return request ? describeRequestedMaterial(visit, custody, request) : '';
 }
 
-export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
+export async function materialsTasks(...[visit, waiting]: Parameters<ReadTasks>): Promise<Task[]> {
   const custody = await visit.read(materialCustodyView);
   const nameUnlessReader = (party: string) => (party === visit.viewer.person ? undefined : visit.name(party));
   // An offered container is one task, not one for each of its lots.

@@ -21,6 +21,7 @@ import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields, Re
 import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';
 import type { SellForm } from './sell.ts';
 import { formatPrice, materialNameOf } from './wording.ts';
+import { describeSpoilage } from '../../holds/pages/spoilage.tsx';
 
 export function BuyerField({ visit, buyers, members }: SellForm) {
   const { sale: words } = visit.words.custody.sales;
@@ -56,6 +57,7 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   const { words } = visit;
   const { offer } = words.materials;
   const line = { visit, lot: row.key, quantity: quantityOf(row) };
+  const expired = form.findExpiredHold(row);
   const currency = findUsualCurrency(sales);
   const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
   const suggested = last?.price.currency === currency ? last : undefined;
@@ -68,6 +70,11 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
       title={`${materialNameOf(visit, row)}, ${formatExactQuantity(visit, row)}`}
       detail={`${row.location} · ${formatLotName(visit, row.key)}`}
     >
+      {expired && (
+        <p class="wrong spoiled">
+          <b>{words.holds.mayBeSpoiled}.</b> {describeSpoilage(visit, expired)}
+        </p>
+      )}
       <LineFields {...line} label={words.custody.sales.amount}>
         {visit.viewer.member && <PriceFields {...line} price={suggested?.price} currency={currency} hint={hint} />}
         {purposes.length > 0 && (

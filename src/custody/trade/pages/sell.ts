@@ -21,6 +21,7 @@ import { salesView } from '../sales.view.ts';
 import { listChosenLots, typedIn } from './lines.form.ts';
 import { sortByMaterial } from './wording.ts';
 import { containersView } from '../../containers/containers.view.ts';
+import { loadExpiredHolds } from '../../holds/pages/spoilage.tsx';
 
 /** The most lots that are listed besides the chosen ones. A search finds the others. */
 const MAX_LISTED = 20;
@@ -73,6 +74,7 @@ export async function loadSellForm(visit: Visit, start?: LotRow) {
     hasPacked: !start && (await visit.read(containersView)).packed.list({ limit: 1 }).rows.length > 0,
     buyers,
     members: buyers?.isOpenToAll ? await listMembersToSellTo(visit, first) : [],
+    findExpiredHold: await loadExpiredHolds(visit),
     refusal: await loadRuleRefusal(visit),
   };
 }

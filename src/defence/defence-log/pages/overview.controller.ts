@@ -1,13 +1,15 @@
 // Defence's front page. Members see everything, and representatives see their own parties' records.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { Secrets, SeeOther, type Html } from '#http';
+import { SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { incidentsView } from '../../incidents/index.ts';
 import { loadOpenIncidents } from '../../incidents/pages/open-incidents.tsx';
 import { sabotageSiteName } from '../../sabotage/pages/report.ts';
+import { Statements } from '../../sabotage/statements.service.ts';
 import { listActiveGroups, maySeeAllParties, siphoningView, summariseGroup } from '../../siphoning/index.ts';
 import type { Group } from '../../siphoning/index.ts';
 import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
@@ -24,7 +26,7 @@ const MAX_REPORTS = 3;
 @Controller('defence')
 export class DefenceOverviewPages {
   constructor(
-    private readonly secrets: Secrets,
+    private readonly statements: Statements,
     private readonly pages: Pages,
     private readonly trends: Trends,
   ) {}
@@ -45,7 +47,9 @@ export class DefenceOverviewPages {
       .filter((group) => countRefusals(group) > 0)
       .toSorted((a, b) => countRefusals(b) - countRefusals(a));
     const monthsOf = await this.trends.monthlyRefusals(position, say.now);
-    const reports = listSabotageReports(defence, viewer, this.secrets, { limit: MAX_REPORTS });
+    const reports = listSabotageReports(defence, viewer, await this.statements.readerFor(viewer), {
+      limit: MAX_REPORTS,
+    });
     const main = DefenceOverviewPage({
       visit,
       incidents: await loadOpenIncidents(visit),
@@ -60,6 +64,7 @@ export class DefenceOverviewPages {
       },
       lately: await listLatestAttempts(visit, names),
       reports,
+      incidentTables: await visit.read(incidentsView),
     });
     const marks = reports.rows.map((row) => ({
       at: row.since,

@@ -6,11 +6,13 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { IncidentTables } from '../../incidents/index.ts';
+import { theftPath } from '../../incidents/pages/losses.tsx';
 import { IncidentBanners, type OpenIncidents } from '../../incidents/pages/open-incidents.tsx';
 import { SabotageList } from '../../sabotage/pages/list.page.tsx';
 import { maySeeAllParties } from '../../siphoning/index.ts';
 import { PartySummariesSection, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
-import type { SabotageRow, WithDecryptedStatement } from '../index.ts';
+import type { SabotageRow } from '../index.ts';
 import type { Line } from './lately.ts';
 import { LineList } from './refusals.page.tsx';
 
@@ -24,7 +26,8 @@ interface Props {
   readonly refused: number;
   readonly summaries: SummariesData;
   readonly lately: readonly Line[];
-  readonly reports: Page<WithDecryptedStatement<SabotageRow>>;
+  readonly reports: Page<SabotageRow>;
+  readonly incidentTables: IncidentTables;
 }
 
 function ReportButtons({ visit }: Props) {
@@ -38,6 +41,7 @@ function ReportButtons({ visit }: Props) {
         <summary>{defence.report.title}</summary>
         <div>
           <a href="/sabotage/new">{defence.telling.title}</a>
+          <a href={theftPath()}>{incidents.theft.title}</a>
           <a href="/reported-attempts/new">{defence.report.attempt}</a>
         </div>
       </details>
@@ -54,11 +58,11 @@ function MembersHeadline(props: Props) {
   );
 }
 
-function SabotageSection({ visit, reports }: Props) {
+function SabotageSection({ visit, reports, incidentTables }: Props) {
   const { defence, siphoning } = visit.words;
   return (
     <Section id="sabotage" title={defence.sabotage}>
-      <SabotageList visit={visit} page={reports} />
+      <SabotageList visit={visit} incidentTables={incidentTables} page={reports} />
       <p class="foot">
         <a href={visit.to('/sabotage')}>{siphoning.reports.all}</a>
       </p>

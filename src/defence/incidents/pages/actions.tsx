@@ -1,4 +1,4 @@
-// What else the reader can do about an incident: call for help, close it, and the rare actions.
+// What else the reader can do about an incident: call for help, report a theft, close or print it, and the rare actions.
 import type { ComponentChildren } from 'preact';
 import { liveView } from '#chronicle/live';
 import { newLivePagePath } from '#chronicle/live/pages/paths.ts';
@@ -6,6 +6,7 @@ import { mayWrite } from '#chronicle/media';
 import type { Commands } from '#http';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { More } from '#web/kit/more.tsx';
+import { PrintButton } from '#web/kit/print-button.tsx';
 import type { Visit } from '#web/visit.ts';
 import { newCallPath } from '../../calls-for-help/pages/occasions.ts';
 import { listCallsForSubject } from '../../calls-for-help/pages/section.tsx';
@@ -17,6 +18,7 @@ import {
   LocateIncident,
 } from '../incident.commands.ts';
 import type { IncidentRow } from '../index.ts';
+import { mayLinkThefts, theftPath } from './losses.tsx';
 import type { AlarmSite } from './sites.ts';
 
 /** Asks the deciders what the reader may do, so that the page offers nothing that would be refused. */
@@ -35,6 +37,8 @@ export async function loadPermissions(visit: Visit, row: IncidentRow, commands: 
     correct:
       (row.state === 'closed' && (await mayRun(new CorrectClosingNote(), { cause: `${row.cause}?` }))) ||
       (row.state === 'false-alarm' && (await mayRun(new CorrectFalseAlarmReason(), { reason: `${row.cause}?` }))),
+    linkThefts: await mayLinkThefts(visit, row, commands),
+    report: isLive && member,
     call: isLive && member && calls.every(({ state }) => state === 'ended'),
     goLive: isLive && mayWrite(visit) && !(await visit.read(liveView)).page.get(row.key),
   };
@@ -50,11 +54,19 @@ interface Props {
   readonly orderHold: ComponentChildren;
 }
 
-export function IncidentActions({ visit, row: { key }, site, may, links, orderHold }: Props) {
-  const { incidents: words, callsForHelp, live } = visit.words;
+export function IncidentActions({ visit, row: { key, kinds, state }, site, may, links, orderHold }: Props) {
+  const { incidents: words, callsForHelp, defence, live } = visit.words;
   const path = `/incidents/${key}`;
+  const mayAddTheft = may.report || (may.linkThefts && state === 'closed');
+  const print = <PrintButton text={words.account.print} />;
+  const isTheftLikely = kinds.includes('break-in') || kinds.includes('sabotage');
   return (
     <div class="acts no-print">
+      {mayAddTheft && isTheftLikely && (
+        <ButtonLink variant="secondary" href={theftPath(key)}>
+          {words.theft.title}
+        </ButtonLink>
+      )}
       {orderHold}
       {may.call && (
         <ButtonLink variant="secondary" href={newCallPath({ occasion: 'incident', subject: key })}>
@@ -66,8 +78,12 @@ export function IncidentActions({ visit, row: { key }, site, may, links, orderHo
           {may.close ? words.close.title : words.falseAlarm.title}
         </ButtonLink>
       )}
+      {state !== 'open' && print}
       <More visit={visit}>
+        {may.report && <a href={`/sabotage/new?incident=${key}`}>{defence.telling.title}</a>}
+        {mayAddTheft && !isTheftLikely && <a href={theftPath(key)}>{words.theft.title}</a>}
         {links}
+        {state === 'open' && print}
         {may.goLive && <a href={newLivePagePath('incident', key)}>{live.open.title}</a>}
         {site && <a href={visit.to(site.href)}>{words.seePlace}</a>}
         {site && may.locate && <a href={`${path}/place`}>{words.location.correct}</a>}

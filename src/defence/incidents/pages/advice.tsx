@@ -1,5 +1,5 @@
 // Tells somebody who raised an alarm what to do first and whom to call. A site's plan adds to the safety advice.
-import { readPhoneNumbers, type IncidentKind, type PlanRow } from '../index.ts';
+import { readPhoneNumbers, sortByUrgency, type IncidentKind, type PlanRow } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -42,13 +42,27 @@ export function EmergencyCallButton({ visit, number }: EmergencyProps) {
   );
 }
 
-/** The advice that holds everywhere, for one kind of alarm. */
-export function SafetyAdvice({ visit, kind, number }: EmergencyProps & { readonly kind: IncidentKind }) {
+type Step = keyof Visit['words']['incidents']['advice']['steps'];
+
+const STEPS: Readonly<Record<IncidentKind, readonly Step[]>> = {
+  hurt: ['stay'],
+  heat: ['keepAway', 'fire'],
+  leak: ['keepAway', 'doNotTouch'],
+  'break-in': ['notAlone', 'leaveAsItIs'],
+  sabotage: ['keepAway', 'leaveAsItIs'],
+  damage: ['doNotUse'],
+  other: ['getToSafety', 'keepAway'],
+};
+
+/** The advice that holds everywhere: the most urgent first, and each step once. */
+export function SafetyAdvice({ visit, kinds, number }: EmergencyProps & { readonly kinds: readonly IncidentKind[] }) {
   const { advice } = visit.words.incidents;
+  const steps = new Set(sortByUrgency(kinds).flatMap((kind) => STEPS[kind]));
   return (
     <>
-      <p class="step">{advice.steps[kind]}</p>
-      {kind === 'heat' && (
+      <p class="step">{[...steps].map((step) => advice.steps[step]).join(' ')}</p>
+      {/* For an injury, the number is at the top already. */}
+      {kinds.includes('heat') && !kinds.includes('hurt') && (
         <CallButtons
           variant="secondary"
           phone={number ?? DEFAULT_EMERGENCY_NUMBER}

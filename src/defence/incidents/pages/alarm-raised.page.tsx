@@ -1,8 +1,7 @@
 // What stands in for an open incident's page while the views are being rebuilt, and on a locked phone.
 import { CatchingUpNote } from '#web/catching-up.tsx';
 import type { Visit } from '#web/visit.ts';
-import { INCIDENT_KINDS, type AlarmKind } from '../incident.events.ts';
-import type { KnownIncident } from '../incident.ts';
+import { sortByUrgency, type AlarmKind, type KnownIncident } from '../index.ts';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice, type Advice } from './advice.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 
@@ -16,7 +15,7 @@ interface Props {
 
 export function AlarmRaisedPage({ visit, incident, plan, number, progress }: Props) {
   const { incidents: words, catchingUp } = visit.words;
-  const kinds = INCIDENT_KINDS.filter((kind) => incident.alertedAt[kind] !== undefined);
+  const kinds = sortByUrgency(incident.kinds);
   return (
     <div class="alarm night">
       <p class="where">
@@ -26,9 +25,7 @@ export function AlarmRaisedPage({ visit, incident, plan, number, progress }: Pro
         <b>{words.alarm.recorded}:</b> {kinds.map((kind) => words.kinds[kind]).join(', ')}
       </h1>
       {kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
-      {kinds.map((kind) => (
-        <SafetyAdvice visit={visit} kind={kind} number={number} />
-      ))}
+      <SafetyAdvice visit={visit} kinds={kinds} number={number} />
       <PlanAdvice visit={visit} plan={plan} />
       <p>{words.alarm.mayBeLate}</p>
       <CatchingUpNote visit={visit} progress={progress} />
@@ -51,7 +48,7 @@ export function SentFromLockedPhonePage({
         <b>{words.recorded}</b>
       </h1>
       {kind === 'hurt' && <EmergencyCallButton visit={visit} number={number} />}
-      <SafetyAdvice visit={visit} kind={kind} number={number} />
+      <SafetyAdvice visit={visit} kinds={[kind]} number={number} />
       <PlanAdvice visit={visit} />
       <ButtonLink variant="secondary" wide href="/phone?to=/incidents">
         {words.unlockToFollow}

@@ -1,7 +1,7 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { Acting, Command, EvenWhenLocked, ForLinkedPersons, phoneOf, SeeOther, type Html } from '#http';
+import { Acting, Command, EvenWhenLocked, ForLinkedPersons, phoneOf, SeeOther, ServiceClock, type Html } from '#http';
 import { RaiseAlarm, RaiseAlarmFromLockedPhone } from '../incident.commands.ts';
 import { ALARM_KINDS, type Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
@@ -16,6 +16,7 @@ import { SentFromLockedPhonePage } from './alarm-raised.page.tsx';
 @Controller()
 export class AlarmPages {
   constructor(
+    private readonly clock: ServiceClock,
     private readonly facts: AlarmFacts,
     private readonly forms: Forms,
     private readonly pages: Pages,
@@ -43,7 +44,14 @@ export class AlarmPages {
       alone: true,
       scripts: ['alarm'],
       refreshesItself: true,
-      main: AlarmPage({ visit, site, others, isLockedPhone, number: this.facts.emergencyNumber() }),
+      main: AlarmPage({
+        visit,
+        site,
+        others,
+        isLockedPhone,
+        isInTrial: this.clock.kind === 'simulated',
+        number: this.facts.emergencyNumber(),
+      }),
     });
   }
 

@@ -20,6 +20,7 @@ interface Props {
   readonly number: string | null;
   /** A locked shared phone gets the buttons, but no names of places and no plans. */
   readonly isLockedPhone: boolean;
+  readonly isInTrial: boolean;
 }
 
 /** A cross, a flame, a drop, an open padlock, a block broken in two and an exclamation mark. */
@@ -51,7 +52,7 @@ function AfterTapPanel({ visit, site, others = [], number }: Props) {
       </div>
       {ALARM_KINDS.map((kind) => (
         <div data-advice={kind}>
-          <SafetyAdvice visit={visit} kind={kind} number={number} />
+          <SafetyAdvice visit={visit} kinds={[kind]} number={number} />
         </div>
       ))}
       <div data-advice="no-plan">
@@ -109,7 +110,11 @@ export function AlarmPage(props: Props) {
       </div>
     );
   return (
-    <div class="alarm night" data-incomplete={props.others ? undefined : true}>
+    <div
+      class="alarm night"
+      data-incomplete={props.others ? undefined : true}
+      data-trial={props.isInTrial || undefined}
+    >
       <p class="where">
         {site ? <b>{site.name}</b> : <b data-unnamed={words.onTheLabel}>{others.length > 0 && words.noPlace}</b>}
         {site && <a href="/alarm">{words.elsewhere}</a>}

@@ -1,20 +1,21 @@
 // Finds incidents by kind, place and outcome. Their notes are encrypted, so they are not searched.
 import type { Finder } from '#web/finder.ts';
 import { maySeeIncidents } from '../incidents.queries.ts';
-import { incidentsView } from '../index.ts';
+import { findWholeIncident, incidentNamesIn, incidentsView } from '../index.ts';
 import { incidentTitle } from './subject.ts';
 
 export const finder: Finder = {
   async defence(visit, wanted) {
     if (!maySeeIncidents(visit.viewer)) return [];
-    const { wrong, states } = visit.words.incidents;
-    const { incident } = await visit.read(incidentsView);
-    const found = incident.find({ ...wanted, names: new Map(Object.entries(wrong)) }).rows;
+    const { states } = visit.words.incidents;
+    const tables = await visit.read(incidentsView);
+    const names = new Map(Object.entries(incidentNamesIn(visit.say.language).kinds));
+    const found = tables.incident.find({ ...wanted, names }).rows;
     return found.map((row) => {
-      const whole = row.partOf === null ? row : incident.require(row.partOf);
+      const whole = findWholeIncident(tables, row.key) ?? row;
       return {
         href: `/incidents/${whole.key}`,
-        title: incidentTitle(visit, row),
+        title: incidentTitle(visit, whole),
         texts: [whole.cause, whole.lost, whole.change],
         keywords: row.kind,
         at: whole.openedAt,

@@ -3,28 +3,32 @@ import { Injectable } from '@nestjs/common';
 import { h } from 'preact';
 import { renderLivePageSection } from '#chronicle/live/pages/section.tsx';
 import { listWordings } from '#community';
+import { holdsView } from '#custody';
 import { Histories } from '#history/record/pages/histories.ts';
-import { Commands, Secrets, type Html } from '#http';
-import { alertsView } from '#personal/alerts';
-import { AlertReach } from '#personal/alerts/pages/reached.tsx';
+import { Commands, type Html } from '#http';
+import { loadReachTest, renderAlertReach } from '#personal/alerts/pages/reached.tsx';
 import { Pages } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
-import { defenceLogView } from '../../defence-log/index.ts';
+import { defenceLogView, type StatementReader } from '../../defence-log/index.ts';
+import { responseView } from '../../response/index.ts';
 import { renderResponseSections } from '../../response/pages/sections.tsx';
+import { listOutdatedNotes } from '../../sabotage/pages/draft.ts';
 import { listLinksAfterSabotage, ReportSections } from '../../sabotage/pages/report.page.tsx';
 import { loadReport } from '../../sabotage/pages/report.ts';
+import { Statements } from '../../sabotage/statements.service.ts';
 import {
   alarmPlanLookupIds,
   findEmergencyNumber,
   incidentsView,
-  listIncidentAlarms,
-  listIncidentNotes,
+  listIncidentEntries,
   listIncidentParts,
   type IncidentRow,
 } from '../index.ts';
+import { IncidentAccount } from './account.tsx';
 import { IncidentActions, loadPermissions } from './actions.tsx';
 import { IncidentPage } from './incident.page.tsx';
+import { loadLosses, LossesSection } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { incidentTitle } from './subject.ts';
 
@@ -34,7 +38,7 @@ export class IncidentScreen {
     private readonly commands: Commands,
     private readonly histories: Histories,
     private readonly pages: Pages,
-    private readonly secrets: Secrets,
+    private readonly statements: Statements,
   ) {}
 
   async show(visit: Visit, row: IncidentRow): Promise<Html> {
@@ -42,11 +46,26 @@ export class IncidentScreen {
     const defence = await visit.read(defenceLogView);
     const parts = listIncidentParts(tables, row);
     const all = [row, ...parts];
-    const alarms = all.flatMap((one) => listIncidentAlarms(tables, one));
-    const reports = alarms.flatMap(({ sabotage }) =>
-      sabotage === null ? [] : (loadReport(visit, defence, this.secrets, sabotage) ?? []),
+    const entries = listIncidentEntries(tables, row, visit.open);
+    const loadReports = (reader: StatementReader) =>
+      entries.alarms.flatMap(({ sabotage }) =>
+        sabotage === null ? [] : (loadReport(visit, defence, reader, sabotage) ?? []),
+      );
+    const reports = loadReports(visit);
+    const losses = await loadLosses(visit, row);
+    const known = { ...entries, fileOf: (hash: string) => defence.evidence.get(hash) };
+    const account = IncidentAccount({
+      ...losses,
+      ...known,
+      parts,
+      reports: (visit.isPast ? loadReports(await this.statements.presentOnly()) : reports).map(({ report }) => report),
+      response: await visit.read(responseView),
+      holds: await visit.read(holdsView),
+    });
+    const reached = await renderAlertReach(
+      visit,
+      all.map(({ key }) => key),
     );
-    const reached = AlertReach({ visit, alerts: await visit.read(alertsView), subjects: all.map(({ key }) => key) });
     const response = await renderResponseSections(visit, row, parts, reached);
     const sites = await readSites(visit);
     const [siteId] = alarmPlanLookupIds(row);
@@ -66,14 +85,19 @@ export class IncidentScreen {
       site,
       sitesToChoose: may.locate && siteId === undefined ? sites.all() : undefined,
       number: findEmergencyNumber(tables),
-      alarms,
-      notes: all.flatMap((one) => listIncidentNotes(tables, one, visit.open)),
-      fileOf: (hash) => defence.evidence.get(hash),
+      ...known,
+      outdatedNotes: reports.flatMap(({ report }) => listOutdatedNotes(entries, report)),
+      filesInReports: reports.flatMap(({ report }) => report.evidence),
+      canBeReached: await loadReachTest(visit),
+      hasThefts: losses.thefts.length > 0,
+      account,
       wordings: listWordings(tables.wording, row.key),
       mayCorrect: may.correct,
       coming: response.coming,
       work: [response.countdowns, response.tasks, await Promise.all(calls)],
-      aside: [h(ReportSections, { visit, reports }), response.hold, await Promise.all(livePages)],
+      losses: h(LossesSection, { ...losses, id: 'losses', mayEdit: may.linkThefts }),
+      reports: h(ReportSections, { visit, reports }),
+      aside: [response.hold, await Promise.all(livePages)],
       folds: response.folds,
       actions: IncidentActions({ visit, row, site, may, links, orderHold: response.orderHold }),
     });

@@ -1,6 +1,7 @@
 // Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
 import { assertMembersOnly, hasLeft } from '#community';
 import { notFound } from '#http';
+import { loadReachTest } from '#personal/alerts/pages/reached.tsx';
 import {
   CloseFalseAlarm,
   CloseIncident,
@@ -13,13 +14,20 @@ import { findEmergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
 import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
+import { loadLosses, LossesBeforeClosing } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
 
+async function requireIncidentWithLosses(visit: Visit) {
+  const incident = await requireIncident(visit);
+  return { ...incident, details: LossesBeforeClosing(await loadLosses(visit, incident.row)) };
+}
+
 export const closureForm = commandForm(CloseIncident, {
   path: 'incidents/:incident/closure',
-  subject: requireIncident,
+  subject: requireIncidentWithLosses,
   text: (words) => words.incidents.close,
   sample: () => ({ cause: '?' }),
 });
@@ -34,7 +42,7 @@ export const falseAlarmForm = commandForm(CloseFalseAlarm, {
 export const correctionForms = [
   commandForm(CorrectClosingNote, {
     path: 'incidents/:incident/closure/correction',
-    subject: requireIncident,
+    subject: requireIncidentWithLosses,
     text: ({ incidents: { correct, close } }) => ({ ...correct, fields: close.fields }),
     saved: ({ row: { cause, lost, change } }) =>
       defined({ cause: cause ?? undefined, lost: lost ?? undefined, change: change ?? undefined }),
@@ -60,7 +68,14 @@ export const planForm = commandForm(SaveAlarmPlan, {
     return { title: name, href: `/incidents/plans?site=${key}`, plan, contacts };
   },
   text: (words) => words.incidents.plan,
-  pickers: { contacts: searchMembersWithSignIn },
+  pickers: {
+    async contacts(visit, search) {
+      const canBeReached = await loadReachTest(visit);
+      const { unreachable } = visit.words.incidents.plans;
+      const members = await searchMembersWithSignIn(visit, search);
+      return members.map(({ id, name }) => ({ id, name: canBeReached(id) ? name : unreachable({ name }) }));
+    },
+  },
   needsSignIn: 'contact',
   saved: ({ plan, contacts }) =>
     defined({

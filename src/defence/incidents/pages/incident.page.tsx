@@ -7,7 +7,7 @@ import { KnownFold, NoteFold, type KnownProps } from './known.tsx';
 import { LocationForm } from './location.page.tsx';
 import { IncidentOutcomeSection, type OutcomeProps } from './outcome.tsx';
 import type { AlarmSite } from './sites.ts';
-import { incidentTitle, kindsByUrgency } from './subject.ts';
+import { incidentTitle } from './subject.ts';
 
 interface Props extends KnownProps, OutcomeProps {
   /** The sites to choose from, if the page should ask where the incident is. */
@@ -15,27 +15,27 @@ interface Props extends KnownProps, OutcomeProps {
   readonly number: string | null;
   readonly coming: ComponentChildren;
   /** The countdowns, tasks and calls for help. They are folded once the incident is closed. */
-  readonly work: ComponentChildren;
-  /** The sabotage reports, the hold and the live page. */
+  readonly work: readonly ComponentChildren[];
+  readonly losses: ComponentChildren;
+  readonly reports: ComponentChildren;
+  /** The hold and the live page. */
   readonly aside: ComponentChildren;
   readonly folds: ComponentChildren;
   readonly actions: ComponentChildren;
+  readonly account: ComponentChildren;
 }
 
 const FirstSteps = ({ visit, row, site, number }: Props) => (
   <section class="night first-steps">
     <h2 class="unseen">{visit.words.incidents.advice.title}</h2>
-    {kindsByUrgency(row).map((kind) => (
-      <SafetyAdvice visit={visit} kind={kind} number={number} />
-    ))}
+    <SafetyAdvice visit={visit} kinds={row.kinds} number={number} />
     <PlanAdvice visit={visit} plan={site?.plan} />
   </section>
 );
 
-export function IncidentPage(props: Props) {
+function IncidentHeadline(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
-  const { incidents: words, defence } = visit.words;
-  const isOpen = row.state === 'open';
+  const { incidents: words } = visit.words;
   const phoneOf = props.alarms.find(({ by }) => by === row.by)?.lockedPhoneOf;
   const detail = (
     <>
@@ -50,37 +50,59 @@ export function IncidentPage(props: Props) {
       )}
     </>
   );
-  const labels = { text: words.known.text, evidence: words.known.photo, statement: defence.whatYouKnow };
   return (
-    <div class="incident">
-      {isOpen && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
+    <>
+      {row.state === 'open' && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
       <Headline detail={detail}>
         <b>{incidentTitle(visit, row)}</b>
       </Headline>
-      <ErrorSummary visit={visit} labels={labels} />
-      <div class="two flush">
-        <div>
-          {isOpen ? <FirstSteps {...props} /> : <IncidentOutcomeSection {...props} />}
-          {props.coming}
-          {sitesToChoose && <LocationForm visit={visit} row={row} sites={sitesToChoose} />}
-          {isOpen && props.work}
-        </div>
-        <div>
-          {props.aside}
-          <section class="fold folds">
-            {!isOpen && toChildArray(props.work).length > 0 && (
-              <details>
-                <summary>{words.outcome.done}</summary>
-                {props.work}
-              </details>
-            )}
-            <KnownFold {...props} />
-            <NoteFold {...props} />
-            {props.folds}
-          </section>
-          {props.actions}
+    </>
+  );
+}
+
+export function IncidentPage(props: Props) {
+  const { visit, row, sitesToChoose } = props;
+  const { incidents: words, defence } = visit.words;
+  const isOpen = row.state === 'open';
+  const labels = { text: words.known.text, evidence: words.known.photo, statement: defence.whatYouKnow };
+  // Each part updates by itself, so typing in one holds up no other. A refused form's address cannot be fetched again.
+  const live = (part: ComponentChildren) => (
+    <div data-live={visit.isPast || visit.refused ? undefined : 'in-place'}>{part}</div>
+  );
+  const done = !isOpen && toChildArray(props.work).length > 0 && (
+    <details id="done">
+      <summary>{words.outcome.done}</summary>
+      {props.work}
+    </details>
+  );
+  return (
+    <>
+      <div class="incident no-print">
+        {live(<IncidentHeadline {...props} />)}
+        <ErrorSummary visit={visit} labels={labels} />
+        <div class="two flush">
+          <div>
+            {live(isOpen ? <FirstSteps {...props} /> : <IncidentOutcomeSection {...props} />)}
+            {live(props.coming)}
+            {live(sitesToChoose && <LocationForm visit={visit} row={row} sites={sitesToChoose} />)}
+            {props.work.map((part) => live(isOpen && part))}
+            {live(props.losses)}
+            {live(!isOpen && props.reports)}
+          </div>
+          <div>
+            {live(isOpen && props.reports)}
+            {live(props.aside)}
+            <section class="fold folds">
+              {live([done, <KnownFold {...props} />])}
+              {/* Not updated, because that would lose a photo that is being attached. */}
+              <NoteFold {...props} />
+              {live(props.folds)}
+            </section>
+            {live(props.actions)}
+          </div>
         </div>
       </div>
-    </div>
+      {live(props.account)}
+    </>
   );
 }

@@ -13,25 +13,49 @@ export interface KnownProps {
   readonly alarms: readonly AlarmRow[];
   readonly notes: readonly NoteRow[];
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
+  /** The keys of the notes whose words a report no longer has. */
+  readonly outdatedNotes: readonly string[];
+  /** The hashes of the files that the page shows with a report, and so not again with a note. */
+  readonly filesInReports: readonly string[];
+  readonly canBeReached: (person: string, position: number) => boolean;
 }
 
-function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmRow }) {
-  const { known: words, kinds, location: place } = visit.words.incidents;
-  const { by, kind, at, tappedAt, sabotage, contacts, repeats, incident, location, passedOn, lockedPhoneOf } = alarm;
+/** Who did what, without a full stop. */
+export function describeAlarm(
+  visit: Visit,
+  { by, kind, sabotage, location, passedOn, lockedPhoneOf }: AlarmRow,
+): string {
+  const { known: words, kinds } = visit.words.incidents;
   const name =
     lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
-  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
+  if (sabotage !== null) return words.reported({ name });
+  return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
+}
+
+function describeAddressees(
+  { visit, canBeReached }: KnownProps,
+  { contacts, repeats, sabotage, since }: AlarmRow,
+): string {
+  const { known: words } = visit.words.incidents;
+  if (repeats) return sabotage === null ? words.repeats : words.silent;
+  if (contacts.length === 0) return words.forOfficers;
   const names = visit.say.list(contacts.map((person) => visit.name(person)));
+  return contacts.some((person) => canBeReached(person, since))
+    ? words.forContacts({ names })
+    : words.forOfficersInstead({ names });
+}
+
+function AlarmEntry({ alarm, ...props }: KnownProps & { readonly alarm: AlarmRow }) {
+  const { visit, row, alarms } = props;
+  const { known: words, location: place } = visit.words.incidents;
+  const { at, tappedAt, incident } = alarm;
+  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
   return (
     <li>
-      {sabotage === null ? (
-        <b>{passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] })}</b>
-      ) : (
-        <b>{words.reported({ name })}</b>
-      )}
+      <b>{describeAlarm(visit, alarm)}</b>
       <span>
         {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
-        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts({ names }) : words.forOfficers}{' '}
+        {describeAddressees(props, alarm)}{' '}
         {isJoining && row.state === 'open' && !visit.isPast && (
           <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
         )}
@@ -40,14 +64,24 @@ function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm
   );
 }
 
-function NoteEntry({ visit, fileOf, note: { by, at, text, evidence } }: KnownProps & { readonly note: NoteRow }) {
+function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: KnownProps & { readonly note: NoteRow }) {
+  const { key, by, at, text, evidence } = note;
+  const { known: words } = visit.words.incidents;
+  const isOutdated = outdatedNotes.includes(key);
+  const files = evidence.flatMap((hash) => (filesInReports.includes(hash) ? [] : (fileOf(hash) ?? [])));
+  if (text === null && evidence.length > 0 && files.length === 0) return null;
   return (
     <li>
-      {text !== null && <UserText>{text}</UserText>}
-      {text === null && evidence.length === 0 && <p class="soft">{visit.words.incidents.known.erased}</p>}
-      {evidence.length > 0 && (
-        <EvidenceList visit={visit} files={evidence.flatMap((hash) => fileOf(hash) ?? [])} isCredited />
+      {isOutdated ? (
+        <details id={`note-${key}`} class="corrected">
+          <summary>{words.outdated}</summary>
+          <UserText>{text}</UserText>
+        </details>
+      ) : (
+        text !== null && <UserText>{text}</UserText>
       )}
+      {text === null && evidence.length === 0 && <p class="soft">{words.erased}</p>}
+      {files.length > 0 && <EvidenceList visit={visit} files={files} isCredited />}
       <span>
         {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}
       </span>
@@ -55,13 +89,16 @@ function NoteEntry({ visit, fileOf, note: { by, at, text, evidence } }: KnownPro
   );
 }
 
-/** Stays folded while there are only alarms, which the headline already tells. */
+/**
+ * Stays folded while there are only alarms, which the headline already tells. The first note changes its class, so that
+ * it unfolds on a page that updates itself.
+ */
 export function KnownFold(props: KnownProps) {
   const { visit, row, alarms, notes } = props;
   const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
   return (
-    <details id="known" open={notes.length > 0 && row.state === 'open'}>
-      <summary>{visit.words.incidents.known.title}</summary>
+    <details class={notes.length > 0 ? 'with-notes' : 'alarms-only'} open={notes.length > 0 && row.state === 'open'}>
+      <summary id="known">{visit.words.incidents.known.title}</summary>
       <ul class="news">
         {entries.map((one) =>
           'kind' in one ? <AlarmEntry {...props} alarm={one} /> : <NoteEntry {...props} note={one} />,

@@ -12,25 +12,41 @@ export interface OutcomeProps {
   readonly site: AlarmSite | undefined;
   readonly wordings: readonly ClosingWording[];
   readonly mayCorrect: boolean;
+  readonly hasThefts: boolean;
 }
 
-export function IncidentOutcomeSection({ visit, row, site, wordings, mayCorrect }: OutcomeProps) {
+interface NoteProps {
+  readonly visit: Visit;
+  readonly state: IncidentRow['state'];
+  readonly note: Pick<IncidentRow, 'cause' | 'lost' | 'change'>;
+}
+
+export function ClosingNote({ visit, state, note: { cause, lost, change } }: NoteProps) {
+  const { outcome: words } = visit.words.incidents;
+  const parts = [
+    [state === 'false-alarm' ? words.reason : words.cause, cause],
+    [words.lost, lost],
+    [words.change, change],
+  ];
+  return (
+    <>
+      {parts.map(
+        ([label, text]) =>
+          text !== null && (
+            <>
+              <h3>{label}</h3>
+              <UserText>{text}</UserText>
+            </>
+          ),
+      )}
+    </>
+  );
+}
+
+export function IncidentOutcomeSection({ visit, row, site, wordings, mayCorrect, hasThefts }: OutcomeProps) {
   const { outcome: words, states } = visit.words.incidents;
   const isFalseAlarm = row.state === 'false-alarm';
-  const showNote = ({ cause, lost, change }: Pick<IncidentRow, 'cause' | 'lost' | 'change'>) =>
-    [
-      [isFalseAlarm ? words.reason : words.cause, cause],
-      [words.lost, lost],
-      [words.change, change],
-    ].map(
-      ([label, text]) =>
-        text !== null && (
-          <>
-            <h3>{label}</h3>
-            <UserText>{text}</UserText>
-          </>
-        ),
-    );
+  const showNote = (note: NoteProps['note']) => <ClosingNote visit={visit} state={row.state} note={note} />;
   return (
     <Section class="outcome" title={isFalseAlarm ? states['false-alarm'] : words.title}>
       <p class="soft">
@@ -44,7 +60,7 @@ export function IncidentOutcomeSection({ visit, row, site, wordings, mayCorrect 
         />
       )}
       <Corrected visit={visit} wordings={wordings} show={showNote} />
-      {row.lost !== null && site && !visit.isPast && (
+      {row.lost !== null && !hasThefts && site && !visit.isPast && (
         <p class="soft">
           {words.stock} <a href={site.href}>{site.name}</a>
         </p>

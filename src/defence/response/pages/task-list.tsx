@@ -82,7 +82,7 @@ function TaskActions({ visit, task }: Props) {
 export function AddTaskFold({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
   const { add } = visit.words.response;
   return (
-    <details>
+    <details id="add-task">
       <summary>{add.title}</summary>
       <PostForm action={`/incidents/${incident.key}/tasks/new`} class="add-task">
         <label for="task-title">{add.fields.title.label}</label>

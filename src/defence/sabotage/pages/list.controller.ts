@@ -7,13 +7,18 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { requestedPeriod } from '../../day-counts/pages/period.tsx';
 import { countVisibleSabotageReports, defenceLogView, listSabotageReports } from '../../defence-log/index.ts';
+import { incidentsView } from '../../incidents/index.ts';
+import { Statements } from '../statements.service.ts';
 import { SabotageListPage } from './list.page.tsx';
 
 const ROWS = 10;
 
 @Controller('sabotage')
 export class SabotageListPages {
-  constructor(private readonly pages: Pages) {}
+  constructor(
+    private readonly pages: Pages,
+    private readonly statements: Statements,
+  ) {}
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
@@ -21,10 +26,12 @@ export class SabotageListPages {
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const defence = await visit.read(defenceLogView);
     const period = requestedPeriod(visit);
+    const reader = await this.statements.readerFor(viewer);
     const main = SabotageListPage({
       visit,
       period,
-      page: listSabotageReports(defence, viewer, visit, { period, limit: ROWS, after: query['cursor'] || undefined }),
+      incidentTables: await visit.read(incidentsView),
+      page: listSabotageReports(defence, viewer, reader, { period, limit: ROWS, after: query['cursor'] || undefined }),
       count: countVisibleSabotageReports(defence, viewer, { period }),
     });
     return this.pages.show(visit, { title: visit.words.defence.sabotage, main });

@@ -12,28 +12,36 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { AboutList, givenFilters, PERIOD_FILTERS } from '../../day-counts/pages/period.tsx';
-import type { SabotageRow, WithDecryptedStatement } from '../../defence-log/index.ts';
-import { findReportEnding, sabotageSiteName } from './report.ts';
+import type { SabotageRow } from '../../defence-log/index.ts';
+import type { IncidentState, IncidentTables } from '../../incidents/index.ts';
+import { describeIncidentOfReport } from './report.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly page: Page<WithDecryptedStatement<SabotageRow>>;
+  readonly incidentTables: IncidentTables;
+  readonly page: Page<SabotageRow>;
 }
 
-export function SabotageList({ visit, page }: Props) {
+export const IncidentBadge = ({ visit, state }: { readonly visit: Visit; readonly state: IncidentState | undefined }) =>
+  state ? <Badge tone={state === 'open' ? 'alarm' : undefined}>{visit.words.incidents.states[state]}</Badge> : null;
+
+export function SabotageList({ visit, incidentTables, page }: Props) {
   const { defence, people } = visit.words;
   return (
     <List>
       {page.rows.map((report) => {
-        const state = findReportEnding(report) ?? 'open';
+        const { title, state } = describeIncidentOfReport(visit, incidentTables, report);
         const said = report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
+        const day = visit.say.day(report.occurredAt ?? report.reportedAt);
+        const witnessed = state !== 'false-alarm' && defence.witnessed[report.state];
+        const words = report.isWithdrawn ? defence.withdrawn : said;
         return (
           <ListItem
-            title={sabotageSiteName(visit, report)}
+            title={title}
             href={visit.to(`/sabotage/${report.key}`)}
-            detail={[visit.say.day(report.occurredAt ?? report.reportedAt), said].filter(Boolean).join(': ')}
+            detail={[day, witnessed, words].filter(Boolean).join(' · ')}
           >
-            <Badge tone={state === 'open' ? 'alarm' : undefined}>{defence.states[state]}</Badge>
+            <IncidentBadge visit={visit} state={state} />
           </ListItem>
         );
       })}
@@ -70,7 +78,7 @@ export function SabotageListPage(props: Props & { readonly period: Period | unde
       </Headline>
       {count > 0 && (
         <section>
-          <SabotageList visit={visit} page={page} />
+          <SabotageList {...props} />
           <Pager
             visit={visit}
             next={page.next}

@@ -1,10 +1,13 @@
-// The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
+// The form for reporting sabotage on the spot: where and when it happened, what happened, and a photo.
 import { Controller } from '@nestjs/common';
-import { ArrayMaxSize, ArrayUnique, IsArray } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsUUID, ValidateIf } from 'class-validator';
 import { ReportSabotage } from '../sabotage.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { IsSha256, IsText, Optional } from '#validation';
-import { ChosenPlace } from '#custody/lots/pages/inline-registration.ts';
+import { IsIdOrNew } from '#custody/lots/pages/inline-registration.ts';
+import { defined } from '#kernel';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
+import { loadReportDraft } from './draft.ts';
 import { readChosenSite } from '../../incidents/pages/site-field.tsx';
 import { readSites } from '../../incidents/pages/sites.ts';
 import { Forms } from '#web/forms.ts';
@@ -13,14 +16,29 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ReportSabotagePage } from './report-sabotage.page.tsx';
 
-class FilledReport extends ChosenPlace {
+class FilledReport {
+  @Optional()
+  @IsUUID()
+  readonly incident?: string;
+
+  @ValidateIf(({ incident }: FilledReport) => incident === undefined)
+  @IsIdOrNew()
+  readonly place!: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+
+  @Optional()
+  @IsText(40)
+  readonly when?: string;
+
   @IsText(10_000)
   readonly statement!: string;
 
   @Optional()
   @IsArray()
   @ArrayMaxSize(50)
-  @ArrayUnique()
   @IsSha256({ each: true })
   readonly evidence: readonly string[] = [];
 }
@@ -38,7 +56,7 @@ export class ReportSabotagePages {
     return this.pages.show(visit, {
       title: words.defence.telling.title,
       alone: true,
-      main: ReportSabotagePage({ visit, sites: (await readSites(visit)).all() }),
+      main: ReportSabotagePage({ visit, sites: (await readSites(visit)).all(), draft: await loadReportDraft(visit) }),
     });
   }
 
@@ -49,9 +67,13 @@ export class ReportSabotagePages {
     @Command(FilledReport) filled: FilledReport,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { statement, evidence } = filled;
+    const { statement, incident } = filled;
+    const occurredAt = parseTypedTime(visit, filled.when);
+    // The photo of a note may have been chosen again.
+    const evidence = [...new Set(filled.evidence)];
+    const where = incident === undefined ? await readChosenSite(visit, filled) : { incident };
     return this.forms.carryOut(
-      Object.assign(new ReportSabotage(), await readChosenSite(visit, filled), { statement, evidence }),
+      Object.assign(new ReportSabotage(), where, { statement, evidence }, defined({ occurredAt })),
       acting,
       ({ id }) => `/sabotage/${id}`,
     );

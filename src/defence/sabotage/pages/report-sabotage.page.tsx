@@ -1,41 +1,85 @@
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { SiteField } from '../../incidents/pages/site-field.tsx';
 import type { AlarmSite } from '../../incidents/pages/sites.ts';
 import type { Visit } from '#web/visit.ts';
+import type { ReportDraft } from './draft.ts';
 
-export function ReportSabotagePage({ visit, sites }: { readonly visit: Visit; readonly sites: readonly AlarmSite[] }) {
-  const {
-    words: {
-      defence: { telling: words },
-      frame,
-    },
-    viewer,
-  } = visit;
+interface Props {
+  readonly visit: Visit;
+  readonly sites: readonly AlarmSite[];
+  readonly draft: ReportDraft;
+}
+
+function ReportForm({ visit, sites, draft }: Props) {
+  const { telling: words } = visit.words.defence;
+  const labels = { place: words.where, newPlace: words.where, statement: words.what, when: words.when };
   return (
     <>
-      <a class="back" href="/defence">
-        {frame.defence}
+      {'stolen' in visit.query && <p class="quote">{words.stolen}</p>}
+      <ErrorSummary visit={visit} labels={labels} />
+      <PostForm action="/sabotage" class="proposing">
+        {draft ? (
+          <input type="hidden" name="incident" value={draft.incident.row.key} />
+        ) : (
+          <SiteField visit={visit} label={words.where} sites={sites} />
+        )}
+        <Field
+          visit={visit}
+          name="statement"
+          label={words.what}
+          hint={words.whatHint}
+          value={draft?.statement}
+          rows={4}
+          required
+        />
+        <Field
+          visit={visit}
+          name="when"
+          label={visit.words.form.optional({ label: words.when })}
+          type="datetime-local"
+        />
+        {draft && draft.files.length > 0 && <EvidenceList visit={visit} files={draft.files} />}
+        {draft?.files.map(({ key }) => (
+          <input type="hidden" name={`evidence[]:${key}`} value={key} />
+        ))}
+        <EvidenceUploadField visit={visit} label={words.photo} />
+        <div class="acts">
+          <button class="btn">{words.act}</button>
+        </div>
+        <p class="soft">{draft ? words.joins : words.next}</p>
+      </PostForm>
+    </>
+  );
+}
+
+function FormOrObstacle(props: Props) {
+  const { visit, draft } = props;
+  const { defence, incidents } = visit.words;
+  if (!visit.viewer.member) return <p class="big">{defence.telling.membersOnly}</p>;
+  if (draft?.incident.row.location !== null || visit.refused) return <ReportForm {...props} />;
+  return (
+    <>
+      <p class="big">{defence.telling.needsPlace}</p>
+      <ButtonLink href={`${draft.incident.href}/place`}>{incidents.location.title}</ButtonLink>
+    </>
+  );
+}
+
+export function ReportSabotagePage(props: Props) {
+  const { defence, frame } = props.visit.words;
+  const back = props.draft?.incident ?? { href: '/defence', title: frame.defence };
+  return (
+    <>
+      <a class="back" href={back.href}>
+        {back.title}
       </a>
       <h1>
-        {words.headline[0]} <b>{words.headline[1]}</b>
+        {defence.telling.headline[0]} <b>{defence.telling.headline[1]}</b>
       </h1>
-      {!viewer.member ? (
-        <p class="big">{words.membersOnly}</p>
-      ) : (
-        <>
-          <ErrorSummary visit={visit} labels={{ place: words.where, newPlace: words.where, statement: words.what }} />
-          <PostForm action="/sabotage" class="proposing">
-            <SiteField visit={visit} label={words.where} sites={sites} />
-            <Field visit={visit} name="statement" label={words.what} hint={words.whatHint} rows={4} required />
-            <EvidenceUploadField visit={visit} label={words.photo} />
-            <div class="acts">
-              <button class="btn">{words.act}</button>
-            </div>
-            <p class="soft">{words.next}</p>
-          </PostForm>
-        </>
-      )}
+      <FormOrObstacle {...props} />
     </>
   );
 }

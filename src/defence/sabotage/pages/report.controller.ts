@@ -1,16 +1,16 @@
 // A sabotage report's address, which leads to its incident, and the forms of its witnesses.
 import { Controller } from '@nestjs/common';
 import { Histories } from '#history/record/pages/histories.ts';
-import { Acting, Command, ForLinkedPersons, notFound, Secrets, SeeOther, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { defenceLogView } from '../../defence-log/index.ts';
 import { IncidentScreen } from '../../incidents/pages/incident-screen.ts';
 import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '../sabotage.commands.ts';
+import { Statements } from '../statements.service.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
-import { findIncidentOfReport, loadReport, reportSectionPath, sabotageSiteName, type ReportSeen } from './report.ts';
+import { findIncidentOfReport, reportSectionPath, requireReport, sabotageSiteName, type ReportSeen } from './report.ts';
 
 @Controller('sabotage/:sabotage')
 export class SabotageReportPages {
@@ -19,7 +19,7 @@ export class SabotageReportPages {
     private readonly histories: Histories,
     private readonly incidents: IncidentScreen,
     private readonly pages: Pages,
-    private readonly secrets: Secrets,
+    private readonly statements: Statements,
   ) {}
 
   @Page('')
@@ -77,7 +77,6 @@ export class SabotageReportPages {
   }
 
   private async requireReport(visit: Visit): Promise<ReportSeen> {
-    const id = visit.params['sabotage'] ?? '';
-    return loadReport(visit, await visit.read(defenceLogView), this.secrets, id) ?? notFound('sabotage', id);
+    return requireReport(visit, await this.statements.readerFor(visit.viewer));
   }
 }

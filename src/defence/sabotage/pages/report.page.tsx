@@ -1,5 +1,6 @@
 // A sabotage report with its witnesses and evidence, as a section of its incident's page or on a page of its own.
 import type { VNode } from 'preact';
+import type { Instant } from '#kernel';
 import { sessionKindsCallableBy } from '#governance';
 import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
@@ -15,25 +16,70 @@ import { findReportEnding, sabotageSiteName, type ReportSeen } from './report.ts
 
 type Props = ReportSeen & { readonly visit: Visit };
 
-function Witnesses({ visit, report }: Props) {
+/** The report's present words, and what its witnesses have said. */
+export function Witnesses({ visit, report }: Pick<Props, 'visit' | 'report'>) {
   const { defence, people } = visit.words;
-  const { reporter: by, statement, reportedAt: at, occurredAt, corroborators } = report;
+  const { reporter, statement, reportedAt, occurredAt, correctedAt, isWithdrawn, corroborators } = report;
+  const signed = (by: string, at: Instant) => ({ name: visit.name(by), when: visit.formatDayAndTime(at) });
+  const facts = [
+    defence.reportedBy(signed(reporter, reportedAt)),
+    occurredAt !== null && defence.happened({ when: visit.say.moment(occurredAt) }),
+    correctedAt !== null && !isWithdrawn && defence.correctedAt({ when: visit.formatDayAndTime(correctedAt) }),
+  ];
   return (
     <ol class="steps">
-      {[{ by, statement, at }, ...corroborators.rows].map((one, index) => (
+      <li>
+        {isWithdrawn && <p>{defence.withdrawnBy(signed(reporter, correctedAt ?? reportedAt))}</p>}
+        {statement !== null && <UserText>{people.said({ text: statement })}</UserText>}
+        <span class="soft small">{facts.filter(Boolean).join(' ')}</span>
+      </li>
+      {corroborators.rows.map(({ by, at, statement: text, isOfEarlierWording }) => (
         <li>
-          {one.statement !== null && <UserText>{people.said({ text: one.statement })}</UserText>}
+          {text !== null && <UserText>{people.said({ text })}</UserText>}
           <span class="soft small">
-            {(index === 0 ? defence.reportedBy : defence.confirmedBy)({
-              name: visit.name(one.by),
-              when: visit.formatDayAndTime(one.at),
-            })}
-            {index === 0 && occurredAt !== null && ` ${defence.happened({ when: visit.say.moment(occurredAt) })}`}
+            {defence.confirmedBy(signed(by, at))} {isOfEarlierWording && defence.ofEarlierWording}
           </span>
         </li>
       ))}
     </ol>
   );
+}
+
+function EarlierWordings({ visit, report: { key, wordings } }: Props) {
+  const { defence, people } = visit.words;
+  const earlier = wordings.slice(0, -1).filter(({ text }) => text !== null);
+  if (earlier.length === 0) return null;
+  return (
+    <details id={`earlier-${key}`} class="corrected no-print">
+      <summary>{defence.earlier}</summary>
+      {earlier.toReversed().map(({ text, at, occurredAt }) => (
+        <div>
+          <UserText>{people.said({ text: text ?? '' })}</UserText>
+          <p class="soft">
+            {visit.say.dayAndTime(at)}.{' '}
+            {occurredAt !== null && defence.happened({ when: visit.say.moment(occurredAt) })}
+          </p>
+        </div>
+      ))}
+    </details>
+  );
+}
+
+function WitnessLinks({ visit, report: { key, reporter, isWithdrawn } }: Props) {
+  const { adding, correct, withdraw } = visit.words.defence;
+  const isAuthor = reporter === visit.viewer.person;
+  return (
+    <p class="acts">
+      <a href={`/sabotage/${key}/evidence`}>{adding.title}</a>
+      {isAuthor && <a href={`/sabotage/${key}/correction`}>{correct.title}</a>}
+      {isAuthor && !isWithdrawn && <a href={`/sabotage/${key}/withdrawal`}>{withdraw.title}</a>}
+    </p>
+  );
+}
+
+export function describeReportStatus({ words: { defence } }: Visit, report: ReportSeen['report']): string {
+  const ending = findReportEnding(report);
+  return ending ? defence.endings[ending] : defence.missing({ count: report.needed - report.corroborations });
 }
 
 /** @param hasField a page has room for one statement, because a field's id is its name */
@@ -48,7 +94,7 @@ function WitnessForm({ visit, report, part, hasField }: Props & { readonly hasFi
     </PostForm>
   );
   return (
-    <details class="witness" open={isAsked || visit.refused?.typed.has('statement')}>
+    <details id={`witness-${report.key}`} class="witness" open={isAsked || visit.refused?.typed.has('statement')}>
       <summary>{defence.didYouSee}</summary>
       {form}
       <div class="acts">
@@ -71,17 +117,13 @@ export function ReportSections({ visit, reports }: { readonly visit: Visit; read
   const { defence } = visit.words;
   const sections = reports.map((seen) => {
     const { report, evidence, part } = seen;
-    const ending = findReportEnding(report);
-    const title = ending ? defence.endings[ending] : defence.missing({ count: report.needed - report.corroborations });
     return (
-      <Section id={`report-${report.key}`} class="report" title={title}>
+      <Section id={`report-${report.key}`} class="report" title={describeReportStatus(visit, report)}>
+        <p class="soft">{defence.onlyTheDamage}</p>
         <Witnesses visit={visit} {...seen} />
+        <EarlierWordings visit={visit} {...seen} />
         {evidence.length > 0 && <EvidenceList visit={visit} files={evidence} />}
-        {part === 'witness' && (
-          <p class="foot">
-            <a href={`/sabotage/${report.key}/evidence`}>{defence.adding.title}</a>
-          </p>
-        )}
+        {part === 'witness' && <WitnessLinks visit={visit} {...seen} />}
         {mayConfirm(seen) && <WitnessForm visit={visit} {...seen} hasField={seen === reports.find(mayConfirm)} />}
       </Section>
     );

@@ -5,7 +5,7 @@ import { containersView, materialCustodyView, maySeePlace } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
-import { incidentById, incidentsView } from '#defence/incidents';
+import { findWholeIncident, incidentsView, maySeeIncidents } from '#defence/incidents';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { mandatesView, pollsView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
@@ -62,7 +62,7 @@ export async function loadThings(visit: Visit) {
       return thingAt(`/containers/${id}`, isVisible && row.name);
     },
     incident(id) {
-      const row = incidentById(incidents, viewer, id);
+      const row = maySeeIncidents(viewer) && findWholeIncident(incidents, id);
       return thingAt(`/incidents/${id}`, row && incidentTitle(visit, row));
     },
     place(id) {

@@ -3,7 +3,7 @@ import { communityView, readCommunity, relinkingOf, type CommunityTables, type L
 import { loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
-import { incidentFold, incidentStream, incidentsView } from '#defence/incidents';
+import { incidentFold, incidentStream, incidentsView, loadIncidentParts } from '#defence/incidents';
 import { responseView } from '#defence/response';
 import { protocolStatusView, sessionsView } from '#governance';
 import { msOf, type Instant } from '#kernel';
@@ -15,9 +15,11 @@ import {
   addressSession,
   addressVote,
   describeAlarm,
+  noticesView,
   type AddressedNotice,
 } from '../../notices/index.ts';
 import { alertExpiryOf, type AlertOwed } from '../alert.ts';
+import { alertsView } from '../alerts.view.ts';
 
 export type ReadView = <T extends Tables>(view: View<T>) => Promise<ReaderOf<T>>;
 
@@ -42,18 +44,24 @@ async function addressEmergency(owed: AlertOwed, read: ReadView, now: Instant): 
 function describeOpenAlarm(owed: AlertOwed, load: LoadNow): AddressedNotice | undefined {
   const incident = load(incidentFold, incidentStream(owed.subject));
   if (incident.status !== 'open') return undefined;
-  return { persons: [], facts: describeAlarm(owed, incident.locatedBy === undefined ? undefined : incident.location) };
+  const joined = incident.partOf === undefined ? incident : load(incidentFold, incidentStream(incident.partOf));
+  const whole = joined.status === 'absent' ? incident : joined;
+  const kinds = [whole, ...loadIncidentParts(whole, load)].flatMap((one) => one.kinds);
+  const movedTo = incident.locatedBy === undefined ? undefined : incident.location;
+  return { persons: [], facts: describeAlarm(owed, { kinds, location: whole.location }, movedTo) };
 }
 
 async function readCalloutTables(read: ReadView) {
-  const [community, incidents, responses, calls, gatherings] = await Promise.all([
+  const [community, incidents, responses, calls, gatherings, notices, alerts] = await Promise.all([
     read(communityView),
     read(incidentsView),
     read(responseView),
     read(callsView),
     read(gatheringsView),
+    read(noticesView),
+    read(alertsView),
   ]);
-  return { community, incidents, responses, calls, gatherings };
+  return { community, incidents, responses, calls, gatherings, notices, alerts };
 }
 
 async function readLoanTables(read: ReadView) {

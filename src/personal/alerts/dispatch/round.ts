@@ -82,7 +82,8 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   if (owed.kind !== 'alarm')
     return { title, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
   const findLate = async () => {
-    const recipients = findAlarmRecipients(owed, await read(communityView));
+    const [community, notices, alerts] = await Promise.all([read(communityView), read(noticesView), read(alertsView)]);
+    const recipients = findAlarmRecipients(owed, { community, notices, alerts });
     // The incident may have been closed or located during the wait.
     const current = await address();
     return current ? toPeople({ ...current, ...recipients }) : [];

@@ -1,5 +1,7 @@
-// Shows how many people and webhooks the alerts about an open incident have reached. Only confirmed deliveries count.
-import { listUndeliveredAlerts, type AlertTables } from '../index.ts';
+// Whom an alarm can reach, and whom the alerts about an open incident have reached. Only confirmed deliveries count.
+import type { VNode } from 'preact';
+import { canReachByAlarm, noticesView } from '../../notices/index.ts';
+import { alertsView, listUndeliveredAlerts, type AlertTables } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -17,7 +19,7 @@ function countReached({ alerts, subjects }: Props, isPerson: boolean): number {
   return new Set(receivers).size;
 }
 
-export function AlertReach(props: Props) {
+function AlertReach(props: Props) {
   const { visit, alerts, subjects } = props;
   const { reached: words } = visit.words.alerts;
   const people = countReached(props, true);
@@ -32,4 +34,13 @@ export function AlertReach(props: Props) {
       )}
     </p>
   );
+}
+
+export const renderAlertReach = async (visit: Visit, subjects: readonly string[]): Promise<VNode> =>
+  AlertReach({ visit, alerts: await visit.read(alertsView), subjects });
+
+/** Returns a test of whether an alarm can reach a person: now, or at an earlier log position. */
+export async function loadReachTest(visit: Visit): Promise<(person: string, position?: number) => boolean> {
+  const tables = { notices: await visit.read(noticesView), alerts: await visit.read(alertsView) };
+  return (person, position) => canReachByAlarm(tables, person, position);
 }

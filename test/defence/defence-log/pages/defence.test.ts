@@ -101,7 +101,7 @@ describe('a report of sabotage', () => {
     expect(section).toMatch(new RegExp(`^/incidents/.+#report-${report.split('/').at(-1)}$`));
     expect((await as('zara').open(incident)).text).not.toContain('Did you see it too?');
     expect((await as('oren').open(incident)).text).toMatch(
-      /Two more witnesses are needed “Somebody cut the lock.” .* Did you see it too\?/,
+      /Two more witnesses are needed .* not who did it\. “Somebody cut the lock.” .* Did you see it too\?/,
     );
     const sent = await as('oren').send(`${report}/corroborations`, { statement: 'I heard it.' });
     expect(sent.location).toContain(`${incident}#report-`);
@@ -126,7 +126,7 @@ describe('a report of sabotage', () => {
     await as('kim').send(`${report}/corroborations`);
     const steward = await as('zara').open(incident);
     const guardian = await as('kim').open(incident);
-    expect(steward.text).toMatch(/Witnesses have confirmed the sabotage.*Propose a barrier/);
+    expect(steward.text).toMatch(/Witnesses have confirmed the damage.*Propose a barrier/);
     expect([steward, guardian].map(({ html }) => html.includes('href="/barriers/new"'))).toEqual([false, true]);
   });
 

@@ -43,7 +43,7 @@ test('joined incidents get one all-clear, which disappears with the next alarm a
   await town.does(town.mara, `POST /incidents/${part}/location`, { site: town.place });
   await closes(whole);
   const today = await todayOf(town.lee);
-  expect(today).toContain('All clear Leak and overheating at East yard');
+  expect(today).toContain('All clear Overheating and leak at East yard');
   expect(today.match(/Closed by/g)).toHaveLength(1);
   await raises('leak', town.place);
   expect(await todayOf(town.lee)).not.toContain('All clear');

@@ -47,6 +47,19 @@ test('plain damage has its own button, name and advice, and accuses nobody of sa
   await kim.send(`${path}/closure`, { cause: 'The storm took the fence.' });
 });
 
+test('the most urgent advice comes first, and none comes twice', async () => {
+  const site = await town.makes(town.kim, 'POST /places', { name: 'Barn', party: town.community });
+  for (const kind of ['break-in', 'leak', 'heat']) await taps(mara, `/alarm/${site}`, kind);
+  const incident = await taps(mara, `/alarm/${site}`, 'other');
+  await town.does(town.mara, 'POST /sabotage', { site, statement: 'The lock is cut.' });
+  const { text } = await mara.open(incident);
+  expect(text).toContain('Overheating, leak, break-in and sabotage at Barn');
+  expect(text).toContain(
+    'Keep everybody away. If there is smoke or fire, get out and call the fire brigade. Do not touch what is leaking. Do not go in alone. Leave everything as it is. Get to safety. Smoke or fire?',
+  );
+  await kim.send(`${incident}/false-alarm`, { reason: 'A drill.' });
+});
+
 test('a plan says what to do and whom to call, and the incident stays at the top of Today until it is closed', async () => {
   const label = `/alarm/${town.place}`;
   const form = `/incidents/plans/${town.place}`;
@@ -66,7 +79,7 @@ test('a plan says what to do and whom to call, and the incident stays at the top
   const opened = await town.head();
   const { text, html } = await mara.open(path);
   expect(text).toMatch(
-    /Leak at East yard.*do not touch what is leaking.*Close the <red> valve.*Call Lee.*addressed to Lee\./,
+    /Leak at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*could reach Lee, so/,
   );
   expect(html.match(/tel:[^"]*/g)).toEqual(['tel:+442079460123', 'tel:07700900123']);
   await taps(kim, label, 'break-in');
@@ -142,7 +155,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect((await mara.open(path)).location).toBe(there);
   const { text, html } = await kim.open(there);
   expect(text).toMatch(/Call 112 now.*Injury and leak at East yard.*Close the <red> valve/);
-  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*to Lee/);
+  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*reach Lee/);
   expect(html).toContain(`href="${path}/place"`);
   expect((await kim.open('/defence')).text).toContain('One incident is open');
 
@@ -181,7 +194,8 @@ test('a facility and its own place share one label and one incident, which a sab
 
 test('outsiders who scan a label get the emergency number, and learn nothing else', async () => {
   await kim.send('/incidents/emergency-number', { number: '999' });
-  const path = await taps(mara, `/alarm/${town.place}`, 'heat');
+  const kiln = await town.makes(town.kim, 'POST /places', { name: 'Kiln', party: town.community });
+  const path = await taps(mara, `/alarm/${kiln}`, 'heat');
   const passerBy = new Browser(town.service.url);
   expect((await mara.open(path)).html).toContain('href="tel:999">Smoke or fire? Call 999');
   for (const outsider of [passerBy, rana]) {

@@ -203,6 +203,25 @@ describe('a hold', () => {
     expect((await mara.open('/barriers')).text).toContain('Nothing is locked now.');
   });
 
+  test('that has run out leaves members a warning on its lots and their forms, until the incident is closed', async () => {
+    const { place, path } = await alarmAt('Vat room');
+    const [lot, moved, elsewhere] = [await takeIn(place), await takeIn(place), await takeIn(town.place)];
+    const warns = async (page: string, who = kim) =>
+      (await who.open(page)).html.includes('The hold at Vat room ran out');
+    await kim.send(`${path}/hold`, { hours: '1' });
+    await town.does(town.kim, `POST /lots/${moved}/moves`, { place: town.place });
+    expect(await warns(`/lots/${lot}`)).toBe(false);
+    await town.passes({ hours: 1 });
+    const forms = ['', '/handover', '/sale', '/loan', '/change/used', '/sorting'].map((form) => `/lots/${lot}${form}`);
+    const pages = [...forms, `/lots/${moved}`, '/sales/new', '/yard/hand-over'];
+    for (const page of pages) expect([page, await warns(page)]).toEqual([page, true]);
+    expect([await warns(`/lots/${lot}`, mara), await warns(`/lots/${elsewhere}`)]).toEqual([true, false]);
+    await town.does(town.kim, `POST /lots/${moved}/offers`, { to: town.meridian, passes: 'custody' });
+    expect(await warns(`/lots/${moved}`, await browserOf(town.service, town.rana.id))).toBe(false);
+    await kim.send(`${path}/closure`, { cause: 'A stuck fan.' });
+    for (const page of pages) expect([page, await warns(page)]).toEqual([page, false]);
+  });
+
   test('is shown in the yard, which adds no load to a heap on hold', async () => {
     const { place, path } = await alarmAt('Tin store');
     const lot = await takeIn(place);

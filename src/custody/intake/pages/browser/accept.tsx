@@ -182,6 +182,7 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
     <form onSubmit={form.submit}>
       <YardScreenHeading say={say} title={words.title({ giver: offer.giver })} />
       {offer.hold && <p class="wrong">{offer.hold}</p>}
+      {offer.warning && <p class="wrong">{offer.warning}</p>}
       <AmountInput form={form} label={areCompatibleUnits(unit, 'KGM') ? scale : howMuch}>
         {say.unit(unit)}
       </AmountInput>

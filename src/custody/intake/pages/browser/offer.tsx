@@ -100,6 +100,7 @@ export function OfferForm({
     <form onSubmit={form.submit}>
       <YardScreenHeading say={say} title={words.title} />
       {lot.hold && <p class="wrong">{lot.hold}</p>}
+      {lot.warning && <p class="wrong">{lot.warning}</p>}
       <AmountInput form={form} label={words.amount}>
         {say.unit(held.unit)}
       </AmountInput>

@@ -30,6 +30,8 @@ export interface YardLot {
    * phone is offline.
    */
   readonly hold?: string | undefined;
+  /** Says that it may be spoiled, once its hold has run out. */
+  readonly warning?: string | undefined;
   /** A warning, if the heap is bound by a rule that a fresh load of its material is free of. */
   readonly binds?: string;
 }

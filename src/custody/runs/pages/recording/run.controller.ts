@@ -24,6 +24,7 @@ import { listEntriesOfRun, withNewAmounts } from './planned-corrections.ts';
 import { toCorrectRunCommand, FilledRecipe, FilledRun, FilledRunCorrection } from './run.form.ts';
 import { RunRecording } from './run-recording.ts';
 import { RunPage, type RunPageProps } from './run.page.tsx';
+import { withSpoilageWarning } from '../../../holds/pages/spoilage.tsx';
 
 async function loadRunPageData(visit: Visit): Promise<RunPageProps> {
   const id = visit.params['run'] ?? '';
@@ -50,8 +51,9 @@ export class RunPages {
 
   @Page('facilities/:facility/runs/new')
   async newRun(@Visiting() visit: Visit): Promise<Html> {
+    const seen = await loadFacilityPageData(visit);
     const main = NewRunPage({
-      ...(await loadFacilityPageData(visit)),
+      ...seen,
       refusal: await renderRunRejection(visit),
       protectedHint: await loadProtectedMaterialsHint(visit),
       catalogue: await loadCatalogue(visit),
@@ -59,7 +61,7 @@ export class RunPages {
     return this.pages.show(visit, {
       title: visit.words.custody.runs.form.title,
       alone: true,
-      main,
+      main: await withSpoilageWarning(visit, seen.custody.lot.scan({ custodian: seen.facility.facility }), main),
     });
   }
 

@@ -20,6 +20,7 @@ import { renderRunRejection } from '../refusal.tsx';
 import { assertRunFits, FilledSorting, readSortedAmount } from './sorting.form.ts';
 import { SortingPage } from './sorting.page.tsx';
 import { listSortingFacilities, maySort, nameOfFacilityToAdd, recallSorting, sortingPath } from './sorting.ts';
+import { withSpoilageWarning } from '../../../holds/pages/spoilage.tsx';
 
 const supplyCommandId = (commandId: string): string => derivedId(commandId, 'supply');
 
@@ -72,7 +73,8 @@ export class SortingPages {
       protectedHint: await loadProtectedMaterialsHint(visit),
       refusal: await renderRunRejection(visit),
     });
-    return this.pages.show(visit, { title: visit.words.custody.runs.sorting.title, alone: true, main });
+    const { title } = visit.words.custody.runs.sorting;
+    return this.pages.show(visit, { title, alone: true, main: await withSpoilageWarning(visit, [lot], main) });
   }
 
   @Form('facility', 'sorting')

@@ -1,0 +1,112 @@
+// The thefts that belong to an incident: what was stolen, what came back, and what is still missing.
+import { heapsView, materialCustodyView, type CustodyTables, type Theft } from '#custody';
+import { changePath } from '#custody/heaps/pages/change.form.ts';
+import { describeMaterialAmount, formatLotName } from '#custody/lots/pages/naming.ts';
+import type { Commands } from '#http';
+import { isPositive, subtract, type Quantity } from '#kernel';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { LinkTheft } from '../incident.commands.ts';
+import { incidentsView, listIncidentThefts, type IncidentRow, type IncidentTheft } from '../index.ts';
+
+/** The page on which a keeper books a theft. It leads other members to a report. */
+export const theftPath = (incident?: string, lot?: string): string =>
+  `/thefts/new${lot === undefined ? '' : `/${lot}`}${incident === undefined ? '' : `?incident=${incident}`}`;
+
+/** Asks the decider. No lot has the incident's id, so whoever may is told that nothing was stolen from it. */
+export async function mayLinkThefts({ viewer: { person }, isPast }: Visit, { key }: IncidentRow, commands: Commands) {
+  if (isPast || person === undefined) return false;
+  const refusal = await commands.previewRejection(Object.assign(new LinkTheft(), { incident: key, lot: key }), person);
+  return refusal?.name === 'NothingStolen';
+}
+
+export interface Losses {
+  readonly visit: Visit;
+  readonly row: IncidentRow;
+  readonly custody: CustodyTables;
+  readonly thefts: readonly IncidentTheft[];
+}
+
+export async function loadLosses(visit: Visit, row: IncidentRow): Promise<Losses> {
+  const thefts = listIncidentThefts(await visit.read(incidentsView), await visit.read(heapsView), row);
+  return { visit, row, custody: await visit.read(materialCustodyView), thefts };
+}
+
+export const describeGoods = (
+  { visit, custody }: Pick<Losses, 'visit' | 'custody'>,
+  theft: Theft,
+  part: Quantity = theft.taken,
+): string => describeMaterialAmount(visit, custody, { ...part, material: theft.material });
+
+function TheftLinks({ visit, theft }: { readonly visit: Visit; readonly theft: IncidentTheft }) {
+  const { custody, incidents } = visit.words;
+  const { lot, incident, missing } = theft;
+  return (
+    <p class="acts">
+      {isPositive(missing) && visit.actsAs('keeper') && (
+        <a href={changePath(lot, 'recovered')}>{custody.heaps.forms.recovered.title}</a>
+      )}
+      <a href={`/incidents/${incident}/thefts/${lot}/removal`}>{incidents.unlinkTheft.title}</a>
+    </p>
+  );
+}
+
+function TheftList({ mayEdit, ...losses }: Losses & { readonly mayEdit?: boolean }) {
+  const { visit, thefts } = losses;
+  const { losses: words } = visit.words.incidents;
+  return (
+    <ul class="news losses">
+      {thefts.map((theft) => {
+        const { lot, owner, taken, missing } = theft;
+        const back = subtract(taken, missing);
+        const amounts = {
+          taken: visit.formatWeighed(taken),
+          back: visit.formatWeighed(back),
+          isBack: isPositive(back),
+        };
+        return (
+          <li>
+            <b>
+              {isPositive(missing)
+                ? words.missing({ goods: describeGoods(losses, theft, missing) })
+                : words.allBack({ goods: describeGoods(losses, theft) })}
+            </b>
+            {isPositive(missing) && <p>{words.amounts(amounts)}</p>}
+            <span class="small">
+              <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a> ·{' '}
+              {words.owner({ name: visit.name(owner) })}
+            </span>
+            {mayEdit && <TheftLinks visit={visit} theft={theft} />}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function LossesSection(props: Losses & { readonly mayEdit?: boolean; readonly id?: string }) {
+  if (props.thefts.length === 0) return null;
+  return (
+    <Section id={props.id} title={props.visit.words.incidents.losses.title}>
+      <TheftList {...props} />
+    </Section>
+  );
+}
+
+/** For the closing form: what is booked already, or else where a keeper books it. */
+export function LossesBeforeClosing(losses: Losses) {
+  const { visit, row, thefts } = losses;
+  const { losses: words, theft } = visit.words.incidents;
+  if (thefts.length === 0)
+    return visit.actsAs('keeper') ? (
+      <p>
+        <a href={theftPath(row.key)}>{theft.title}</a>
+      </p>
+    ) : null;
+  return (
+    <div class="meanwhile">
+      <p>{words.booked}</p>
+      <TheftList {...losses} />
+    </div>
+  );
+}

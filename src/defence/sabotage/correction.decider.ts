@@ -1,0 +1,47 @@
+// The decider with which a report's author corrects it, or withdraws their words.
+import { checkCorrection, isMember } from '#community';
+import { accept, decider, defined, instantOf, msOf, refuse, type Decision } from '#kernel';
+import type { CorrectSabotageReport, WithdrawSabotageStatement } from './sabotage.commands.ts';
+import { sabotageFold, sabotageRejections as rejections } from './sabotage.ts';
+import type { CorroborationContext, Sabotage, SabotageEvent } from './sabotage.ts';
+
+/** Runs `decide` if the report is the actor's own. */
+function changeOwnReport(
+  state: Sabotage,
+  { membership, actor }: CorroborationContext,
+  decide: (report: Exclude<Sabotage, { status: 'absent' }>) => Decision<SabotageEvent>,
+): Decision<SabotageEvent> {
+  if (!isMember(membership)) return refuse(rejections.MayNotReport());
+  if (state.status === 'absent') return refuse(rejections.NoSuchReport());
+  return actor === state.reporter ? decide(state) : refuse(rejections.NotTheReporter());
+}
+
+export const reportCorrectionDecider = decider<SabotageEvent, Sabotage>()({
+  ...sabotageFold,
+  decide: {
+    CorrectSabotageReport: (command: CorrectSabotageReport, state: Sabotage, context: CorroborationContext) =>
+      changeOwnReport(state, context, (report) => {
+        const { sabotage, statement } = command;
+        const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
+        if (occurredAt !== undefined && occurredAt > report.reportedAt) return refuse(rejections.HappenedAfterReport());
+        const fault = checkCorrection(report);
+        if (fault) return refuse(fault);
+        const data = { sabotage, by: context.actor, statement, ...defined({ facility: report.facility, occurredAt }) };
+        return accept({ type: 'SabotageReportCorrected', data });
+      }),
+
+    WithdrawSabotageStatement: (
+      { sabotage }: WithdrawSabotageStatement,
+      state: Sabotage,
+      context: CorroborationContext,
+    ) =>
+      changeOwnReport(state, context, ({ facility, isWithdrawn }) =>
+        isWithdrawn
+          ? refuse(rejections.StatementWithdrawnAlready())
+          : accept({
+              type: 'SabotageStatementWithdrawn',
+              data: { sabotage, by: context.actor, ...defined({ facility }) },
+            }),
+      ),
+  },
+});

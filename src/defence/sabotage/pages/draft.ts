@@ -1,0 +1,45 @@
+// A report that is made from an incident starts with its author's notes there.
+import type { Visit } from '#web/visit.ts';
+import { defenceLogView, type SabotageRow } from '../../defence-log/index.ts';
+import { incidentsView, listIncidentEntries, maySeeIncidents } from '../../incidents/index.ts';
+import type { IncidentEntries, NoteRow } from '../../incidents/index.ts';
+import { requireIncident } from '../../incidents/pages/subject.ts';
+
+/** The notes that a member has written since their last report, up to a log position. */
+function listNotesBefore({ alarms, notes }: IncidentEntries, author: string | undefined, position: number): NoteRow[] {
+  const last = alarms.findLast(({ by, sabotage, since }) => by === author && sabotage !== null && since < position);
+  return notes.filter(({ by, since }) => by === author && since > (last?.since ?? 0) && since < position);
+}
+
+const squeeze = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
+/**
+ * The keys of the notes that a report started with, and whose words its author has since taken out of it. Printing
+ * them would bring back what was withdrawn.
+ */
+export function listOutdatedNotes(entries: IncidentEntries, report: SabotageRow): string[] {
+  const made = entries.alarms.find(({ sabotage }) => sabotage === report.key);
+  if (!made || report.correctedAt === null) return [];
+  const present = squeeze(report.statement ?? '');
+  return listNotesBefore(entries, report.reporter, made.since)
+    .filter(({ text }) => text !== null && !present.includes(squeeze(text)))
+    .map(({ key }) => key);
+}
+
+/** Undefined unless the form names an incident. */
+export async function loadReportDraft(visit: Visit) {
+  const id = visit.submittedField('incident') ?? visit.query['incident'];
+  if (!id || !maySeeIncidents(visit.viewer)) return undefined;
+  const incident = await requireIncident(visit, id);
+  const entries = listIncidentEntries(await visit.read(incidentsView), incident.row, visit.open);
+  const notes = listNotesBefore(entries, visit.viewer.person, Infinity);
+  const { evidence } = await visit.read(defenceLogView);
+  const hashes = new Set(notes.flatMap((note) => note.evidence));
+  return {
+    incident,
+    statement: notes.flatMap(({ text }) => text ?? []).join('\n\n'),
+    files: [...hashes].flatMap((hash) => evidence.get(hash) ?? []),
+  };
+}
+
+export type ReportDraft = Awaited<ReturnType<typeof loadReportDraft>>;

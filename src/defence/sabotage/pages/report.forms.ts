@@ -1,0 +1,32 @@
+// The forms with which a report's author corrects it, or withdraws their words.
+import { defined } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import type { Visit } from '#web/visit.ts';
+import { CorrectSabotageReport, WithdrawSabotageStatement } from '../sabotage.commands.ts';
+import { reportSectionPath, requireReport, sabotageSiteName } from './report.ts';
+
+async function loadSubject(visit: Visit) {
+  const { report } = await requireReport(visit, visit);
+  const title = visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) });
+  return { title, href: await reportSectionPath(visit, report.key), report };
+}
+
+export const reportForms = [
+  commandForm(CorrectSabotageReport, {
+    path: 'sabotage/:sabotage/correction',
+    subject: loadSubject,
+    text: ({ defence: { correct, telling } }) => ({
+      ...correct,
+      fields: { statement: { label: telling.what, hint: telling.whatHint }, occurredAt: { label: telling.when } },
+    }),
+    saved: ({ report }) =>
+      defined({ statement: report.statement ?? undefined, occurredAt: report.occurredAt ?? undefined }),
+    skipsUnchanged: true,
+    sample: () => ({ statement: '…' }),
+  }),
+  commandForm(WithdrawSabotageStatement, {
+    path: 'sabotage/:sabotage/withdrawal',
+    subject: loadSubject,
+    text: (words) => words.defence.withdraw,
+  }),
+];

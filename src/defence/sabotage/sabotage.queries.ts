@@ -1,0 +1,113 @@
+// Queries on sabotage reports and their witnesses. Members and the facility's representatives may read them.
+import { listWordings } from '#community';
+import { defined, maySee, type Period, type Viewer } from '#kernel';
+import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage, type Secrets } from '#runtime';
+import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
+import { fits, type DefenceTables } from '../defence-log/defence-log.queries.ts';
+import { corroborationKey } from './sabotage.rows.ts';
+import { sabotageVisibility, type SabotageState } from './sabotage.ts';
+
+type RowIn<T extends keyof DefenceTables> = NonNullable<ReturnType<DefenceTables[T]['get']>>;
+
+export type SabotageRow = RowIn<'sabotage'>;
+
+export interface StatementReader extends Pick<Secrets, 'open'> {
+  /** If set, reports have the words that they have in these tables, whatever moment is being read. */
+  readonly present?: DefenceTables | undefined;
+}
+
+/** Returns null if there is no text, or its key was destroyed. The caller must check that the viewer may see it. */
+const decrypt = (reader: StatementReader, encrypted: string | null): string | null =>
+  encrypted === null ? null : (reader.open(encrypted) ?? null);
+
+function withStatement(row: SabotageRow, reader: StatementReader): SabotageRow {
+  const { statement, correctedAt, isWithdrawn } = reader.present?.sabotage.get(row.key) ?? row;
+  return { ...row, statement: decrypt(reader, statement), correctedAt, isWithdrawn };
+}
+
+/** The report of an entry in the counts by day. Undefined if the report has since been moved to another day. */
+export const findCountedReport = ({ sabotage, redated }: DefenceTables, id: string, position: number) =>
+  (redated.get(id)?.position ?? position) === position ? sabotage.get(id) : undefined;
+
+interface SabotageFilter {
+  readonly period?: Period | undefined;
+  readonly facility?: string | undefined;
+}
+
+const selectSabotage = (viewer: Viewer, { period, facility }: SabotageFilter): Selection => ({
+  kind: 'sabotage',
+  period,
+  includes: ({ party }) => fits(facility, party) && maySee(viewer, sabotageVisibility({ facility: party ?? null })),
+});
+
+/** Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened. */
+export function listSabotageReports(
+  tables: DefenceTables,
+  viewer: Viewer,
+  reader: StatementReader,
+  asked: RequestedPage & SabotageFilter & { readonly state?: SabotageState | undefined } = {},
+): Page<SabotageRow> {
+  const { period, facility, state } = asked;
+  const visible = period
+    ? listEntries(tables, selectSabotage(viewer, asked), asked, (id, position) => {
+        const row = findCountedReport(tables, id, position);
+        return fits(state, row?.state) ? row : undefined;
+      })
+    : readVisiblePage<SabotageRow>(viewer, sabotageVisibility, (later) =>
+        tables.sabotage.list({ where: defined({ facility, state }), order: 'newest', ...toPageOptions(asked, later) }),
+      );
+  return mapPage(visible, (row) => withStatement(row, reader));
+}
+
+export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>
+  countEntries(tables, selectSabotage(viewer, filter));
+
+export type SabotageReport = SabotageRow & {
+  readonly corroborators: Page<RowIn<'corroboration'> & { readonly isOfEarlierWording: boolean }>;
+  /** Empty unless the report was changed, and for those who read only the present wording. */
+  readonly wordings: readonly RowIn<'reportWording'>[];
+};
+
+/** One sabotage report, with a page of its corroborations in the order they were given. */
+export function findSabotageReport(
+  tables: DefenceTables,
+  viewer: Viewer,
+  reader: StatementReader,
+  id: string,
+  page: RequestedPage = {},
+): SabotageReport | undefined {
+  const row = tables.sabotage.get(id);
+  if (!row || !maySee(viewer, sabotageVisibility(row))) return undefined;
+  const all = listWordings((reader.present ?? tables).reportWording, id);
+  const changedAt = all.at(-1)?.since ?? 0;
+  const corroborations = tables.corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
+  const corroborators = mapPage(corroborations, (one) => ({
+    ...one,
+    statement: decrypt(reader, one.statement),
+    isOfEarlierWording: one.since < changedAt,
+  }));
+  const wordings = reader.present ? [] : all.map((one) => ({ ...one, text: decrypt(reader, one.text) }));
+  return { ...withStatement(row, reader), corroborators, wordings };
+}
+
+const hasSeenNothing = ({ declined }: DefenceTables, { person }: Viewer, { key }: { readonly key: string }): boolean =>
+  person !== undefined && declined.get(corroborationKey(key, person)) !== undefined;
+
+/** Whether the report needs witnesses, and the viewer is a member who has neither filed nor answered it. */
+export function isAskedToCorroborate(
+  tables: DefenceTables,
+  viewer: Viewer,
+  report: Pick<SabotageRow, 'key' | 'reporter' | 'awaitsWitnesses'>,
+): boolean {
+  const { person, member } = viewer;
+  if (!member || person === undefined || person === report.reporter || !report.awaitsWitnesses) return false;
+  return !tables.corroboration.get(corroborationKey(report.key, person)) && !hasSeenNothing(tables, viewer, report);
+}
+
+export function reportsToCorroborate(tables: DefenceTables, viewer: Viewer, limit: number): SabotageRow[] {
+  if (!viewer.member) return [];
+  const waiting: SabotageRow[] = [];
+  for (const row of tables.sabotage.scan({ awaitsWitnesses: true }))
+    if (isAskedToCorroborate(tables, viewer, row) && waiting.push(row) === limit) break;
+  return waiting;
+}
