@@ -43,7 +43,7 @@ inBrowser('an attachment', (browser) => {
     await page.getByLabel('What happened?').fill('The gate is cut.');
     await press(page, 'Report it');
 
-    const picture = page.locator('.evidence img');
+    const picture = page.locator('.report .evidence img');
     await picture.scrollIntoViewIfNeeded();
     const size = (image: HTMLImageElement) => image.decode().then(() => [image.naturalWidth, image.naturalHeight]);
     expect(await picture.evaluate(size)).toEqual([200, 300]);
@@ -92,7 +92,7 @@ inBrowser('an attachment', (browser) => {
     await choose(page, 'fence.heic', Buffer.from('ftypheic'));
     await press(page, 'Add to the report');
     await report.getByText('This is the original file, which may reveal where it was made.').waitFor();
-    expect(await report.locator('.evidence img').count()).toBe(0);
+    expect(await report.locator('.report .evidence img').count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
 });

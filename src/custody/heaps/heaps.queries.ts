@@ -48,23 +48,25 @@ export interface Theft extends Omit<TheftRow, 'key' | 'since'> {
   readonly recoveries: readonly { readonly quantity: Quantity; readonly at: Instant; readonly by: string }[];
 }
 
-/** A lot's thefts, oldest first. What comes back counts for the latest theft first. Does no access control. */
+/**
+ * A lot's thefts, oldest first. What comes back counts for the latest theft first. After a correction, more may have come
+ * back than was missing then, and the rest counts for the next theft. Does no access control.
+ */
 export function listTheftsOfLot({ booking }: HeapTables, lot: string): Theft[] {
   const thefts: Theft[] = [];
+  const returns: { rest: Quantity; readonly at: Instant; readonly by: string }[] = [];
   for (const { key, since: _, change, isRecovery, ...booked } of booking.scan({ lot })) {
-    if (!isRecovery) {
-      const taken = negated(change);
-      thefts.unshift({ ...booked, position: Number(key), taken, missing: taken, recoveries: [] });
-      continue;
-    }
-    let rest = change;
-    for (const [index, theft] of thefts.entries()) {
-      const quantity = compare(rest, theft.missing) < 0 ? rest : theft.missing;
-      if (!isPositive(quantity)) continue;
-      const recoveries = [...theft.recoveries, { quantity, at: booked.at, by: booked.by }];
-      thefts[index] = { ...theft, missing: subtract(theft.missing, quantity), recoveries };
-      rest = subtract(rest, quantity);
-    }
+    const taken = negated(change);
+    if (isRecovery) returns.push({ rest: change, at: booked.at, by: booked.by });
+    else thefts.unshift({ ...booked, position: Number(key), taken, missing: taken, recoveries: [] });
+    for (const back of returns.filter(({ rest }) => isPositive(rest)))
+      for (const [index, theft] of thefts.entries()) {
+        const quantity = compare(back.rest, theft.missing) < 0 ? back.rest : theft.missing;
+        if (!isPositive(quantity)) continue;
+        const recoveries = [...theft.recoveries, { quantity, at: back.at, by: back.by }];
+        thefts[index] = { ...theft, missing: subtract(theft.missing, quantity), recoveries };
+        back.rest = subtract(back.rest, quantity);
+      }
   }
   return thefts.filter(({ taken }) => isPositive(taken)).toReversed();
 }

@@ -9,12 +9,13 @@ export const defence = {
     membersOnly: 'Only members can report sabotage. If you are one, sign in first.',
     where: 'Where?',
     what: 'What happened?',
-    whatHint: 'Describe what you saw, not whom you suspect. All members can read it.',
+    whatHint:
+      'Describe what you saw, not whom you suspect. All members can read it, and at a facility so can its representatives.',
     when: 'When did it happen?',
-    stolen: 'Say what is missing, and how much. A keeper can then book the theft.',
+    stolen: 'This is a report of sabotage. Say what is missing, and how much. A keeper can then book the theft.',
     needsPlace: 'A report needs a place, and this incident has none yet.',
     joins:
-      'The report joins the incident, and nobody is alerted. Other members who saw it can then confirm the damage.',
+      'The report joins the incident, and nobody is alerted. In printouts, it takes the place of your notes. Other members who saw it can then confirm the damage.',
     photo: 'A photo, video, recording or document, if you have one',
     act: 'Report it',
     next: 'This also raises the alarm. Other members who saw it can then confirm the damage.',

@@ -164,7 +164,7 @@ export class IncidentsController {
 
   @Delete(':incident/thefts/:lot')
   @ForLinkedPersons()
-  @Describes('Remove a theft from an incident', 'For those who can close it, also afterwards. The theft stays booked.')
+  @Describes('Remove a lot’s thefts from an incident', 'For those who can close it, also afterwards. They stay booked.')
   @Rejects('NoSuchIncident', 'MayNotLinkThefts', 'TheftNotLinked')
   unlinkTheft(@Command(UnlinkTheft) command: UnlinkTheft, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

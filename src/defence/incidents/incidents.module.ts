@@ -2,7 +2,6 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/provide-tasks.ts';
 import { provideFinder } from '#web/finder.ts';
-import { DefenceLogModule } from '#defence/defence-log/defence-log.module.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
@@ -18,7 +17,6 @@ import { IncidentScreen } from './pages/incident-screen.ts';
 
 @Module(
   featureModule({
-    imports: [DefenceLogModule],
     registry: incidentsRegistry,
     handlers: [handlers],
     controllers: [IncidentsController],

@@ -32,6 +32,10 @@ export const listIncidents = (
 ): Page<IncidentRow> =>
   maySeeIncidents(viewer) ? tables.incident.find({ where, order: 'newest', ...asked }) : { rows: [] };
 
+/** If so, closing this one is no all-clear for its place. An older one that nobody has closed does not count. */
+export const hasNewerOpenIncident = ({ incident }: IncidentTables, { scene, openedAt }: IncidentRow): boolean =>
+  incident.find({ where: { scene, state: 'open' } }).rows.some((other) => other.openedAt >= openedAt);
+
 /** The incidents that have become part of this one. */
 export const listIncidentParts = (tables: IncidentTables, { key }: IncidentRow): IncidentRow[] => [
   ...tables.incident.scan({ partOf: key }),

@@ -37,8 +37,8 @@ const alarmRow = rowOf(incidentsView.tables.alarm, {
   kind: { enum: INCIDENT_KINDS, description: 'The kind of alarm.' },
   by: 'Id of the member who raised it.',
   contacts: uuids('Ids of the contacts to alert. If none can be reached, all keepers and stewards are alerted.'),
-  repeats:
-    'Whether nobody was alerted, because the same alarm had gone out in the ten minutes before, or because a report was made from the incident.',
+  repeats: 'Whether nobody was alerted again: the same alarm had gone out in the last ten minutes, or `isReportOnly`.',
+  isReportOnly: 'Whether this is no alarm, but a sabotage report that was made from the incident.',
   sabotage: 'Id of the sabotage report that raised it, if one did.',
   tappedAt: 'When the button was tapped, if the alarm could only be sent later.',
   at: 'When it arrived.',

@@ -44,6 +44,7 @@ const tables = {
       location: 'text?',
       passedOn: 'boolean',
       lockedPhoneOf: 'text?',
+      isReportOnly: 'boolean',
     },
     [['incident'], ['sabotage']],
   ),
@@ -79,7 +80,7 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
   const repeats = type === 'AlarmJoined' && data.repeats;
   const passedOn = type === 'AlarmJoined' && data.passedOn === true;
   const row = { incident, kind, by, contacts, repeats, sabotage, tappedAt, location, passedOn, lockedPhoneOf };
-  rows.alarm.open(String(position), { ...row, at: instantOf(time) });
+  rows.alarm.open(String(position), { ...row, isReportOnly: false, at: instantOf(time) });
 }
 
 type NoteEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentClosed' | 'ClosingNoteCorrected' }>>;
@@ -111,8 +112,9 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
       const { incident } = data;
       const { kinds, location } = rows.incident.require(incident);
       const silent = { contacts: [], repeats: true, tappedAt: null, passedOn: false, lockedPhoneOf: null };
+      const row = { ...data, ...silent, location, isReportOnly: true, at: instantOf(time) };
       rows.incident.change(incident, { kinds: union(kinds, ['sabotage']) });
-      rows.alarm.open(String(position), { ...data, ...silent, kind: 'sabotage', location, at: instantOf(time) });
+      rows.alarm.open(String(position), { ...row, kind: 'sabotage' });
     },
     TheftLinked: ({ data: { theft, incident, lot } }, rows) => rows.theft.open(String(theft), { incident, lot }),
     TheftUnlinked: ({ data }, rows) => rows.theft.close(String(data.theft)),

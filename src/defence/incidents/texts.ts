@@ -85,15 +85,16 @@ export const incidents = {
     late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
     forContacts: message<{ names: string }>('It was addressed to {names}.'),
     forOfficers: 'It was addressed to all keepers and stewards.',
-    forOfficersInstead: message<{ names: string }>(
-      'No alert or email could reach {names}, so it was addressed to all keepers and stewards.',
+    forUnreachable: message<{ names: string }>(
+      'It was addressed to {names}, whom no alert or email could reach. Such an alarm also goes to all keepers and stewards.',
     ),
     silent: 'Nobody was alerted again.',
-    outdated: 'This note went into a report whose words have since been changed.',
+    outdated: 'Its author has replaced this note with their report.',
     repeats: 'The same alarm had just gone out.',
     erased: 'This text has been erased.',
     addNote: 'Add a note or a photo',
     text: 'What do you see?',
+    noSuspect: 'This stays on record, and is printed in the account. Do not name a suspect.',
     photo: 'Photo',
     add: 'Add to the incident',
   },
@@ -146,7 +147,7 @@ export const incidents = {
     askKeeper: 'Only a keeper can book a theft',
     anotherLot: 'Choose another lot',
     amount: 'How much was stolen?',
-    reasonHint: 'This stays on record, and is printed in the account. Do not name a suspect.',
+    whenHint: 'As near as you know. If you leave it empty, the present time is recorded.',
     incident: 'Which incident does it belong to?',
     noIncident: 'None of these',
     onHold: 'A theft can be booked once the hold has ended, or a steward has lifted it.',
@@ -162,8 +163,7 @@ export const incidents = {
   unlinkTheft: {
     title: 'Remove from this incident',
     fields: {},
-    consequence:
-      'The theft stays booked, and can be added to another incident. If the amount is wrong, correct it on the lot’s page.',
+    consequence: 'The theft stays booked, and can be added to another incident.',
     submit: 'Remove the theft',
   },
   losses: {
@@ -173,6 +173,7 @@ export const incidents = {
     amounts: message<{ taken: string; back: string; isBack: boolean }>(
       'Stolen: {taken}. Recovered: {isBack, select, true {{back}} other {nothing}}.',
     ),
+    wrong: 'If more was taken, book another theft. If less was, correct the entry on the page of this lot.',
     owner: message<{ name: string }>('Owner: {name}'),
     booked: 'These thefts are booked already. Do not book them again.',
   },
@@ -180,6 +181,7 @@ export const incidents = {
     title: 'Account of an incident',
     print: 'Print the account',
     place: 'Place',
+    onlyPresent: 'An account has only the present wordings. Go back to today to print it.',
     noPlace: 'Not given',
     opened: 'First alarm',
     state: 'Status',

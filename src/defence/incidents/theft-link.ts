@@ -74,9 +74,9 @@ export const theftLinkDecider = decider<TheftLinkEvent, readonly TheftLink[]>()(
 
     UnlinkTheft: ({ incident }: UnlinkTheft, links: readonly TheftLink[], context: Context) =>
       asOfficer(context, () => {
-        const link = links.findLast((one) => one.incident === incident);
-        if (!link) return refuse(rejections.TheftNotLinked());
-        return accept({ type: 'TheftUnlinked', data: { ...link, by: context.actor } });
+        const own = links.filter((link) => link.incident === incident).map((link) => ({ ...link, by: context.actor }));
+        if (own.length === 0) return refuse(rejections.TheftNotLinked());
+        return accept(...own.map((data): TheftLinkEvent => ({ type: 'TheftUnlinked', data })));
       }),
   },
 });

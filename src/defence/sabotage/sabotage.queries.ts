@@ -12,7 +12,7 @@ type RowIn<T extends keyof DefenceTables> = NonNullable<ReturnType<DefenceTables
 export type SabotageRow = RowIn<'sabotage'>;
 
 export interface StatementReader extends Pick<Secrets, 'open'> {
-  /** If set, reports have the words that they have in these tables, whatever moment is being read. */
+  /** If set, reports have the words and the time that they have in these tables, whatever moment is being read. */
   readonly present?: DefenceTables | undefined;
 }
 
@@ -21,8 +21,8 @@ const decrypt = (reader: StatementReader, encrypted: string | null): string | nu
   encrypted === null ? null : (reader.open(encrypted) ?? null);
 
 function withStatement(row: SabotageRow, reader: StatementReader): SabotageRow {
-  const { statement, correctedAt, isWithdrawn } = reader.present?.sabotage.get(row.key) ?? row;
-  return { ...row, statement: decrypt(reader, statement), correctedAt, isWithdrawn };
+  const { statement, occurredAt, correctedAt, isWithdrawn } = reader.present?.sabotage.get(row.key) ?? row;
+  return { ...row, statement: decrypt(reader, statement), occurredAt, correctedAt, isWithdrawn };
 }
 
 /** The report of an entry in the counts by day. Undefined if the report has since been moved to another day. */

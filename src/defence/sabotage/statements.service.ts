@@ -12,10 +12,7 @@ export class Statements {
   ) {}
 
   async readerFor(viewer: Viewer): Promise<StatementReader> {
-    return maySee(viewer, ['community']) ? this.secrets : this.presentOnly();
-  }
-
-  async presentOnly(): Promise<StatementReader> {
+    if (maySee(viewer, ['community'])) return this.secrets;
     const { tables: present } = await this.views.read(defenceLogView);
     return { open: (sealed) => this.secrets.open(sealed), present };
   }

@@ -23,7 +23,7 @@ export interface Facts {
   readonly alarm?: IncidentKind;
   /** What the incident of an alarm or an ending is named after. */
   readonly incident?: NamedIncident;
-  /** Set if an incident was closed while another is open at its place. */
+  /** Set if an incident was closed while a newer one is open at its place. */
   readonly isAnotherOpen?: true;
   /** Set if an incident was closed as a false alarm. */
   readonly isFalseAlarm?: true;

@@ -1,15 +1,29 @@
 // Whether an alarm can reach a person: on a phone that has alerts switched on, or by email.
+import type { Instant } from '#kernel';
 import type { NoticesTables } from './notices.queries.ts';
+
+interface Subscriber {
+  readonly devices: readonly { readonly at: Instant }[];
+}
 
 export interface ReachTables {
   readonly notices: NoticesTables;
-  /** The part of the alerts view that has a row for each person with a device. */
-  readonly alerts: { readonly subscriber: { getAt(person: string, position: number): object | undefined } };
+  /** The part of the alerts view that has each person's devices. */
+  readonly alerts: { readonly subscriber: { getAt(person: string, position: number): Subscriber | undefined } };
 }
 
-/** @param position asks about an earlier moment, such as that of an alarm */
-export function canReachByAlarm({ notices, alerts }: ReachTables, person: string, position = Infinity): boolean {
+/**
+ * @param raisedAt a phone or an address that was added after the alarm does not get it, and so does not count
+ * @param position asks how it was at an earlier log position
+ */
+export function canReachByAlarm(
+  { notices, alerts }: ReachTables,
+  person: string,
+  raisedAt: Instant,
+  position = Infinity,
+): boolean {
   const contact = notices.contact.getAt(person, position);
-  const takesEmails = contact?.state === 'in-use' && !contact.off.includes('alarm');
-  return takesEmails || alerts.subscriber.getAt(person, position) !== undefined;
+  const mailedSince = contact?.state === 'in-use' && !contact.off.includes('alarm') ? contact.confirmedAt : null;
+  const devices = alerts.subscriber.getAt(person, position)?.devices ?? [];
+  return (mailedSince !== null && mailedSince <= raisedAt) || devices.some(({ at }) => at <= raisedAt);
 }

@@ -4,6 +4,7 @@ import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for
 import type { gatheringsView } from '#defence/gatherings';
 import {
   findWholeIncident,
+  hasNewerOpenIncident,
   INCIDENT_KINDS,
   listIncidentAlarms,
   listIncidentParts,
@@ -51,13 +52,13 @@ export function describeAlarm(
 }
 
 export function findAlarmRecipients(
-  { facts = {} }: PendingNotice,
+  { since, facts = {} }: PendingNotice,
   tables: ReachTables & Pick<CalloutTables, 'community'>,
 ): Omit<AddressedNotice, 'facts'> {
   const { by = '', contacts = '' } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   return {
-    persons: peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person)),
+    persons: peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since)),
     concerns: (person) => isMember(tables, person),
   };
 }
@@ -95,7 +96,7 @@ function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callou
   const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
   const people = new Set([
     ...alarms.flatMap((alarm) =>
-      peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, alarm.since)),
+      peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, alarm.at)),
     ),
     ...listResponders(tables.responses, incident).map(({ by }) => by),
   ]);
@@ -118,13 +119,11 @@ function describeClosedIncident({ subject, since }: PendingNotice, tables: Callo
   const incident = tables.incidents.incident.get(subject);
   if (!incident || incident.partOf !== null) return undefined;
   const parts = listIncidentParts(tables.incidents, incident);
-  const isAnotherOpen =
-    tables.incidents.incident.find({ where: { scene: incident.scene, state: 'open' }, limit: 1 }).rows.length > 0;
   return {
     facts: {
       title: incident.location ?? '',
       incident: withKindsOfParts(tables.incidents, incident),
-      ...(isAnotherOpen && { isAnotherOpen }),
+      ...(hasNewerOpenIncident(tables.incidents, incident) && { isAnotherOpen: true }),
       alarm: incident.kind,
       path: `/incidents/${subject}`,
       ...(incident.state === 'false-alarm' && { isFalseAlarm: true }),

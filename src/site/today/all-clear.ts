@@ -1,5 +1,5 @@
 // Incidents that are over. Somebody who saw the alarm on Today must see there how it ended.
-import { incidentById, incidentsView, listIncidents, withKindsOfParts } from '#defence/incidents';
+import { hasNewerOpenIncident, incidentById, incidentsView, withKindsOfParts } from '#defence/incidents';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { after, type Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
@@ -9,7 +9,7 @@ import type { DatedEntry } from './entries.ts';
 const ALL_CLEAR_LASTS = { days: 1 };
 const MAX_CLOSING_NOTES = 30;
 
-/** The incidents closed after `since`, the latest first. There is no all-clear where another incident is open. */
+/** The incidents closed after `since`, the latest first. There is no all-clear where a newer incident is open. */
 export async function listClosedIncidents(visit: Visit, since: Instant): Promise<DatedEntry[]> {
   const { viewer, words, say } = visit;
   const { outcome } = words.incidents;
@@ -19,7 +19,7 @@ export async function listClosedIncidents(visit: Visit, since: Instant): Promise
   const entries = [...new Set(notes.map(({ of }) => of))].flatMap((id): DatedEntry[] => {
     const row = incidentById(tables, viewer, id);
     if (!row?.closedAt || row.closedAt <= since || row.partOf !== null) return [];
-    if (listIncidents(tables, viewer, { state: 'open', scene: row.scene }, { limit: 1 }).rows.length > 0) return [];
+    if (hasNewerOpenIncident(tables, row)) return [];
     const href = `/incidents/${id}`;
     const closing = { name: visit.name(row.closedBy ?? ''), when: say.dayAndTime(row.closedAt) };
     const detail = row.state === 'false-alarm' ? outcome.falseAlarmBy(closing) : outcome.by(closing);

@@ -149,15 +149,38 @@ describe('an alarm', () => {
     await passes({});
     expect(await missed(incident)).toContainEqual(expect.objectContaining({ person: town.lee.id, cause: 'NoDevice' }));
     const kim = await browserOf(town.service, town.kim.id);
-    expect((await kim.open(`/incidents/${incident}`)).text).toContain('No alert or email could reach Lee, so');
+    expect((await kim.open(`/incidents/${incident}`)).text).toContain('Lee, whom no alert or email could reach.');
     const { place } = await town.reads<{ place: string }>(town.kim, `/incidents/${incident}`);
     expect((await kim.open(`/incidents/plans/${place}`)).text).toContain('Kim Lee (cannot be reached) Mara');
 
     // Whoever was alerted hears the ending, although the contact can be reached by then.
+    await passes({ minutes: 1 });
     const lees = await town.makes(town.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
     await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
     expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Loft', 'All clear: Overheating at Loft']);
     await does(town.lee, `DELETE /my-page/push/${lees}`);
+  });
+
+  test('still reaches a keeper on a retry, although the contact has switched on alerts since', async () => {
+    receivers.manners.set('kim', 503);
+    await alarmAt('Hayloft', [town.lee]);
+    await passes({});
+    await passes({ seconds: 1 });
+    receivers.forget();
+    const lees = await town.makes(town.lee, 'POST /my-page/push', receivers.phone('late').subscription);
+    await passes({ minutes: 1 });
+    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Hayloft']);
+    await does(town.lee, `DELETE /my-page/push/${lees}`);
+  });
+
+  test('goes to the keepers and stewards if the contact’s only phone turns out to be gone', async () => {
+    await town.does(town.lee, 'POST /my-page/push', receivers.phone('dead').subscription);
+    receivers.manners.set('dead', 410);
+    const incident = await alarmAt('Stable', [town.lee]);
+    await passes({});
+    await passes({ minutes: 1 });
+    await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
+    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Stable', 'All clear: Overheating at Stable']);
   });
 
   test('is not raised by a report that is made from its incident', async () => {
@@ -167,14 +190,20 @@ describe('an alarm', () => {
     expect([...kims.shown(), ...chat.verified()]).toEqual([]);
   });
 
-  test('gets no all-clear when an older incident at its place is closed', async () => {
+  test('gets its all-clear when its own incident is closed, and not when an older one at its place is', async () => {
     const site = await newPlace('Silo');
     const old = await raise(site);
     await passes({ days: 2 });
     await raise(site);
+    await passes({ days: 2 });
+    const newest = await raise(site);
     await later();
-    await does(town.zara, `POST /incidents/${old}/closure`, { cause: 'A stuck fan' });
-    expect(titlesOn(kims)).toEqual(['Closed, but another is open: Overheating at Silo']);
+    for (const incident of [old, newest])
+      await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
+    expect(titlesOn(kims)).toEqual([
+      'Closed, but another is open: Overheating at Silo',
+      'All clear: Overheating at Silo',
+    ]);
   });
 
   test('lists the people it could not reach, for members only', async () => {

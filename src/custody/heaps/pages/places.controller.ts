@@ -15,6 +15,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLotFilters, buildStockList, LOTS_PER_PAGE } from '../../lots/pages/stock.ts';
 import { PlacePage, PlacesPage } from './places.page.tsx';
+import { withSpoilageWarning } from '../../holds/pages/spoilage.tsx';
 
 @Controller()
 export class PlacePages {
@@ -55,6 +56,6 @@ export class PlacePages {
       LOTS_PER_PAGE,
     );
     const main = PlacePage({ ...(await buildStockList(visit, tables, { material, place: id }, page, sums)), place });
-    return this.pages.show(visit, { title: place.name, main });
+    return this.pages.show(visit, { title: place.name, main: await withSpoilageWarning(visit, rows, main) });
   }
 }

@@ -8,10 +8,10 @@ const MAX_INCIDENTS = 500;
 
 export type FindExpiredHold = (lot: LotRow) => HoldRow | undefined;
 
-/** A hold that a steward lifted has not run out: somebody has decided that its lots may go. */
-export async function loadExpiredHolds(visit: Visit): Promise<FindExpiredHold> {
+/** Undefined if there is none. A hold that a steward lifted has not run out: somebody has decided that its lots may go. */
+export async function loadExpiredHolds(visit: Visit): Promise<FindExpiredHold | undefined> {
   const tables = await visit.read(holdsView);
-  if (!visit.viewer.member || tables.hold.list({ limit: 1 }).rows.length === 0) return () => undefined;
+  if (!visit.viewer.member || tables.hold.list({ limit: 1 }).rows.length === 0) return undefined;
   const open = listIncidents(
     await visit.read(incidentsView),
     visit.viewer,
@@ -21,6 +21,7 @@ export async function loadExpiredHolds(visit: Visit): Promise<FindExpiredHold> {
   const expired = open.rows
     .flatMap(({ key }) => [...tables.hold.scan({ incident: key })].slice(-1))
     .filter(({ lifted, until }) => !lifted && until <= visit.now);
+  if (expired.length === 0) return undefined;
   return (lot) => (lot.amount === '0' ? undefined : expired.find((hold) => isCoveredByHold(tables, lot, hold)));
 }
 
@@ -31,7 +32,7 @@ export const describeSpoilage = ({ words, say }: Visit, { location, until }: Hol
 export async function renderSpoilageWarning(visit: Visit, lots: Iterable<LotRow>): Promise<VNode | undefined> {
   const { holds: words } = visit.words;
   const find = await loadExpiredHolds(visit);
-  const warnings = [...new Set(Array.from(lots, find))].flatMap((hold) =>
+  const warnings = [...new Set(find && Array.from(lots, find))].flatMap((hold) =>
     hold ? (
       <p class="wrong slim no-print">
         <b>{words.mayBeSpoiled}.</b> {describeSpoilage(visit, hold)}{' '}

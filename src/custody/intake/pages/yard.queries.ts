@@ -93,13 +93,13 @@ function withHoldReason<Lot extends YardLot>(
   visit: Visit,
   tables: CustodyTables,
   holds: HoldTables,
-  findExpired: FindExpiredHold,
+  findExpired: FindExpiredHold | undefined,
   lot: Lot,
 ): Lot {
   const row = findLotUnchecked(tables, lot.id);
   const hold = row && findActiveHoldOnLot(holds, row, visit.now);
   if (hold) return { ...lot, hold: describeHoldRefusal(visit, hold) };
-  const expired = row && findExpired(row);
+  const expired = row && findExpired?.(row);
   return expired ? { ...lot, warning: `${visit.words.holds.mayBeSpoiled}. ${describeSpoilage(visit, expired)}` } : lot;
 }
 

@@ -21,7 +21,7 @@ function describeLotOrRequest(visit: Visit, custody: CustodyTables, lotOrRequest
   return request ? describeRequestedMaterial(visit, custody, request) : '';
 }
 
-export async function materialsTasks(...[visit, waiting]: Parameters<ReadTasks>): Promise<Task[]> {
+export const materialsTasks: ReadTasks = async (visit, waiting) => {
   const custody = await visit.read(materialCustodyView);
   const nameUnlessReader = (party: string) => (party === visit.viewer.person ? undefined : visit.name(party));
   // An offered container is one task, not one for each of its lots.
@@ -54,4 +54,4 @@ export async function materialsTasks(...[visit, waiting]: Parameters<ReadTasks>)
     })),
     ...(await custodyTasks(visit)),
   ];
-}
+};

@@ -57,7 +57,7 @@ function LotLine({ row, ...form }: SellForm & { readonly row: LotRow }) {
   const { words } = visit;
   const { offer } = words.materials;
   const line = { visit, lot: row.key, quantity: quantityOf(row) };
-  const expired = form.findExpiredHold(row);
+  const expired = form.findExpiredHold?.(row);
   const currency = findUsualCurrency(sales);
   const last = sales.lastPrice.get(lastPriceKey(row.material, row.unit));
   const suggested = last?.price.currency === currency ? last : undefined;

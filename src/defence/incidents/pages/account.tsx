@@ -15,12 +15,13 @@ interface Props extends TimelineSources {
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
 }
 
-function Facts({ visit, row }: Props) {
+function Facts({ visit, row, alarms }: Props) {
   const { account: words, states } = visit.words.incidents;
   const { say } = visit;
+  const [first = row.openedAt] = alarms.map(({ at, tappedAt }) => tappedAt ?? at).toSorted();
   const facts = [
     [words.place, row.location ?? words.noPlace],
-    [words.opened, say.moment(row.openedAt)],
+    [words.opened, say.moment(first)],
     [words.state, row.closedAt === null ? words.stillOpen : `${states[row.state]}: ${say.moment(row.closedAt)}`],
     [words.asOf, `${say.moment(visit.now)} (${say.timeZone})`],
   ];
@@ -59,6 +60,8 @@ export function IncidentAccount({ visit: onScreen, ...sources }: Props) {
   const props = { ...sources, visit };
   const { row, notes, reports, fileOf } = sources;
   const { incidents: words, defence } = visit.words;
+  // An earlier moment may show words that have since been withdrawn.
+  if (visit.isPast) return <p class="paper account">{words.account.onlyPresent}</p>;
   const hashes = new Set([...notes, ...reports].flatMap(({ evidence }) => evidence));
   const files = [...hashes].flatMap((hash) => fileOf(hash) ?? []);
   return (

@@ -58,7 +58,7 @@ export function IncidentActions({ visit, row: { key, kinds, state }, site, may, 
   const { incidents: words, callsForHelp, defence, live } = visit.words;
   const path = `/incidents/${key}`;
   const mayAddTheft = may.report || (may.linkThefts && state === 'closed');
-  const print = <PrintButton text={words.account.print} />;
+  const print = !visit.isPast && <PrintButton text={words.account.print} />;
   const isTheftLikely = kinds.includes('break-in') || kinds.includes('sabotage');
   return (
     <div class="acts no-print">

@@ -10,13 +10,12 @@ import { loadReachTest, renderAlertReach } from '#personal/alerts/pages/reached.
 import { Pages } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
-import { defenceLogView, type StatementReader } from '../../defence-log/index.ts';
+import { defenceLogView } from '../../defence-log/index.ts';
 import { responseView } from '../../response/index.ts';
 import { renderResponseSections } from '../../response/pages/sections.tsx';
 import { listOutdatedNotes } from '../../sabotage/pages/draft.ts';
 import { listLinksAfterSabotage, ReportSections } from '../../sabotage/pages/report.page.tsx';
 import { loadReport } from '../../sabotage/pages/report.ts';
-import { Statements } from '../../sabotage/statements.service.ts';
 import {
   alarmPlanLookupIds,
   findEmergencyNumber,
@@ -38,7 +37,6 @@ export class IncidentScreen {
     private readonly commands: Commands,
     private readonly histories: Histories,
     private readonly pages: Pages,
-    private readonly statements: Statements,
   ) {}
 
   async show(visit: Visit, row: IncidentRow): Promise<Html> {
@@ -47,18 +45,17 @@ export class IncidentScreen {
     const parts = listIncidentParts(tables, row);
     const all = [row, ...parts];
     const entries = listIncidentEntries(tables, row, visit.open);
-    const loadReports = (reader: StatementReader) =>
-      entries.alarms.flatMap(({ sabotage }) =>
-        sabotage === null ? [] : (loadReport(visit, defence, reader, sabotage) ?? []),
-      );
-    const reports = loadReports(visit);
+    const reports = entries.alarms.flatMap(({ sabotage }) =>
+      sabotage === null ? [] : (loadReport(visit, defence, visit, sabotage) ?? []),
+    );
     const losses = await loadLosses(visit, row);
-    const known = { ...entries, fileOf: (hash: string) => defence.evidence.get(hash) };
+    const outdatedNotes = reports.flatMap(({ report }) => listOutdatedNotes(entries, report));
+    const known = { ...entries, outdatedNotes, fileOf: (hash: string) => defence.evidence.get(hash) };
     const account = IncidentAccount({
       ...losses,
       ...known,
       parts,
-      reports: (visit.isPast ? loadReports(await this.statements.presentOnly()) : reports).map(({ report }) => report),
+      reports: reports.map(({ report }) => report),
       response: await visit.read(responseView),
       holds: await visit.read(holdsView),
     });
@@ -86,7 +83,6 @@ export class IncidentScreen {
       sitesToChoose: may.locate && siteId === undefined ? sites.all() : undefined,
       number: findEmergencyNumber(tables),
       ...known,
-      outdatedNotes: reports.flatMap(({ report }) => listOutdatedNotes(entries, report)),
       filesInReports: reports.flatMap(({ report }) => report.evidence),
       canBeReached: await loadReachTest(visit),
       hasThefts: losses.thefts.length > 0,

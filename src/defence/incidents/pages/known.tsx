@@ -17,7 +17,7 @@ export interface KnownProps {
   readonly outdatedNotes: readonly string[];
   /** The hashes of the files that the page shows with a report, and so not again with a note. */
   readonly filesInReports: readonly string[];
-  readonly canBeReached: (person: string, position: number) => boolean;
+  readonly canBeReached: (person: string, alarm: AlarmRow) => boolean;
 }
 
 /** Who did what, without a full stop. */
@@ -32,17 +32,15 @@ export function describeAlarm(
   return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
 }
 
-function describeAddressees(
-  { visit, canBeReached }: KnownProps,
-  { contacts, repeats, sabotage, since }: AlarmRow,
-): string {
+function describeAddressees({ visit, canBeReached }: KnownProps, alarm: AlarmRow): string {
+  const { contacts, repeats, sabotage } = alarm;
   const { known: words } = visit.words.incidents;
   if (repeats) return sabotage === null ? words.repeats : words.silent;
   if (contacts.length === 0) return words.forOfficers;
   const names = visit.say.list(contacts.map((person) => visit.name(person)));
-  return contacts.some((person) => canBeReached(person, since))
+  return contacts.some((person) => canBeReached(person, alarm))
     ? words.forContacts({ names })
-    : words.forOfficersInstead({ names });
+    : words.forUnreachable({ names });
 }
 
 function AlarmEntry({ alarm, ...props }: KnownProps & { readonly alarm: AlarmRow }) {
@@ -116,7 +114,7 @@ export function NoteFold({ visit, row }: KnownProps) {
     <details open={wasRefused}>
       <summary>{words.addNote}</summary>
       <PostForm action={`/incidents/${row.key}/notes`}>
-        <Field visit={visit} name="text" label={words.text} rows={3} />
+        <Field visit={visit} name="text" label={words.text} hint={words.noSuspect} rows={3} />
         <EvidenceUploadField visit={visit} label={words.photo} />
         <div class="acts">
           <button class="btn line">{words.add}</button>

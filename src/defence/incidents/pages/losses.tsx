@@ -59,11 +59,7 @@ function TheftList({ mayEdit, ...losses }: Losses & { readonly mayEdit?: boolean
       {thefts.map((theft) => {
         const { lot, owner, taken, missing } = theft;
         const back = subtract(taken, missing);
-        const amounts = {
-          taken: visit.formatWeighed(taken),
-          back: visit.formatWeighed(back),
-          isBack: isPositive(back),
-        };
+        const amounts = { taken: visit.formatWeighed(taken), back: visit.formatWeighed(back) };
         return (
           <li>
             <b>
@@ -71,7 +67,7 @@ function TheftList({ mayEdit, ...losses }: Losses & { readonly mayEdit?: boolean
                 ? words.missing({ goods: describeGoods(losses, theft, missing) })
                 : words.allBack({ goods: describeGoods(losses, theft) })}
             </b>
-            {isPositive(missing) && <p>{words.amounts(amounts)}</p>}
+            {isPositive(missing) && <p>{words.amounts({ ...amounts, isBack: isPositive(back) })}</p>}
             <span class="small">
               <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a> ·{' '}
               {words.owner({ name: visit.name(owner) })}
@@ -89,24 +85,16 @@ export function LossesSection(props: Losses & { readonly mayEdit?: boolean; read
   return (
     <Section id={props.id} title={props.visit.words.incidents.losses.title}>
       <TheftList {...props} />
+      {props.mayEdit && <p class="soft small">{props.visit.words.incidents.losses.wrong}</p>}
     </Section>
   );
 }
 
-/** For the closing form: what is booked already, or else where a keeper books it. */
-export function LossesBeforeClosing(losses: Losses) {
-  const { visit, row, thefts } = losses;
-  const { losses: words, theft } = visit.words.incidents;
-  if (thefts.length === 0)
-    return visit.actsAs('keeper') ? (
-      <p>
-        <a href={theftPath(row.key)}>{theft.title}</a>
-      </p>
-    ) : null;
-  return (
+/** For the closing form, so that nobody books them again. */
+export const LossesBeforeClosing = (losses: Losses) =>
+  losses.thefts.length > 0 && (
     <div class="meanwhile">
-      <p>{words.booked}</p>
+      <p>{losses.visit.words.incidents.losses.booked}</p>
       <TheftList {...losses} />
     </div>
   );
-}

@@ -55,11 +55,8 @@ export class TheftPages {
     if (visit.isPast) return new SeeOther(visit.to('/thefts'));
     const choices = await loadTheftChoices(visit, this.commands);
     if (choices.onlyReports) return new SeeOther(choices.reportPath);
-    return this.pages.show(visit, {
-      title: visit.words.incidents.theft.title,
-      alone: true,
-      main: TheftChoicesPage(choices),
-    });
+    const main = TheftChoicesPage(choices);
+    return this.pages.show(visit, { title: visit.words.incidents.theft.title, alone: true, main });
   }
 
   @Page(':lot')

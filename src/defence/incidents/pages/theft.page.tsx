@@ -83,29 +83,19 @@ export function TheftChoicesPage(props: TheftChoices) {
 }
 
 function TheftFields({ visit, lot, incidents, chosen }: TheftForm) {
-  const { theft: words } = visit.words.incidents;
+  const { theft: words, known } = visit.words.incidents;
   const { fields } = visit.words.custody.heaps;
-  const options = incidents.map(
-    (row) => [row.key, `${incidentTitle(visit, row)}, ${visit.say.day(row.openedAt)}`] as const,
+  const listed = incidents.map(
+    (row) => [row.key, `${visit.say.short(row.openedAt)}: ${incidentTitle(visit, row)}`] as const,
   );
+  const options = [...listed, ['', words.noIncident] as const];
   return (
     <PostForm action={theftPath(chosen?.key, lot.key)}>
       <AmountField visit={visit} name="amount" label={words.amount} unit={lot.unit} required />
-      <Field visit={visit} name="reason" label={fields.reason} hint={words.reasonHint} rows={2} required />
-      <Field
-        visit={visit}
-        name="when"
-        label={visit.words.form.optional({ label: fields.when })}
-        type="datetime-local"
-      />
-      {options.length > 0 && (
-        <Select
-          visit={visit}
-          name="incident"
-          label={words.incident}
-          value={chosen?.key}
-          options={[...options, ['', words.noIncident]]}
-        />
+      <Field visit={visit} name="reason" label={fields.reason} hint={known.noSuspect} rows={2} required />
+      <Field visit={visit} name="when" label={fields.when} hint={words.whenHint} type="datetime-local" />
+      {listed.length > 0 && (
+        <Select visit={visit} name="incident" label={words.incident} value={chosen?.key} options={options} />
       )}
       <p class="consequence">{words.consequence}</p>
       <div class="acts">

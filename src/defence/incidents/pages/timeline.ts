@@ -1,15 +1,13 @@
 // Everything that happened in an incident, in order, for its printed account.
-import type { HoldTables } from '#custody';
-import type { Instant } from '#kernel';
-import type { Visit } from '#web/visit.ts';
+import type { HoldTables, Theft } from '#custody';
+import type { Instant, Quantity } from '#kernel';
 import type { SabotageRow } from '../../defence-log/index.ts';
 import { listIncidentTasks, listResponders, type ResponseTables } from '../../response/index.ts';
-import { listOutdatedNotes } from '../../sabotage/pages/draft.ts';
 import type { IncidentEntries, IncidentRow } from '../index.ts';
 import { describeAlarm } from './known.tsx';
 import { describeGoods, type Losses } from './losses.tsx';
 
-export interface Moment {
+interface Moment {
   readonly at: Instant;
   readonly what: string;
   /** Somebody's own words. */
@@ -19,14 +17,13 @@ export interface Moment {
 export interface TimelineSources extends IncidentEntries, Losses {
   readonly parts: readonly IncidentRow[];
   readonly reports: readonly SabotageRow[];
+  readonly outdatedNotes: readonly string[];
   readonly response: ResponseTables;
   readonly holds: HoldTables;
 }
 
-function listSightings(sources: TimelineSources): Moment[] {
-  const { visit, alarms, notes, reports } = sources;
+function listSightings({ visit, alarms, notes, reports, outdatedNotes }: TimelineSources): Moment[] {
   const { timeline: words, known } = visit.words.incidents;
-  const outdated = reports.flatMap((report) => listOutdatedNotes(sources, report));
   return [
     ...reports.flatMap(({ occurredAt: at, reporter }) =>
       at ? { at, what: words.happened({ name: visit.name(reporter) }) } : [],
@@ -34,58 +31,42 @@ function listSightings(sources: TimelineSources): Moment[] {
     ...alarms.map((alarm) => ({ at: alarm.tappedAt ?? alarm.at, what: `${describeAlarm(visit, alarm)}.` })),
     ...notes.map(({ key, at, by, text, evidence }) => {
       const what = words[evidence.length > 0 ? 'photo' : 'note']({ name: visit.capitalisedName(by) });
-      return outdated.includes(key) ? { at, what: `${what} ${known.outdated}` } : { at, what, said: text };
+      return outdatedNotes.includes(key) ? { at, what: `${what} ${known.outdated}` } : { at, what, said: text };
     }),
   ];
 }
 
-function listResponse(visit: Visit, incident: IncidentRow, { response, holds }: TimelineSources): Moment[] {
-  const { timeline: words } = visit.words.incidents;
+function listResponse({ visit, response, holds }: TimelineSources, incident: IncidentRow): Moment[] {
+  const { setOut, task, hold } = visit.words.incidents.timeline;
+  const named = (by: string | null) => ({ name: visit.capitalisedName(by ?? '') });
   const done = listIncidentTasks(response, incident).filter(({ state }) => state === 'done');
+  const ordered = [...holds.hold.scan({ incident: incident.key })];
   return [
-    ...listResponders(response, incident).map(({ at, by }) => ({
-      at,
-      what: words.setOut({ name: visit.capitalisedName(by) }),
-    })),
-    ...done.map(({ changedAt: at, by, title }) => ({
-      at,
-      what: words.task({ name: visit.capitalisedName(by ?? '') }),
-      said: title,
-    })),
-    ...[...holds.hold.scan({ incident: incident.key })].map(({ orderedAt: at, location: place }) => ({
-      at,
-      what: words.hold({ place }),
-    })),
+    ...listResponders(response, incident).map(({ at, by }) => ({ at, what: setOut(named(by)) })),
+    ...done.map(({ changedAt, by, title }) => ({ at: changedAt, what: task(named(by)), said: title })),
+    ...ordered.map(({ orderedAt, location }) => ({ at: orderedAt, what: hold({ place: location }) })),
   ];
 }
 
-function listLosses(losses: Losses): Moment[] {
-  const { visit, thefts } = losses;
-  const { timeline: words } = visit.words.incidents;
-  return thefts.flatMap((theft) => [
-    {
-      at: theft.at,
-      what: words.stolen({ goods: describeGoods(losses, theft), name: visit.name(theft.by) }),
-      said: theft.reason,
-    },
-    ...theft.recoveries.map(({ at, by, quantity }) => ({
-      at,
-      what: words.recovered({ goods: describeGoods(losses, theft, quantity), name: visit.name(by) }),
-    })),
-  ]);
+function listBookings(losses: Losses, theft: Theft): Moment[] {
+  const { stolen, recovered } = losses.visit.words.incidents.timeline;
+  const booked = (by: string, part: Quantity) => ({
+    name: losses.visit.name(by),
+    goods: describeGoods(losses, theft, part),
+  });
+  return [
+    { at: theft.at, what: stolen(booked(theft.by, theft.taken)), said: theft.reason },
+    ...theft.recoveries.map(({ at, by, quantity }) => ({ at, what: recovered(booked(by, quantity)) })),
+  ];
 }
 
 export function listTimeline(sources: TimelineSources): Moment[] {
-  const { visit, row, parts } = sources;
-  const { closedAt, closedBy } = row;
-  const closing = closedAt && {
-    at: closedAt,
-    what: visit.words.incidents.timeline.closed({ name: visit.capitalisedName(closedBy ?? '') }),
-  };
+  const { visit, row, parts, thefts } = sources;
+  const { closed } = visit.words.incidents.timeline;
   return [
     ...listSightings(sources),
-    ...[row, ...parts].flatMap((incident) => listResponse(visit, incident, sources)),
-    ...listLosses(sources),
-    ...(closing ? [closing] : []),
+    ...[row, ...parts].flatMap((incident) => listResponse(sources, incident)),
+    ...thefts.flatMap((theft) => listBookings(sources, theft)),
+    ...(row.closedAt ? [{ at: row.closedAt, what: closed({ name: visit.capitalisedName(row.closedBy ?? '') }) }] : []),
   ].toSorted((a, b) => a.at.localeCompare(b.at));
 }

@@ -5,25 +5,22 @@ import { incidentsView, listIncidentEntries, maySeeIncidents } from '../../incid
 import type { IncidentEntries, NoteRow } from '../../incidents/index.ts';
 import { requireIncident } from '../../incidents/pages/subject.ts';
 
-/** The notes that a member has written since their last report, up to a log position. */
+/** The notes that a member wrote between their last report and a log position. */
 function listNotesBefore({ alarms, notes }: IncidentEntries, author: string | undefined, position: number): NoteRow[] {
   const last = alarms.findLast(({ by, sabotage, since }) => by === author && sabotage !== null && since < position);
   return notes.filter(({ by, since }) => by === author && since > (last?.since ?? 0) && since < position);
 }
 
-const squeeze = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').trim() ?? '';
 
 /**
- * The keys of the notes that a report started with, and whose words its author has since taken out of it. Printing
- * them would bring back what was withdrawn.
+ * The keys of the notes that a report started with, but no longer quotes in full. Printing them would bring back what
+ * their author has taken out.
  */
-export function listOutdatedNotes(entries: IncidentEntries, report: SabotageRow): string[] {
-  const made = entries.alarms.find(({ sabotage }) => sabotage === report.key);
-  if (!made || report.correctedAt === null) return [];
-  const present = squeeze(report.statement ?? '');
-  return listNotesBefore(entries, report.reporter, made.since)
-    .filter(({ text }) => text !== null && !present.includes(squeeze(text)))
-    .map(({ key }) => key);
+export function listOutdatedNotes(entries: IncidentEntries, { key, reporter, statement }: SabotageRow): string[] {
+  const made = entries.alarms.find(({ sabotage, isReportOnly }) => sabotage === key && isReportOnly);
+  const notes = made ? listNotesBefore(entries, reporter, made.since) : [];
+  return notes.flatMap((note) => (squeeze(statement).includes(squeeze(note.text)) ? [] : note.key));
 }
 
 /** Undefined unless the form names an incident. */

@@ -2,12 +2,13 @@
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
+import { incidentsView } from '../../incidents/index.ts';
 import { CorrectSabotageReport, WithdrawSabotageStatement } from '../sabotage.commands.ts';
-import { reportSectionPath, requireReport, sabotageSiteName } from './report.ts';
+import { describeIncidentOfReport, reportSectionPath, requireReport } from './report.ts';
 
 async function loadSubject(visit: Visit) {
   const { report } = await requireReport(visit, visit);
-  const title = visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, report) });
+  const { title } = describeIncidentOfReport(visit, await visit.read(incidentsView), report);
   return { title, href: await reportSectionPath(visit, report.key), report };
 }
 

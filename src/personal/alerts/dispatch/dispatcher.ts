@@ -112,7 +112,10 @@ export class Dispatcher {
       const { to } = pending;
       const sending = this.trySend(owed, pending).then((outcome) => {
         underWay.delete(sending);
-        if (outcome.cause !== 'Unavailable') settled += 1;
+        // A phone that is gone may have been a contact's last. The next round then goes to the keepers and stewards.
+        const needsAnotherRound =
+          outcome.cause === 'Unavailable' || (outcome.cause === 'Gone' && owed.kind === 'alarm');
+        if (!needsAnotherRound) settled += 1;
         const isKnown = to.wasTried && (outcome.cause === 'Unavailable' || outcome.cause === 'Expired');
         if (!isKnown) answers.push(toDelivery(to, outcome));
       });

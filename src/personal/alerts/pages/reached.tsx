@@ -39,8 +39,9 @@ function AlertReach(props: Props) {
 export const renderAlertReach = async (visit: Visit, subjects: readonly string[]): Promise<VNode> =>
   AlertReach({ visit, alerts: await visit.read(alertsView), subjects });
 
-/** Returns a test of whether an alarm can reach a person: now, or at an earlier log position. */
-export async function loadReachTest(visit: Visit): Promise<(person: string, position?: number) => boolean> {
+/** Returns a test of whether an alarm can reach a person: now, or when an earlier one was raised. */
+export async function loadReachTest(visit: Visit) {
   const tables = { notices: await visit.read(noticesView), alerts: await visit.read(alertsView) };
-  return (person, position) => canReachByAlarm(tables, person, position);
+  return (person: string, alarm = { at: visit.now, since: visit.position }): boolean =>
+    canReachByAlarm(tables, person, alarm.at, alarm.since);
 }

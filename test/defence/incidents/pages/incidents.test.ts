@@ -79,7 +79,7 @@ test('a plan says what to do and whom to call, and the incident stays at the top
   const opened = await town.head();
   const { text, html } = await mara.open(path);
   expect(text).toMatch(
-    /Leak at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*could reach Lee, so/,
+    /Leak at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*to Lee, whom no alert/,
   );
   expect(html.match(/tel:[^"]*/g)).toEqual(['tel:+442079460123', 'tel:07700900123']);
   await taps(kim, label, 'break-in');
@@ -155,7 +155,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect((await mara.open(path)).location).toBe(there);
   const { text, html } = await kim.open(there);
   expect(text).toMatch(/Call 112 now.*Injury and leak at East yard.*Close the <red> valve/);
-  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*reach Lee/);
+  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*to Lee/);
   expect(html).toContain(`href="${path}/place"`);
   expect((await kim.open('/defence')).text).toContain('One incident is open');
 

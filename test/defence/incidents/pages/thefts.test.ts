@@ -113,3 +113,19 @@ test('what came back and is stolen again counts for the second incident alone', 
   await recover(lot, 130);
   expect([await lossesOf(first.path), await lossesOf(second.path)]).toEqual([[[200, 70]], [[100, 0]]]);
 });
+
+test('the incidents agree with the books if a theft is corrected to less than had come back', async () => {
+  const { path } = await breakIn('Quay');
+  const { lot, entry } = await steal(await town.lot(material, 500), 200);
+  await recover(lot, 200);
+  await steal(lot, 200);
+  for (const _ of ['second', 'first']) await town.does(town.kim, `POST ${path}/thefts`, { lot });
+  const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { entry, quantity: kg(150) });
+  await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
+  expect(await lossesOf(path)).toEqual([
+    [200, 150],
+    [150, 0],
+  ]);
+  await town.does(town.kim, `DELETE ${path}/thefts/${lot}`);
+  expect(await lossesOf(path)).toEqual([]);
+});

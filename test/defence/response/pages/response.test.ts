@@ -213,7 +213,7 @@ describe('a hold', () => {
     expect(await warns(`/lots/${lot}`)).toBe(false);
     await town.passes({ hours: 1 });
     const forms = ['', '/handover', '/sale', '/loan', '/change/used', '/sorting'].map((form) => `/lots/${lot}${form}`);
-    const pages = [...forms, `/lots/${moved}`, '/sales/new', '/yard/hand-over'];
+    const pages = [...forms, `/lots/${moved}`, `/places/${place}`, '/sales/new', '/yard/hand-over'];
     for (const page of pages) expect([page, await warns(page)]).toEqual([page, true]);
     expect([await warns(`/lots/${lot}`, mara), await warns(`/lots/${elsewhere}`)]).toEqual([true, false]);
     await town.does(town.kim, `POST /lots/${moved}/offers`, { to: town.meridian, passes: 'custody' });

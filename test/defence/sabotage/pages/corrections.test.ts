@@ -65,8 +65,9 @@ test('withdrawn words reach no outsider and no printout, not even as of an earli
       expect(JSON.stringify(await town.reads(operator, route + moment))).toMatch(/^(?!.*Ugo).*"isWithdrawn":true/);
     for (const page of [path, '/sabotage', '/defence'])
       expect((await agent.open(page + moment)).text).toMatch(/^(?!.*Ugo).*(withdrew the words|Words withdrawn)/);
-    expect(await printoutOf(incident + moment)).toMatch(/^(?!.*Ugo).*withdrew the words/s);
   }
+  expect(await printoutOf(incident)).toMatch(/^(?!.*Ugo).*withdrew the words/s);
+  expect((await kim.open(incident + before)).html).toMatch(/class="incident no-print".*Go back to today to print it/s);
   expect(await town.reads(town.kim, path + before)).toMatchObject({ statement: ACCUSATION });
   await town.does(town.mara, `PUT ${path}/statement`, { statement: 'The valve is cut.' });
   expect(await town.reads(operator, path)).toMatchObject({
@@ -74,6 +75,21 @@ test('withdrawn words reach no outsider and no printout, not even as of an earli
     isWithdrawn: false,
     wordings: [],
   });
+});
+
+test('in printouts, a report that is made from an incident replaces the notes that it started with', async () => {
+  const site = await town.makes(town.kim, 'POST /places', { name: 'Kiln', party: town.community });
+  const incident = await town.makes(town.kim, 'POST /incidents', { site, kind: 'damage' });
+  const path = `/incidents/${incident}`;
+  const notes = (by: Somebody, text: string) => town.does(by, `POST ${path}/notes`, { text });
+  await notes(town.mara, 'A white van left at midnight.');
+  await town.does(town.mara, 'POST /sabotage', { site, statement: 'The lock is cut.' });
+  await notes(town.mara, ACCUSATION);
+  await notes(town.kim, 'The fan is off.');
+  const form = await mara.open(`/sabotage/new?incident=${incident}`);
+  expect(fieldsOn(form.html, '/sabotage')).toMatchObject({ incident, statement: ACCUSATION });
+  await town.does(town.mara, 'POST /sabotage', { incident, statement: 'The valve is cut.' });
+  expect(await printoutOf(path)).toMatch(/^(?!.*Ugo).*white van.*replaced this note.*fan is off.*valve is cut/s);
 });
 
 test('a report whose time is corrected is listed once, on its new day', async () => {
