@@ -64,8 +64,8 @@ inBrowser('the example', (browser) => {
       const page = await as('Rosa Quispe', DESK);
       await page.goto(`${url}/dashboard`);
       const words = (await page.getByRole('main').innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
-      // Version 1.0 had 542.
-      expect(words.length).toBeLessThanOrEqual(0.75 * 542);
+      // Version 1.0 had 542. About 20 of these announce and name incidents.
+      expect(words.length).toBeLessThanOrEqual(425);
       await page.emulateMedia({ media: 'print' });
       const parts = 'main :is(.custody-chart, #where-it-went, .protocol-timeline li, tr)';
       const breaks = `[...new Set([...document.querySelectorAll('${parts}')].map((one) => getComputedStyle(one).breakInside))]`;
@@ -299,7 +299,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('The file is ready').waitFor();
       expect(await barriers(page)).toEqual([]);
       await press(page.getByRole('button', { name: 'Report it' }));
-      await page.getByText('Reported by Rosa Quispe').waitFor();
+      await page.getByText('Reported by Rosa Quispe, today').waitFor();
       await page.getByRole('img', { name: 'Picture 1, filed as evidence' }).waitFor();
     });
 
