@@ -50,11 +50,9 @@ export const withKindsOfParts = (tables: IncidentTables, row: IncidentRow): Inci
   ),
 });
 
-/** The incident as the pages show it: a part leads to the whole. Does no access control. */
-export function findWholeIncident(tables: IncidentTables, id: string): IncidentRow | undefined {
-  const row = tables.incident.get(id);
-  return row && withKindsOfParts(tables, row.partOf === null ? row : tables.incident.require(row.partOf));
-}
+/** The incident as the pages show it: a part leads to the whole. */
+export const wholeIncidentOf = (tables: IncidentTables, row: IncidentRow): IncidentRow =>
+  withKindsOfParts(tables, row.partOf === null ? row : tables.incident.require(row.partOf));
 
 /** Like `listIncidents`, but an incident and its parts are one row. */
 export function listWholeIncidents(...query: Parameters<typeof listIncidents>): Page<IncidentRow> {

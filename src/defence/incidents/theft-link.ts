@@ -47,7 +47,7 @@ interface Context extends ClosingContext {
 }
 
 /** Runs `decide` if the actor could close the incident, whether or not it is still open. */
-function asOfficer(context: Context, decide: () => Decision<TheftLinkEvent>): Decision<TheftLinkEvent> {
+function ifMayClose(context: Context, decide: () => Decision<TheftLinkEvent>): Decision<TheftLinkEvent> {
   const { membership, incident, parts } = context;
   if (!isMember(membership) || incident.status === 'absent') return refuse(rejections.NoSuchIncident());
   return mayClose([incident, ...parts], 'closed', context) ? decide() : refuse(rejections.MayNotLinkThefts());
@@ -64,7 +64,7 @@ export const theftLinkDecider = decider<TheftLinkEvent, readonly TheftLink[]>()(
   decide: {
     /** Links the lot's latest theft that has no incident yet. */
     LinkTheft: ({ incident, lot }: LinkTheft, links: readonly TheftLink[], context: Context) =>
-      asOfficer(context, () => {
+      ifMayClose(context, () => {
         const standing = context.thefts.filter(({ change }) => isNegative(change));
         if (standing.length === 0) return refuse(rejections.NothingStolen());
         const latest = standing.findLast(({ position }) => !links.some(({ theft }) => theft === position));
@@ -73,7 +73,7 @@ export const theftLinkDecider = decider<TheftLinkEvent, readonly TheftLink[]>()(
       }),
 
     UnlinkTheft: ({ incident }: UnlinkTheft, links: readonly TheftLink[], context: Context) =>
-      asOfficer(context, () => {
+      ifMayClose(context, () => {
         const own = links.filter((link) => link.incident === incident).map((link) => ({ ...link, by: context.actor }));
         if (own.length === 0) return refuse(rejections.TheftNotLinked());
         return accept(...own.map((data): TheftLinkEvent => ({ type: 'TheftUnlinked', data })));

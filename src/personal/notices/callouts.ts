@@ -3,12 +3,12 @@ import type { CommunityTables } from '#community';
 import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
-  findWholeIncident,
   hasNewerOpenIncident,
   INCIDENT_KINDS,
   listIncidentAlarms,
   listIncidentParts,
   peopleToAlert,
+  wholeIncidentOf,
   withKindsOfParts,
   type IncidentRow,
   type IncidentTables,
@@ -66,7 +66,7 @@ export function findAlarmRecipients(
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables): AddressedNotice | undefined {
   const incident = tables.incidents.incident.get(owed.subject);
   if (incident?.state !== 'open') return undefined;
-  const whole = findWholeIncident(tables.incidents, incident.key) ?? incident;
+  const whole = wholeIncidentOf(tables.incidents, incident);
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
     ...findAlarmRecipients(owed, tables),

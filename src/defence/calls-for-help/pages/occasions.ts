@@ -8,7 +8,7 @@ import {
   isOrganiser,
 } from '../../gatherings/index.ts';
 import { mandatesView } from '#governance';
-import { findWholeIncident, incidentsView, listWholeIncidents, maySeeIncidents } from '../../incidents/index.ts';
+import { incidentById, incidentsView, listWholeIncidents, wholeIncidentOf } from '../../incidents/index.ts';
 import { after, type Instant } from '#kernel';
 import { incidentTitle } from '../../incidents/pages/subject.ts';
 import type { Visit } from '#web/visit.ts';
@@ -36,7 +36,9 @@ export async function loadOccasionDetails(
 ): Promise<CauseDetails | undefined> {
   const cause = { occasion, subject };
   if (occasion === 'incident') {
-    const row = maySeeIncidents(visit.viewer) ? findWholeIncident(await visit.read(incidentsView), subject) : undefined;
+    const tables = await visit.read(incidentsView);
+    const own = incidentById(tables, visit.viewer, subject);
+    const row = own && wholeIncidentOf(tables, own);
     const href = `/incidents/${subject}`;
     const until = after(visit.now, { hours: 12 });
     return row && { ...cause, href, title: incidentTitle(visit, row), where: row.location ?? '', until };

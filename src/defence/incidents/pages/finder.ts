@@ -1,7 +1,7 @@
 // Finds incidents by kind, place and outcome. Their notes are encrypted, so they are not searched.
 import type { Finder } from '#web/finder.ts';
 import { maySeeIncidents } from '../incidents.queries.ts';
-import { findWholeIncident, incidentNamesIn, incidentsView } from '../index.ts';
+import { wholeIncidentOf, incidentNamesIn, incidentsView } from '../index.ts';
 import { incidentTitle } from './subject.ts';
 
 export const finder: Finder = {
@@ -12,7 +12,7 @@ export const finder: Finder = {
     const names = new Map(Object.entries(incidentNamesIn(visit.say.language).kinds));
     const found = tables.incident.find({ ...wanted, names }).rows;
     return found.map((row) => {
-      const whole = findWholeIncident(tables, row.key) ?? row;
+      const whole = wholeIncidentOf(tables, row);
       return {
         href: `/incidents/${whole.key}`,
         title: incidentTitle(visit, whole),

@@ -5,7 +5,7 @@ import { containersView, materialCustodyView, maySeePlace } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView, findSabotageReport } from '#defence/defence-log';
 import { gatheringsView } from '#defence/gatherings';
-import { findWholeIncident, incidentsView, maySeeIncidents } from '#defence/incidents';
+import { incidentById, incidentsView, wholeIncidentOf } from '#defence/incidents';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
 import { mandatesView, pollsView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
@@ -62,8 +62,8 @@ export async function loadThings(visit: Visit) {
       return thingAt(`/containers/${id}`, isVisible && row.name);
     },
     incident(id) {
-      const row = maySeeIncidents(viewer) && findWholeIncident(incidents, id);
-      return thingAt(`/incidents/${id}`, row && incidentTitle(visit, row));
+      const row = incidentById(incidents, viewer, id);
+      return thingAt(`/incidents/${id}`, row && incidentTitle(visit, wholeIncidentOf(incidents, row)));
     },
     place(id) {
       const row = custody.place.get(id);
