@@ -15,7 +15,7 @@ async function readPrintout(page: Page): Promise<string> {
   const directory = process.env['BIOLITHIC_TEST_SCREENSHOTS'];
   if (directory) await page.pdf({ path: join(directory, 'bad-night.pdf'), preferCSSPageSize: true });
   await page.getByRole('img', { name: /^Picture 1/ }).waitFor();
-  await page.waitForFunction(() => document.querySelector<HTMLImageElement>('.account img')?.naturalWidth);
+  await page.waitForFunction(() => document.querySelector<HTMLImageElement>('.incident-account img')?.naturalWidth);
   return (await page.locator('body').innerText()).replaceAll(/[\u2066-\u2069]/g, '').replaceAll(/\s+/g, ' ');
 }
 

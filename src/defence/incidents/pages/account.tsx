@@ -61,11 +61,11 @@ export function IncidentAccount({ visit: onScreen, ...sources }: Props) {
   const { row, notes, reports, fileOf } = sources;
   const { incidents: words, defence } = visit.words;
   // An earlier moment may show words that have since been withdrawn.
-  if (visit.isPast) return <p class="paper account">{words.account.onlyPresent}</p>;
+  if (visit.isPast) return <p class="paper incident-account">{words.account.onlyPresent}</p>;
   const hashes = new Set([...notes, ...reports].flatMap(({ evidence }) => evidence));
   const files = [...hashes].flatMap((hash) => fileOf(hash) ?? []);
   return (
-    <article class="paper account">
+    <article class="paper incident-account">
       <PaperHead visit={visit} what={words.account.title} />
       <h2>{incidentTitle(visit, row)}</h2>
       <Facts {...props} />

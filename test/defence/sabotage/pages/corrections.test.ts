@@ -31,7 +31,7 @@ async function report(where: object = { facility }) {
 }
 
 const printoutOf = async (path: string) =>
-  /<article class="paper account">.*<\/article>/s.exec((await kim.open(path)).html)?.[0];
+  /<article class="paper incident-account">.*<\/article>/s.exec((await kim.open(path)).html)?.[0];
 const refusalOf = async (...request: Parameters<TownWithYard['tries']>) => (await town.tries(...request)).body['name'];
 
 test('a correction keeps the witnesses and the state, and marks those who confirmed the earlier wording', async () => {
