@@ -60,7 +60,7 @@ inBrowser('a disputed weight', (browser) => {
     await home(buyer);
     await follow(buyer, 'Check the handover');
     await follow(buyer, 'Dispute this handover');
-    await sees(buyer, 'a steward will be drawn at random');
+    await sees(buyer, 'one judge will be drawn at random');
     await buyer.getByLabel('What is wrong').fill('Our weighbridge shows 180 kg.');
     await buyer.getByLabel('A photo or document').setInputFiles(TICKET);
     await submit(buyer, 'Open the dispute');

@@ -84,7 +84,7 @@ inBrowser('disputing a vote', (browser) => {
     const mara = await phoneOf(browser, here, people.get('Mara'));
     await mara.goto(here.url + proposal);
     await follow(mara, 'Dispute this vote');
-    await sees(mara, 'No arbiter is available, so the judges are drawn at random from the stewards.');
+    await sees(mara, 'No arbiter is available, so the judges are drawn at random from the uninvolved stewards');
     await mara.getByRole('radio', { name: 'Voters were pressured or bribed' }).check();
     await mara.getByLabel('What happened?').fill('Bo was told that he would lose his stall.');
     await mara.getByRole('radio', { name: 'Annul the vote' }).check();

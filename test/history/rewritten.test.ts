@@ -88,7 +88,7 @@ describe('a proposal that passed, was disputed, and was then rewritten', () => {
     const complaint = { irregularity: 'miscount', affected: 3, remedy: 'recount', reasons: 'It went too fast.' };
     dispute = `/proposals/${id}/disputes/${await town.makes(mara, `POST /proposals/${id}/disputes`, complaint)}`;
     const { lot } = await town.reads<{ lot: { arbiters: string[] } }>(mara, dispute);
-    for (const judge of [zara, iva].filter((one) => lot.arbiters.includes(one.id)))
+    for (const judge of [zara, iva, town.kim, town.lee].filter((one) => lot.arbiters.includes(one.id)))
       await town.tries(judge, `POST ${dispute}/opinions`, { finding: 'rejected', reasons: 'The count is right.' });
     await town.passes({ days: 2, hours: 1 });
     expect(await town.reads(zara, `/proposals/${id}`)).toMatchObject({ state: 'needs-rebase' });

@@ -253,19 +253,17 @@ test('given two officers who falsely mark all opponents as paper voters, when th
     remedy: 'annul',
   });
   const drawn = await young.passes({ seconds: 1 });
-  // Zara and Oren have named the officers.
+  // Zara and Oren have named the officers, so members come before their fellow steward.
+  const judges = others.slice(1) as Person[];
   expect((await iva.reads(`/proposals/${of}/disputes/${body.id}`, drawn)).body.lot).toMatchObject({
-    office: 'steward',
-    candidates: [iva.id],
+    office: 'member',
+    candidates: judges.map(({ id }) => id).toSorted(),
   });
-  expect(
-    told(
-      await iva.posts(`/proposals/${of}/disputes/${body.id}/opinions`, {
-        finding: 'upheld',
-        reasons: 'I was at home.',
-      }),
-    ),
-  ).toBe('200 OpinionGiven, DisputeRuled');
+  for (const judge of judges.slice(0, 2))
+    await judge.posts(`/proposals/${of}/disputes/${body.id}/opinions`, {
+      finding: 'upheld',
+      reasons: 'I was at home.',
+    });
   expect(await stands(await young.passes({ seconds: 1 }))).toMatchObject({ state: 'annulled' });
   await young.close();
 });

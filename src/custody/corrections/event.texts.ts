@@ -13,6 +13,16 @@ export const correctionsEvents = {
       '{proposedBy} proposed a [correction](/corrections/{correction}) in lot {lot}, from {was} to {quantity}.',
     CorrectionMade:
       '{proposedBy} [corrected](/corrections/{correction}) an entry of lot {lot} from {was} to {quantity}.',
+    'CorrectionProposed cause=arrival':
+      '{proposedBy} proposed to [correct](/corrections/{correction}) how much of lot {lot} arrived, from {was} to {quantity}.',
+    'CorrectionProposed quantity_amount=0':
+      '{proposedBy} proposed to [strike out](/corrections/{correction}) an entry of {was} in lot {lot}.',
+    'CorrectionMade cause=arrival':
+      '{proposedBy} [corrected](/corrections/{correction}) how much of lot {lot} arrived, from {was} to {quantity}.',
+    'CorrectionMade quantity_amount=0':
+      '{proposedBy} [struck out](/corrections/{correction}) an entry of {was} in lot {lot}.',
+    'CorrectionMade + cause=taken': 'The entry was a theft.',
+    'CorrectionMade + cause=recovered': 'The entry was a recovery.',
     CorrectionDropped:
       '{actor} dropped a proposed [correction](/corrections/{correction}) in the books of {custodian}.',
     CorrectionAcknowledged: '{party} acknowledged a [correction](/corrections/{correction}).',

@@ -4,6 +4,7 @@ import { correctionsView } from './corrections.view.ts';
 import { yieldRevisionProcess } from './shares.ts';
 
 export { correctionStream, type CorrectionEvent } from './correction.events.ts';
+export { entryCauseOf } from './correction-effects.ts';
 export * from './corrections.queries.ts';
 export { correctionsView } from './corrections.view.ts';
 

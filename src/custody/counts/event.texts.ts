@@ -11,5 +11,8 @@ export const countsEvents = {
     PlaceCounted: '{countedBy} [counted the stock](/counts/{count}) at {location}.',
     CountedLotReviewed:
       '{actor} checked the [count](/counts/{count}) of lot {lot}: {counted}, against {book} in the books.',
+    'LotCounted + outcome=waiting': 'The difference needed a second person, so it was not booked yet.',
+    'LotCounted + outcome=superseded|gone|locked|forbidden': 'The difference was not booked.',
+    'CountedLotReviewed + outcome=dismissed|superseded|gone|locked|forbidden': 'The difference was not booked.',
   },
 };

@@ -20,6 +20,10 @@ export const heapsEvents = {
       'Lot {lot} was {unsignedChange} short on arrival, as reported by {actor}.',
     'QuantityBooked partOf_kind=transfer cause=found':
       'Lot {lot} was {unsignedChange} over on arrival, as reported by {actor}.',
+    'QuantityBooked partOf_kind=count cause=lost': 'A count found lot {lot} {unsignedChange} short, leaving {left}.',
+    'QuantityBooked partOf_kind=count cause=found': 'A count found lot {lot} {unsignedChange} over, making {left}.',
+    'QuantityBooked cause=found': 'Found and added to lot {lot}: {what}, making {left}.',
+    'QuantityBooked cause=recovered': 'Recovered and returned to lot {lot}: {what}, making {left}.',
     'QuantityBooked cause=used': 'Used from lot {lot}: {what}, leaving {left}.',
     'QuantityBooked cause=lost': 'Lost from lot {lot}: {what}, leaving {left}.',
     'QuantityBooked cause=taken': 'Taken from lot {lot} without permission: {what}, leaving {left}.',

@@ -1,6 +1,6 @@
 // Reads the flows of material into and out of lots and runs. Applies corrections, and leaves out what the viewer may
 // not see.
-import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
+import { add, compare, isNegative, negated, subtract, type Quantity, type Viewer } from '#kernel';
 import { quantityInUnit } from './entries.ts';
 import { maySeeBooksOf, maySeeLedgerEntry } from './ledger.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
@@ -39,6 +39,31 @@ export const ENTRIES_PER_TURN = 100;
  * order in which they were recorded.
  */
 const BACKDATED_STEP = 2 ** -24;
+
+/**
+ * Sets each recovery against the thefts before it, the latest first. So only what is still missing counts as taken, and
+ * what came back keeps its origin. Returns what to add to the change of each such entry.
+ */
+function offsetRecoveries(bookings: readonly { entry: LedgerEntryRow; change: Quantity }[]): Map<string, Quantity> {
+  const offsets = new Map<string, Quantity>();
+  const thefts: { readonly key: string; missing: Quantity }[] = [];
+  const offset = (key: string, by: Quantity) => offsets.set(key, add(by, offsets.get(key) ?? quantityInUnit(by.unit)));
+  for (const { entry, change } of bookings) {
+    if (isNegative(change)) {
+      thefts.unshift({ key: entry.key, missing: negated(change) });
+      continue;
+    }
+    let rest = change;
+    for (const theft of thefts) {
+      const back = compare(rest, theft.missing) < 0 ? rest : theft.missing;
+      theft.missing = subtract(theft.missing, back);
+      rest = subtract(rest, back);
+      offset(theft.key, back);
+    }
+    offset(entry.key, subtract(rest, change));
+  }
+  return offsets;
+}
 
 export class Flows {
   private readonly tables: LedgerTables;
@@ -114,18 +139,27 @@ export class Flows {
     );
     // Positions of the corrections already applied to the entries that they correct.
     const applied = new Set<number>();
+    function withCorrections({ since, unit }: LedgerEntryRow, change: Quantity): Quantity {
+      const corrections = amendments.get(since) ?? [];
+      for (const correction of corrections) applied.add(correction.since);
+      return corrections.map(({ amount }) => quantityInUnit(unit, amount)).reduce(add, change);
+    }
+    const offsets = offsetRecoveries(
+      ordered
+        .filter(
+          ({ entry }) => entry.kind === 'taken' && entry.corrects === null && maySeeLedgerEntry(this.viewer, entry),
+        )
+        .map(({ entry }) => ({ entry, change: withCorrections(entry, quantityInUnit(entry.unit, entry.amount)) })),
+    );
     const flows: Flow[] = [];
     let result: LotFlows | undefined;
     for (const [index, { entry, order }] of ordered.entries()) {
       if (index % ENTRIES_PER_TURN === ENTRIES_PER_TURN - 1) yield;
       if (!maySeeLedgerEntry(this.viewer, entry) || applied.has(entry.since)) continue;
       const before = result?.balance ?? quantityInUnit(entry.unit);
-      let change = this.visibleChange(entry, before);
-      const isReweighed = entry.kind === 'handed-over' && change.amount === '0';
-      for (const { amount, since } of amendments.get(entry.since) ?? []) {
-        change = add(change, quantityInUnit(entry.unit, amount));
-        applied.add(since);
-      }
+      const entered = this.visibleChange(entry, before);
+      const isReweighed = entry.kind === 'handed-over' && entered.amount === '0';
+      const change = add(withCorrections(entry, entered), offsets.get(entry.key) ?? quantityInUnit(entry.unit));
       result = { flows, balance: add(before, change), last: entry };
       if (change.amount === '0') continue;
       const flow: Flow = isNegative(change)

@@ -19,6 +19,8 @@ export const runsEvents = {
     RunReviewed: '{actor} reviewed a [run](/runs/{run}) at {facility}.',
     RunCorrectionProposed: '{by} proposed a correction to a [run](/runs/{run}) at {facility}.',
     RunCorrectionDropped: '{actor} dropped a proposed correction to a [run](/runs/{run}) at {facility}.',
-    RunCorrected: '{actor} corrected a [run](/runs/{run}) at {facility}.',
+    RunCorrected: '{by} corrected a [run](/runs/{run}) at {facility}.',
+    'RunCorrectionProposed state=struck-out': '{by} proposed to strike out a [run](/runs/{run}) at {facility}.',
+    'RunCorrected state=struck-out': '{by} struck out a [run](/runs/{run}) at {facility}.',
   },
 };

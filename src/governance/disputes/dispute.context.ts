@@ -4,6 +4,8 @@ import { claimJudgesIn, claims, claimsStream } from '../paper-votes/claim.ts';
 import { objections, objectionsStream } from '../paper-votes/objections.ts';
 import { pollingStream } from '../paper-votes/paper-votes.events.ts';
 import { polling, stationsInRound } from '../paper-votes/paper-votes.ts';
+import { personsConcernedBy, runoffOf } from '../proposal-state/measure.ts';
+import { proposalFold, proposalStream, type Proposal } from '../proposal-state/proposal.ts';
 import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { recountInquiry } from '../counting/recount.ts';
@@ -24,6 +26,16 @@ export function voteOfficialsOf(of: string, round: number, load: Load): readonly
     ...claimJudgesIn(load(claims, claimsStream(of)), round),
     ...onRoll,
   ];
+}
+
+/** The log position at which the vote was called. */
+export const calledAt = (vote: Proposal): number => (vote.status === 'absent' ? 0 : (vote.frozen?.at.position ?? 0));
+
+/** If the vote is a runoff, the first round's proposer and candidates. */
+export function loadFirstRound(vote: Proposal, load: Load): readonly string[] {
+  const runoff = vote.status === 'absent' ? undefined : runoffOf(vote.text.measure);
+  const first = runoff && load(proposalFold, proposalStream(runoff.of));
+  return !first || first.status === 'absent' ? [] : [first.proposer, ...personsConcernedBy(first.text.measure)];
 }
 
 /** Recounts the disputed vote's ballots and roll from the log alone. */

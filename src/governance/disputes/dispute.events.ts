@@ -167,11 +167,11 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   VoteRecounted: { wire: 'governance.vote-recounted.v1', visibility: proposalReaders },
 });
 
-/** The offices that rule on disputes. Stewards stand in if no arbiter is eligible. */
+/** The offices that rule on disputes. Stewards and other members stand in if no arbiter is eligible. */
 export const BENCHES = ['arbiter', 'steward'] as const satisfies readonly Office[];
 export type Bench = (typeof BENCHES)[number];
 
-/** The roles from which a seat is filled, in this order, if its judge is named in the complaint or steps aside. */
+/** The roles from which seats are filled, in their usual order. */
 export const JUDGE_ROLES = [...BENCHES, 'member'] as const;
 export type JudgeRole = (typeof JUDGE_ROLES)[number];
 

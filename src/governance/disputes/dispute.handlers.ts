@@ -23,7 +23,13 @@ import {
   ReplaceArbiter,
   StepAsideFromDispute,
 } from './dispute.commands.ts';
-import { recountDisputedVote, drawSecretForDispute, voteOfficialsOf } from './dispute.context.ts';
+import {
+  calledAt,
+  drawSecretForDispute,
+  loadFirstRound,
+  recountDisputedVote,
+  voteOfficialsOf,
+} from './dispute.context.ts';
 import { disputesStream } from './dispute.events.ts';
 import { disputeDecider, disputes } from './dispute.ts';
 import { createRoleCheck, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from './panel.context.ts';
@@ -36,7 +42,8 @@ const disputeStreams: StreamsOf<typeof disputeDecider> = {
     const isOpening = command instanceof OpenDispute;
     const named = isOpening ? (command.named ?? []) : [];
     return {
-      ...(await loadCandidatesForNames(named, load, now)),
+      ...(await loadCandidatesForNames(named, calledAt(of), load, now)),
+      firstRound: named.length > 0 ? loadFirstRound(of, load) : [],
       hands: named.length > 0 && of.status !== 'absent' ? voteOfficialsOf(of.proposal, of.round, load) : [],
       holds: createRoleCheck(load),
       proposal: of,
@@ -80,7 +87,8 @@ const rulingStreams: StreamsOf<typeof rulingDecider> = {
         ? state.find(({ dispute }) => dispute === command.dispute)
         : undefined;
     return {
-      ...(drawnFor ? await loadCandidatesAt(drawnFor.opened.position, load) : NO_CANDIDATES),
+      ...(drawnFor ? await loadCandidatesAt(drawnFor.opened.position, calledAt(of), load) : NO_CANDIDATES),
+      firstRound: drawnFor ? loadFirstRound(of, load) : [],
       proposal: of,
       representatives: drawnFor ? loadRepresentatives(of, load, now) : [],
       membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,

@@ -201,6 +201,8 @@ export const everSteppedAside = (state: Disputes): string[] => state.flatMap(({ 
 export interface BenchContext extends Candidates {
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
+  /** If the vote is a runoff, the first round's proposer and candidates. */
+  readonly firstRound: readonly string[];
   /** The disputed vote's polling officers, and the stewards who named them or decided whose votes count. */
   readonly hands: readonly string[];
   readonly holds: Holds;
@@ -210,18 +212,20 @@ export interface BenchContext extends Candidates {
  * People who helped to run the vote are a last resort, not barred. Otherwise two stewards could rule out every arbiter
  * by making them polling officers, and then judge their own case.
  */
-export const drawTermsFor = (
+export function drawTermsFor(
   vote: ExistingProposal,
   state: Disputes,
   isClaimant: (person: string) => boolean,
-  { holders, members, representatives, hands }: BenchContext,
-): DrawTerms => ({
-  holders,
-  members,
-  isBarred: (person) => isClaimant(person) || hasConflictOfInterest(vote, person, representatives),
-  steppedAside: everSteppedAside(state),
-  lastResort: hands,
-});
+  { holders, members, representatives, firstRound, hands }: BenchContext,
+): DrawTerms {
+  const isInvolved = (person: string): boolean =>
+    isClaimant(person) || firstRound.includes(person) || hasConflictOfInterest(vote, person, representatives);
+  // Somebody with a complaint of their own about the vote cannot stand in for an arbiter.
+  const hasOwnComplaint = (person: string): boolean =>
+    !holders.arbiter.includes(person) && state.some((one) => one.round === vote.round && isDisputedBy(one, person));
+  const isBarred = (person: string): boolean => isInvolved(person) || hasOwnComplaint(person);
+  return { holders, members, isBarred, steppedAside: everSteppedAside(state), lastResort: hands };
+}
 
 interface Context extends BenchContext {
   readonly proposal: Proposal;

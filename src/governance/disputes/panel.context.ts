@@ -13,21 +13,27 @@ import type { Candidates, Holds } from './panel.ts';
 
 export const NO_CANDIDATES: Candidates = { holders: { arbiter: [], steward: [] }, members: () => [] };
 
-/** Members who have never signed in are left out, because they could not give an opinion. */
-export const candidatesIn = (people: CommunityTables): Candidates => ({
+/**
+ * Members who have never signed in are left out, because they could not give an opinion. So are those who joined after
+ * the log position `happenedAt`, or stewards could admit their own judges once they see a dispute coming.
+ */
+export const candidatesIn = (people: CommunityTables, happenedAt: number): Candidates => ({
   holders: { arbiter: listActiveHolders(people, 'arbiter'), steward: listActiveHolders(people, 'steward') },
-  members: () => [...people.member.scan({ status: 'member', onPaper: false })].map(({ key }) => key),
+  *members() {
+    for (const { key, admissions } of people.member.scan({ status: 'member', onPaper: false }))
+      if (admissions.some(({ position }) => position <= happenedAt)) yield key;
+  },
 });
 
-export const loadCandidatesAt = (position: number, load: Load): Promise<Candidates> =>
-  load.closedSet(communityView, position, candidatesIn);
+export const loadCandidatesAt = (position: number, happenedAt: number, load: Load): Promise<Candidates> =>
+  load.closedSet(communityView, position, (people) => candidatesIn(people, happenedAt));
 
 /**
  * The candidates for checking a new complaint's names. The position need not be exact, because no event records them:
  * the draw reads them again at the complaint's own position.
  */
-export const loadCandidatesForNames = async (named: readonly string[] = [], load: Load, now: Instant) =>
-  named.length === 0 ? NO_CANDIDATES : loadCandidatesAt(load.positionAt(now), load);
+export const loadCandidatesForNames = async (named: readonly string[], happenedAt: number, load: Load, now: Instant) =>
+  named.length === 0 ? NO_CANDIDATES : loadCandidatesAt(load.positionAt(now), happenedAt, load);
 
 export const createRoleCheck =
   (load: Load): Holds =>

@@ -9,6 +9,8 @@ export const MAX_NAMED = 2;
 /** Only this many members, the first in the draw, are recorded as candidates. A whole town would not fit in an event. */
 const MAX_MEMBERS_RECORDED = 100;
 
+const NO_POOL: DrawPool = { office: 'steward', candidates: [] };
+
 export const panelRejections = defineRejections({
   CannotBeNamed: [422, 'a complaint can name only other members', 'Describe anybody else in your text.'],
   TooFewJudgesLeft: [
@@ -36,8 +38,8 @@ export const panelRejections = defineRejections({
 /** The people in good standing when a complaint was made. */
 export interface Candidates {
   readonly holders: Readonly<Record<Bench, readonly string[]>>;
-  /** A function, because reading every member of a town is slow and seldom needed. */
-  readonly members: () => readonly string[];
+  /** Read only as far as needed, because reading every member of a town is slow. */
+  readonly members: () => Iterable<string>;
 }
 
 export interface DrawTerms extends Candidates {
@@ -54,23 +56,55 @@ export type Holds = (role: JudgeRole, person: string) => boolean;
 /** The groups that have somebody who may judge, in the order in which they are drawn from. */
 function* poolsOf(terms: DrawTerms, roles: readonly JudgeRole[], without: readonly string[] = []): Generator<DrawPool> {
   const { holders, members, isBarred, lastResort = [] } = terms;
+  const drawnLater = new Set(roles.indexOf('member') < roles.indexOf('steward') ? holders.steward : []);
   for (const spared of lastResort.length === 0 ? [without] : [[...without, ...lastResort], without]) {
     for (const office of roles) {
-      const all = office === 'member' ? members() : holders[office];
+      const all = office === 'member' ? [...members()].filter((one) => !drawnLater.has(one)) : holders[office];
       const candidates = all.filter((one) => !isBarred(one) && !spared.includes(one)).toSorted();
       if (candidates.length > 0) yield { office, candidates };
     }
   }
 }
 
+/** How many people may judge, counting no further than `most`. */
+function countEligible({ holders, members, isBarred }: DrawTerms, without: readonly string[], most: number): number {
+  const eligible = new Set<string>();
+  for (const group of [() => holders.arbiter, () => holders.steward, members])
+    for (const one of group()) {
+      if (!isBarred(one) && !without.includes(one)) eligible.add(one);
+      if (eligible.size >= most) return most;
+    }
+  return eligible.size;
+}
+
 /** The largest odd number up to `count`, or zero. With an odd panel, upholding and rejecting need the same majority. */
 const roundDownToOdd = (count: number): number => (count % 2 === 1 ? count : Math.max(0, count - 1));
 
-/** Who judges if the complaint names nobody: arbiters, or stewards if no arbiter can. This sets the panel's size. */
-export function findUsualBench(terms: DrawTerms, panel: number) {
-  const [{ office, candidates } = { office: 'steward', candidates: [] }] = poolsOf(terms, BENCHES);
-  const seats = roundDownToOdd(Math.min(panel, candidates.length));
-  return { office: office === 'arbiter' ? office : 'steward', candidates, seats } as const;
+const listLeftOut = ({ steppedAside = [] }: DrawTerms, named: readonly string[]) => [...named, ...steppedAside];
+
+/** The arbiters who set the panel's size. Empty if none of them can judge. */
+function listArbitersInDraw(terms: DrawTerms, named: readonly string[]): readonly string[] {
+  const [first] = poolsOf(terms, BENCHES);
+  const without = listLeftOut(terms, named);
+  return first?.office === 'arbiter' && first.candidates.some((one) => !without.includes(one)) ? first.candidates : [];
+}
+
+/** If no arbiter can judge and a steward took part, the other stewards are that person's colleagues, and come last. */
+function orderOfRoles(terms: DrawTerms, named: readonly string[]): readonly JudgeRole[] {
+  const { holders, isBarred, lastResort = [] } = terms;
+  const tookPart = (one: string): boolean => isBarred(one) || named.includes(one) || lastResort.includes(one);
+  const areStewardsLast = holders.steward.some(tookPart) && listArbitersInDraw(terms, named).length === 0;
+  return areStewardsLast ? ['arbiter', 'member', 'steward'] : JUDGE_ROLES;
+}
+
+/** How many of the charter's seats are filled: by the arbiters, or else by whoever is not involved. */
+export function planPanel(terms: DrawTerms, panel: number, named: readonly string[] = []) {
+  const arbiters = listArbitersInDraw(terms, named);
+  const available =
+    Math.min(panel, arbiters.length) ||
+    countEligible(terms, terms.lastResort ?? [], panel) ||
+    countEligible(terms, [], panel);
+  return { arbiters, seats: roundDownToOdd(available) };
 }
 
 const shortlistOf = (seed: string, { office, candidates }: DrawPool): readonly string[] =>
@@ -89,20 +123,20 @@ export function fillSeats(seed: string, seats: number, pools: Iterable<DrawPool>
 }
 
 export interface Draw extends DrawPool {
-  /** The further pools that were needed, because people who could have been drawn are named or stepped aside. */
+  /** The further pools that were needed to fill the seats. */
   readonly reserves?: readonly DrawPool[];
   readonly judges: readonly string[];
 }
 
 export function drawPanel(seed: string, terms: DrawTerms, panel: number, named: readonly string[]): Draw {
-  const { office, candidates, seats } = findUsualBench(terms, panel);
-  const without = [...named, ...(terms.steppedAside ?? [])];
+  const { arbiters, seats } = planPanel(terms, panel, named);
+  const without = listLeftOut(terms, named);
   function* pools(): Generator<DrawPool> {
-    yield { office, candidates: candidates.filter((one) => !without.includes(one)) };
-    yield* poolsOf(terms, JUDGE_ROLES, without);
+    yield { office: 'arbiter', candidates: arbiters.filter((one) => !without.includes(one)) };
+    yield* poolsOf(terms, orderOfRoles(terms, named), without);
   }
   const { judges, used } = fillSeats(seed, seats, pools());
-  const [first = { office, candidates: [] }, ...reserves] = used;
+  const [first = NO_POOL, ...reserves] = used;
   // `checkNames` made sure that there are enough people, but somebody may have become a party since.
   return { ...first, ...(reserves.length > 0 && { reserves }), judges: judges.slice(0, roundDownToOdd(judges.length)) };
 }
@@ -115,8 +149,8 @@ export function checkNames(
 ): Rejection | undefined {
   if (named.length === 0) return undefined;
   if (named.some((one) => one === actor || !holds('member', one))) return panelRejections.CannotBeNamed();
-  const { seats } = findUsualBench(terms, panel);
-  return drawPanel('', terms, panel, named).judges.length < seats
+  const { seats } = planPanel(terms, panel);
+  return countEligible(terms, listLeftOut(terms, named), seats) < seats
     ? panelRejections.TooFewJudgesLeft({ seats })
     : undefined;
 }
@@ -125,10 +159,10 @@ export function checkNames(
 export function findSuccessor(
   seed: string,
   terms: DrawTerms,
-  without: readonly string[],
+  { named, judges }: { readonly named: readonly string[]; readonly judges: readonly string[] },
   holds: Holds,
 ): { readonly judge: string; readonly from: DrawPool } | undefined {
-  for (const pool of poolsOf(terms, JUDGE_ROLES, [...without, ...(terms.steppedAside ?? [])])) {
+  for (const pool of poolsOf(terms, orderOfRoles(terms, named), [...listLeftOut(terms, named), ...judges])) {
     const { office } = pool;
     const order = drawCandidates(seed, shortlistOf(seed, pool), Infinity);
     const judge = order.find((one) => holds(office, one));

@@ -158,7 +158,7 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
         if (!isAwaitingRuling(dispute, present, now)) return refuse(disputeRejections.DisputeSettled({ until }));
         if (opinions.some(({ arbiter }) => arbiter === actor)) return refuse(panelRejections.TooLateToStepAside());
         const terms = drawTermsFor(present, state, (person) => isDisputedBy(dispute, person), context);
-        const next = findSuccessor(lot.seed, terms, [...named, ...arbiters], holds);
+        const next = findSuccessor(lot.seed, terms, { named, judges: arbiters }, holds);
         if (!next) return refuse(panelRejections.NobodyToStepIn());
         return accept({
           type: 'ArbiterReplaced',

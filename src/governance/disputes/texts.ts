@@ -44,14 +44,11 @@ export const disputes = {
       arbiter: message<{ count: number }>(
         '{count, plural, =1 {One judge was} other {{count} judges were}} drawn at random from the arbiters.',
       ),
-      steward: message<{ count: number }>(
-        'No arbiter was available, so {count, plural, =1 {one steward was} other {{count} stewards were}} drawn at random.',
-      ),
       member: message<{ count: number }>(
-        '{count, plural, =1 {One judge was} other {{count} judges were}} drawn at random: arbiters first, then stewards, then members who are not involved.',
+        '{count, plural, =1 {One judge was} other {{count} judges were}} drawn at random. Seats that no arbiter could take went to stewards or other members who are not involved.',
       ),
     },
-    nobody: 'Nobody can judge this dispute, because every arbiter and steward is involved.',
+    nobody: 'Nobody can judge this dispute, because everybody who could is involved.',
     wait: message<{ parties: string; deadline: string }>(
       'The judges will first wait for an answer from {parties}, until {deadline} at the latest.',
     ),
@@ -73,11 +70,12 @@ export const disputes = {
   voided: 'The vote was annulled, so this count no longer stands.',
   bench: {
     arbiter: 'The judges are drawn at random from the arbiters.',
-    steward: 'No arbiter is available, so the judges are drawn at random from the stewards.',
+    steward:
+      'No arbiter is available, so the judges are drawn at random from the uninvolved stewards, then from the other members. If a steward is involved, the other members come first.',
     among: message<{ names: string }>(
       'The draw is among {names}. Nobody judges their own dispute, their own proposal or a proposal about them.',
     ),
-    nobody: 'Nobody could judge a dispute of yours, because every arbiter and steward is involved.',
+    nobody: 'Nobody could judge a dispute of yours, because everybody who could is involved.',
     instead:
       'It would close at once, and the result would stand. You can put the matter to a new vote, or have an arbiter elected first.',
     elect: 'Propose an arbiter',
@@ -144,7 +142,7 @@ export const disputes = {
   ended: {
     rejected: 'The judges rejected the complaint, so it does not change the result.',
     lapsed: 'The judges did not rule in time, so the dispute does not change the result.',
-    unheard: 'Every arbiter and steward was involved. The dispute is closed and does not change the result.',
+    unheard: 'Everybody who could have judged was involved. The dispute is closed and does not change the result.',
     overtaken: 'The vote has already been annulled or held again.',
   },
   remedied: {

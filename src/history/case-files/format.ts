@@ -55,6 +55,8 @@ export interface Wording {
   readonly grounds: readonly string[];
   /** What a meeting's votes were on, and the majority that each needed. Files from earlier versions lack it. */
   readonly votes?: TermsOfVotes;
+  /** What an election's options are called, by its certificate's position and their code. Earlier versions lack it. */
+  readonly options?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
@@ -133,11 +135,12 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
-const listWordedTexts = ({ matters, loans, sales, grounds, votes }: Wording): unknown[] => [
+const listWordedTexts = ({ matters, loans, sales, grounds, votes, options }: Wording): unknown[] => [
   ...Object.values(matters),
   ...Object.values(loans),
   ...Object.values(sales ?? {}),
   ...grounds,
+  ...Object.values(options ?? {}).flatMap((names) => Object.values(names)),
   ...Object.values(votes ?? {}).flatMap(({ effects, majority }) => [...effects, majority]),
 ];
 

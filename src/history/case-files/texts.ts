@@ -49,6 +49,7 @@ export const caseFiles = {
   headings: {
     complaint: 'The complaint',
     answer: 'What the other side said',
+    others: 'What others said',
     record: 'What the record shows',
     handover: 'The disputed handover',
     opinions: 'How each judge ruled',
@@ -72,6 +73,13 @@ export const caseFiles = {
     options: message<{ ballots: string; abstain: string }>('{ballots} voting and {abstain} abstaining'),
     unopened: message<{ ballots: string }>('{ballots} voting by sealed ballot'),
     elected: message<{ option: string }>('“{option}” was chosen.'),
+    approvals: message<{ option: string; count: number; formatted: string }>(
+      '{option}: {count, plural, =1 {one vote} other {{formatted} votes}}.',
+    ),
+    rankedOrder: 'The voters’ rankings give this order, best first:',
+    rankings: message<{ option: string; above: string; below: string }>(
+      '{option}: {above} for and {below} against, compared with no change.',
+    ),
     annulled: 'This vote was later annulled.',
     differs: 'Warning: the entries in this file do not give that result.',
     lot: message<{ goods: string; owner: string; holder: string }>(
@@ -139,6 +147,7 @@ export const caseFiles = {
       '{count, plural, =1 {One more person} other {{formatted} more people}} joined the complaint.',
     ),
     answered: message<{ who: string; day: string }>('{who} answered on {day}.'),
+    stated: message<{ who: string; day: string }>('{who} gave a statement on {day}, speaking for neither side.'),
     nobodyAsked: 'The complaint names nobody, so nobody was asked to answer it.',
     ruled: {
       upheld: message<{ judge: string }>('{judge} upheld the complaint:'),

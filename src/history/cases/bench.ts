@@ -1,6 +1,7 @@
 // How many judge a case, and who may not.
 import { party, partyStream, representativesOf, type DisputeRule, type LoadNow, type PartyId } from '#community';
 import type { Instant } from '#kernel';
+import type { Matter } from './matter.ts';
 
 /**
  * The panel size and deadline to use if the charter sets no arbiters. A charter can switch off disputes about votes,
@@ -12,9 +13,11 @@ export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
   rule && rule.arbiters > 0 ? rule : DEFAULT_CASE_RULE;
 
 /**
- * The people who may not judge a case: members who are parties to it, and the parties' representatives.
+ * The people who may not judge a case: those who acted, members who are parties, and the parties' representatives.
  * The community's own officers are not excluded. Otherwise a small community could never judge a buyer's complaint
  * against it.
  */
-export const listPeopleWithConflictOfInterest = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
-  parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
+export const listBarred = ({ acted }: Matter, parties: readonly PartyId[], load: LoadNow, now: Instant): string[] => [
+  ...acted,
+  ...parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]),
+];

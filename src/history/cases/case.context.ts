@@ -1,14 +1,15 @@
 // Loads the state that the decisions in case.handlers.ts need.
-import { evidenceStream, loadViewer } from '#community';
+import { charter, CHARTER_STREAM, evidenceStream, loadViewer } from '#community';
+import { broughtView } from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
-import { listSteppedAside } from './cases.queries.ts';
+import { listLeftOutOfDraw } from './cases.queries.ts';
 import { casesView } from './cases.view.ts';
-import { loadCaseMatter, toNamedSubject } from './matter.ts';
-import { isOurPartyInLog, findPartySpokenFor } from './sides.ts';
+import type { Matter } from './matter.ts';
+import { isOurPartyInLog, findPartySpokenFor, findStanding, type Standing } from './sides.ts';
 
 export const caseStreamForCommand = (command: { readonly case: string }): string => caseStream(command.case);
 
@@ -21,23 +22,27 @@ export function loadDocketStream(state: Case, load: Load): object {
   return {};
 }
 
-export const loadPeopleInvolved = (state: Case, load: Load): readonly string[] =>
-  state.status === 'absent' ? [] : (loadCaseMatter(toNamedSubject(state), load)?.acted ?? []);
-
-/** A subject has one open case at a time, so when a case opens, nobody can step aside from the earlier ones any more. */
+/** A subject has one open case at a time, so when a case opens, nobody can act in the earlier ones any more. */
 export const loadSteppedAside = (subject: string, position: number, load: Load): Promise<string[]> =>
-  load.closedSet(casesView, position, (tables) => listSteppedAside(tables, subject));
+  load.closedSet(casesView, position, (tables) => listLeftOutOfDraw(tables, subject));
 
-export function loadStatementContext(
-  parties: readonly string[],
-  evidence: readonly string[],
-  load: Load,
-  { actor, now }: Act,
-): Speaker {
-  const viewer = loadViewer(actor, load, now);
-  return {
-    side: findPartySpokenFor(viewer, parties, isOurPartyInLog(load)),
-    isMember: viewer.member,
-    filers: evidence.map((hash) => load(evidenceFilerFold, evidenceStream(hash))),
-  };
+export async function loadStanding(matter: Matter, load: Load, { actor, now }: Act): Promise<Standing | undefined> {
+  const ours = load(charter, CHARTER_STREAM);
+  if (ours.status === 'absent') return undefined;
+  const bringer =
+    matter.about === 'lot'
+      ? await load.closedSet(broughtView, load.positionAt(now), (tables) => tables.load.get(matter.subject)?.member)
+      : undefined;
+  return findStanding(loadViewer(actor, load, now), { ...matter, bringer }, ours.community, isOurPartyInLog(load));
+}
+
+export const loadSpeaker = (evidence: readonly string[], load: Load, { actor, now }: Act): Speaker => ({
+  isMember: loadViewer(actor, load, now).member,
+  filers: evidence.map((hash) => load(evidenceFilerFold, evidenceStream(hash))),
+});
+
+export function loadStatementContext(state: Case, evidence: readonly string[], load: Load, act: Act) {
+  const parties = state.status === 'absent' ? [] : state.parties;
+  const side = findPartySpokenFor(loadViewer(act.actor, load, act.now), parties, isOurPartyInLog(load));
+  return { ...loadSpeaker(evidence, load, act), side };
 }

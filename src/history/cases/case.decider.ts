@@ -35,10 +35,9 @@ import type { CaseEvent, OfCase } from './case.events.ts';
 import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
 import type { Matter } from './matter.ts';
 import { caseRejections as rejections, MAX_STATEMENTS } from './rejections.ts';
+import type { Standing } from './sides.ts';
 
 export interface Speaker {
-  /** The party that the actor speaks for. */
-  readonly side: PartyId | undefined;
   readonly isMember: boolean;
   /** For each attached file, the person who first filed it, or null if it has not been filed. */
   readonly filers: readonly (string | null)[];
@@ -46,19 +45,21 @@ export interface Speaker {
 
 interface OpeningContext extends Speaker, Candidates, Act {
   readonly matter: Matter | undefined;
+  readonly standing: Standing | undefined;
   readonly earlier: Docket;
   /** The names that the case must keep, if it is being reopened. */
   readonly firstNames: readonly string[] | null;
   /** The people who may not judge, whoever is named. */
   readonly barred: readonly string[];
-  /** The judges who stepped aside from earlier cases about the same subject. */
+  /** Whoever stepped aside from an earlier case about the same subject, or spoke in it. */
   readonly steppedAsideBefore: readonly string[];
   readonly holds: Holds;
   readonly rule: DisputeRule | undefined;
 }
 
 interface StatingContext extends Speaker, Act {
-  readonly acted: readonly string[];
+  /** The party that the actor speaks for. */
+  readonly side: PartyId | undefined;
 }
 
 export const evidenceFilerFold: Fold<EvidenceEvent, string | null> = {
@@ -84,10 +85,11 @@ function checkAttachments(
  * A handover or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years, so a new
  * case about a lot is allowed if the lot has changed since the ruling.
  */
-function checkNotRepeated({ changedAt = 0 }: Matter, earlier: Docket): Rejection | undefined {
+function checkNotRepeated({ about, happenedAt }: Matter, earlier: Docket): Rejection | undefined {
   if (!earlier) return undefined;
   if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });
-  return changedAt > earlier.ruledAt ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
+  const hasChanged = about === 'lot' && happenedAt > earlier.ruledAt;
+  return hasChanged ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
 }
 
 function checkCaseNames(named: readonly string[], context: OpeningContext): Rejection | undefined {
@@ -116,15 +118,16 @@ export const openCaseDecider = decider<CaseEvent, Case>()({
   decide: {
     OpenCase(command: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
       const { statement, evidence = [] } = command;
-      const { matter, side: party, earlier, actor: by, now } = context;
+      const { matter, standing, earlier, actor: by, now } = context;
       if (!matter) return refuse(rejections.NoSuchSubject());
-      if (party === undefined) return refuse(rejections.MayNotOpenCase());
+      if (!standing) return refuse(rejections.MayNotOpenCase());
       const asked = [...new Set(command.named)];
       const fault =
         checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context) ?? checkCaseNames(asked, context);
       if (fault) return refuse(fault);
       const named = context.firstNames ?? asked;
-      const { about, subject, lot, material, parties } = matter;
+      const { about, subject, lot, material } = matter;
+      const { party, parties } = standing;
       const { arbiters: panel, ruling } = ruleForCases(context.rule);
       const terms = { about, subject, ...defined({ lot }), material, parties, panel, until: after(now, ruling) };
       const acted = about === 'handover' ? matter.acted : undefined;
@@ -145,8 +148,7 @@ export const openCaseDecider = decider<CaseEvent, Case>()({
   },
 });
 
-const hasPartIn = ({ named }: KnownCase, { side, isMember, acted, actor }: StatingContext): boolean =>
-  side !== undefined || (isMember && [...acted, ...named].includes(actor));
+const maySpeak = ({ side, isMember }: StatingContext): boolean => isMember || side !== undefined;
 
 export const caseStatementDecider = decider<CaseEvent, Case>()({
   ...caseFold,
@@ -155,7 +157,7 @@ export const caseStatementDecider = decider<CaseEvent, Case>()({
       decideIfOpen(state, context.now, (open) => {
         const { side: party, actor: by } = context;
         if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
-        if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
+        if (!maySpeak(context)) return refuse(rejections.NotInTheCase());
         if (open.statements.filter((one) => one.by === by).length >= MAX_STATEMENTS)
           return refuse(rejections.TooManyStatements());
         const fault = checkAttachments(evidence, context);
@@ -175,7 +177,7 @@ export const caseCorrectionDecider = decider<CaseEvent, Case>()({
     CorrectCaseStatement: ({ key, statement }: CorrectCaseStatement, state, context: StatingContext) =>
       decideIfOpen(state, context.now, (open) => {
         const { actor: by } = context;
-        if (!hasPartIn(open, context)) return refuse(rejections.NotInTheCase());
+        if (!maySpeak(context)) return refuse(rejections.NotInTheCase());
         const given = open.statements.find(({ entry }) => String(entry) === key);
         if (given?.by !== by) return refuse(rejections.NotYourStatement());
         if (Object.keys(open.opinions).length > 0) return refuse(disputeRejections.HeardAlready());

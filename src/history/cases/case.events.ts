@@ -57,15 +57,13 @@ export type CaseEvent =
         }
     >
   /**
-   * `party` is the side that the statement speaks for. It is omitted if the author was involved in what happened, but
-   * represents neither side.
+   * `party` is the side that the statement speaks for. It is omitted if the author speaks for neither side.
    */
   | Event<'CaseStatementAdded', OfCase & StatementFields & { readonly party?: PartyId }>
   /** The author replaced the text of the complaint or statement that they gave at the log position `entry`. */
   | Event<'CaseStatementCorrected', OfCase & Omit<StatementFields, 'evidence'> & { readonly entry: number }>
   /**
-   * Anybody can repeat the draw from `seed`, `candidates` and `reserves`. `judges` is empty if every office holder is
-   * disqualified.
+   * Anybody can repeat the draw from `seed`, `candidates` and `reserves`. `judges` is empty if everybody is involved.
    */
   | Event<
       'CaseJudgesDrawn',

@@ -3,7 +3,7 @@ import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, load
 import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { listPeopleWithConflictOfInterest } from './bench.ts';
+import { listBarred } from './bench.ts';
 import {
   AddCaseStatement,
   CorrectCaseStatement,
@@ -17,7 +17,8 @@ import {
 } from './case.commands.ts';
 import {
   loadDocketStream,
-  loadPeopleInvolved,
+  loadSpeaker,
+  loadStanding,
   loadStatementContext,
   loadSteppedAside,
   caseStreamForCommand,
@@ -32,7 +33,7 @@ import {
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, firstNamesFold } from './case.ts';
 import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
-import { loadCaseMatter } from './matter.ts';
+import { loadCaseMatter, toNamedSubject } from './matter.ts';
 
 @CommandHandler(OpenCase)
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
@@ -40,10 +41,12 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   async context(command, load, act) {
     const matter = loadCaseMatter(command, load);
     const ours = load(charter, CHARTER_STREAM);
+    const standing = matter && (await loadStanding(matter, load, act));
     return {
-      ...loadStatementContext(matter?.entitled ?? [], command.evidence ?? [], load, act),
-      ...(await loadCandidatesForNames(command.named, load, act.now)),
-      barred: matter ? [...matter.acted, ...listPeopleWithConflictOfInterest(matter.parties, load, act.now)] : [],
+      ...loadSpeaker(command.evidence ?? [], load, act),
+      ...(await loadCandidatesForNames(command.named ?? [], matter?.happenedAt ?? 0, load, act.now)),
+      standing,
+      barred: matter && standing ? listBarred(matter, standing.parties, load, act.now) : [],
       steppedAsideBefore:
         matter && command.named?.length ? await loadSteppedAside(matter.subject, load.positionAt(act.now), load) : [],
       holds: createRoleCheck(load),
@@ -58,19 +61,13 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
 @CommandHandler(AddCaseStatement)
 export class AddCaseStatementHandler extends DeciderHandler(caseStatementDecider, AddCaseStatement, {
   stream: caseStreamForCommand,
-  context: ({ evidence = [] }, load, act, state) => ({
-    ...loadStatementContext(state.status === 'absent' ? [] : state.parties, evidence, load, act),
-    acted: loadPeopleInvolved(state, load),
-  }),
+  context: ({ evidence = [] }, load, act, state) => loadStatementContext(state, evidence, load, act),
 }) {}
 
 @CommandHandler(CorrectCaseStatement)
 export class CorrectCaseStatementHandler extends DeciderHandler(caseCorrectionDecider, CorrectCaseStatement, {
   stream: caseStreamForCommand,
-  context: (_, load, act, state) => ({
-    ...loadStatementContext(state.status === 'absent' ? [] : state.parties, [], load, act),
-    acted: loadPeopleInvolved(state, load),
-  }),
+  context: (_, load, act, state) => loadStatementContext(state, [], load, act),
 }) {}
 
 @CommandHandler(GiveCaseOpinion)
@@ -98,11 +95,13 @@ const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
   stream: caseStreamForCommand,
   async context(_, load, { now }, state) {
     const holds = createRoleCheck(load);
-    if (state.status === 'absent') return { ...NO_CANDIDATES, holds, barred: [], steppedAsideBefore: [], seed: '' };
+    const matter = state.status === 'absent' ? undefined : loadCaseMatter(toNamedSubject(state), load);
+    if (state.status === 'absent' || !matter)
+      return { ...NO_CANDIDATES, holds, barred: [], steppedAsideBefore: [], seed: '' };
     return {
-      ...(await loadCandidatesAt(state.openedAt, load)),
+      ...(await loadCandidatesAt(state.openedAt, matter.happenedAt, load)),
       holds,
-      barred: [...loadPeopleInvolved(state, load), ...listPeopleWithConflictOfInterest(state.parties, load, now)],
+      barred: listBarred(matter, state.parties, load, now),
       steppedAsideBefore: await loadSteppedAside(state.subject, state.openedAt, load),
       seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
     };

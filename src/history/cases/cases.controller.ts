@@ -75,8 +75,9 @@ export class CasesController {
   @Describes(
     'Open a case about a handover, a lot or a refusal',
     'A case is a dispute about material, rather than about a vote. For the giver, receiver, owner, holder or ' +
-      'refused party. Keepers and stewards speak for the community. Judges are then drawn from the arbiters, or ' +
-      'from the stewards if no arbiter can judge. A ruling is final, and moves no material. A case that is opened ' +
+      'refused party. Keepers and stewards speak for the community. Any other member can dispute a handover of ' +
+      'the community’s material, and any member a load that they brought. Judges are drawn from the arbiters, or ' +
+      'from the stewards and other members if no arbiter can judge. A ruling is final, and moves no material. A case that is opened ' +
       'again before any ruling keeps the names in its first complaint.',
   )
   @Creates()
@@ -112,7 +113,7 @@ export class CasesController {
 
   @Post(':case/statements')
   @ForLinkedPersons()
-  @Describes('Give a statement in a case', 'For the parties, and for members who are named or acted in the matter.')
+  @Describes('Give a statement in a case', 'For the parties, and for any member who is not one of its judges.')
   @Rejects(...NOT_OPEN, 'NotInTheCase', 'JudgeTakesNoSide', 'TooManyStatements', ...BAD_EVIDENCE)
   state(@Command(AddCaseStatement) command: AddCaseStatement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -146,7 +147,7 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Step aside from a case, as one of its judges',
-    'Possible until you give an opinion. The next in the draw takes your place: an arbiter, else a steward, else a member.',
+    'Possible until you give an opinion. The next in the draw takes your place.',
   )
   @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'TooLateToStepAside', 'NobodyToStepIn')
   stepAside(@Command(StepAsideFromCase) command: StepAsideFromCase, @Acting() acting: Acting) {

@@ -6,7 +6,7 @@ import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
-import { CaseOutlooks } from './outlook.service.ts';
+import { CaseOutlooks } from './pages/outlook.service.ts';
 import { CasePages, correctionForm, stepAsideForm, withdrawalForm } from './pages/cases.controller.ts';
 import { finder } from './pages/finder.ts';
 import { caseTasks } from './pages/tasks.ts';

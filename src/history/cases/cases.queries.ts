@@ -37,9 +37,12 @@ export const listCases = (
     tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }),
   );
 
-/** The judges who stepped aside from any case about a handover, lot or refusal. */
-export const listSteppedAside = (tables: CaseTables, subject: string): string[] =>
-  [...tables.case.scan({ subject })].flatMap(({ steppedAside }) => steppedAside);
+/** Whoever stepped aside from any case about a handover, lot or refusal, or spoke in one. They are not drawn for it. */
+export const listLeftOutOfDraw = (tables: CaseTables, subject: string): string[] =>
+  [...tables.case.scan({ subject })].flatMap(({ key, steppedAside }) => [
+    ...steppedAside,
+    ...[...tables.statement.scan({ case: key })].map(({ by }) => by),
+  ]);
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
 export const listCaseStatements = (

@@ -42,7 +42,7 @@ const statementRow = rowOf(
     key: 'A unique key for this row.',
     case: 'The case’s id.',
     by: 'Id of its author.',
-    party: 'Id of the party that it speaks for; null for somebody who is only named, or acted in the matter.',
+    party: 'Id of the party that it speaks for; null for a member who speaks for neither side.',
     statement: { type: ['string', 'null'], description: 'The text; null if its author was erased.' },
     evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
     at: 'When it was given.',

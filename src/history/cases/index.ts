@@ -8,7 +8,7 @@ export * from './case.ts';
 export * from './cases.queries.ts';
 export * from './cases.view.ts';
 export { type NamedSubject } from './matter.ts';
-export { findPartySpokenFor, listSpeakersForParty } from './sides.ts';
+export { findPartySpokenFor, findStanding, listSpeakersForParty, stakesInHandover, type Stakes } from './sides.ts';
 
 export const casesRegistry: Registered = {
   events: [caseEvents],

@@ -29,7 +29,7 @@ interface DrawContext extends Candidates, Act {
    * same judges.
    */
   readonly seed: string;
-  /** The judges who stepped aside from earlier cases about the same subject. */
+  /** Whoever stepped aside from an earlier case about the same subject, or spoke in it. */
   readonly steppedAsideBefore: readonly string[];
 }
 
@@ -59,7 +59,7 @@ export const drawJudgesDecider = decider<CaseEvent, Case>()({
         const { bench, opinions, named } = open;
         if (!bench?.judges.includes(actor)) return refuse(rejections.NotAJudgeOfTheCase());
         if (actor in opinions) return refuse(panelRejections.TooLateToStepAside());
-        const next = findSuccessor(seed, drawTermsFor(open, context), [...named, ...bench.judges], holds);
+        const next = findSuccessor(seed, drawTermsFor(open, context), { named, judges: bench.judges }, holds);
         if (!next) return refuse(panelRejections.NobodyToStepIn());
         return accept({ type: 'CaseJudgeReplaced', data: { ...caseEventFields(open), before: actor, ...next } });
       }),

@@ -1,8 +1,9 @@
 // Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
-import { charter, CHARTER_STREAM, type LoadNow, type PartyId } from '#community';
-import { attemptStream, borrowerOf, lotFold, lotStream, type AnyLotEvent, type AttemptEvent } from '#custody';
-import { defined, type Fold } from '#kernel';
+import type { LoadNow } from '#community';
+import { attemptStream, borrowerOf, lotFold, lotStream, isLate, type AnyLotEvent, type AttemptEvent } from '#custody';
+import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { SubjectKind } from './case.events.ts';
+import { stakesInHandover, type Stakes } from './sides.ts';
 
 /** Identifies a subject by one of: `lot` alone, `lot` with `transfer`, or `refusal` alone. */
 export interface NamedSubject {
@@ -11,24 +12,17 @@ export interface NamedSubject {
   readonly refusal?: string | undefined;
 }
 
-export interface Matter {
+export interface Matter extends Stakes {
   readonly about: SubjectKind;
   readonly subject: string;
   readonly lot?: string;
   readonly material: string;
-  /** The parties that may open a case. */
-  readonly entitled: readonly PartyId[];
-  /**
-   * The parties to the case: those in `entitled`, plus the community if there would otherwise be nobody to answer the
-   * complaint.
-   */
-  readonly parties: readonly PartyId[];
   readonly acted: readonly string[];
-  /** The log position of the lot's latest event. Set only for a case about a lot. */
-  readonly changedAt?: number;
+  /** The log position of the refusal, of the handover's acceptance or else its offer, or of the lot's latest event. */
+  readonly happenedAt: number;
+  /** When a handover really took place, if it was recorded late. */
+  readonly occurredAt?: Instant | undefined;
 }
-
-type Facts = Omit<Matter, 'parties'>;
 
 const appendUnique = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
 
@@ -41,38 +35,57 @@ function transferIdOf({ data }: AnyLotEvent): string | undefined {
   return 'reweighed' in data ? data.reweighed?.transfer : undefined;
 }
 
-const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, Facts>>> = {
+const momentOf = ({
+  position,
+  time,
+  data: { occurredAt },
+}: Recorded<Extract<AnyLotEvent, { type: 'CustodyOffered' | 'OfferAccepted' }>>) => ({
+  happenedAt: position,
+  occurredAt: occurredAt !== undefined && isLate(occurredAt, instantOf(time)) ? occurredAt : undefined,
+});
+
+const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, Matter>>> = {
   name: 'handover-matters',
   initial: {},
   evolve(known, event) {
     if (event.type === 'CustodyOffered') {
-      const { transfer: subject, lot, material, from, owner, to } = event.data;
-      const entitled = [...new Set([from, owner, to])];
-      return { ...known, [subject]: { about: 'handover', subject, lot, material, entitled, acted: [event.actor] } };
+      const { transfer: subject, lot, material } = event.data;
+      const terms = { subject, lot, material, ...stakesInHandover(event.data), ...momentOf(event) };
+      return { ...known, [subject]: { about: 'handover', ...terms, acted: [event.actor] } };
     }
     const one = known[transferIdOf(event) ?? ''];
-    return one ? { ...known, [one.subject]: { ...one, acted: appendUnique(one.acted, event.actor) } } : known;
+    if (!one) return known;
+    const moment = event.type === 'OfferAccepted' && momentOf(event);
+    return { ...known, [one.subject]: { ...one, ...moment, acted: appendUnique(one.acted, event.actor) } };
   },
 };
 
-const lotActorsFold: Fold<AnyLotEvent, Pick<Matter, 'acted' | 'changedAt'>> = {
+const lotActorsFold: Fold<AnyLotEvent, Pick<Matter, 'acted' | 'happenedAt'>> = {
   name: 'acts-on-lot',
-  initial: { acted: [] },
-  evolve: ({ acted }, { actor, position }) => ({ acted: appendUnique(acted, actor), changedAt: position }),
+  initial: { acted: [], happenedAt: 0 },
+  evolve: ({ acted }, { actor, position }) => ({ acted: appendUnique(acted, actor), happenedAt: position }),
 };
 
-const refusalFold: Fold<AttemptEvent, Facts | null> = {
+const refusalFold: Fold<AttemptEvent, Matter | null> = {
   name: 'refusal-matter',
   initial: null,
-  evolve(known, { type, data }) {
+  evolve(known, { type, data, position: happenedAt }) {
     if (type !== 'SiphonAttempted' && type !== 'OfferDenied') return known;
     const { attempt: subject, lot, material, actor } = data;
     const refused = type === 'OfferDenied' ? data.from : data.party;
-    return { about: 'refusal', subject, ...defined({ lot }), material, entitled: [refused], acted: [actor] };
+    return {
+      about: 'refusal',
+      subject,
+      ...defined({ lot }),
+      material,
+      entitled: [refused],
+      acted: [actor],
+      happenedAt,
+    };
   },
 };
 
-function loadSubjectFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts | undefined {
+export function loadCaseMatter({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Matter | undefined {
   if (refusal !== undefined && (lot ?? transfer) !== undefined) return undefined;
   if (refusal !== undefined) return load(refusalFold, attemptStream(refusal)) ?? undefined;
   if (lot === undefined) return undefined;
@@ -86,14 +99,6 @@ function loadSubjectFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNo
   const { material, owner, custodian, loan } = held;
   const entitled = [...new Set([owner, custodian, ...(loan ? [loan.lender, borrowerOf(held)] : [])])];
   return { about: 'lot', subject: lot, lot, material, entitled, ...load(lotActorsFold, lotStream(lot)) };
-}
-
-export function loadCaseMatter(named: NamedSubject, load: LoadNow): Matter | undefined {
-  const facts = loadSubjectFacts(named, load);
-  const ours = load(charter, CHARTER_STREAM);
-  if (!facts || ours.status === 'absent') return undefined;
-  const { entitled } = facts;
-  return { ...facts, parties: entitled.length > 1 ? entitled : appendUnique(entitled, ours.community) };
 }
 
 /** Converts a case's subject to the ids that `loadCaseMatter` takes. */

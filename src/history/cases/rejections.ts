@@ -11,8 +11,8 @@ export const caseRejections = defineRejections({
   ],
   MayNotOpenCase: [
     403,
-    'only the giver, receiver, owner, holder or refused party can open a dispute',
-    'Keepers and stewards can open one for the community. Raise your concern with one of them.',
+    'only the giver, receiver, owner, holder or refused party can dispute this',
+    'Any member can dispute a handover of the community’s material, or a load that they brought. For anything else, ask a keeper or steward.',
   ],
   CaseOpenAlready: [409, 'a dispute about this is already open', 'Add your statement to that dispute.'],
   CaseRuledAlready: [
@@ -27,11 +27,7 @@ export const caseRejections = defineRejections({
   ],
   NoSuchCase: [404, 'this dispute could not be found', 'Check the link, or look for it in the list of disputes.'],
   CaseClosed: [409, 'this dispute is closed, or its deadline has passed', 'Its page shows the outcome.'],
-  NotInTheCase: [
-    403,
-    'only the parties, the people named and those who took part can give a statement',
-    'Tell one of them what you know.',
-  ],
+  NotInTheCase: [403, 'only members and the parties can give a statement', 'Tell one of them what you know.'],
   JudgeTakesNoSide: [403, 'you are judging this dispute, so you cannot give a statement', 'Give your opinion instead.'],
   TooManyStatements: [
     409,

@@ -1,5 +1,5 @@
-// Who speaks for a party in a case. Members speak for themselves, and representatives for their party. Keepers and
-// stewards speak for the community and its facilities.
+// Who may open a case, and who speaks for a party in it. Members speak for themselves, and representatives for their
+// party. Keepers and stewards speak for the community and its facilities.
 import {
   charter,
   CHARTER_STREAM,
@@ -12,6 +12,7 @@ import {
   type LoadNow,
   type PartyId,
 } from '#community';
+import type { TransferEnds } from '#custody';
 import type { Instant, Viewer } from '#kernel';
 
 const OFFICERS = ['keeper', 'steward'] as const;
@@ -36,6 +37,50 @@ export function findPartySpokenFor(viewer: Viewer, parties: readonly PartyId[], 
   const isOfficer = OFFICERS.some((role) => viewer.roles.includes(role));
   return own.find((one) => !isOurs(one)) ?? own[0] ?? (isOfficer ? parties.find(isOurs) : undefined);
 }
+
+/** Who has an interest in a handover, a lot or a refusal. */
+export interface Stakes {
+  /** The giver, receiver, owner, holder or refused party. */
+  readonly entitled: readonly PartyId[];
+  /** For a handover, the lot's owners before and after it. */
+  readonly owners?: readonly PartyId[];
+  /** For a load, the member who brought it. */
+  readonly bringer?: string | null | undefined;
+}
+
+/** The party that brings a complaint, and all parties to the case. */
+export interface Standing {
+  readonly party: PartyId;
+  readonly parties: readonly PartyId[];
+  readonly isOwnLoad?: true;
+}
+
+/** Returns undefined if the viewer may not open a case. The community answers if nobody else would. */
+export function findStanding(
+  viewer: Viewer,
+  { entitled, owners = [], bringer }: Stakes,
+  community: PartyId,
+  isOurs: IsOurs,
+): Standing | undefined {
+  const side = findPartySpokenFor(viewer, entitled, isOurs);
+  const member = viewer.member ? viewer.person : undefined;
+  const hasOpponent = side !== undefined && !entitled.every(isOurs);
+  if (member !== undefined && member === bringer && !hasOpponent)
+    return { party: member, parties: [member, community], isOwnLoad: true };
+  if (side !== undefined)
+    return { party: side, parties: entitled.length > 1 ? entitled : [...new Set([...entitled, community])] };
+  return member !== undefined && owners.some(isOurs) ? { party: member, parties: [...entitled, member] } : undefined;
+}
+
+export const stakesInHandover = ({
+  from,
+  owner,
+  to,
+  passes,
+}: Pick<TransferEnds, 'from' | 'owner' | 'to' | 'passes'>): Stakes => ({
+  entitled: [...new Set([from, owner, to])],
+  owners: passes === 'custody' ? [owner] : [owner, to],
+});
 
 /** Everybody who speaks for a party. Empty for an outside party that has no representative with an account. */
 export function listSpeakersForParty(id: PartyId, people: CommunityTables, now: Instant): string[] {

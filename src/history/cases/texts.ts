@@ -6,15 +6,18 @@ export const cases = {
   subjects: {
     handover: message<{ goods: string; receiver: string }>('Handover of {goods} to {receiver}'),
     lot: message<{ number: string; material: string }>('Lot {number} ({material})'),
+    load: message<{ goods: string; number: string }>('Load of {goods} (lot {number})'),
     refusal: message<{ goods: string }>('Refusal of {goods}'),
   },
   see: { handover: 'See the handover', lot: 'See the lot', refusal: 'See the refusal' },
+  rulesThen: message<{ material: string }>('See the rules for {material} at that moment'),
   seeCase: 'See the dispute',
   openOnLot: 'A dispute about this lot is waiting for a ruling.',
   dispute: {
     handover: 'Dispute this handover',
     latest: 'Dispute the latest handover',
     lot: 'Open a dispute about this lot',
+    load: 'Dispute this load',
     refusal: 'Dispute this refusal',
   },
   invite: {
@@ -33,7 +36,7 @@ export const cases = {
         '{count, plural, =1 {An arbiter} other {{count} arbiters}} will be drawn at random to rule by {day}. Nobody who was involved can be drawn.',
       ),
       steward: message<{ count: number; day: string }>(
-        'No arbiter is available, so {count, plural, =1 {a steward} other {{count} stewards}} will be drawn at random to rule by {day}. Nobody who was involved can be drawn.',
+        'No arbiter is available, so {count, plural, =1 {one judge} other {{count} judges}} will be drawn at random to rule by {day}. Nobody who was involved can be drawn. Stewards come before other members, unless a steward is involved.',
       ),
     },
     keptNames: message<{ names: string }>('This dispute was open before, so it still names {names}, and nobody else.'),
@@ -45,9 +48,12 @@ export const cases = {
   },
   statement: {
     speaksFor: message<{ name: string; party: string }>('{name}, for {party}'),
+    youSpeakFor: message<{ party: string }>('You speak for {party}.'),
+    add: 'Add a statement',
     more: 'Add to your statement',
     label: 'Your statement',
-    hint: 'All members and the other side can read it.',
+    hint: 'All members can read it.',
+    alsoReadBy: message<{ parties: string }>('All members can read it, and so can {parties}.'),
     file: 'A photo or document, such as a weighbridge ticket (optional)',
     submit: 'Send my statement',
   },

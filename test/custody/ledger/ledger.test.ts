@@ -79,6 +79,25 @@ describe('the trace', () => {
     expect(endsOf((await traceOf(history, 'lot')).up)).toEqual(['found lot 2', 'intake lot 10']);
   });
 
+  test('counts stolen material that came back as held, with its origin', async () => {
+    const history = halved();
+    history.change('part', 'taken', -50);
+    const corrects = history.change('part', 'taken', 20);
+    expect(endsOf((await traceOf(history, 'heap')).down)).toEqual(['held heap 50', 'held part 20', 'taken part 30']);
+    expect(endsOf((await traceOf(history, 'part')).up)).toEqual(['intake heap 30', 'intake load 20']);
+    history.change('part', 'taken', 30, { corrects });
+    history.merge('part', 'heap');
+    expect(endsOf((await traceOf(history, 'load')).down)).toEqual(['held heap 40']);
+  });
+
+  test('sets a recovery against several thefts', async () => {
+    const history = new History();
+    history.load('lot', 100);
+    for (const change of [-100, 40, -40, 70]) history.change('lot', 'taken', change);
+    const { up, down } = await traceOf(history, 'lot');
+    expect([endsOf(up), endsOf(down)]).toEqual([['intake lot 100'], ['held lot 70', 'taken lot 30']]);
+  });
+
   test('shows an outsider only the period in which the lot was theirs', async () => {
     const history = halved();
     history.give('part', 'buyer');

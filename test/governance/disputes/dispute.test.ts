@@ -93,6 +93,7 @@ const context = (more: object = {}) => ({
   members: () => [],
   holds: () => true,
   hands: [],
+  firstRound: [],
   secret: '',
   recount: undefined,
   ...more,
@@ -396,6 +397,15 @@ describe('the panel that judges a dispute', () => {
       candidates: ['a', 'b', 'c'],
       office: 'steward',
     });
+  });
+
+  test('has no stand-in who has a complaint of their own about the vote', () => {
+    const town = context({ members: () => ['m', 'n'] });
+    const { state } = given(rulingDecider, opened('m', OTHER, 'annul'), opened(), town).when('DrawArbiters', {
+      proposal: P,
+      dispute: D,
+    });
+    expect(state[1]?.lot?.candidates).toEqual(['n']);
   });
 
   test('has an odd size, even when there are too few arbiters', () => {

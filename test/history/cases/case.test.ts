@@ -36,10 +36,10 @@ const opinion = (judge: string, finding: Finding): CaseEvent => ({
 });
 
 describe('opening a case', () => {
-  const matter = { ...facts, subject: 'sale', entitled: of.parties, parties: of.parties, acted: ['kim'] };
+  const matter = { ...facts, subject: 'sale', entitled: of.parties, happenedAt: 60, acted: ['kim'] };
   const buyer = {
     matter,
-    side: 'buyer',
+    standing: { party: 'buyer', parties: of.parties },
     isMember: false,
     filers: [],
     earlier: null,
@@ -56,13 +56,13 @@ describe('opening a case', () => {
 
   test('requires a subject, a party to it, and no other open case', () => {
     opens({ matter: undefined }).thenRefused('NoSuchSubject');
-    opens({ side: undefined }).thenRefused('MayNotOpenCase');
+    opens({ standing: undefined }).thenRefused('MayNotOpenCase');
     opens({ earlier: { case: 'other' } }).thenRefused('CaseOpenAlready', { case: 'other' });
   });
 
   test('cannot be used to appeal, but later events on the lot can start a new case', () => {
     const earlier = { case: 'other', ruledAt: 50 };
-    const lotChanged = (changedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot', changedAt } });
+    const lotChanged = (happenedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot', happenedAt } });
     opens({ earlier }).thenRefused('CaseRuledAlready', { case: 'other' });
     lotChanged(49).thenRefused('CaseRuledAlready');
     expect(lotChanged(51).decision.accepted).toBe(true);
@@ -77,16 +77,16 @@ describe('opening a case', () => {
 
 describe('a statement', () => {
   const states = (actor: string, side: string | undefined, ...past: CaseEvent[]) =>
-    given(caseStatementDecider, opened, past, { side, isMember: true, filers: [], acted: ['kim'] }).when(
+    given(caseStatementDecider, opened, past, { side, isMember: actor !== 'stranger', filers: [] }).when(
       'AddCaseStatement',
       { ...on, ...complaint },
       { actor },
     );
   const byKim: CaseEvent = { type: 'CaseStatementAdded', data: { ...of, ...complaint, by: 'kim' } };
 
-  test('comes from a party or from somebody who acted, but never from a judge', () => {
+  test('comes from a party or from any member, but never from a judge', () => {
     states('kim', undefined).then(byKim);
-    states('mara', undefined).thenRefused('NotInTheCase');
+    states('stranger', undefined).thenRefused('NotInTheCase');
     states('oren', 'us', drawn(['oren'])).thenRefused('JudgeTakesNoSide');
   });
 
@@ -107,7 +107,6 @@ describe('correcting a statement', () => {
       side: 'buyer',
       isMember: false,
       filers: [],
-      acted: [],
       ...context,
     }).when('CorrectCaseStatement', { ...on, key, statement: 'Too wet' }, { actor, now });
 

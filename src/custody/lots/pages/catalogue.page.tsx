@@ -1,7 +1,7 @@
-// The catalogue, and a material's page with the protocols that cover it.
+// The catalogue, and a material's page with the protocols and barriers that cover it.
 import { clearanceOf } from '#chronicle/dashboards';
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
-import { protocolsCovering, type GovernanceTables } from '#governance';
+import { protocolsCovering, type GovernanceTables, type StandingBarrier } from '#governance';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -82,9 +82,13 @@ export function CataloguePage({ rows, next, ...props }: CatalogueData & Page<Mat
   );
 }
 
-type MaterialData = CatalogueData & { readonly row: MaterialRow; readonly factors: readonly Factor[] };
+type MaterialData = CatalogueData & {
+  readonly row: MaterialRow;
+  readonly factors: readonly Factor[];
+  readonly barriers: readonly StandingBarrier[];
+};
 
-export function MaterialPage({ row, factors, ...props }: MaterialData) {
+export function MaterialPage({ row, factors, barriers, ...props }: MaterialData) {
   const { visit, tables } = props;
   const { key, name, wasteCode, productClass } = row;
   const { catalogue, rules, stock } = visit.words.materials;
@@ -94,7 +98,7 @@ export function MaterialPage({ row, factors, ...props }: MaterialData) {
     // Outsiders see only their own lots, which says nothing about the community's stock.
     inStock ?? (visit.viewer.member && catalogue.none),
     wasteCode === null ? productClass !== UNCLASSIFIED && productClass : catalogue.waste({ code: wasteCode }),
-    bindings.length === 0 && catalogue.free,
+    bindings.length + barriers.length === 0 && catalogue.free,
   ];
   // Only stewards rename a material that a protocol names.
   const isNamed = bindings.some(({ clauses }) => clauses.some(({ materials }) => typeof materials !== 'string'));
@@ -133,9 +137,15 @@ export function MaterialPage({ row, factors, ...props }: MaterialData) {
       {factors.map((factor) => (
         <p class="soft">{describeFactor(visit, factor)}</p>
       ))}
-      {bindings.length > 0 && (
+      {bindings.length + barriers.length > 0 && (
         <Section class="lead" title={rules.title}>
           <List>
+            {barriers.map(({ barrier, title, until }) => (
+              <ListItem
+                href={visit.to(`/barriers/${barrier}`)}
+                title={rules.barrier({ title, until: visit.say.end.dayAndTime(until) })}
+              />
+            ))}
             {bindings.map(({ protocol, title, clauses }) => (
               <ListItem
                 href={visit.to(`/protocols/${protocol}`)}

@@ -1,7 +1,7 @@
 // Routes for the stock and the catalogue.
 import { Controller } from '@nestjs/common';
 import { findEmptyLotByNumber, materialCustodyView, sumBalances, type CustodyTables } from '#custody';
-import { protocolStatusView } from '#governance';
+import { barriersCovering, mandatesView, protocolStatusView } from '#governance';
 import { runInSteps, notFound, SeeOther, Views, type Html } from '#http';
 import { sortByName } from '#web/kit/order.ts';
 import { paginate } from '#web/kit/pager.tsx';
@@ -65,7 +65,8 @@ export class StockPages {
     const code = visit.params['material'] ?? '';
     const row = tables.material.get(code) ?? notFound('material', code);
     const factors = await loadFactorsOf(visit, code);
-    const page = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors });
+    const barriers = barriersCovering(await visit.read(mandatesView), code, visit.now);
+    const page = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors, barriers });
     const main = await withLaterEntries(visit, this.views, { material: code }, page);
     return this.pages.show(visit, { title: row.name, main });
   }

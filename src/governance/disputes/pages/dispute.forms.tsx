@@ -15,7 +15,7 @@ import { disputesView, findDispute, type DisputeRow } from '../dispute.view.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { Claim } from './dispute.page.tsx';
-import { disputesAbout, disputePathOf } from './dispute.ts';
+import { disputesAbout, disputePathOf, previewPanel } from './dispute.ts';
 import { listPeopleToName, namingKind } from './naming.tsx';
 import { WhoWouldRule } from './on-proposal.page.tsx';
 
@@ -38,7 +38,7 @@ async function loadDisputedVote(visit: Visit) {
       {joined ? (
         <p>{words.joining({ name: visit.name(joined.by) })}</p>
       ) : (
-        <WhoWouldRule visit={visit} tables={tables} vote={row} />
+        <WhoWouldRule visit={visit} panel={await previewPanel(visit, tables, row)} />
       )}
       {row.certificate?.hands && <p>{visit.words.decisions.count.tellersWord}</p>}
       {least !== undefined && <p>{words.margin({ count: least, formatted: visit.say.number(least) })}</p>}

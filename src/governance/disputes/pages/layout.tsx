@@ -164,9 +164,10 @@ interface JudgesProps {
 export function JudgesSection({ visit, isOpen, office, judges, opinions, steppedAside }: JudgesProps) {
   const { judges: words } = visit.words.disputes;
   if (office === undefined ? !isOpen : judges.length === 0) return null;
+  const drawn = office === 'arbiter' ? words.drawn.arbiter : words.drawn.member;
   return (
     <Section title={words.title}>
-      <p class="soft">{office === undefined ? words.drawing : words.drawn[office]({ count: judges.length })}</p>
+      <p class="soft">{office === undefined ? words.drawing : drawn({ count: judges.length })}</p>
       {judges.map((id, seat) => {
         const judge = visit.nameOf(id) ?? words.unnamed({ number: seat + 1 });
         const opinion = opinions.find((one) => one.judge === id);

@@ -3,12 +3,13 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { disputesView, type DisputeTables } from '../dispute.view.ts';
+import { disputesView } from '../dispute.view.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import {
-  findEligibleArbiters,
   listVisibleDisputes,
   mayDisputeVote,
+  previewPanel,
+  type PanelPreview,
   summariseVoteDispute,
   whyCannotDispute,
 } from './dispute.ts';
@@ -16,15 +17,13 @@ import { DisputeListItem } from './layout.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly tables: DisputeTables;
-  readonly vote: ProposalRow;
+  readonly panel: PanelPreview;
 }
 
 /** Each person can dispute a vote only once, so tell them beforehand who would hear the dispute. */
-export function WhoWouldRule({ visit, tables, vote }: Props) {
+export function WhoWouldRule({ visit, panel }: Props) {
   const { bench: words } = visit.words.disputes;
-  const bench = findEligibleArbiters(visit, tables, vote);
-  if (!bench)
+  if (panel.seats === 0)
     return (
       <>
         <p>
@@ -37,19 +36,18 @@ export function WhoWouldRule({ visit, tables, vote }: Props) {
         )}
       </>
     );
-  // Members stand in only once every officer has stepped aside, and there are too many of them to list.
-  if (bench.office === 'member') return null;
-  const names = bench.candidates.flatMap((person) => visit.nameOf(person) ?? []);
+  if (panel.arbiters.length === 0) return <p>{words.steward}</p>;
+  const names = panel.arbiters.flatMap((person) => visit.nameOf(person) ?? []);
   return (
     <p>
-      {words[bench.office]} {names.length > 0 && words.among({ names: visit.say.list(names) })}
+      {words.arbiter} {names.length > 0 && words.among({ names: visit.say.list(names) })}
     </p>
   );
 }
 
 /** Who would judge is said on the form, unless nobody could. */
-function OpenDisputeOffer({ visit, tables, vote }: Props) {
-  if (!findEligibleArbiters(visit, tables, vote)) return <WhoWouldRule visit={visit} tables={tables} vote={vote} />;
+function OpenDisputeOffer({ visit, panel, vote }: Props & { readonly vote: ProposalRow }) {
+  if (panel.seats === 0) return <WhoWouldRule visit={visit} panel={panel} />;
   return (
     <div class="acts">
       <ButtonLink variant="secondary" href={`/proposals/${vote.key}/dispute`}>
@@ -83,7 +81,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
           })}
         </List>
       )}
-      {isOffered && <OpenDisputeOffer visit={visit} tables={tables} vote={vote} />}
+      {isOffered && <OpenDisputeOffer visit={visit} panel={await previewPanel(visit, tables, vote)} vote={vote} />}
     </Section>
   );
 }

@@ -106,8 +106,21 @@ function tellComplaint(telling: Telling, dispute: Dispute): Drafts {
   ];
 }
 
-function tellAnswers(telling: Telling, { answers, silent }: Hearing, isOpen: boolean): Drafts {
+const isWitness = ({ named }: Hearing, { by, party }: StatementFound): boolean =>
+  party === undefined && !named.includes(by);
+
+function tellWitnesses(telling: Telling, hearing: Hearing): Drafts {
   const { words, say, names } = telling;
+  const { stated } = words.caseFiles.account;
+  return hearing.answers
+    .filter((one) => isWitness(hearing, one))
+    .flatMap((one) => quoteStatement(telling, stated({ who: names.person(one.by), day: say.full(one.time) }), one));
+}
+
+function tellAnswers(telling: Telling, hearing: Hearing, isOpen: boolean): Drafts {
+  const { words, say, names } = telling;
+  const { silent } = hearing;
+  const answers = hearing.answers.filter((one) => !isWitness(hearing, one));
   const { account } = words.caseFiles;
   if (answers.length + silent.length === 0) return [account.nobodyAsked];
   return [
@@ -183,6 +196,7 @@ export function tellAccount(telling: Telling, record: readonly string[]): Chapte
     return [
       [numbered(index, headings.complaint), tellComplaint(telling, dispute)],
       [numbered(index, headings.answer), hearing ? tellAnswers(telling, hearing, status === 'open') : []],
+      [numbered(index, headings.others), hearing ? tellWitnesses(telling, hearing) : []],
       [headings.record, index === 0 && !isRecordFirst ? record : []],
       [numbered(index, headings.handover), [handover && tellHandover(handover)]],
       [numbered(index, headings.opinions), hearing ? tellOpinions(telling, hearing, status === 'open') : []],

@@ -18,6 +18,7 @@ import { isPositive, subtract, type Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
 import { wordsIn } from '#site/words.ts';
 import { tellAccount, type Chapter, type Telling } from './account.ts';
+import { tellElection } from './election.ts';
 import { tellMeeting } from './meeting.ts';
 import { capitalise, CaseFileNames } from './names.ts';
 import { valueAt } from '#custody';
@@ -119,7 +120,7 @@ class CaseFileReportBuilder {
     return { checked: [checked.minutes], notShown: [notShown.minutes, notShown.oneHistory, personal] };
   }
 
-  private describeVote({ time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
+  private describeVote({ position, time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
     const { words, say } = this;
     const formatCount = (count: number): string => say.number(count);
     const counts =
@@ -135,25 +136,25 @@ class CaseFileReportBuilder {
               no: formatCount(certificate.no),
               abstain: formatCount(certificate.abstain),
             });
-    const winner = 'election' in certificate ? (elected ?? certificate.election.elected) : undefined;
-    // Generated titles name nobody, so only their codes tell several winners apart.
-    const seated = 'election' in certificate ? certificate.election.winners : undefined;
+    const election = 'election' in certificate ? certificate.election : undefined;
+    // Files from earlier versions have only the winner's title, and the others' codes.
+    const names = this.summary.wording?.options?.[position] ?? {
+      ...(elected && { [election?.elected ?? '']: this.all.people.said({ text: elected }) }),
+    };
+    const { result = [], votes = [] } = election ? tellElection({ words: this.all, say }, election, names) : {};
     const sentences = [
       words.outcome[certificate.override ? 'override' : 'vote']({
         day: say.full(time),
         counts,
         roll: formatCount(certificate.roll),
       }),
-      winner === undefined
-        ? this.all.decisions.outcome[certificate.outcome]
-        : seated
-          ? this.all.decisions.elections.elected({ names: say.list(seated) })
-          : words.outcome.elected({ option: winner }),
+      ...(election?.elected === undefined ? [this.all.decisions.outcome[certificate.outcome]] : []),
+      ...result.map(capitalise),
       ...(isAnnulled ? [words.outcome.annulled] : []),
     ];
     const hasBallots = checked !== 'certificate';
     return {
-      outcome: [sentences.join(' '), !agrees && words.outcome.differs],
+      outcome: [sentences.join(' '), ...votes, !agrees && words.outcome.differs],
       checked: [agrees && hasBallots && words.checked[checked]({ day: say.full(time) })],
       word: [
         checked !== 'ballots' && words.word[checked]({ day: say.full(time) }),

@@ -13,6 +13,7 @@ import {
 import { describeLoanHandover, returnDayOf } from '#custody/loans/pages/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
+import { protocolStatusView, sharedTermOf } from '#governance';
 import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
 import { quantityOf, type Quantity } from '#kernel';
 import { RecordNames } from '../../record/pages/record-names.ts';
@@ -123,7 +124,28 @@ async function describeGrounds(visit: Visit, attempt: string): Promise<string[]>
   );
 }
 
-export async function collectSentences(visit: Visit, selection: Selection): Promise<Omit<Wording, 'labels'>> {
+/** A candidate is called what the file calls that person, because generated titles name nobody. */
+async function nameOptions(visit: Visit, { findings: { votes = [] } }: Selection, proposal: string) {
+  const names: Record<string, Record<string, string>> = {};
+  for (const { position, certificate } of votes) {
+    const measure = (await visit.atPosition(position).read(protocolStatusView)).proposal.get(proposal)?.measure;
+    if (!('election' in certificate) || measure?.kind !== 'choose-one') continue;
+    const isForOneRole = sharedTermOf(measure) !== undefined;
+    const nameOption = ({ title, measure: option }: (typeof measure.options)[number]): string => {
+      const quoted = visit.words.people.said({ text: title });
+      if (!('person' in option)) return quoted;
+      return isForOneRole ? visit.name(option.person) : `${quoted} (${visit.name(option.person)})`;
+    };
+    names[position] = Object.fromEntries(measure.options.map((one) => [one.option, nameOption(one)]));
+  }
+  return names;
+}
+
+export async function collectSentences(
+  visit: Visit,
+  { id }: Subject,
+  selection: Selection,
+): Promise<Omit<Wording, 'labels'>> {
   const things = await RecordNames.of(visit);
   const { lot, refusal, meeting } = selection.findings;
   const matters: Record<string, string> = {};
@@ -134,6 +156,7 @@ export async function collectSentences(visit: Visit, selection: Selection): Prom
     loans: await describeLoans(visit, things, selection, lot?.lot),
     sales: await describeSales(visit, things, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
+    ...(selection.findings.votes && { options: await nameOptions(visit, selection, id) }),
     ...(meeting && { votes: await describeTermsOfVotes(visit, meeting) }),
   };
 }

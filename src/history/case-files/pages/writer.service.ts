@@ -82,7 +82,10 @@ export class CaseFileWriter {
     const called = new CaseFileNames(findings, { names, ...defined({ disclosed }) }, labels, words.caseFiles.people);
     const visit = withNamesOfFile(reader, called);
     const title = await buildCaseFileTitle(visit, subject, selection);
-    const wording = { labels: keepLabelsInFindings(labels, findings), ...(await collectSentences(visit, selection)) };
+    const wording = {
+      labels: keepLabelsInFindings(labels, findings),
+      ...(await collectSentences(visit, subject, selection)),
+    };
     const proposal = await describeProposal(visit, subject);
     const tell = await createEventDescriber(visit);
     // An outside party is not told who its judges are, which "judge 2 founded the community" would give away.

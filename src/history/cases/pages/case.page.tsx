@@ -1,5 +1,7 @@
 // The page of a dispute about a handover, a lot or a refusal: each side's statements, the judges and the history.
-import { listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { isOurPartyInView } from '#community';
+import { findPartySpokenFor, listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { answerDeadline } from '#governance';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from '#governance/disputes/pages/layout.tsx';
 import { msOf } from '#kernel';
@@ -23,8 +25,9 @@ interface Props {
   readonly statements: readonly StatementRow[];
   readonly history: HistoryLines;
   readonly remedy: Remedy | undefined;
-  /** The judges who stepped aside from this case, or from another about the same subject. */
-  readonly steppedAside: readonly string[];
+  /** Whoever spoke in or stepped aside from this case, or another about the same subject. */
+  readonly leftOut: readonly string[];
+  readonly rulesPath: string | undefined;
   readonly mayJudge: boolean;
   readonly maySpeak: boolean;
 }
@@ -32,13 +35,19 @@ interface Props {
 const partiesWithoutStatement = ({ parties, named, heard }: CaseRow): readonly string[] =>
   [...new Set([...parties, ...named])].filter((party) => !heard.includes(party));
 const hasSpoken = ({ visit, statements }: Props): boolean => statements.some(({ by }) => by === visit.viewer.person);
+const ownSideOf = ({ visit, row }: Props) =>
+  findPartySpokenFor(visit.viewer, row.parties, isOurPartyInView(visit.people));
+/** Any other member may give a statement, but is not asked for one. */
+const isAsked = (props: Props): boolean =>
+  ownSideOf(props) !== undefined || [...props.row.named, ...props.row.acted].includes(props.visit.viewer.person ?? '');
 const ownOpinionOf = ({ visit, row }: Props) => row.opinions.find(({ judge }) => judge === visit.viewer.person);
 
 function MainButton(props: Props) {
   const { visit, remedy, mayJudge, maySpeak } = props;
   const { disputes: words } = visit.words;
   if (mayJudge) return <ButtonLink href="#opinion">{words.opinion.go}</ButtonLink>;
-  if (maySpeak && !hasSpoken(props)) return <ButtonLink href="#your-side">{words.answer.title}</ButtonLink>;
+  if (maySpeak && isAsked(props) && !hasSpoken(props))
+    return <ButtonLink href="#your-side">{words.answer.title}</ButtonLink>;
   const main = remedy?.links.find(({ isMain }) => isMain);
   return main && <ButtonLink href={visit.to(main.href)}>{main.text}</ButtonLink>;
 }
@@ -92,6 +101,7 @@ function RulingSummary(props: Props) {
     <>
       <p class="big">{visit.words.cases.outcome[row.state]({ day: visit.say.day(row.closedAt ?? row.until) })}</p>
       {remedy && <p>{remedy.text}</p>}
+      {remedy?.caution && <p>{remedy.caution}</p>}
       {remedy?.links
         .filter((link) => link !== main)
         .map(({ href, text }) => (
@@ -145,10 +155,15 @@ function StatementForm(props: Props) {
   const { visit, row, maySpeak } = props;
   const { cases, disputes } = visit.words;
   if (!maySpeak && !visit.refused?.typed.has('statement')) return null;
+  const side = ownSideOf(props);
+  const title = isAsked(props) ? disputes.answer.title : cases.statement.add;
   return (
-    <Section id="your-side" title={hasSpoken(props) ? cases.statement.more : disputes.answer.title}>
+    <Section id="your-side" title={hasSpoken(props) ? cases.statement.more : title}>
       <PostForm action={`/cases/${row.key}/statements`}>
-        <StatementFields visit={visit} label={cases.statement.label} />
+        {side !== undefined && side !== visit.viewer.person && (
+          <p class="soft">{cases.statement.youSpeakFor({ party: visit.name(side) })}</p>
+        )}
+        <StatementFields visit={visit} label={cases.statement.label} parties={row.parties} />
         <div class="acts">
           <button class="btn">{cases.statement.submit}</button>
         </div>
@@ -180,7 +195,9 @@ export function CasePage(props: Props) {
   const dispute = summariseCase(visit, tables, row);
   const loan = describeDisputedLoan(visit, tables, row);
   const unheard = partiesWithoutStatement(row).map((party) => visit.name(party));
-  const mayHaveStandIns = row.named.length + props.steppedAside.length > 0;
+  const mayHaveStandIns =
+    row.named.length + row.steppedAside.length > 0 ||
+    props.leftOut.some((one) => !props.statements.some(({ by }) => by === one));
   return (
     <DisputeLayout
       visit={visit}
@@ -206,6 +223,13 @@ export function CasePage(props: Props) {
         <Section title={visit.words.custody.loans.steps.lent}>
           <p>{loan}</p>
         </Section>
+      )}
+      {props.rulesPath !== undefined && (
+        <p>
+          <a href={props.rulesPath}>
+            {words.rulesThen({ material: materialInSentence(visit, tables.custody, row.material) })}
+          </a>
+        </p>
       )}
       <Statements {...props} />
       <StatementForm {...props} />

@@ -1,6 +1,7 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
+import { materialCustodyView } from '#custody';
 import {
   AddCaseStatement,
   CorrectCaseStatement,
@@ -9,11 +10,12 @@ import {
   StepAsideFromCase,
   WithdrawCase,
 } from '../case.commands.ts';
-import { caseById, casesView, listCaseStatements, listSteppedAside, type CaseRow } from '../index.ts';
-import { CaseOutlooks } from '../outlook.service.ts';
+import { caseById, casesView, listCaseStatements, listLeftOutOfDraw, type CaseRow } from '../index.ts';
+import { toNamedSubject } from '../matter.ts';
+import { CaseOutlooks } from './outlook.service.ts';
 import { listPeopleToName } from '#governance/disputes/pages/naming.tsx';
-import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { defined, isUuid, type Rejection } from '#kernel';
+import { Acting, Command, Commands, ForLinkedPersons, LogReader, notFound, SeeOther, type Html } from '#http';
+import { defined, isUuid, msOf, type Rejection } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -24,6 +26,7 @@ import { CasePage } from './case.page.tsx';
 import { DisputeListPage } from './list.page.tsx';
 import { listDisputes, listRecentHandovers } from './list.ts';
 import { OpenCasePage } from './opening.page.tsx';
+import { describeReaders } from './parts.tsx';
 import { suggestRemedy } from './remedy.ts';
 import { readSubjectTables, describeSubject } from './subject.ts';
 
@@ -44,6 +47,7 @@ export class CasePages {
     private readonly commands: Commands,
     private readonly forms: Forms,
     private readonly histories: Histories,
+    private readonly log: LogReader,
     private readonly outlooks: CaseOutlooks,
     private readonly pages: Pages,
   ) {}
@@ -60,20 +64,19 @@ export class CasePages {
 
   @Page('new')
   async opening(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const { viewer, query, refused, people, now, words } = visit;
+    const { viewer, query, refused, words } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const readIdParam = (name: string) => [refused?.typed.get(name), query[name]].find(isUuid);
     const named = { lot: readIdParam('lot'), transfer: readIdParam('transfer'), refusal: readIdParam('refusal') };
-    const outlook = this.outlooks.preview(named, viewer.person, people, now);
+    const outlook = await this.outlooks.preview(visit, named);
     if (!outlook || visit.isPast) return new SeeOther(visit.to('/cases'));
-    const { matter } = outlook;
-    if (!viewer.member && !matter.parties.some((party) => [viewer.person, ...viewer.parties].includes(party)))
-      assertMembersOnly(viewer);
+    const { matter, parties } = outlook;
+    if (parties.length === 0) assertMembersOnly(viewer);
     const sample = { ...defined(named), statement: SAMPLE.statement };
     const obstacle = refused
       ? undefined
       : await this.findRejectionByDryRun(visit, Object.assign(new OpenCase(), sample));
-    const subject = describeSubject(visit, await readSubjectTables(visit), matter);
+    const subject = describeSubject(visit, await readSubjectTables(visit), { ...matter, parties });
     return this.pages.show(visit, {
       title: words.cases.opening.title,
       main: OpenCasePage({ visit, named, subject, outlook, obstacle, people: await listPeopleToName(visit) }),
@@ -102,7 +105,8 @@ export class CasePages {
       tables,
       row,
       statements: listCaseStatements(await visit.read(casesView), row, visit.open),
-      steppedAside: listSteppedAside(await visit.read(casesView), row.subject),
+      leftOut: listLeftOutOfDraw(await visit.read(casesView), row.subject),
+      rulesPath: await this.findRulesPath(visit, row),
       history: await this.loadSubjectHistory(visit, row),
       remedy: row.state === 'upheld' ? await suggestRemedy(visit, tables, row) : undefined,
       mayJudge: await mayRunCommand(new GiveCaseOpinion(), opinion),
@@ -133,10 +137,21 @@ export class CasePages {
     if (about !== 'handover' || lot === null || !first || own.before !== undefined) return own;
     const earlier = await this.histories.load(visit, {
       about: lot,
-      upTo: first.position - 1,
+      upTo: (first.entries?.[0] ?? first).position - 1,
       limit: ENTRIES_BEFORE_HANDOVER,
     });
     return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
+  }
+
+  /** The material's page as it was at the disputed handover or refusal. */
+  private async findRulesPath(visit: Visit, row: CaseRow): Promise<string | undefined> {
+    const matter = row.about === 'lot' ? undefined : this.outlooks.findMatter(toNamedSubject(row));
+    if (!matter) return undefined;
+    const { material, happenedAt, occurredAt } = matter;
+    // A late entry can be older than its material, which has no page for that time.
+    const then =
+      occurredAt && (await visit.atPosition(this.log.positionAt(msOf(occurredAt))).read(materialCustodyView));
+    return `/materials/${material}?asOf=${then && then.material.get(material) ? occurredAt : happenedAt}`;
   }
 
   private findRejectionByDryRun({ viewer }: Visit, command: object): Promise<Rejection | undefined> {
@@ -153,14 +168,16 @@ export const correctionForm = commandForm(CorrectCaseStatement, {
   path: 'cases/:case/statements/:key/correction',
   async subject(visit) {
     const key = visit.params['key'] ?? '';
-    const statements = listCaseStatements(await visit.read(casesView), await requireCase(visit), visit.open);
+    const row = await requireCase(visit);
+    const statements = listCaseStatements(await visit.read(casesView), row, visit.open);
     const { statement } = statements.find((one) => one.key === key) ?? notFound('statement', key);
-    return { ...(await loadCaseSubject(visit)), statement: statement ?? '' };
+    const details = describeReaders(visit, row.parties);
+    return { ...(await loadCaseSubject(visit)), details, statement: statement ?? '' };
   },
   text: ({ disputes: { correct }, cases: { statement } }) => ({
     ...correct,
     title: correct.statementTitle,
-    fields: { statement: { label: statement.label, hint: statement.hint } },
+    fields: { statement: { label: statement.label } },
   }),
   saved: ({ statement }) => ({ statement }),
   skipsUnchanged: true,

@@ -1,30 +1,37 @@
 // What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
-import { listTransfers, loansView, salesView, type TransferRow } from '#custody';
+import { broughtView, listTransfers, loansView, salesView, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
 import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
 import type { Visit } from '#web/visit.ts';
 import { List } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { casesView, listCases, findPartySpokenFor, type CaseRow, type NamedSubject } from '../index.ts';
+import {
+  casesView,
+  listCases,
+  findStanding,
+  stakesInHandover,
+  type CaseRow,
+  type NamedSubject,
+  type Stakes,
+} from '../index.ts';
 import { listPartiesToInvite } from './parts.tsx';
 import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 
 const MAX_ROWS = 10;
 
-/** Something that can be disputed, and the parties entitled to dispute it. */
-interface Disputable {
+/** Something that can be disputed, and who may dispute it. */
+interface Disputable extends Stakes {
   readonly named: NamedSubject;
-  readonly entitled: readonly string[];
   readonly text: string;
 }
 
-const toDisputableHandover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
-  named: { lot, transfer: key },
-  entitled: [...new Set([from, owner, to])],
+const toDisputableHandover = (row: TransferRow, text: string): Disputable => ({
+  named: { lot: row.lot, transfer: row.key },
+  ...stakesInHandover(row),
   text,
 });
 
@@ -40,14 +47,16 @@ function listDisputeLinks(
   things: readonly Disputable[],
   changedAt = 0,
 ): Link[] {
-  const { viewer, people, isPast } = visit;
+  const { viewer, people, community, words, isPast } = visit;
   // A ruling is final, but a lot can be disputed again if it has changed since.
   const blocksAnother = ({ state, about, since }: CaseRow): boolean =>
     state === 'open' || ((state === 'upheld' || state === 'rejected') && (about !== 'lot' || changedAt < since));
-  const mayOpen = ({ named, entitled }: Disputable): boolean =>
-    findPartySpokenFor(viewer, entitled, isOurPartyInView(people)) !== undefined &&
-    !rows.some((row) => blocksAnother(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
-  return isPast ? [] : things.filter(mayOpen).map(({ named, text }) => ({ href: newCasePath(named), text }));
+  return (isPast ? [] : things).flatMap(({ named, text, ...stakes }) => {
+    const standing = findStanding(viewer, stakes, community?.community ?? '', isOurPartyInView(people));
+    const subject = named.refusal ?? named.transfer ?? named.lot;
+    if (!standing || rows.some((row) => blocksAnother(row) && row.subject === subject)) return [];
+    return { href: newCasePath(named), text: standing.isOwnLoad ? words.cases.dispute.load : text };
+  });
 }
 
 async function renderSections(
@@ -111,7 +120,8 @@ export const casesOnLots: StockParts = {
     );
     const loan = (await visit.read(loansView)).loan.get(lot);
     const entitled = [owner, custodian, ...(loan?.accepted ? [loan.lender, loan.borrower] : [])];
-    const itself = { named: { lot }, entitled, text: words.dispute.lot };
+    const bringer = (await visit.read(broughtView)).load.get(lot)?.member;
+    const itself = { named: { lot }, entitled, bringer, text: words.dispute.lot };
     const things = latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself];
     const open = rows.find(({ state }) => state === 'open');
     return {

@@ -1,6 +1,6 @@
 // The form that opens a case. It says in advance who would judge, or that nobody can.
 import type { NamedSubject } from '../index.ts';
-import type { CaseOutlook } from '../outlook.service.ts';
+import type { CaseOutlook } from './outlook.service.ts';
 import { NamingField } from '#governance/disputes/pages/naming.tsx';
 import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
@@ -79,7 +79,7 @@ export function OpenCasePage(props: Props) {
           {Object.entries(defined(named)).map(([name, id]) => (
             <input type="hidden" name={name} value={id} />
           ))}
-          <StatementFields visit={visit} label={words.complaint} />
+          <StatementFields visit={visit} label={words.complaint} parties={props.outlook.parties} />
           <Naming {...props} />
           <p class="consequence">{words.consequence}</p>
           <div class="acts">

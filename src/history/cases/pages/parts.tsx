@@ -7,11 +7,28 @@ import { privateBuyersPartyId } from '#custody/recorded-handovers/pages/handover
 import type { Visit } from '#web/visit.ts';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 
-export function StatementFields({ visit, label }: { readonly visit: Visit; readonly label: string }) {
+/** Says who can read a statement. Private buyers share one entry, which nobody can be invited to. */
+export function describeReaders(visit: Visit, parties: readonly string[]): string {
+  const { viewer, people, words, say } = visit;
+  const isOutside = (id: string): boolean => !!people.party.get(id) && !isOurPartyInView(people)(id);
+  const others = parties.filter(
+    (id) => isOutside(id) && !viewer.parties.includes(id) && id !== privateBuyersPartyId(visit),
+  );
+  const { hint, alsoReadBy } = words.cases.statement;
+  return others.length === 0 ? hint : alsoReadBy({ parties: say.list(others.map((id) => visit.name(id))) });
+}
+
+interface StatementProps {
+  readonly visit: Visit;
+  readonly label: string;
+  readonly parties: readonly string[];
+}
+
+export function StatementFields({ visit, label, parties }: StatementProps) {
   const { statement } = visit.words.cases;
   return (
     <>
-      <Field visit={visit} name="statement" label={label} hint={statement.hint} rows={5} required />
+      <Field visit={visit} name="statement" label={label} hint={describeReaders(visit, parties)} rows={5} required />
       <EvidenceUploadField visit={visit} label={statement.file} to="/cases/evidence" />
     </>
   );

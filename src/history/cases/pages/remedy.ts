@@ -7,11 +7,13 @@ import { findRuleLink } from '#web/kit/rules.ts';
 import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';
 import type { Link } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
-import { findRefusal, type SubjectTables } from './subject.ts';
+import { findDisputedLoad, findRefusal, type SubjectTables } from './subject.ts';
 
 export interface Remedy {
   /** Explains who can take which step. */
   readonly text: string;
+  /** What the main step does to the books. */
+  readonly caution?: string | undefined;
   readonly links: readonly Link[];
 }
 
@@ -30,13 +32,9 @@ async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject
   };
 }
 
-async function suggestCorrections(
-  visit: Visit,
-  { custody }: SubjectTables,
-  row: CaseRow,
-  lot: string,
-): Promise<Remedy> {
+async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
   const { viewer, words } = visit;
+  const { custody } = subjects;
   const { remedy } = words.cases;
   const tables = await visit.read(correctionsView);
   const entered = findCorrections(tables, viewer, { lot }).rows.filter(
@@ -48,18 +46,22 @@ async function suggestCorrections(
   }));
   if (links.length > 0 || !visit.actsAs('keeper')) return { text: remedy.books, links };
   const transfer = custody.transfer.get(row.subject);
-  const arrival = listLotEntries(tables, viewer, lot).rows.find(
+  const entries = listLotEntries(tables, viewer, lot).rows;
+  const arrival = entries.find(
     ({ cause, custodian, at }) => cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,
   );
-  const href = arrival ? entryPath(arrival) : `/lots/${lot}/entries`;
-  return { text: remedy.books, links: [{ href, text: remedy.correct, isMain: true }] };
+  const intake = findDisputedLoad(subjects, row) && entries.find((one) => one.cause === 'intake' && one.lot === lot);
+  const entry = arrival ?? intake;
+  const href = entry ? entryPath(entry) : `/lots/${lot}/entries`;
+  const caution = arrival && words.custody.corrections.lowerArrival;
+  return { text: remedy.books, caution, links: [{ href, text: remedy.correct, isMain: true }] };
 }
 
 export async function suggestRemedy(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {
-  const { text, links } =
+  const { links, ...texts } =
     row.about === 'refusal' || row.lot === null
       ? await suggestRuleChanges(visit, tables, row)
       : await suggestCorrections(visit, tables, row, row.lot);
   const propose = { href: '/proposals/new?kind=resolution', text: visit.words.cases.remedy.propose };
-  return { text, links: visit.viewer.member && !visit.isPast ? [...links, propose] : links };
+  return { ...texts, links: visit.viewer.member && !visit.isPast ? [...links, propose] : links };
 }

@@ -87,7 +87,7 @@ function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonl
       urgency: 'low',
       href: `/transfers/${key}/arrival`,
       title: tasks.recorded({
-        subject: describeSubject(visit, tables, { about: 'handover', subject: key, material }).title,
+        subject: describeSubject(visit, tables, { about: 'handover', subject: key, material, parties: [] }).title,
       }),
       action: tasks.check,
     }));

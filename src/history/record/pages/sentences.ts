@@ -7,10 +7,12 @@
 // it. `{arrival_arrived}` is the nested property `arrival.arrived`, and `{members_length}` is the length of a list.
 // The key `Type property=value` overrides `Type` if the data has that value, which also gives a count its singular;
 // `Type property` does so for any value. A key can have several conditions. The first key that can be filled in wins.
+// `property=a|b` allows either value. A key `Type + condition` adds its sentence to whichever one won.
 // `{unsignedChange}` is a booking's change without its sign. `loanStep` says what a handover meant for a loan, and
 // `wentTo` who was handed a part that was split off. `isSale` marks a sale that a keeper recorded, and `{goods}` lists
-// a sale's lines. `{broke}` names the rules that a breach broke.
-import { loansView, type LoanTables, type Price, type ForbiddingRule } from '#custody';
+// a sale's lines. `{broke}` names the rules that a breach broke. A booking that brings stolen material back has the
+// cause `recovered`, and `otherOwner` is the owner if that is not the custodian.
+import { entryCauseOf, loansView, type Booking, type LoanTables, type Price, type ForbiddingRule } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
@@ -41,24 +43,23 @@ const LINK = /^\[(.+)\]\((.+)\)$/;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
-const CONFIRMED = ['CorrectionMade', 'SaleRecorded', 'SaleCorrected', 'SaleCancelled', 'PriceSet'];
+const CONFIRMED = ['CorrectionMade', 'SaleRecorded', 'SaleCorrected', 'SaleCancelled', 'PriceSet', 'WeightStated'];
 const WITH_REASON = ['QuantityBooked', 'SaleCancelled'];
 const LOTS = ['lot', 'part', 'into'];
 
 const valueAt = (data: Data, path: string): unknown =>
   path.split('_').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
 
-/** The templates that match an event, most specific first. */
-function templatesFor(templates: Templates, type: string, data: Data): string[] {
+/** The templates whose key is `prefix` and then conditions that all hold. */
+function listMatchingTemplates(templates: Templates, prefix: string, data: Data): string[] {
   function holds(condition: string): boolean {
     const [name = '', wanted] = condition.split('=');
     const value = valueAt(data, name);
-    return wanted === undefined ? value !== undefined : String(value) === wanted;
+    return wanted === undefined ? value !== undefined : wanted.split('|').includes(String(value));
   }
-  const variants = Object.keys(templates).filter(
-    (key) => key.startsWith(`${type} `) && key.split(' ').slice(1).every(holds),
-  );
-  return [...variants, type].flatMap((key) => templates[key] ?? []);
+  return Object.keys(templates)
+    .filter((key) => key.startsWith(prefix) && key.slice(prefix.length).split(' ').every(holds))
+    .flatMap((key) => templates[key] ?? []);
 }
 
 /** A change without its sign. */
@@ -83,7 +84,9 @@ class SentenceBuilder {
     const loanStep = isUuid(data['transfer']) ? lookups.loans.handover.get(data['transfer'])?.step : undefined;
     const wentTo = event.type === 'LotSplit' ? lookups.names.firstRecipient(String(data['part'])) : undefined;
     const isSold = 'entered' in data && isSale(visit, lookups.names.transferRow(String(data['transfer'])));
-    this.data = { ...data, actor: event.actor, loanStep, wentTo, isSale: isSold || undefined };
+    const cause = event.type === 'QuantityBooked' ? entryCauseOf(event.data as Booking) : data['cause'];
+    const otherOwner = data['owner'] === data['custodian'] ? undefined : data['owner'];
+    this.data = { ...data, actor: event.actor, loanStep, wentTo, isSale: isSold || undefined, cause, otherOwner };
   }
 
   buildSentence(templates: Templates): Sentence {
@@ -91,12 +94,14 @@ class SentenceBuilder {
     const { record, people } = this.visit.words;
     const { reason } = this.data;
     const [first = '', ...rest] = this.fillTemplate(templates).filter((part) => part !== '');
+    const additions = listMatchingTemplates(templates, `${type} + `, this.data).map((one) => this.renderTemplate(one));
     const name = this.lookups.names.displayName(actor);
     const isSigned = !isUuid(actor) || this.named.has(actor) || name === people.somebody;
     const signed = this.isConfirmation() ? record.confirmedBy : record.enteredBy;
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
+      ...additions.flatMap((parts) => (isFilled(parts) ? [' ', ...parts] : [])),
       ...(WITH_REASON.includes(type) && typeof reason === 'string' ? [` ${people.said({ text: reason })}`] : []),
       ...(isSigned ? [] : [` ${signed({ name })}`]),
     ];
@@ -106,19 +111,25 @@ class SentenceBuilder {
   private isConfirmation(): boolean {
     const { type, actor } = this.event;
     if (CONFIRMED.includes(type)) return 'proposedBy' in this.data;
+    if (type === 'RunCorrected') return true;
     const keeper = type === 'BreachRecorded' ? this.data['enteredBy'] : valueAt(this.data, 'entered_by');
     return keeper !== undefined && keeper !== actor;
   }
 
   /** Uses the first template that can be filled in. If even the last one cannot, its gaps are marked. */
   private fillTemplate(templates: Templates): Sentence {
+    const { type } = this.event;
     let parts: (Part | undefined)[] = [];
-    for (const template of templatesFor(templates, this.event.type, this.data)) {
+    for (const template of listMatchingTemplates(templates, `${type} `, this.data).concat(templates[type] ?? [])) {
       this.named.clear();
-      parts = template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
+      parts = this.renderTemplate(template);
       if (isFilled(parts)) return parts;
     }
     return parts.map((part) => part ?? this.visit.words.record.unnamed);
+  }
+
+  private renderTemplate(template: string): (Part | undefined)[] {
+    return template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
   }
 
   /** Returns undefined if the event lacks a property that the piece needs, or the reader may not see what it names. */
@@ -126,7 +137,7 @@ class SentenceBuilder {
     const [, text, path] = LINK.exec(piece) ?? [];
     if (text === undefined || path === undefined)
       return piece.startsWith('{') ? this.renderPlaceholder(piece.slice(1, -1)) : piece;
-    const parts = text.split(LINK_OR_SLOT).map((inner) => this.renderPiece(inner));
+    const parts = this.renderTemplate(text);
     if (!isFilled(parts)) return undefined;
     const to = path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name))));
     return this.isGone(path) ? toPlainText(parts) : { text: toPlainText(parts), to };

@@ -17,7 +17,7 @@ const as = ({ id }: Somebody) => browserOf(town.service, id);
 beforeAll(async () => {
   const veto = { guardians: 1, grounds: ['unlawful'], window: { days: 1 }, override: FOUNDING_RULES.decision.charter };
   town = await openTownWithYard({ rules: { contest: { ordinary: { days: 2 } }, veto } });
-  await town.elects({ guardian: [town.lee.id] });
+  await town.elects({ guardian: [town.lee.id], arbiter: [town.kim.id] });
 });
 afterAll(() => town.close());
 
@@ -51,7 +51,7 @@ describe('a dispute', () => {
     const { text } = await mara.open(dispute);
     expect(text).toMatch(/Iva .* Two <b>tellers<\/b> were cousins\. .* Mara .* I saw it too\./);
     expect(text).toMatch(/Corrected by Iva .* Earlier wording, by Iva .* It went too fast\. Says that at least one/);
-    expect(text).toContain('Zara has not given an opinion yet.');
+    expect(text).toContain('Kim has not given an opinion yet.');
     expect(text).not.toMatch(/Join this dispute|Give my opinion/);
   });
 
@@ -65,18 +65,18 @@ describe('a dispute', () => {
   });
 
   test('is ruled on from the arbiter’s task, and a late opinion is refused without losing its text', async () => {
-    const zara = await as(town.zara);
-    const rules = (finding: string, reasons: string) => zara.send(`${dispute}/opinions`, { finding, reasons });
-    expect((await zara.open('/')).html).toContain(`href="${dispute}"`);
+    const kim = await as(town.kim);
+    const rules = (finding: string, reasons: string) => kim.send(`${dispute}/opinions`, { finding, reasons });
+    expect((await kim.open('/')).html).toContain(`href="${dispute}"`);
     expect((await rules('upheld', 'It costs nothing to look.')).location).toBe(dispute);
-    expect((await zara.open(dispute)).text).toMatch(
-      /was upheld.*The recount gave the same figures.*Zara upholds the complaint .* It costs nothing to look\./,
+    expect((await kim.open(dispute)).text).toMatch(
+      /was upheld.*The recount gave the same figures.*Kim upholds the complaint .* It costs nothing to look\./,
     );
-    expect((await zara.open('/cases')).html).toContain(`href="${dispute}"`);
+    expect((await kim.open('/cases')).html).toContain(`href="${dispute}"`);
     expect((await (await as(town.rana)).open('/cases')).html).not.toContain(dispute);
     for (const complainant of [town.iva, town.mara])
       expect((await (await as(complainant)).open('/?waits=all')).text).toContain('the complaint was upheld.');
-    expect((await zara.open('/?waits=all')).text).not.toContain('the complaint was upheld.');
+    expect((await kim.open('/?waits=all')).text).not.toContain('the complaint was upheld.');
     const late = await rules('rejected', 'On second thoughts.');
     expect([late.status, late.text]).toEqual([409, expect.stringContaining('On second thoughts.')]);
   });
@@ -104,18 +104,18 @@ describe('a dispute', () => {
     expect(text).toContain('Announced Recounted Yes 2 2 No 1 1');
   });
 
-  test('that names a steward asks for her side, and a judge who steps aside is replaced by a member', async () => {
+  test('that names a steward asks for her side, and a judge who steps aside is replaced', async () => {
     const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
     const mara = await as(town.mara);
     const zara = await as(town.zara);
-    const iva = await as(town.iva);
+    const kim = await as(town.kim);
     const sent = await mara.send(`/proposals/${page.key}/dispute`, { ...COMPLAINT, 'named[]:second': town.zara.id });
     const path = sent.location ?? '';
     await town.passes({});
-    const waiting = (await iva.open(path)).text;
-    expect(waiting).toMatch(/Step aside.*Zara has not answered yet\..*Iva has not given an opinion yet\./);
+    const waiting = (await kim.open(path)).text;
+    expect(waiting).toMatch(/Step aside.*Zara has not answered yet\..*Kim has not given an opinion yet\./);
     expect(waiting).not.toContain('Give my opinion');
-    await iva.send(`${path}/recusal`);
+    await kim.send(`${path}/recusal`);
 
     expect((await zara.open('/?waits=all')).html).toContain(`href="${path}/answers"`);
     expect((await zara.open(`${path}/answers`)).text).toContain(COMPLAINT.reasons);
@@ -130,10 +130,10 @@ describe('a dispute', () => {
     expect((await (await as(town.rana)).open(path)).text).not.toMatch(/I counted|Zara/);
 
     const { lot } = await town.reads<{ lot: { arbiters: string[] } }>(town.mara, path);
-    expect([[town.kim.id], [town.lee.id]]).toContainEqual(lot.arbiters);
+    expect(lot.arbiters).toEqual([town.iva.id]);
     const judge = await browserOf(town.service, lot.arbiters.join());
     expect((await judge.open(path)).text).toMatch(
-      /I counted twice\. Corrected by Zara .* I counted once\..*Give my opinion.*Iva stepped aside\./,
+      /I counted twice\. Corrected by Zara .* I counted once\..*Give my opinion.*Kim stepped aside\./,
     );
     await judge.send(`${path}/opinions`, { finding: 'rejected', reasons: 'She did.' });
     expect((await mara.open(`/case-files/vote/${page.key}`)).text).toMatch(
@@ -142,21 +142,17 @@ describe('a dispute', () => {
     expect((await zara.open(`/case-files/vote/${page.key}?with=names`)).text).toMatch(
       /Mara disputed this vote .* It went too fast\..*Zara answered .* corrected their text .* I counted twice\./,
     );
-    expect((await iva.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
+    expect((await kim.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
   });
 
-  test('is not offered if nobody could rule on it, and the page says what to do instead', async () => {
-    // Oren proposes, and it is about Iva. That leaves Zara as the only steward.
+  test('is offered to those whom the vote concerns, who are told who could be drawn', async () => {
     const { page } = await town.decides({ kind: 'grant-role', person: town.iva.id, role: 'keeper' });
     const seenBy = async (who: Somebody) => (await (await as(who)).open(`/proposals/${page.key}`)).text;
     expect(await seenBy(town.mara)).toContain('Dispute this vote');
     expect((await (await as(town.mara)).open(`/proposals/${page.key}/dispute`)).text).toContain(
-      'The draw is among Zara.',
+      'The draw is among Kim.',
     );
     expect(await seenBy(await town.member('Noa'))).not.toContain('Dispute this vote');
-    const text = await seenBy(town.zara);
-    expect(text).toMatch(/Nobody could judge a dispute of yours.*Propose an arbiter/);
-    expect(text).not.toContain('Dispute this vote');
 
     const file = await (await as(town.mara)).open(`/case-files/vote/${page.key}`);
     expect(file.text).toContain('What it would do Person B ');

@@ -9,7 +9,7 @@ import { journey } from '../../../support/journey.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import type { Somebody } from '../../../support/person.ts';
-import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { kg, openTown, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { until } from '../../../support/until.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
@@ -52,13 +52,13 @@ async function opens(browser: Browser, fields: Record<string, string>): Promise<
 }
 
 const formFor = (named: Record<string, string>) => `/cases/new?${new URLSearchParams(named).toString()}`;
-const logged = () =>
-  town.service.service.stores.log.readAll(0, 10_000).flatMap((one) => toRecordedEvent(catalogue, one) ?? []);
+const logged = ({ service }: Pick<TownWithYard, 'service'> = town) =>
+  service.service.stores.log.readAll(0, 10_000).flatMap((one) => toRecordedEvent(catalogue, one) ?? []);
 
 test('both sides are heard, and an upheld complaint leads a keeper to the correction', async () => {
   const named = await sale();
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain('Dispute this handover');
-  expect((await rana.open(formFor(named))).text).toContain('3 stewards will be drawn at random');
+  expect((await rana.open(formFor(named))).text).toContain('3 judges will be drawn at random');
   const path = await opens(rana, named);
   expect((await kim.open('/')).text).toContain('Meridian opened a dispute: Handover of 100 kg of glass to Meridian.');
   expect((await zara.open('/')).text).toContain('You were drawn to judge a dispute');
@@ -315,17 +315,17 @@ test('a steward named in the complaint is heard, and is not drawn as a judge, ev
   expect(await judges()).toHaveLength(3);
   expect(await judges()).not.toContain(town.zara.id);
 
-  expect((await oren.open(path)).html).toContain(`href="${path}/recusal"`);
-  expect((await oren.send(`${path}/recusal`)).location).toBe(path);
-  expect((await oren.open(path)).text).toMatch(/The complaint names Zara\..*Oren stepped aside\./);
+  expect((await mara.open(path)).html).toContain(`href="${path}/recusal"`);
+  expect((await mara.send(`${path}/recusal`)).location).toBe(path);
+  expect((await mara.open(path)).text).toMatch(/The complaint names Zara\..*Mara stepped aside\./);
   expect(await judges()).toHaveLength(3);
 
   await rana.send(`${path}/statements`, { statement: 'It was short.' });
   const opinion = { finding: 'rejected', reasons: 'It was right.' };
-  expect((await town.tries(town.iva, `POST ${path}/opinions`, opinion)).body['name']).toBe('OtherSideNotHeard');
+  expect((await town.tries(town.lee, `POST ${path}/opinions`, opinion)).body['name']).toBe('OtherSideNotHeard');
   expect((await zara.open('/?waits=all')).text).toContain('opened a dispute that names you');
   await zara.send(`${path}/statements`, { statement: 'I never touched the scale.' });
-  for (const judge of (await judges()).filter((one) => one !== town.iva.id))
+  for (const judge of (await judges()).slice(0, 2))
     await (await browserOf(town.service, judge)).send(`${path}/opinions`, opinion);
   const file = await kim.open(path.replace('/cases', '/case-files/case'));
   expect(file.text).toContain('Repeating the random draw gives the same judges.');
@@ -349,17 +349,6 @@ test('a judge who stepped aside is not drawn when the case is opened again, and 
   expect(file.text).toContain('Repeating the random draw gives the same judges.');
 });
 
-test('a member who is not involved is offered no dispute, and is told who can open one if they try', async () => {
-  const named = await sale();
-  for (const path of [`/lots/${named.lot}`, `/transfers/${named.transfer}/arrival`])
-    expect((await oren.open(path)).html).toContain('/cases/new');
-  const lone = await browserOf(town.service, (await town.member('Noa')).id);
-  for (const path of [`/lots/${named.lot}`, `/transfers/${named.transfer}/arrival`])
-    expect((await lone.open(path)).html).not.toContain('/cases/new');
-  const { status, text } = await mara.open(formFor(named));
-  expect([status, text]).toEqual([403, expect.stringContaining('Keepers and stewards can open one')]);
-});
-
 test('an outsider sees neither the cases of others nor their files', async () => {
   const lot = await town.lot(material, 5);
   const { hash } = (await town.kim.brings('The tally', 'text/plain')).body as { hash: string };
@@ -373,27 +362,26 @@ test('an outsider sees neither the cases of others nor their files', async () =>
   expect((await rana.open(`${own}/evidence/${hash}`)).status).toBe(404);
 });
 
-test('if every steward is involved, the form says so beforehand, and the case lapses', async () => {
-  const { zara: giver, does, makes } = town;
-  const lot = await town.lot(material, 5);
+test('if everybody is involved, the form says so beforehand, and the case lapses', async () => {
+  const three = await openTown();
+  const { zara: giver, oren: carrier, iva: holder, does, makes } = three;
+  await three.addsMaterial('tin');
+  const lot = await three.ownLot('tin', giver);
   for (const [from, to] of [
-    [town.kim, giver],
-    [giver, town.oren],
-    [town.oren, town.iva],
+    [giver, carrier],
+    [carrier, holder],
   ] as const) {
     const transfer = await makes(from, `POST /lots/${lot}/offers`, { to: to.id, passes: 'custody' });
     await does(to, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   }
-  expect((await kim.open(formFor({ lot }))).text).toContain('Nobody can judge this dispute');
-  const path = await opens(kim, { lot });
-  await town.passes({ days: 8 });
-  expect((await kim.open(path)).text).toContain('closed without a ruling');
-  const lapsed = logged().findLast(({ type }) => type === 'CaseLapsed');
-  expect(lapsed && catalogue.audienceOf(lapsed)).toEqual([
-    'community',
-    { party: town.community },
-    { party: town.iva.id },
-  ]);
+  const owner = await browserOf(three.service, giver.id);
+  expect((await owner.open(formFor({ lot }))).text).toContain('Nobody can judge this dispute');
+  const path = await opens(owner, { lot });
+  await three.passes({ days: 8 });
+  expect((await owner.open(path)).text).toContain('closed without a ruling');
+  const lapsed = logged(three).findLast(({ type }) => type === 'CaseLapsed');
+  expect(lapsed && catalogue.audienceOf(lapsed)).toEqual(['community', { party: giver.id }, { party: holder.id }]);
+  await three.close();
 });
 
 test('an upheld complaint about a refusal leads to the rule, which stays in force', async () => {
