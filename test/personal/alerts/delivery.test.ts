@@ -134,8 +134,11 @@ describe('an alarm', () => {
 
   test('that joins another rings again only if it says something new', async () => {
     const site = await newPlace('Shed');
-    for (const kind of ['break-in', 'break-in', 'hurt']) await raise(site, kind);
-    await passes({});
+    // An alert has the name that its incident has when it is sent.
+    for (const kind of ['break-in', 'break-in', 'hurt']) {
+      await raise(site, kind);
+      await passes({});
+    }
     expect(
       kims
         .shown()
