@@ -224,13 +224,15 @@ describe('a show of hands', () => {
 
     const complaint = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'It was 1 to 2.' };
     const dispute = `${proposal}/disputes/${await town.makes(town.oren, `POST ${proposal}/disputes`, complaint)}`;
-    await settled(dispute);
-    // One of the two is drawn to judge.
-    const judge = (await iva.open(dispute)).text.includes('Zara has not given an opinion') ? zara : iva;
+    const [drawn, ...others] = (await settled(dispute)).lot.arbiters;
+    const judge = await browserOf(town.service, drawn);
     const { text } = await judge.open(dispute);
     expect(text).toContain('Uphold it: annul the vote');
     expect(text).toMatch(/^(?!.*Counted again just now).*Hands cannot be counted again\./);
-    await judge.send(`${dispute}/opinions`, { finding: 'upheld', reasons: 'So it was.' });
+    for (const one of [drawn, ...others])
+      await (
+        await browserOf(town.service, one)
+      ).send(`${dispute}/opinions`, { finding: 'upheld', reasons: 'So it was.' });
     expect((await settled(proposal)).state).toBe('annulled');
   });
 
