@@ -9,7 +9,8 @@ import { takeCaseFile, verifyCaseFile } from '../support/case-file.ts';
 import { withPosition } from '../support/photo.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { follow, found, home, sees, submit, takeIn, turnTo, unfold } from './founders.ts';
+import { admit, follow, found, home, sees, submit, takeIn, turnTo, unfold } from './founders.ts';
+import { inspect } from './shared-phone.ts';
 
 const TICKET = { name: 'ticket.txt', mimeType: 'text/plain', buffer: Buffer.from('Glass, net 180 kg') };
 
@@ -114,5 +115,57 @@ inBrowser('a disputed weight', (browser) => {
       code: 0,
       stdout: expect.stringMatching(/The file is genuine\.[^]*upheld/),
     });
+  });
+});
+
+inBrowser('a steward’s sale', (browser) => {
+  let here: ServiceHere;
+  beforeAll(async () => {
+    here = await startTestService();
+  });
+  afterAll(() => here.close());
+
+  test('is disputed by a member, and the judges include the one member who is left', async () => {
+    const [zara, oren] = await found(browser, here);
+    const mara = await admit(browser, zara, 'Mara');
+    const noa = await admit(browser, zara, 'Noa');
+    await home(zara);
+    await follow(zara, 'Take in a load');
+    await takeIn(zara, 'Copper', 200);
+    await turnTo(zara, 'Materials');
+    await follow(zara, /200 kg of copper/);
+    await follow(zara, 'Sell or give away');
+    await zara.getByLabel('Who gets it?').selectOption(':new');
+    await zara.locator('[name=newParty]').fill('Alder Metals');
+    await submit(zara, 'Record the sale or gift');
+
+    await mara.goto(zara.url());
+    await inspect(mara, 'dispute-sale');
+    await follow(mara, 'Dispute this handover');
+    await sees(mara, 'All members can read it, and so can Alder Metals.');
+    await inspect(mara, 'dispute-form');
+    await mara.getByLabel('What is wrong').fill('Only 120 kg went on the truck.');
+    await submit(mara, 'Open the dispute');
+
+    await home(zara);
+    await follow(zara, 'Give your side');
+    await zara.getByLabel('Your statement').fill('I guessed the weight.');
+    await submit(zara, 'Send my statement');
+
+    for (const judge of [noa, oren]) {
+      await home(judge);
+      await follow(judge, 'Judge the dispute');
+      await inspect(judge, 'dispute-judging');
+      await judge.getByRole('radio', { name: 'Uphold it' }).check();
+      await judge.getByLabel('Your reasons').fill('The rest is still in the shed.');
+      await submit(judge, 'Give my opinion');
+    }
+    await sees(oren, 'the complaint was upheld');
+    await inspect(oren, 'dispute-upheld');
+    await follow(oren, 'Correct the amount');
+    await sees(oren, 'the difference is booked as lost');
+    await inspect(oren, 'dispute-correction');
+    await follow(noa, 'See the rules for copper at that moment');
+    await sees(noa, 'No protocol restricts it');
   });
 });

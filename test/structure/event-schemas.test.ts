@@ -21,7 +21,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   2: '236246c5764c427d',
   3: '4c6bf1a2bdb7582c',
   4: '348144af2748d640',
-  5: '47b68ef19dc7b2d0',
+  5: '20249830c53cb3e8',
 };
 
 test('the events are those of their format', () => {

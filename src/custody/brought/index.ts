@@ -3,7 +3,6 @@ import { bringerEvents } from './bringer.ts';
 import { broughtView } from './brought.view.ts';
 
 export { broughtView };
-export type { BroughtTables } from './brought.view.ts';
 export type { BroughtSum } from './brought.queries.ts';
 export type { SharedAmount } from './sharing.queries.ts';
 

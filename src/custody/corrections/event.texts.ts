@@ -21,8 +21,10 @@ export const correctionsEvents = {
       '{proposedBy} [corrected](/corrections/{correction}) how much of lot {lot} arrived, from {was} to {quantity}.',
     'CorrectionMade quantity_amount=0':
       '{proposedBy} [struck out](/corrections/{correction}) an entry of {was} in lot {lot}.',
-    'CorrectionMade + cause=taken': 'The entry was a theft.',
-    'CorrectionMade + cause=recovered': 'The entry was a recovery.',
+    'CorrectionProposed + cause=taken': 'The entry had recorded a theft.',
+    'CorrectionProposed + cause=recovered': 'The entry had recorded a recovery.',
+    'CorrectionMade + cause=taken': 'The entry had recorded a theft.',
+    'CorrectionMade + cause=recovered': 'The entry had recorded a recovery.',
     CorrectionDropped:
       '{actor} dropped a proposed [correction](/corrections/{correction}) in the books of {custodian}.',
     CorrectionAcknowledged: '{party} acknowledged a [correction](/corrections/{correction}).',

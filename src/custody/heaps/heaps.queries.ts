@@ -1,19 +1,10 @@
 // Queries for thefts, places and lots that could be merged.
-import {
-  compare,
-  dimensionOf,
-  isPositive,
-  maySee,
-  negated,
-  subtract,
-  type Instant,
-  type Quantity,
-  type Viewer,
-} from '#kernel';
+import { dimensionOf, isPositive, maySee, negated, subtract, type Instant, type Quantity, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { theftKey, type heapsView } from './heaps.view.ts';
+import { matchRecoveries } from './recoveries.ts';
 
 type Tables = typeof heapsView.tables;
 export type HeapTables = ReaderOf<Tables>;
@@ -48,27 +39,20 @@ export interface Theft extends Omit<TheftRow, 'key' | 'since'> {
   readonly recoveries: readonly { readonly quantity: Quantity; readonly at: Instant; readonly by: string }[];
 }
 
-/**
- * A lot's thefts, oldest first. What comes back counts for the latest theft first. After a correction, more may have come
- * back than was missing then, and the rest counts for the next theft. Does no access control.
- */
+/** A lot's thefts, oldest first. Does no access control. */
 export function listTheftsOfLot({ booking }: HeapTables, lot: string): Theft[] {
-  const thefts: Theft[] = [];
-  const returns: { rest: Quantity; readonly at: Instant; readonly by: string }[] = [];
-  for (const { key, since: _, change, isRecovery, ...booked } of booking.scan({ lot })) {
+  const bookings = [...booking.scan({ lot })];
+  const matches = matchRecoveries(bookings);
+  return bookings.flatMap((row) => {
+    const { key, since: _, change, isRecovery, ...booked } = row;
     const taken = negated(change);
-    if (isRecovery) returns.push({ rest: change, at: booked.at, by: booked.by });
-    else thefts.unshift({ ...booked, position: Number(key), taken, missing: taken, recoveries: [] });
-    for (const back of returns.filter(({ rest }) => isPositive(rest)))
-      for (const [index, theft] of thefts.entries()) {
-        const quantity = compare(back.rest, theft.missing) < 0 ? back.rest : theft.missing;
-        if (!isPositive(quantity)) continue;
-        const recoveries = [...theft.recoveries, { quantity, at: back.at, by: back.by }];
-        thefts[index] = { ...theft, missing: subtract(theft.missing, quantity), recoveries };
-        back.rest = subtract(back.rest, quantity);
-      }
-  }
-  return thefts.filter(({ taken }) => isPositive(taken)).toReversed();
+    if (isRecovery || !isPositive(taken)) return [];
+    const recoveries = matches
+      .filter(({ theft }) => theft.key === key)
+      .map(({ quantity, recovery: { at, by } }) => ({ quantity, at, by }));
+    const missing = recoveries.map(({ quantity }) => quantity).reduce(subtract, taken);
+    return { ...booked, position: Number(key), taken, missing, recoveries };
+  });
 }
 
 export const maySeePlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));

@@ -1,6 +1,7 @@
 // Reads the flows of material into and out of lots and runs. Applies corrections, and leaves out what the viewer may
 // not see.
-import { add, compare, isNegative, negated, subtract, type Quantity, type Viewer } from '#kernel';
+import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
+import { matchRecoveries } from '../heaps/recoveries.ts';
 import { quantityInUnit } from './entries.ts';
 import { maySeeBooksOf, maySeeLedgerEntry } from './ledger.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
@@ -41,26 +42,15 @@ export const ENTRIES_PER_TURN = 100;
 const BACKDATED_STEP = 2 ** -24;
 
 /**
- * Sets each recovery against the thefts before it, the latest first. So only what is still missing counts as taken, and
- * what came back keeps its origin. Returns what to add to the change of each such entry.
+ * Cancels each recovery against its theft. So only what is still missing counts as taken, and what came back keeps its
+ * origin. Returns what to add to the change of each such entry, by its key.
  */
-function offsetRecoveries(bookings: readonly { entry: LedgerEntryRow; change: Quantity }[]): Map<string, Quantity> {
+function offsetRecoveries(bookings: readonly { key: string; change: Quantity }[]): Map<string, Quantity> {
   const offsets = new Map<string, Quantity>();
-  const thefts: { readonly key: string; missing: Quantity }[] = [];
   const offset = (key: string, by: Quantity) => offsets.set(key, add(by, offsets.get(key) ?? quantityInUnit(by.unit)));
-  for (const { entry, change } of bookings) {
-    if (isNegative(change)) {
-      thefts.unshift({ key: entry.key, missing: negated(change) });
-      continue;
-    }
-    let rest = change;
-    for (const theft of thefts) {
-      const back = compare(rest, theft.missing) < 0 ? rest : theft.missing;
-      theft.missing = subtract(theft.missing, back);
-      rest = subtract(rest, back);
-      offset(theft.key, back);
-    }
-    offset(entry.key, subtract(rest, change));
+  for (const { theft, recovery, quantity } of matchRecoveries(bookings)) {
+    offset(theft.key, quantity);
+    offset(recovery.key, negated(quantity));
   }
   return offsets;
 }
@@ -149,7 +139,10 @@ export class Flows {
         .filter(
           ({ entry }) => entry.kind === 'taken' && entry.corrects === null && maySeeLedgerEntry(this.viewer, entry),
         )
-        .map(({ entry }) => ({ entry, change: withCorrections(entry, quantityInUnit(entry.unit, entry.amount)) })),
+        .map(({ entry }) => ({
+          key: entry.key,
+          change: withCorrections(entry, quantityInUnit(entry.unit, entry.amount)),
+        })),
     );
     const flows: Flow[] = [];
     let result: LotFlows | undefined;

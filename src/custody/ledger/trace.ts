@@ -80,7 +80,7 @@ function classifyTraceEnd({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   if (entry.corrects !== null) return 'corrected';
   // A correction can turn a count's shortfall into a surplus, or the other way round.
   if (entry.kind === 'lost' || entry.kind === 'found' || isReweighed) return way === 'in' ? 'found' : 'lost';
-  // A recovery remains only if the viewer may not see the theft.
+  // This is a recovery for which the viewer sees no theft.
   if (entry.kind === 'taken' && way === 'in') return 'found';
   return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
 }

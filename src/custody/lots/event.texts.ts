@@ -62,7 +62,7 @@ export const materialsEvents = {
     'OfferAccepted + passes=custody loanStep=undefined': 'Ownership did not change.',
     TransferCancelled: 'The handover of {what} (lot {lot}) to {to} was cancelled.',
     WeightStated: '{proposedBy} recorded that the scale of {to} showed {arrived} for lot {lot}, as was sent.',
-    OfferLapsed: 'The offer of lot {lot} to {to} expired.',
+    OfferLapsed: 'The offer of lot {lot} to {to} ended without being accepted.',
     'OfferLapsed because': 'The offer of lot {lot} to {to} ended, because the protocol {because_protocol} forbids it.',
     LoanExtended: '{actor} set the day for {borrower} to give back lot {lot}: {returnBy}.',
     'LoanExtended formerReturnBy':

@@ -73,7 +73,7 @@ export interface Dispute {
    * The inputs of the random draw of arbiters. They are kept so that the next candidate in line can replace an arbiter
    * who leaves.
    */
-  readonly lot?: DrawPool & { readonly seed: string };
+  readonly lot?: DrawPool & { readonly seed: string; readonly reserves: readonly DrawPool[] };
   /** `earlier` marks an opinion given before the latest claim joined. */
   readonly opinions: readonly { readonly arbiter: string; readonly finding: Finding; readonly earlier?: true }[];
   /** `upheld` means that the dispute succeeded, so the vote is to be recounted or annulled. */
@@ -151,8 +151,8 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
       }));
     }
     case 'ArbitersDrawn': {
-      const { arbiters, seed, candidates, office = 'arbiter' } = event.data;
-      return updateDispute(() => ({ arbiters, lot: { seed, candidates, office } }));
+      const { arbiters, seed, candidates, office = 'arbiter', reserves = [] } = event.data;
+      return updateDispute(() => ({ arbiters, lot: { seed, candidates, office, reserves } }));
     }
     case 'ArbiterReplaced': {
       const { before, arbiter, from } = event.data;
@@ -216,7 +216,7 @@ export function drawTermsFor(
   vote: ExistingProposal,
   state: Disputes,
   isClaimant: (person: string) => boolean,
-  { holders, members, representatives, firstRound, hands }: BenchContext,
+  { holders, stewardsThen = [], members, representatives, firstRound, hands }: BenchContext,
 ): DrawTerms {
   const isInvolved = (person: string): boolean =>
     isClaimant(person) || firstRound.includes(person) || hasConflictOfInterest(vote, person, representatives);
@@ -224,7 +224,7 @@ export function drawTermsFor(
   const hasOwnComplaint = (person: string): boolean =>
     !holders.arbiter.includes(person) && state.some((one) => one.round === vote.round && isDisputedBy(one, person));
   const isBarred = (person: string): boolean => isInvolved(person) || hasOwnComplaint(person);
-  return { holders, members, isBarred, steppedAside: everSteppedAside(state), lastResort: hands };
+  return { holders, stewardsThen, members, isBarred, steppedAside: everSteppedAside(state), lastResort: hands };
 }
 
 interface Context extends BenchContext {

@@ -25,8 +25,12 @@ export const candidatesIn = (people: CommunityTables, happenedAt: number): Candi
   },
 });
 
-export const loadCandidatesAt = (position: number, happenedAt: number, load: Load): Promise<Candidates> =>
-  load.closedSet(communityView, position, (people) => candidatesIn(people, happenedAt));
+export const loadCandidatesAt = async (position: number, happenedAt: number, load: Load): Promise<Candidates> => ({
+  ...(await load.closedSet(communityView, position, (people) => candidatesIn(people, happenedAt))),
+  stewardsThen: await load.closedSet(communityView, Math.min(position, happenedAt), (people) =>
+    listActiveHolders(people, 'steward'),
+  ),
+});
 
 /**
  * The candidates for checking a new complaint's names. The position need not be exact, because no event records them:

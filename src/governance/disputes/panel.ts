@@ -38,6 +38,8 @@ export const panelRejections = defineRejections({
 /** The people in good standing when a complaint was made. */
 export interface Candidates {
   readonly holders: Readonly<Record<Bench, readonly string[]>>;
+  /** The stewards at the time of the matter. One who has resigned since still has colleagues in office. */
+  readonly stewardsThen?: readonly string[];
   /** Read only as far as needed, because reading every member of a town is slow. */
   readonly members: () => Iterable<string>;
 }
@@ -46,6 +48,8 @@ export interface DrawTerms extends Candidates {
   readonly isBarred: (person: string) => boolean;
   /** Those who stepped aside from a dispute on the same subject. Like people named, they leave a seat to be filled. */
   readonly steppedAside?: readonly string[];
+  /** Those who opened an earlier dispute on the same subject. */
+  readonly earlierComplainants?: readonly string[];
   /** People who are drawn only if nobody else is left. */
   readonly lastResort?: readonly string[];
 }
@@ -60,8 +64,9 @@ function* poolsOf(terms: DrawTerms, roles: readonly JudgeRole[], without: readon
   for (const spared of lastResort.length === 0 ? [without] : [[...without, ...lastResort], without]) {
     for (const office of roles) {
       const all = office === 'member' ? [...members()].filter((one) => !drawnLater.has(one)) : holders[office];
-      const candidates = all.filter((one) => !isBarred(one) && !spared.includes(one)).toSorted();
-      if (candidates.length > 0) yield { office, candidates };
+      const candidates = all.filter((one) => !isBarred(one) && !spared.includes(one));
+      // Members are sorted once they are shortlisted.
+      if (candidates.length > 0) yield { office, candidates: office === 'member' ? candidates : candidates.toSorted() };
     }
   }
 }
@@ -84,27 +89,32 @@ const listLeftOut = ({ steppedAside = [] }: DrawTerms, named: readonly string[])
 
 /** The arbiters who set the panel's size. Empty if none of them can judge. */
 function listArbitersInDraw(terms: DrawTerms, named: readonly string[]): readonly string[] {
+  const { lastResort = [] } = terms;
   const [first] = poolsOf(terms, BENCHES);
-  const without = listLeftOut(terms, named);
-  return first?.office === 'arbiter' && first.candidates.some((one) => !without.includes(one)) ? first.candidates : [];
+  if (first?.office !== 'arbiter') return [];
+  const isEveryArbiterIn = (people: readonly string[]): boolean =>
+    first.candidates.every((one) => people.includes(one));
+  const areSpared = isEveryArbiterIn(lastResort) && countEligible(terms, lastResort, 1) > 0;
+  return areSpared || isEveryArbiterIn(listLeftOut(terms, named)) ? [] : first.candidates;
 }
 
 /** If no arbiter can judge and a steward took part, the other stewards are that person's colleagues, and come last. */
 function orderOfRoles(terms: DrawTerms, named: readonly string[]): readonly JudgeRole[] {
-  const { holders, isBarred, lastResort = [] } = terms;
-  const tookPart = (one: string): boolean => isBarred(one) || named.includes(one) || lastResort.includes(one);
-  const areStewardsLast = holders.steward.some(tookPart) && listArbitersInDraw(terms, named).length === 0;
+  const { holders, stewardsThen = [], isBarred, earlierComplainants = [], lastResort = [] } = terms;
+  const involved = [...named, ...earlierComplainants, ...lastResort];
+  const hasStewardTakenPart = [...holders.steward, ...stewardsThen].some(
+    (one) => isBarred(one) || involved.includes(one),
+  );
+  const areStewardsLast = hasStewardTakenPart && listArbitersInDraw(terms, named).length === 0;
   return areStewardsLast ? ['arbiter', 'member', 'steward'] : JUDGE_ROLES;
 }
 
 /** How many of the charter's seats are filled: by the arbiters, or else by whoever is not involved. */
 export function planPanel(terms: DrawTerms, panel: number, named: readonly string[] = []) {
   const arbiters = listArbitersInDraw(terms, named);
-  const available =
-    Math.min(panel, arbiters.length) ||
-    countEligible(terms, terms.lastResort ?? [], panel) ||
-    countEligible(terms, [], panel);
-  return { arbiters, seats: roundDownToOdd(available) };
+  const wanted = Math.min(panel, arbiters.length) || countEligible(terms, terms.lastResort ?? [], panel) || panel;
+  // `checkNames` made sure that there are enough people, but somebody may have become a party since.
+  return { arbiters, seats: roundDownToOdd(countEligible(terms, listLeftOut(terms, named), wanted)) };
 }
 
 const shortlistOf = (seed: string, { office, candidates }: DrawPool): readonly string[] =>
@@ -137,8 +147,7 @@ export function drawPanel(seed: string, terms: DrawTerms, panel: number, named: 
   }
   const { judges, used } = fillSeats(seed, seats, pools());
   const [first = NO_POOL, ...reserves] = used;
-  // `checkNames` made sure that there are enough people, but somebody may have become a party since.
-  return { ...first, ...(reserves.length > 0 && { reserves }), judges: judges.slice(0, roundDownToOdd(judges.length)) };
+  return { ...first, ...(reserves.length > 0 && { reserves }), judges };
 }
 
 export function checkNames(
@@ -150,9 +159,7 @@ export function checkNames(
   if (named.length === 0) return undefined;
   if (named.some((one) => one === actor || !holds('member', one))) return panelRejections.CannotBeNamed();
   const { seats } = planPanel(terms, panel);
-  return countEligible(terms, listLeftOut(terms, named), seats) < seats
-    ? panelRejections.TooFewJudgesLeft({ seats })
-    : undefined;
+  return planPanel(terms, panel, named).seats < seats ? panelRejections.TooFewJudgesLeft({ seats }) : undefined;
 }
 
 /** The next in the draw who can still serve. `from` lists the people left in that pool, so that anybody can check. */

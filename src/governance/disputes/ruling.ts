@@ -62,9 +62,9 @@ function findReplacementArbiter(
     opinions.every((one) => one.arbiter !== arbiter) &&
     !isArbiter(arbiter);
   return isMissing && lot
-    ? drawCandidates(lot.seed, lot.candidates, lot.candidates.length).find(
-        (one) => ![...arbiters, ...steppedAside].includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
-      )
+    ? [lot, ...lot.reserves]
+        .flatMap(({ candidates }) => drawCandidates(lot.seed, candidates, Infinity))
+        .find((one) => ![...arbiters, ...steppedAside].includes(one) && !isDisputedBy(dispute, one) && isArbiter(one))
     : undefined;
 }
 

@@ -15,7 +15,8 @@ const listHandovers = (log: WholeLog, lot: string): string[] =>
 /** The openings of the cases about any of these lots, transfers or refusals. Oldest first. */
 export const readDockets = (log: WholeLog, subjects: Iterable<string>): CaseOpening[] =>
   [...subjects]
-    .flatMap((subject) => filterEventsByType(readStreamEvents<CaseEvent>(log, docketStream(subject)), 'CaseOpened'))
+    .flatMap((subject) => [docketStream({ subject }), docketStream({ subject, isLoad: true })])
+    .flatMap((docket) => filterEventsByType(readStreamEvents<CaseEvent>(log, docket), 'CaseOpened'))
     .toSorted((a, b) => a.position - b.position);
 
 /** The openings of the cases about the subject and, if it is a lot, about its handovers. */

@@ -2,6 +2,7 @@
 import {
   attemptStream,
   correctionStream,
+  type CorrectionEvent,
   isRefusalReproducible,
   lotFold,
   lotStream,
@@ -46,6 +47,13 @@ export const withCorrections = (log: WholeLog, events: readonly OnLot[]): Record
     .filter(({ type }) => type === 'CorrectionProposed' || type === 'CorrectionMade'),
 ];
 
+/** Once a lot has been merged, corrections of its entries are booked on the heap, and so are not in its own stream. */
+function correctionsAfterMerge(log: WholeLog, lot: string, events: readonly OnLot[]): Recorded[] {
+  const merge = filterEventsByType(events, 'LotMerged').find(({ data }) => data.lot === lot);
+  const later = merge ? [...log.events<CorrectionEvent>(['CorrectionMade'], merge.position, Infinity)] : [];
+  return filterEventsByType(later, 'CorrectionMade').filter(({ data }) => data.lot === lot);
+}
+
 export interface LotFound {
   readonly lot: string;
   /**
@@ -65,7 +73,11 @@ export function chooseLotEntries(lot: string, { whole, view, maySee }: Selection
   );
   const holding = history.every(maySee) ? toHolding(foldLot(whole, lot)) : undefined;
   return {
-    story: [...withCorrections(whole, history), ...reportsBehind(whole, view, history)],
+    story: [
+      ...withCorrections(whole, history),
+      ...correctionsAfterMerge(whole, lot, history),
+      ...reportsBehind(whole, view, history),
+    ],
     stated: defined({ holding }),
   };
 }

@@ -34,6 +34,9 @@ export const caseFiles = {
     disputedLot: message<{ goods: string; number: string; holder: string | undefined }>(
       '{goods}{hasHolder, select, true { held by {holder}} other {}} (lot {number})',
     ),
+    load: message<{ goods: string; bringer: string; number: string }>(
+      'A load of {goods} that {bringer} brought (lot {number})',
+    ),
     handover: message<{ goods: string; giver: string; receiver: string }>(
       'A handover of {goods} from {giver} to {receiver}',
     ),
@@ -98,7 +101,7 @@ export const caseFiles = {
       declined: 'The offer was declined.',
       withdrawn: 'The offer was withdrawn.',
       lapsed: 'The offer expired.',
-      cancelled: 'A keeper recorded the handover by mistake, and it was cancelled.',
+      cancelled: 'A keeper recorded the handover, and it was later cancelled.',
     },
     arrived: message<{ amount: string }>('Recorded on arrival: {amount}.'),
     corrected: message<{ first: string; last: string }>(

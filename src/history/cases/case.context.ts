@@ -8,7 +8,7 @@ import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
 import { listLeftOutOfDraw } from './cases.queries.ts';
 import { casesView } from './cases.view.ts';
-import type { Matter } from './matter.ts';
+import { loadCaseMatter, type Matter, type NamedSubject } from './matter.ts';
 import { isOurPartyInLog, findPartySpokenFor, findStanding, type Standing } from './sides.ts';
 
 export const caseStreamForCommand = (command: { readonly case: string }): string => caseStream(command.case);
@@ -18,15 +18,18 @@ export const caseStreamForCommand = (command: { readonly case: string }): string
  * an event may only be written to streams that were loaded.
  */
 export function loadDocketStream(state: Case, load: Load): object {
-  if (state.status !== 'absent') load(docketFold, docketStream(state.subject));
+  if (state.status !== 'absent') load(docketFold, docketStream(state));
   return {};
 }
 
-/** A subject has one open case at a time, so when a case opens, nobody can act in the earlier ones any more. */
-export const loadSteppedAside = (subject: string, position: number, load: Load): Promise<string[]> =>
-  load.closedSet(casesView, position, (tables) => listLeftOutOfDraw(tables, subject));
+/** What the cases about a subject, up to the one that opened at `position`, mean for its draw. */
+export const loadEarlierCases = (subject: string, position: number, load: Load) =>
+  load.closedSet(casesView, position, (tables) => ({
+    steppedAsideBefore: listLeftOutOfDraw(tables, subject),
+    earlierComplainants: [...tables.case.scan({ subject })].map(({ by }) => by),
+  }));
 
-export async function loadStanding(matter: Matter, load: Load, { actor, now }: Act): Promise<Standing | undefined> {
+async function loadStanding(matter: Matter, load: Load, { actor, now }: Act): Promise<Standing | undefined> {
   const ours = load(charter, CHARTER_STREAM);
   if (ours.status === 'absent') return undefined;
   const bringer =
@@ -34,6 +37,13 @@ export async function loadStanding(matter: Matter, load: Load, { actor, now }: A
       ? await load.closedSet(broughtView, load.positionAt(now), (tables) => tables.load.get(matter.subject)?.member)
       : undefined;
   return findStanding(loadViewer(actor, load, now), { ...matter, bringer }, ours.community, isOurPartyInLog(load));
+}
+
+/** What the actor would open a case about, and for whom. */
+export async function loadComplaint(named: NamedSubject, load: Load, act: Act) {
+  const matter = loadCaseMatter(named, load);
+  const standing = matter && (await loadStanding(matter, load, act));
+  return { standing, matter: standing?.isLoad ? loadCaseMatter({ lot: named.lot, isLoad: true }, load) : matter };
 }
 
 export const loadSpeaker = (evidence: readonly string[], load: Load, { actor, now }: Act): Speaker => ({

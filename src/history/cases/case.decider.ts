@@ -82,13 +82,13 @@ function checkAttachments(
 }
 
 /**
- * A handover or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years, so a new
+ * A handover, a load or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years, so a new
  * case about a lot is allowed if the lot has changed since the ruling.
  */
-function checkNotRepeated({ about, happenedAt }: Matter, earlier: Docket): Rejection | undefined {
+function checkNotRepeated({ about, isLoad, happenedAt }: Matter, earlier: Docket): Rejection | undefined {
   if (!earlier) return undefined;
   if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });
-  const hasChanged = about === 'lot' && happenedAt > earlier.ruledAt;
+  const hasChanged = about === 'lot' && !isLoad && happenedAt > earlier.ruledAt;
   return hasChanged ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
 }
 
@@ -102,7 +102,12 @@ function checkCaseNames(named: readonly string[], context: OpeningContext): Reje
   return checkNames(named, { holders, members, isBarred, steppedAside }, ruleForCases(rule).arbiters, context);
 }
 
-export const caseEventFields = ({ case: id, subject, parties }: KnownCase): OfCase => ({ case: id, subject, parties });
+export const caseEventFields = ({ case: id, subject, isLoad, parties }: KnownCase): OfCase => ({
+  case: id,
+  subject,
+  ...defined({ isLoad }),
+  parties,
+});
 
 export function decideIfOpen(
   state: Case,
@@ -126,17 +131,25 @@ export const openCaseDecider = decider<CaseEvent, Case>()({
         checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context) ?? checkCaseNames(asked, context);
       if (fault) return refuse(fault);
       const named = context.firstNames ?? asked;
-      const { about, subject, lot, material } = matter;
-      const { party, parties } = standing;
+      const { about, subject, isLoad, lot, material } = matter;
+      const { party, parties, answeredBy } = standing;
       const { arbiters: panel, ruling } = ruleForCases(context.rule);
-      const terms = { about, subject, ...defined({ lot }), material, parties, panel, until: after(now, ruling) };
-      const acted = about === 'handover' ? matter.acted : undefined;
+      const terms = {
+        about,
+        subject,
+        ...defined({ isLoad, lot }),
+        material,
+        parties,
+        panel,
+        until: after(now, ruling),
+      };
+      const acted = about === 'handover' || isLoad ? matter.acted : undefined;
       return accept({
         type: 'CaseOpened',
         data: {
           case: context.newId(),
           ...terms,
-          ...defined({ acted }),
+          ...defined({ acted, answeredBy }),
           ...(named.length > 0 && { named }),
           party,
           by,

@@ -9,9 +9,11 @@ export const caseStream = (id: string): string => `case-${id}`;
 
 /**
  * The stream that tracks the cases about one handover, lot or refusal. Opening or closing a case also writes to it, so
- * that each subject can have only one open case at a time.
+ * that each subject can have only one open case at a time. A load has a stream apart from its lot's, because whoever
+ * has the lot now is no party to its cases.
  */
-export const docketStream = (subject: string): string => `docket-${subject}`;
+export const docketStream = ({ subject, isLoad }: Pick<OfCase, 'subject' | 'isLoad'>): string =>
+  isLoad ? `docket-load-${subject}` : `docket-${subject}`;
 
 export const SUBJECT_KINDS = ['handover', 'lot', 'refusal'] as const;
 export type SubjectKind = (typeof SUBJECT_KINDS)[number];
@@ -21,6 +23,8 @@ export interface OfCase {
   readonly case: string;
   /** Id of the transfer, the lot or the refused attempt. */
   readonly subject: string;
+  /** Set if the case is about the lot as a load, between the member who brought it and the community. */
+  readonly isLoad?: true;
   readonly parties: readonly PartyId[];
 }
 
@@ -44,9 +48,11 @@ export type CaseEvent =
           readonly material: string;
           /** The party that brought the complaint. */
           readonly party: PartyId;
+          /** Set if a member disputes the community's handover. The judges then wait for no other party's answer. */
+          readonly answeredBy?: PartyId;
           /**
-           * The ids of the people who took part in the handover. Not stored for a case about a lot, because that list
-           * would reveal entries that outside parties may not see.
+           * The ids of the people who took part in the handover, or entered the load. Not stored for any other case
+           * about a lot, because that list would reveal entries that outside parties may not see.
            */
           readonly acted?: readonly string[];
           /** The members whom the complaint names. They are asked for their side, and are not drawn. */
@@ -85,7 +91,7 @@ export type CaseEvent =
   | Event<'CaseLapsed', OfCase>;
 
 const membersAndCaseParties = ({ parties }: OfCase) => membersAnd(...parties);
-const docketStreamsOf = ({ subject }: OfCase): readonly string[] => [docketStream(subject)];
+const docketStreamsOf = (of: OfCase): readonly string[] => [docketStream(of)];
 
 export const caseEvents = describeEvents<CaseEvent>({
   CaseOpened: { wire: 'cases.case-opened.v1', visibility: membersAndCaseParties, touches: docketStreamsOf },

@@ -16,11 +16,11 @@ import {
   WithdrawCase,
 } from './case.commands.ts';
 import {
+  loadComplaint,
   loadDocketStream,
+  loadEarlierCases,
   loadSpeaker,
-  loadStanding,
   loadStatementContext,
-  loadSteppedAside,
   caseStreamForCommand,
 } from './case.context.ts';
 import {
@@ -39,20 +39,21 @@ import { loadCaseMatter, toNamedSubject } from './matter.ts';
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   stream: (_, act) => caseStream(act.newId()),
   async context(command, load, act) {
-    const matter = loadCaseMatter(command, load);
+    const { matter, standing } = await loadComplaint(command, load, act);
     const ours = load(charter, CHARTER_STREAM);
-    const standing = matter && (await loadStanding(matter, load, act));
     return {
       ...loadSpeaker(command.evidence ?? [], load, act),
       ...(await loadCandidatesForNames(command.named ?? [], matter?.happenedAt ?? 0, load, act.now)),
       standing,
       barred: matter && standing ? listBarred(matter, standing.parties, load, act.now) : [],
       steppedAsideBefore:
-        matter && command.named?.length ? await loadSteppedAside(matter.subject, load.positionAt(act.now), load) : [],
+        matter && command.named?.length
+          ? (await loadEarlierCases(matter.subject, load.positionAt(act.now), load)).steppedAsideBefore
+          : [],
       holds: createRoleCheck(load),
-      firstNames: matter ? load(firstNamesFold, docketStream(matter.subject)) : null,
+      firstNames: matter ? load(firstNamesFold, docketStream(matter)) : null,
       matter,
-      earlier: matter ? load(docketFold, docketStream(matter.subject)) : null,
+      earlier: matter ? load(docketFold, docketStream(matter)) : null,
       rule: ours.status === 'absent' ? undefined : ours.rules.disputes,
     };
   },
@@ -102,8 +103,8 @@ const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
       ...(await loadCandidatesAt(state.openedAt, matter.happenedAt, load)),
       holds,
       barred: listBarred(matter, state.parties, load, now),
-      steppedAsideBefore: await loadSteppedAside(state.subject, state.openedAt, load),
-      seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
+      ...(await loadEarlierCases(state.subject, state.openedAt, load)),
+      seed: drawSecretOf(load.key('lot'), docketStream(state), 1),
     };
   },
 };

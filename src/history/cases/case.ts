@@ -19,6 +19,7 @@ export interface KnownCase extends OfCase {
   readonly lot?: string;
   /** The party that brought the complaint. */
   readonly party: string;
+  readonly answeredBy?: string | null;
   /** The log position at which the case was opened. Judges are drawn from the office holders at that position. */
   readonly openedAt: number;
   readonly panel: number;
@@ -43,14 +44,15 @@ export type Case = { readonly status: 'absent' } | KnownCase;
  * The parties and named people whose statements the judges must still wait for. The community need not answer for a
  * refusal, because its grounds are on record.
  */
-export const listYetToAnswer = (
-  { about, parties, named, heard }: Pick<KnownCase, 'about' | 'parties' | 'named' | 'heard'>,
+export function listYetToAnswer(
+  { about, parties, answeredBy, named, heard }: Pick<KnownCase, 'about' | 'parties' | 'answeredBy' | 'named' | 'heard'>,
   answerBy: Instant,
   now: Instant,
-): string[] =>
-  now >= answerBy
-    ? []
-    : [...new Set([...(about === 'refusal' ? [] : parties), ...named])].filter((one) => !heard.includes(one));
+): string[] {
+  if (now >= answerBy) return [];
+  const asked = answeredBy ? [answeredBy] : parties;
+  return [...new Set([...(about === 'refusal' ? [] : asked), ...named])].filter((one) => !heard.includes(one));
+}
 
 /** Who has been heard after a statement. It counts for its party, and for its author if the complaint names them. */
 export const heardAfter = (
@@ -60,8 +62,17 @@ export const heardAfter = (
 
 function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>): Case {
   if (type === 'CaseOpened') {
-    const { subject, parties, about, lot, party, panel, until, by, named = [] } = data;
-    const terms = { case: data.case, subject, parties, about, ...defined({ lot }), party, panel, until };
+    const { subject, isLoad, parties, about, lot, party, answeredBy, panel, until, by, named = [] } = data;
+    const terms = {
+      case: data.case,
+      subject,
+      parties,
+      about,
+      ...defined({ isLoad, lot, answeredBy }),
+      party,
+      panel,
+      until,
+    };
     const hearing = {
       answerBy: answerDeadline(time, until),
       named,

@@ -136,7 +136,7 @@ export class CasesController {
     'Give your opinion on a case, as one of its judges',
     'For its judges, who can change their opinions until a majority agrees, which makes the ruling. Until half ' +
       'of the time has passed, they must wait for everybody named to answer, and for every party unless the case ' +
-      'is about a refusal.',
+      'is about a refusal or has `answeredBy`.',
   )
   @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'OtherSideNotHeard')
   judge(@Command(GiveCaseOpinion) command: GiveCaseOpinion, @Acting() acting: Acting) {

@@ -18,10 +18,12 @@ const tables = {
     {
       about: oneOf<SubjectKind>(),
       subject: 'text',
+      isLoad: 'boolean',
       lot: 'text?',
       material: 'text',
       parties: json<readonly string[]>(),
       party: 'text',
+      answeredBy: 'text?',
       by: 'text',
       acted: json<readonly string[]>(),
       named: json<readonly string[]>(),
@@ -61,7 +63,7 @@ const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseS
 
 export const casesView = view<CaseEvent>()({
   name: 'cases',
-  version: 5,
+  version: 6,
   tables,
   project: {
     CaseOpened(event, rows) {
@@ -69,7 +71,8 @@ export const casesView = view<CaseEvent>()({
       const terms = { about, subject, lot, material, parties, party, by, until, openedAt: instantOf(event.time) };
       const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] } as const;
       const heard = heardAfter({ heard: [], named }, event.data);
-      rows.case.open(event.data.case, { ...terms, ...undecided, acted, named, heard, steppedAside: [] });
+      const scope = { isLoad: event.data.isLoad === true, answeredBy: event.data.answeredBy ?? null };
+      rows.case.open(event.data.case, { ...terms, ...scope, ...undecided, acted, named, heard, steppedAside: [] });
       addStatement(event, rows);
     },
     CaseStatementAdded(event, rows) {

@@ -31,14 +31,17 @@ interface DrawContext extends Candidates, Act {
   readonly seed: string;
   /** Whoever stepped aside from an earlier case about the same subject, or spoke in it. */
   readonly steppedAsideBefore: readonly string[];
+  readonly earlierComplainants?: readonly string[];
 }
 
 const drawTermsFor = (
   { statements, steppedAside }: KnownCase,
-  { holders, members, barred, steppedAsideBefore }: DrawContext,
+  { holders, stewardsThen = [], members, barred, steppedAsideBefore, earlierComplainants = [] }: DrawContext,
 ): DrawTerms => ({
   holders,
+  stewardsThen,
   members,
+  earlierComplainants,
   steppedAside: [...steppedAsideBefore, ...steppedAside],
   isBarred: (person) => barred.includes(person) || statements.some(({ by }) => by === person),
 });

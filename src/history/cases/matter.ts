@@ -1,6 +1,16 @@
 // Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
 import type { LoadNow } from '#community';
-import { attemptStream, borrowerOf, lotFold, lotStream, isLate, type AnyLotEvent, type AttemptEvent } from '#custody';
+import {
+  attemptStream,
+  borrowerOf,
+  correctionStream,
+  type CorrectionEvent,
+  lotFold,
+  lotStream,
+  isLate,
+  type AnyLotEvent,
+  type AttemptEvent,
+} from '#custody';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { SubjectKind } from './case.events.ts';
 import { stakesInHandover, type Stakes } from './sides.ts';
@@ -12,19 +22,53 @@ export interface NamedSubject {
   readonly refusal?: string | undefined;
 }
 
+/** With `lot` alone, `isLoad` means the load that the lot began as. */
+export type SubjectOrLoad = NamedSubject & { readonly isLoad?: boolean | undefined };
+
 export interface Matter extends Stakes {
   readonly about: SubjectKind;
   readonly subject: string;
+  readonly isLoad?: true;
   readonly lot?: string;
   readonly material: string;
   readonly acted: readonly string[];
-  /** The log position of the refusal, of the handover's acceptance or else its offer, or of the lot's latest event. */
+  /**
+   * The log position of the refusal, of the handover's acceptance or else its offer, of the load's intake, or of the
+   * lot's latest event.
+   */
   readonly happenedAt: number;
   /** When a handover really took place, if it was recorded late. */
   readonly occurredAt?: Instant | undefined;
 }
 
-const appendUnique = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
+interface Authors {
+  readonly entered?: { readonly by: string };
+  readonly enteredBy?: string;
+  readonly proposedBy?: string;
+}
+
+/** Adds whoever made an entry. If a second person confirmed it, they are its actor, and the data names its author. */
+function addAuthors(acted: readonly string[], { actor, data }: Recorded): readonly string[] {
+  const { entered, enteredBy, proposedBy } = data as Authors;
+  return [...new Set([...acted, actor, entered?.by ?? enteredBy ?? proposedBy ?? actor])];
+}
+
+const proposerFold: Fold<CorrectionEvent, readonly string[]> = {
+  name: 'correction-proposer',
+  initial: [],
+  evolve: (known, { type, data }) => (type === 'CorrectionMade' ? [data.proposedBy] : known),
+};
+
+/** A correction's bookings do not say who proposed it, so these are looked up. */
+type WithCorrections<T> = T & { readonly corrections: readonly string[] };
+
+const addCorrection = (known: readonly string[], { type, data }: AnyLotEvent): readonly string[] =>
+  type === 'QuantityBooked' && data.partOf?.kind === 'correction' ? [...known, data.partOf.id] : known;
+
+function withProposers<T extends Pick<Matter, 'acted'>>({ corrections, ...known }: WithCorrections<T>, load: LoadNow) {
+  const proposers = corrections.flatMap((id) => load(proposerFold, correctionStream(id)));
+  return { ...known, acted: [...new Set([...known.acted, ...proposers])] };
+}
 
 /**
  * The id of the transfer that a lot event belongs to, if any. This covers an offer, its confirmation, its acceptance or
@@ -44,26 +88,54 @@ const momentOf = ({
   occurredAt: occurredAt !== undefined && isLate(occurredAt, instantOf(time)) ? occurredAt : undefined,
 });
 
-const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, Matter>>> = {
+const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, WithCorrections<Matter>>>> = {
   name: 'handover-matters',
   initial: {},
   evolve(known, event) {
     if (event.type === 'CustodyOffered') {
       const { transfer: subject, lot, material } = event.data;
       const terms = { subject, lot, material, ...stakesInHandover(event.data), ...momentOf(event) };
-      return { ...known, [subject]: { about: 'handover', ...terms, acted: [event.actor] } };
+      return { ...known, [subject]: { about: 'handover', ...terms, acted: addAuthors([], event), corrections: [] } };
     }
     const one = known[transferIdOf(event) ?? ''];
     if (!one) return known;
     const moment = event.type === 'OfferAccepted' && momentOf(event);
-    return { ...known, [one.subject]: { ...one, ...moment, acted: appendUnique(one.acted, event.actor) } };
+    return {
+      ...known,
+      [one.subject]: {
+        ...one,
+        ...moment,
+        acted: addAuthors(one.acted, event),
+        corrections: addCorrection(one.corrections, event),
+      },
+    };
   },
 };
 
-const lotActorsFold: Fold<AnyLotEvent, Pick<Matter, 'acted' | 'happenedAt'>> = {
+type Acts = WithCorrections<Pick<Matter, 'acted' | 'happenedAt'>>;
+
+const addAct = ({ acted, corrections }: Acts, event: Recorded<AnyLotEvent>): Acts => ({
+  acted: addAuthors(acted, event),
+  corrections: addCorrection(corrections, event),
+  happenedAt: event.position,
+});
+
+const lotActsFold: Fold<AnyLotEvent, Acts> = {
   name: 'acts-on-lot',
-  initial: { acted: [], happenedAt: 0 },
-  evolve: ({ acted }, { actor, position }) => ({ acted: appendUnique(acted, actor), happenedAt: position }),
+  initial: { acted: [], corrections: [], happenedAt: 0 },
+  evolve: addAct,
+};
+
+/** Only the intake and its corrections, whatever happened to the lot afterwards. */
+const intakeActsFold: Fold<AnyLotEvent, Acts> = {
+  ...lotActsFold,
+  name: 'acts-on-intake',
+  evolve(known, event) {
+    if (event.type === 'LotRegistered') return addAct(known, event);
+    if (event.type === 'QuantityBooked' && event.data.corrects === known.happenedAt)
+      return { ...addAct(known, event), happenedAt: known.happenedAt };
+    return known;
+  },
 };
 
 const refusalFold: Fold<AttemptEvent, Matter | null> = {
@@ -85,20 +157,21 @@ const refusalFold: Fold<AttemptEvent, Matter | null> = {
   },
 };
 
-export function loadCaseMatter({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Matter | undefined {
+export function loadCaseMatter({ lot, transfer, refusal, isLoad }: SubjectOrLoad, load: LoadNow): Matter | undefined {
   if (refusal !== undefined && (lot ?? transfer) !== undefined) return undefined;
   if (refusal !== undefined) return load(refusalFold, attemptStream(refusal)) ?? undefined;
   if (lot === undefined) return undefined;
   if (transfer !== undefined) {
     // An offer of part of a lot also appears in the parent lot's stream, so check which lot it belongs to.
     const handover = load(handoversFold, lotStream(lot))[transfer];
-    return handover?.lot === lot ? handover : undefined;
+    return handover?.lot === lot ? withProposers(handover, load) : undefined;
   }
   const held = load(lotFold, lotStream(lot));
   if (held.status === 'absent') return undefined;
   const { material, owner, custodian, loan } = held;
   const entitled = [...new Set([owner, custodian, ...(loan ? [loan.lender, borrowerOf(held)] : [])])];
-  return { about: 'lot', subject: lot, lot, material, entitled, ...load(lotActorsFold, lotStream(lot)) };
+  const acts = withProposers(load(isLoad ? intakeActsFold : lotActsFold, lotStream(lot)), load);
+  return { about: 'lot', subject: lot, ...(isLoad && { isLoad }), lot, material, entitled, ...acts };
 }
 
 /** Converts a case's subject to the ids that `loadCaseMatter` takes. */
@@ -106,7 +179,8 @@ export const toNamedSubject = (of: {
   readonly about: string;
   readonly subject: string;
   readonly lot?: string | null;
-}): NamedSubject =>
+  readonly isLoad?: boolean;
+}): SubjectOrLoad =>
   of.about === 'refusal'
     ? { refusal: of.subject }
-    : { lot: of.lot ?? undefined, transfer: of.about === 'handover' ? of.subject : undefined };
+    : { lot: of.lot ?? undefined, transfer: of.about === 'handover' ? of.subject : undefined, isLoad: of.isLoad };

@@ -52,7 +52,9 @@ export interface Stakes {
 export interface Standing {
   readonly party: PartyId;
   readonly parties: readonly PartyId[];
-  readonly isOwnLoad?: true;
+  readonly isLoad?: true;
+  /** Set if the judges wait only for this party's answer. */
+  readonly answeredBy?: PartyId;
 }
 
 /** Returns undefined if the viewer may not open a case. The community answers if nobody else would. */
@@ -66,10 +68,12 @@ export function findStanding(
   const member = viewer.member ? viewer.person : undefined;
   const hasOpponent = side !== undefined && !entitled.every(isOurs);
   if (member !== undefined && member === bringer && !hasOpponent)
-    return { party: member, parties: [member, community], isOwnLoad: true };
+    return { party: member, parties: [member, community], isLoad: true };
   if (side !== undefined)
     return { party: side, parties: entitled.length > 1 ? entitled : [...new Set([...entitled, community])] };
-  return member !== undefined && owners.some(isOurs) ? { party: member, parties: [...entitled, member] } : undefined;
+  const answeredBy = owners.some(isOurs) ? entitled.find(isOurs) : undefined;
+  if (member === undefined || answeredBy === undefined) return undefined;
+  return { party: member, parties: [...entitled, member], answeredBy };
 }
 
 export const stakesInHandover = ({

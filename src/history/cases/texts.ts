@@ -6,7 +6,7 @@ export const cases = {
   subjects: {
     handover: message<{ goods: string; receiver: string }>('Handover of {goods} to {receiver}'),
     lot: message<{ number: string; material: string }>('Lot {number} ({material})'),
-    load: message<{ goods: string; number: string }>('Load of {goods} (lot {number})'),
+    load: message<{ number: string; material: string }>('Load of {material} (lot {number})'),
     refusal: message<{ goods: string }>('Refusal of {goods}'),
   },
   see: { handover: 'See the handover', lot: 'See the lot', refusal: 'See the refusal' },
@@ -81,6 +81,7 @@ export const cases = {
     rules:
       'A ruling does not override a protocol or a barrier. Any member can propose to change it, or propose another remedy.',
     correct: 'Correct the amount',
+    cancelled: 'The sale has been cancelled.',
     made: 'Corrected:',
     waiting: 'Waiting for a second person:',
     rule: message<{ title: string }>('Go to “{title}”'),

@@ -561,6 +561,14 @@ describe('an arbiter whose office ends before the ruling', () => {
     expect(folded(disputes, opened(), lot, inPlace(second, fourth))[0]?.arbiters).toEqual([first, fourth, third]);
   });
 
+  test('is replaced from the reserves if the first pool is used up', () => {
+    const reserves = [{ office: 'member', candidates: ['m'] }] as const;
+    const mixed: DisputeEvent = { ...lot, data: { ...lot.data, candidates: [first], reserves } };
+    given(rulingDecider, opened(), mixed, context({ holds: (_: string, person: string) => person !== first }))
+      .when('ReplaceArbiter', { proposal: P, dispute: D, arbiter: first }, { now: CLOSES })
+      .then(inPlace(first, 'm'));
+  });
+
   test('leaves the seat empty if nobody can take it, and any opinion they gave still counts', () => {
     const nothing = (past: readonly Past<DisputeEvent>[], gone: readonly string[], now?: string) =>
       replace(past, first, gone, now)

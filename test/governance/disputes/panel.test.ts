@@ -100,6 +100,16 @@ test('people who helped to run a vote do not make up the numbers', () => {
   expect(drawPanel('seed', town, 3, []).judges).toEqual(['member0']);
 });
 
+test('an arbiter who helped to run the vote gives way to uninvolved members', () => {
+  const town = { ...townOf(1, 0, 3), lastResort: ['arbiter0'] };
+  expect(drawPanel('seed', town, 3, []).judges.toSorted()).toEqual(people('member', 3));
+});
+
+test('a steward who has resigned since is not judged by former colleagues', () => {
+  const town = { ...townOf(0, 3, 3), stewardsThen: ['gone'], isBarred: (one: string) => one === 'gone' };
+  expect(drawPanel('seed', town, 3, []).judges.toSorted()).toEqual(people('member', 3));
+});
+
 test('a candidate who has since left office is skipped', () => {
   const [gone, next] = drawCandidates('seed', people('arbiter', 3), 2);
   const successor = findSuccessor('seed', townOf(3, 0, 0), { named: [], judges: [] }, (_, person) => person !== gone);

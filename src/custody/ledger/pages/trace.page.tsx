@@ -47,6 +47,8 @@ function formatPartAmount({ visit, custody, trace }: TraceSide, { material, shar
 function describeTraceEnd(visit: Visit, { kind, provenance, party }: TraceEnd): string {
   const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
   if (kind === 'held') return heldBy({ name: visit.name(party) });
+  // Naming the holder here would read as if they were the thief.
+  if (kind === 'taken') return kinds.taken;
   if (kind === 'received' || kind === 'given') return words[kind]({ name: visit.name(party) });
   return kind === 'intake' && provenance !== null
     ? provenance || kinds.intake

@@ -108,6 +108,23 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
   );
 }
 
+/** Each line is a handover, and is disputed by itself. */
+function DisputeLinks({ visit, lines }: SaleProps) {
+  const { handover } = visit.words.cases.dispute;
+  const sold = visit.viewer.member && !visit.isPast ? lines.filter(({ state }) => state === 'accepted') : [];
+  return (
+    sold.length > 0 && (
+      <p class="foot no-print">
+        {sold.map(({ key, lot, material }) => (
+          <a href={`/cases/new?lot=${lot}&transfer=${key}`}>
+            {lines.length === 1 ? handover : `${handover}: ${nameLine(visit, lines, { lot, material })}`}
+          </a>
+        ))}
+      </p>
+    )
+  );
+}
+
 interface Props extends SaleProps, WithLaterCounts {
   readonly refusal: RefusalExplained | undefined;
 }
@@ -136,6 +153,7 @@ export function SalePage({ refusal, ...props }: Props) {
           </details>
         </section>
       )}
+      <DisputeLinks {...props} />
     </div>
   );
 }

@@ -26,10 +26,16 @@ export function tellElection(
   }
   const statusQuo = options.length - 1;
   const countAbove = (one: number, other: number): string => say.number(election.pairwise[one]?.[other] ?? 0);
-  const votes = election.order.flat().flatMap((code) => {
+  function describeRanking(code: string): string {
     const index = options.indexOf(code);
     const counts = { above: countAbove(index, statusQuo), below: countAbove(statusQuo, index) };
-    return index === statusQuo ? [] : outcome.rankings({ option: nameOption(code), ...counts });
-  });
+    return outcome.rankings({ option: nameOption(code), ...counts });
+  }
+  const votes = election.order
+    .map((place) => place.filter((code) => code !== options[statusQuo]))
+    .flatMap((equals) => [
+      ...equals.map(describeRanking),
+      ...(equals.length > 1 ? [elections.tied(listNames(equals))] : []),
+    ]);
   return { result, votes: [outcome.rankedOrder, ...votes] };
 }

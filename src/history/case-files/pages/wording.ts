@@ -1,6 +1,7 @@
 // A case file's title and the sentences that need the views. The visit decides what people are called.
 import { listHandoversFound, type CaseOpening, type Selection, type Subject, type Wording } from '../index.ts';
 import {
+  broughtView,
   loanOfLot,
   loansView,
   lotById,
@@ -51,6 +52,13 @@ async function describeDisputedLot(
 ): Promise<string> {
   const { titles } = visit.words.caseFiles;
   const then = visit.atPosition(position);
+  const load = data.isLoad && (await then.read(broughtView)).load.get(data.subject);
+  if (load)
+    return titles.load({
+      goods: describeGoods(visit, things, load),
+      bringer: visit.name(data.party),
+      number: things.lot(data.subject).text,
+    });
   const row = lotById(await then.read(materialCustodyView), visit.viewer, data.subject);
   const goods = row && row.amount !== '0' ? describeGoods(visit, things, row) : things.material(data.material);
   const loan = await findLoan(then, data.subject);

@@ -172,6 +172,16 @@ function StatementForm(props: Props) {
   );
 }
 
+function RulesLink({ visit, tables, row, rulesPath }: Props) {
+  if (rulesPath === undefined) return null;
+  const material = materialInSentence(visit, tables.custody, row.material);
+  return (
+    <section>
+      <a href={rulesPath}>{visit.words.cases.rulesThen({ material })}</a>
+    </section>
+  );
+}
+
 function SubjectHistory({ visit, history: { about, lines } }: Props) {
   const { record, caseFiles } = visit.words;
   if (lines.length === 0) return null;
@@ -215,6 +225,7 @@ export function CasePage(props: Props) {
             opinions={row.opinions}
             steppedAside={row.steppedAside}
           />
+          <RulesLink {...props} />
           <SubjectHistory {...props} />
         </>
       }
@@ -223,13 +234,6 @@ export function CasePage(props: Props) {
         <Section title={visit.words.custody.loans.steps.lent}>
           <p>{loan}</p>
         </Section>
-      )}
-      {props.rulesPath !== undefined && (
-        <p>
-          <a href={props.rulesPath}>
-            {words.rulesThen({ material: materialInSentence(visit, tables.custody, row.material) })}
-          </a>
-        </p>
       )}
       <Statements {...props} />
       <StatementForm {...props} />

@@ -76,7 +76,7 @@ export class CasePages {
     const obstacle = refused
       ? undefined
       : await this.findRejectionByDryRun(visit, Object.assign(new OpenCase(), sample));
-    const subject = describeSubject(visit, await readSubjectTables(visit), { ...matter, parties });
+    const subject = describeSubject(visit, await readSubjectTables(visit), matter);
     return this.pages.show(visit, {
       title: words.cases.opening.title,
       main: OpenCasePage({ visit, named, subject, outlook, obstacle, people: await listPeopleToName(visit) }),

@@ -40,7 +40,7 @@ export function DisputeListPage({ visit, tables, disputes: { rows, next }, hando
           <List>
             {handovers.map(({ key, material, settledAt, offeredAt }) => (
               <ListItem
-                title={describeSubject(visit, tables, { about: 'handover', subject: key, material, parties: [] }).title}
+                title={describeSubject(visit, tables, { about: 'handover', subject: key, material }).title}
                 href={`/transfers/${key}/arrival`}
                 detail={visit.say.dayAndTime(settledAt ?? offeredAt)}
               />

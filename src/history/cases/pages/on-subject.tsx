@@ -49,13 +49,16 @@ function listDisputeLinks(
 ): Link[] {
   const { viewer, people, community, words, isPast } = visit;
   // A ruling is final, but a lot can be disputed again if it has changed since.
-  const blocksAnother = ({ state, about, since }: CaseRow): boolean =>
-    state === 'open' || ((state === 'upheld' || state === 'rejected') && (about !== 'lot' || changedAt < since));
+  const blocksAnother = ({ state, about, isLoad, since }: CaseRow): boolean =>
+    state === 'open' ||
+    ((state === 'upheld' || state === 'rejected') && (about !== 'lot' || isLoad || changedAt < since));
   return (isPast ? [] : things).flatMap(({ named, text, ...stakes }) => {
     const standing = findStanding(viewer, stakes, community?.community ?? '', isOurPartyInView(people));
     const subject = named.refusal ?? named.transfer ?? named.lot;
-    if (!standing || rows.some((row) => blocksAnother(row) && row.subject === subject)) return [];
-    return { href: newCasePath(named), text: standing.isOwnLoad ? words.cases.dispute.load : text };
+    const isLoad = standing?.isLoad === true;
+    if (!standing || rows.some((row) => blocksAnother(row) && row.subject === subject && row.isLoad === isLoad))
+      return [];
+    return { href: newCasePath(named), text: isLoad ? words.cases.dispute.load : text };
   });
 }
 

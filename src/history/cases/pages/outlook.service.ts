@@ -8,7 +8,7 @@ import { CommandExecutor } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { listBarred, ruleForCases } from '../bench.ts';
 import { casesView, docketStream, findStanding, firstNamesFold, listLeftOutOfDraw } from '../index.ts';
-import { loadCaseMatter, type Matter, type NamedSubject } from '../matter.ts';
+import { loadCaseMatter, type Matter, type NamedSubject, type SubjectOrLoad } from '../matter.ts';
 
 export interface CaseOutlook {
   readonly matter: Matter;
@@ -28,20 +28,21 @@ export class CaseOutlooks {
 
   constructor(private readonly executor: CommandExecutor) {}
 
-  findMatter(named: NamedSubject): Matter | undefined {
+  findMatter(named: SubjectOrLoad): Matter | undefined {
     return loadCaseMatter(named, this.load);
   }
 
   /** Returns undefined if the subject does not exist. */
   async preview(visit: Visit, named: NamedSubject): Promise<CaseOutlook | undefined> {
     const { viewer, people, now } = visit;
-    const matter = this.findMatter(named);
+    const whole = this.findMatter(named);
     const ours = this.load(charter, CHARTER_STREAM);
-    if (!matter || ours.status === 'absent') return undefined;
-    const bringer = (await visit.read(broughtView)).load.get(matter.subject)?.member;
-    const { parties = [] } =
-      findStanding(viewer, { ...matter, bringer }, ours.community, isOurPartyInView(people)) ?? {};
-    const firstNames = this.load(firstNamesFold, docketStream(matter.subject));
+    if (!whole || ours.status === 'absent') return undefined;
+    const bringer = (await visit.read(broughtView)).load.get(whole.subject)?.member;
+    const standing = findStanding(viewer, { ...whole, bringer }, ours.community, isOurPartyInView(people));
+    const { parties = [], isLoad } = standing ?? {};
+    const matter = this.findMatter({ ...named, isLoad }) ?? whole;
+    const firstNames = this.load(firstNamesFold, docketStream(matter));
     const barred = [viewer.person, ...listBarred(matter, parties, this.load, now)];
     const terms = {
       ...candidatesIn(people, matter.happenedAt),

@@ -1,13 +1,13 @@
 // Suggests what to do after a complaint is upheld: correct the records, or propose a rule change. The ruling itself
 // changes nothing.
 import type { CaseRow } from '../index.ts';
-import { correctionsView, findCorrections, listLotEntries } from '#custody';
+import { correctionsView, findCorrections, listLotEntries, saleLineOf, salesView } from '#custody';
 import { protocolStatusView } from '#governance';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';
 import type { Link } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
-import { findDisputedLoad, findRefusal, type SubjectTables } from './subject.ts';
+import { findRefusal, type SubjectTables } from './subject.ts';
 
 export interface Remedy {
   /** Explains who can take which step. */
@@ -32,10 +32,18 @@ async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject
   };
 }
 
-async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
+async function suggestCorrections(
+  visit: Visit,
+  { custody }: SubjectTables,
+  row: CaseRow,
+  lot: string,
+): Promise<Remedy> {
   const { viewer, words } = visit;
-  const { custody } = subjects;
   const { remedy } = words.cases;
+  const transfer = custody.transfer.get(row.subject);
+  const line = saleLineOf(await visit.read(salesView), viewer, row.subject);
+  const toSale = line ? [{ href: `/sales/${line.sale}`, text: words.custody.trade.sale.see }] : [];
+  if (transfer?.state === 'cancelled') return { text: remedy.cancelled, links: toSale };
   const tables = await visit.read(correctionsView);
   const entered = findCorrections(tables, viewer, { lot }).rows.filter(
     ({ proposedAt, state }) => proposedAt >= row.openedAt && state !== 'dropped',
@@ -45,16 +53,15 @@ async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: Ca
     text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
   }));
   if (links.length > 0 || !visit.actsAs('keeper')) return { text: remedy.books, links };
-  const transfer = custody.transfer.get(row.subject);
   const entries = listLotEntries(tables, viewer, lot).rows;
   const arrival = entries.find(
     ({ cause, custodian, at }) => cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,
   );
-  const intake = findDisputedLoad(subjects, row) && entries.find((one) => one.cause === 'intake' && one.lot === lot);
+  const intake = row.isLoad && entries.find((one) => one.cause === 'intake' && one.lot === lot);
   const entry = arrival ?? intake;
   const href = entry ? entryPath(entry) : `/lots/${lot}/entries`;
   const caution = arrival && words.custody.corrections.lowerArrival;
-  return { text: remedy.books, caution, links: [{ href, text: remedy.correct, isMain: true }] };
+  return { text: remedy.books, caution, links: [{ href, text: remedy.correct, isMain: true }, ...toSale] };
 }
 
 export async function suggestRemedy(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {

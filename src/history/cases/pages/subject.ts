@@ -2,13 +2,11 @@
 // left out.
 import type { CaseRow, NamedSubject } from '../index.ts';
 import {
-  broughtView,
   loanOfLot,
   loansView,
   lotById,
   materialCustodyView,
   transferById,
-  type BroughtTables,
   type CustodyTables,
   type LoanTables,
 } from '#custody';
@@ -26,14 +24,12 @@ export interface SubjectLink {
 }
 
 export interface SubjectTables {
-  readonly brought: BroughtTables;
   readonly custody: CustodyTables;
   readonly defence: DefenceTables;
   readonly loans: LoanTables;
 }
 
 export const readSubjectTables = async (visit: Visit): Promise<SubjectTables> => ({
-  brought: await visit.read(broughtView),
   custody: await visit.read(materialCustodyView),
   defence: await visit.read(defenceLogView),
   loans: await visit.read(loansView),
@@ -46,19 +42,10 @@ export const newCasePath = (named: NamedSubject): string =>
 export const findRefusal = ({ viewer }: Visit, { defence }: SubjectTables, id: string) =>
   findRefusedRequest(defence, viewer, id) ?? findDeniedOffer(defence, viewer, id);
 
-/** The load that a case is about, if it is between the community and the member who brought it. */
-export function findDisputedLoad(
-  { brought }: SubjectTables,
-  { subject, parties }: Pick<CaseRow, 'subject' | 'parties'>,
-) {
-  const load = brought.load.get(subject);
-  return load?.member && load.member === parties[0] ? load : undefined;
-}
-
 export function describeSubject(
   visit: Visit,
   tables: SubjectTables,
-  { about, subject, material, parties }: Pick<CaseRow, 'about' | 'subject' | 'material' | 'parties'>,
+  { about, subject, material, isLoad }: Pick<CaseRow, 'about' | 'subject' | 'material'> & { readonly isLoad?: boolean },
 ): SubjectLink {
   const { viewer, words } = visit;
   const { subjects } = words.cases;
@@ -66,11 +53,7 @@ export function describeSubject(
   const formatAmountOfMaterial = (row: Quantity) => describeWeighedAmount(visit, quantityOf(row), stuff);
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
-    const number = formatNonBreakingLotNumber(subject);
-    const load = viewer.member && findDisputedLoad(tables, { subject, parties });
-    const title = load
-      ? subjects.load({ goods: formatAmountOfMaterial(load), number })
-      : subjects.lot({ number, material: stuff });
+    const title = subjects[isLoad ? 'load' : 'lot']({ number: formatNonBreakingLotNumber(subject), material: stuff });
     return { title, ...defined({ href }) };
   }
   if (about === 'refusal') {

@@ -87,7 +87,7 @@ function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonl
       urgency: 'low',
       href: `/transfers/${key}/arrival`,
       title: tasks.recorded({
-        subject: describeSubject(visit, tables, { about: 'handover', subject: key, material, parties: [] }).title,
+        subject: describeSubject(visit, tables, { about: 'handover', subject: key, material }).title,
       }),
       action: tasks.check,
     }));

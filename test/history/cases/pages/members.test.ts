@@ -22,8 +22,15 @@ const shown = (id: string) =>
 const linkOf = (html: string, text: string) =>
   new RegExp(`href="([^"]+)"[^>]*>${text}`).exec(html)?.[1]?.replaceAll('&amp;', '&') ?? '';
 
+/** With its candidates. */
+const latestDraw = () =>
+  JSON.stringify(
+    town.service.service.stores.log.readAll(0, 10_000).findLast(({ type }) => type.includes('judges-drawn')),
+  );
+
+/** The community answers, and the judges need wait for nobody else. */
 async function upholds(id: string): Promise<void> {
-  await town.passes({ days: 4 });
+  await town.does(town.kim, `POST /cases/${id}/statements`, { statement: 'It may be so.' });
   for (const judge of (await shown(id)).judges.slice(0, 2))
     await (
       await browserOf(town.service, judge)
@@ -35,6 +42,10 @@ async function recordedSale(lot: string, more: object = {}) {
   const to = await town.party('external', `Alder ${await town.head()}`);
   const price = { amount: '2', currency: 'EUR', per: 'KGM' };
   const sale = await town.makes(town.kim, 'POST /sales', { to, lines: [{ lot, quantity: kg(100), price }], ...more });
+  return firstLineOf(sale);
+}
+
+async function firstLineOf(sale: string) {
   const { lines } = await town.reads<{ lines: { lot: string; key: string }[] }>(town.kim, `/sales/${sale}`);
   return { lot: lines[0]?.lot, transfer: lines[0]?.key };
 }
@@ -61,6 +72,35 @@ describe('a handover of the community’s material', () => {
     await town.member('Late');
     const { judges } = await shown(await town.disputes(town.mara, { ...sale, named: [town.zara.id] }));
     expect(judges.toSorted()).toEqual([town.lee, ...others].map(({ id }) => id).toSorted());
+  });
+
+  test('is not judged by the keeper whose weight a second person confirmed', async () => {
+    const sale = await town.sale();
+    const { html } = await open(town.lee, `/lots/${sale.lot}/entries`);
+    const entry = Math.max(...[...html.matchAll(/\/entries\/(\d+)/g)].map(([, position]) => Number(position)));
+    const id = await town.makes(town.lee, `POST /lots/${sale.lot}/corrections`, { entry, quantity: kg(11_000) });
+    await town.does(town.kim, `POST /corrections/${id}/confirmation`);
+    const { acted } = await town.reads(town.mara, `/cases/${await town.disputes(town.mara, sale)}`);
+    expect(acted).toContain(town.lee.id);
+  });
+
+  test('that broke a rule is not judged by the keeper who reported it', async () => {
+    const zinc = await town.material('Zinc');
+    await town.enacts('zinc-stays', [{ kind: 'untouchable', id: 'stays', materials: [zinc], parties: 'all-external' }]);
+    const lines = [{ lot: await town.lot(zinc, 50), quantity: kg(50) }];
+    const truck = { to: await town.party('external', 'Zinc Works'), lines, occurredAt: town.ago(0) };
+    const breach = await town.makes(town.lee, 'POST /breaches', truck);
+    const sale = await town.makes(town.zara, `POST /breaches/${breach}/confirmation`);
+    const { acted } = await town.reads(town.mara, `/cases/${await town.disputes(town.mara, await firstLineOf(sale))}`);
+    expect(acted).toEqual(expect.arrayContaining([town.zara.id, town.lee.id]));
+  });
+
+  test('that a steward disputed and withdrew is not judged by her colleagues when it is opened again', async () => {
+    const sale = await town.sale();
+    const first = await town.disputes(town.zara, sale);
+    const { judges } = await shown(first);
+    await town.does(town.zara, `POST /cases/${first}/withdrawal`);
+    expect((await shown(await town.disputes(town.kim, sale))).judges).toEqual(judges);
   });
 
   test('is listed once for the judges, who are led to the rules of its moment', async () => {
@@ -95,6 +135,15 @@ describe('a handover of the community’s material', () => {
     const { text, html } = await open(town.kim, `/cases/${id}`);
     for (const page of [text, (await open(town.kim, linkOf(html, 'Correct the amount'))).text])
       expect(page).toMatch(/the difference is booked as lost\. If it never left, cancel the sale/);
+
+    const sale = linkOf(html, 'See the sale');
+    expect((await open(town.mara, sale)).text).toContain('Dispute this handover');
+    await town.does(town.kim, `POST ${sale}/cancellation`, { reason: 'The rest never left.' });
+    const form = /action="([^"]+\/confirmation)"/.exec((await open(town.lee, sale)).html)?.[1] ?? '';
+    await (await browserOf(town.service, town.lee.id)).send(form);
+    const after = (await open(town.kim, `/cases/${id}`)).text;
+    expect(after).toContain('The sale has been cancelled.');
+    expect(after).not.toContain('Correct the amount');
   });
 });
 
@@ -123,6 +172,13 @@ test('a member cannot dispute what others own, or a lot that she did not bring',
     await town.refuses('MayNotOpenCase', town.mara, 'POST /cases', { ...about, statement: 'No.' });
 });
 
+test('naming somebody in a complaint about nothing is refused for its subject', async () => {
+  const [nothing, named] = [town.place, [town.zara.id]];
+  await town.refuses('NoSuchSubject', town.mara, 'POST /cases', { lot: nothing, named, statement: 'No.' });
+  const complaint = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'No.', named };
+  await town.refuses('NoSuchProposal', town.mara, `POST /proposals/${nothing}/disputes`, complaint);
+});
+
 describe('a load', () => {
   const bring = ({ id }: Somebody, more: object = {}) =>
     town.makes(town.kim, 'POST /intakes', {
@@ -138,16 +194,20 @@ describe('a load', () => {
 
   test('is between its bringer and the community, even once it is sold', async () => {
     const lot = await bring(town.mara);
+    const newcomer = await town.member('Newcomer');
     const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, {
       to: town.meridian,
       passes: 'ownership-and-custody',
     });
     await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     const form = await open(town.mara, linkOf((await open(town.mara, `/lots/${lot}`)).html, 'Dispute this load'));
-    expect(form.text).toMatch(/Load of 40 kg of glass.*All members can read it\./);
-    const id = await town.disputes(town.mara, { lot });
-    expect((await shown(id)).parties).toEqual([town.mara.id, town.community]);
+    expect(form.text).toMatch(/Load of glass.*All members can read it\./);
+    const id = await town.disputes(town.mara, { lot, named: [town.zara.id] });
+    expect(await shown(id)).toMatchObject({ parties: [town.mara.id, town.community], acted: [town.kim.id] });
+    expect(latestDraw()).not.toContain(newcomer.id);
     expect((await open(town.rana, `/cases/${id}`)).status).toBe(404);
+    expect(await shown(await town.disputes(town.rana, { lot }))).toMatchObject({ isLoad: false, named: [] });
+    expect((await town.file(town.mara, `lot/${lot}`)).summary.findings.rulings).toHaveLength(2);
   });
 
   test('that went onto a heap is disputed by a keeper as herself, and the ruling leads to its intake', async () => {
@@ -159,6 +219,12 @@ describe('a load', () => {
     const entry = await open(town.kim, linkOf((await open(town.kim, `/cases/${id}`)).html, 'Correct the amount'));
     expect(entry.text).toContain('Intake of glass: 40 kg');
     expect(entry.text).not.toContain('booked as lost');
+
+    const position = Number(/\/entries\/(\d+)\/amount/.exec(entry.html)?.[1]);
+    await town.does(town.kim, `POST /lots/${lot}/corrections`, { entry: position, quantity: kg(41) });
+    expect((await town.file(town.lee, `case/${id}`)).text).toMatch(
+      /A load of 40 kg of glass that the complainant brought.*corrected an entry of lot .* from 40 kg to 41 kg/,
+    );
   });
 });
 
@@ -181,11 +247,8 @@ describe('a member who speaks for neither side', () => {
     await town.does(town.rana, `POST /cases/${first}/withdrawal`);
     const second = await town.disputes(town.oren, sale);
     await town.passes({});
-    const drawn = town.service.service.stores.log
-      .readAll(0, 10_000)
-      .findLast(({ type }) => type.includes('judges-drawn'));
-    expect(JSON.stringify(drawn)).toContain(second);
-    expect(JSON.stringify(drawn)).toContain(town.lee.id);
-    expect(JSON.stringify(drawn)).not.toContain(town.mara.id);
+    expect(latestDraw()).toContain(second);
+    expect(latestDraw()).toContain(town.lee.id);
+    expect(latestDraw()).not.toContain(town.mara.id);
   });
 });
