@@ -120,7 +120,7 @@ test('the keeper who declines an offer reads that another has accepted it', asyn
   const path = await offer();
   await sends(town.kim, `${path}/acceptance`);
   expect((await sends(town.lee, `${path}/refusal`)).text).toMatch(
-    /already dealt with this\. [^.]*(\. Entered by )?Kim/,
+    /already dealt with this\. Rivermouth accepted [^.]*\. Ownership did not change\. Entered by Kim/,
   );
 });
 

@@ -100,7 +100,7 @@ export const caseFiles = {
       entered: 'A keeper recorded the handover. The receiver did not confirm it.',
       declined: 'The offer was declined.',
       withdrawn: 'The offer was withdrawn.',
-      lapsed: 'The offer expired.',
+      lapsed: 'The offer ended without being accepted.',
       cancelled: 'A keeper recorded the handover, and it was later cancelled.',
     },
     arrived: message<{ amount: string }>('Recorded on arrival: {amount}.'),

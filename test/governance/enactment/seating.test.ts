@@ -128,7 +128,7 @@ describe('an election that replaces the present holders', () => {
     expect(await town.reads(zara, `${path}/recount`)).toMatchObject({ agrees: true });
     const id = path.slice('/proposals/'.length);
     expect(await roundsChecked(zara, id)).toEqual(['turnout']);
-    expect(await textAt(`/case-files/vote/${id}`)).toContain('Elected: mara, nils and zara.');
+    expect(await textAt(`/case-files/vote/${id}`)).toContain('Elected: person C, person D and person A.');
     for (const page of [`${path}/recount`, '/proposals?show=decided'])
       expect(await textAt(page)).toContain('Elected: Mara, Nils and Zara.');
   });

@@ -1,10 +1,11 @@
 // Combines the pages of custody's sub-features, with the most used first.
+import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
 import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
 import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
-import type { LotParts } from './custody-pages.ts';
+import type { LotParts, SoldLine } from './custody-pages.ts';
 import { recordedHandoverParts } from '../../recorded-handovers/pages/stock-parts.tsx';
 import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
@@ -66,3 +67,6 @@ export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: Custod
   });
   return [hold ?? { notice: await renderSpoilageWarning(visit, [lot]) }, ...(await Promise.all(parts))];
 }
+
+export const loadSalePageParts = (visit: Visit, lines: readonly SoldLine[]): Promise<VNode[]> =>
+  Promise.all(ALL.flatMap(({ onSale }) => onSale?.(visit, lines) ?? []));

@@ -1,6 +1,6 @@
-// What a custody sub-feature contributes to the reader's tasks and to a lot's page.
+// What a custody sub-feature contributes to the reader's tasks and to the page of a lot or a sale.
 import type { VNode } from 'preact';
-import type { CustodyTables, LotRow } from '#custody';
+import type { CustodyTables, LotRow, TransferRow } from '#custody';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -37,9 +37,16 @@ export interface LotParts {
   readonly isDivided?: boolean;
 }
 
+export interface SoldLine {
+  readonly transfer: TransferRow;
+  readonly name: string | undefined;
+}
+
 export interface StockParts {
   /** The reader's tasks, as for any feature. */
   readonly tasks?: (visit: Visit) => Promise<readonly Task[]>;
   /** The sub-feature's parts of a lot's page. Called only if the reader may see the lot. */
   readonly onLot?: (visit: Visit, lot: LotRow, tables: CustodyTables) => LotParts | Promise<LotParts>;
+  /** The sub-feature's part of a sale's page. A line has a `name` only if the sale has several. */
+  readonly onSale?: (visit: Visit, lines: readonly SoldLine[]) => Promise<VNode>;
 }

@@ -7,6 +7,7 @@ import { Pages, type Tab } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadSalePageParts } from '../../lots/pages/capabilities.ts';
 import { tradeRejections } from '../rejections.ts';
 import {
   AcceptSale,
@@ -31,7 +32,7 @@ import { DeliveryNotePage, isOnNote, loadNamesOfNote } from './note.page.tsx';
 import { SalePage } from './sale.page.tsx';
 import { loadSale, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
-import { formatSaleName } from './wording.ts';
+import { formatSaleName, nameLine } from './wording.ts';
 
 const tabOf = ({ visit, lines }: SaleProps): Tab =>
   visit.viewer.member && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')
@@ -53,11 +54,16 @@ export class TradePages {
     const container = alone && seen.custody.lot.get(alone.lot)?.container;
     if (alone) return new SeeOther(visit.to(container ? `/containers/${container}` : `/lots/${alone.lot}`));
     const refusal = await loadRuleRefusal(visit);
+    const sold = seen.lines.filter(isSold).map((line) => ({
+      transfer: seen.custody.transfer.require(line.key),
+      name: seen.lines.length > 1 ? nameLine(visit, seen.lines, line) : undefined,
+    }));
+    const parts = await loadSalePageParts(visit, sold);
     return this.pages.show(visit, {
       title: formatSaleName(visit, seen.sale),
       tab: tabOf(seen),
       scripts: visit.actsAs('keeper') ? ['prices'] : [],
-      main: SalePage({ ...seen, refusal, laterCounts: await findLaterCounts(seen) }),
+      main: SalePage({ ...seen, refusal, parts, laterCounts: await findLaterCounts(seen) }),
     });
   }
 

@@ -1,4 +1,5 @@
 // A sale's page: what went to whom, what it fetched, and what is still to do.
+import type { VNode } from 'preact';
 import { countedAs } from '#community';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -108,28 +109,12 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
   );
 }
 
-/** Each line is a handover, and is disputed by itself. */
-function DisputeLinks({ visit, lines }: SaleProps) {
-  const { handover } = visit.words.cases.dispute;
-  const sold = visit.viewer.member && !visit.isPast ? lines.filter(({ state }) => state === 'accepted') : [];
-  return (
-    sold.length > 0 && (
-      <p class="foot no-print">
-        {sold.map(({ key, lot, material }) => (
-          <a href={`/cases/new?lot=${lot}&transfer=${key}`}>
-            {lines.length === 1 ? handover : `${handover}: ${nameLine(visit, lines, { lot, material })}`}
-          </a>
-        ))}
-      </p>
-    )
-  );
-}
-
 interface Props extends SaleProps, WithLaterCounts {
   readonly refusal: RefusalExplained | undefined;
+  readonly parts: readonly VNode[];
 }
 
-export function SalePage({ refusal, ...props }: Props) {
+export function SalePage({ refusal, parts, ...props }: Props) {
   const { visit, sale, to, lines, cancellation } = props;
   const buyer = visit.people.party.get(to);
   return (
@@ -153,7 +138,7 @@ export function SalePage({ refusal, ...props }: Props) {
           </details>
         </section>
       )}
-      <DisputeLinks {...props} />
+      {parts}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// What the page of a lot, a handover or a refusal shows about its disputes, and the links to open one.
+// What the page of a lot, a sale, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
 import { broughtView, listTransfers, loansView, salesView, type TransferRow } from '#custody';
@@ -113,8 +113,31 @@ export const renderHandoverCases = (visit: Visit, row: TransferRow) =>
 export const renderRefusalCases = (visit: Visit, { key, party }: RefusedRequest) =>
   renderCases(visit, key, { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal });
 
-/** A lot's page also offers to dispute the latest handover. */
+/** A lot's page also offers to dispute the latest handover, and a sale's page each of its lines. */
 export const casesOnLots: StockParts = {
+  async onSale(visit, lines) {
+    const { handover } = visit.words.cases.dispute;
+    const rows = (
+      await Promise.all(lines.map(({ transfer }) => listCasesAbout(visit, { subject: transfer.key })))
+    ).flat();
+    const things = lines.map(({ transfer, name }) =>
+      toDisputableHandover(transfer, name ? `${handover}: ${name}` : handover),
+    );
+    const links = listDisputeLinks(visit, rows, things);
+    return (
+      <>
+        {await renderSections(visit, rows, [])}
+        {links.length > 0 && (
+          <p class="foot no-print">
+            {links.map(({ href, text }) => (
+              <a href={href}>{text}</a>
+            ))}
+          </p>
+        )}
+      </>
+    );
+  },
+
   async onLot(visit, { key: lot, owner, custodian, since }, tables) {
     const { cases: words } = visit.words;
     const rows = await listCasesAbout(visit, { lot });

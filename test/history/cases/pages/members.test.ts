@@ -137,7 +137,9 @@ describe('a handover of the community’s material', () => {
       expect(page).toMatch(/the difference is booked as lost\. If it never left, cancel the sale/);
 
     const sale = linkOf(html, 'See the sale');
-    expect((await open(town.mara, sale)).text).toContain('Dispute this handover');
+    const onSale = (await open(town.mara, sale)).text;
+    expect(onSale).toMatch(/Disputed by Mara on .* Upheld/);
+    expect(onSale).not.toContain('Dispute this handover');
     await town.does(town.kim, `POST ${sale}/cancellation`, { reason: 'The rest never left.' });
     const form = /action="([^"]+\/confirmation)"/.exec((await open(town.lee, sale)).html)?.[1] ?? '';
     await (await browserOf(town.service, town.lee.id)).send(form);
