@@ -82,8 +82,8 @@ function checkAttachments(
 }
 
 /**
- * A handover, a load or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years, so a new
- * case about a lot is allowed if the lot has changed since the ruling.
+ * A handover, a load or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years,
+ * so a new case about a lot is allowed if the lot has changed since the ruling.
  */
 function checkNotRepeated({ about, isLoad, happenedAt }: Matter, earlier: Docket): Rejection | undefined {
   if (!earlier) return undefined;

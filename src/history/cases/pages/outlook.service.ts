@@ -41,7 +41,7 @@ export class CaseOutlooks {
     const bringer = (await visit.read(broughtView)).load.get(whole.subject)?.member;
     const standing = findStanding(viewer, { ...whole, bringer }, ours.community, isOurPartyInView(people));
     const { parties = [], isLoad } = standing ?? {};
-    const matter = this.findMatter({ ...named, isLoad }) ?? whole;
+    const matter = (isLoad && this.findMatter({ ...named, isLoad })) ?? whole;
     const firstNames = this.load(firstNamesFold, docketStream(matter));
     const barred = [viewer.person, ...listBarred(matter, parties, this.load, now)];
     const terms = {
