@@ -32,7 +32,7 @@ export const corrections = {
   amount: 'The right amount',
   reason: 'What went wrong? (optional)',
   lowerArrival:
-    'If the amount is lowered, the difference is booked as lost. If it never left, cancel the sale on its page and enter it again with the right amount. If it cannot be cancelled, correct the amount, and then record a find on the lot that still has the rest.',
+    'If the amount is lowered, the difference is booked as lost. If the rest never left, cancel the sale on its page and enter it again with the right amount. If the sale cannot be cancelled, correct the amount, and then record a find on the lot that still has the rest.',
   save: 'Correct the amount',
   next: 'A second person has to confirm if the change is large, the entry is not yours, or later entries depend on it.',
   short: {

@@ -134,7 +134,7 @@ describe('a handover of the community’s material', () => {
     await upholds(id);
     const { text, html } = await open(town.kim, `/cases/${id}`);
     for (const page of [text, (await open(town.kim, linkOf(html, 'Correct the amount'))).text])
-      expect(page).toMatch(/the difference is booked as lost\. If it never left, cancel the sale/);
+      expect(page).toMatch(/the difference is booked as lost\. If the rest never left, cancel the sale/);
 
     const sale = linkOf(html, 'See the sale');
     const onSale = (await open(town.mara, sale)).text;
