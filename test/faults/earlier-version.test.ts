@@ -22,6 +22,7 @@
 // `corrected-sales.json.br` has two sales that their buyer weighed in 1.1.0, one of which then followed its corrected load.
 // `cancelled-sale.json.br` has the first equal weight of a buyer, and the first sale that was cancelled and entered again.
 // `event-format-5.json.br` has the first reports of a breach, in every state but waiting, and the first dated takings.
+// `release-1.3.json.br` was left by 1.3.0, and has every event that format 5 added, and its new properties in most events.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -546,5 +547,40 @@ test('reports, a marked sale and its share of a quota read as before', async () 
   expect(await rows('/sales')).toMatchObject([{ amount: '120', broke: [{ protocol: 'little-brass-leaves' }] }]);
   expect(await rows('/denied-offers')).toEqual([]);
   expect(await rows('/quotas')).toMatchObject([{ taken: { amount: '120' } }]);
+  expect(await differingViews(place.path)).toEqual([]);
+});
+
+test('a log of 1.3.0 has every new event, and reads as before', async () => {
+  const { read, rows, log } = await openedAsFounder('release-1.3.json.br');
+  const history = log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
+  expect(history.map(({ type }) => type)).toEqual(
+    expect.arrayContaining([
+      'BreachReported',
+      'BreachExplained',
+      'BreachReportConfirmed',
+      'BreachReportDeclined',
+      'BreachReportWithdrawn',
+      'BreachRecorded',
+      'IncidentReportAdded',
+      'SabotageReportCorrected',
+      'SabotageStatementWithdrawn',
+      'TheftLinked',
+      'TheftUnlinked',
+    ]),
+  );
+  expect(await read('/protocols/little-brass-leaves/since-the-vote')).toMatchObject({
+    totals: [{ whole: '580', inStock: '460', leftAgainst: '120' }],
+  });
+  expect(await rows('/open-matters')).toMatchObject([{ typedParty: 'Alder Metal' }]);
+  expect(await rows('/sabotage')).toMatchObject([
+    { statement: 'The belt was cut.', correctedAt: expect.any(String), isWithdrawn: false },
+    { location: 'Boiler room', outcome: 'closed' },
+  ]);
+  expect(await rows('/cases')).toMatchObject([
+    { about: 'handover', state: 'open', answeredBy: expect.any(String) },
+    { isLoad: true, state: 'upheld' },
+    { isLoad: true, state: 'withdrawn' },
+  ]);
+  expect(await rows('/proposals')).toMatchObject([{ title: 'Soap', state: 'withdrawn' }, { state: 'enacted' }]);
   expect(await differingViews(place.path)).toEqual([]);
 });
