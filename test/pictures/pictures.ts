@@ -5,8 +5,8 @@ import { startRoomVote, type Example } from './room-vote.ts';
 export interface Picture {
   /** A name in the example's bar. */
   readonly as: string;
-  /** The width in CSS pixels, and the picture's pixels for each of them. */
-  readonly screen: { readonly width: number; readonly scale: number };
+  /** The size in CSS pixels, and the picture's pixels for each of them. */
+  readonly screen: { readonly width: number; readonly height: number; readonly scale: number };
   readonly path: string;
   readonly prepare?: (page: Page, example: Example) => Promise<unknown>;
   /** What the picture is for. Without these words in it, the command fails. */
@@ -16,8 +16,11 @@ export interface Picture {
   readonly to: string;
 }
 
-const PHONE = { width: 390, scale: 2 };
-const WIDE = { width: 1280, scale: 1 };
+/** So tall that no page scrolls, and the tabs at the foot of a phone cover nothing. */
+const TALL = 2400;
+const PHONE = { width: 390, height: TALL, scale: 2 };
+const WIDE = { width: 1280, height: TALL, scale: 1 };
+const PROJECTOR = { width: 1280, height: 560, scale: 1 };
 
 const MEMBER = 'Rosa Quispe';
 const KEEPER = 'Emre Castellanos';
@@ -32,6 +35,14 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     path: '/dashboard?from=2147-01-01&to=2147-12-31',
     shows: ['In 2147 we reclaimed', 'Sales brought in', 'Protocol status', 'Waste Sovereignty in force from'],
     to: '.custody-chart .under',
+  },
+  protocol: {
+    as: MEMBER,
+    screen: WIDE,
+    path: '/protocols/waste-sovereignty',
+    shows: ['still here', 'of which against this protocol', 'What it says', 'Breaches and reports'],
+    from: 'main h1',
+    to: '#breaches',
   },
   ballot: {
     as: MEMBER,
@@ -65,8 +76,9 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     as: KEEPER,
     screen: PHONE,
     path: '/sales',
-    prepare: follow('Estuary Recycling'),
-    shows: ['Sold to Estuary Recycling', 'Total'],
+    // Its latest sale is the breach.
+    prepare: (page) => page.getByRole('main').getByRole('link', { name: 'Estuary Recycling' }).nth(1).click(),
+    shows: ['Sold to Estuary Recycling', 'Cardboard', 'Total'],
     from: '.headline',
     to: 'section:has-text("Total")',
   },
@@ -100,7 +112,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   },
   room: {
     as: MEMBER,
-    screen: WIDE,
+    screen: PROJECTOR,
     path: '/',
     prepare: async (page, example) => page.goto(`/sessions/${await startRoomVote(example)}/screen`),
     shows: ['A footbridge over the inlet', 'members have voted', 'Scan this to vote'],

@@ -10,8 +10,6 @@ import { temporaryDirectory } from '../support/temporary.ts';
 import type { Example } from './room-vote.ts';
 import { PICTURES, type Picture } from './pictures.ts';
 
-/** So tall that no page scrolls, and the tabs at the foot of a phone cover nothing. */
-const HEIGHT = 2400;
 /** Above and below the part that matters, in CSS pixels. */
 const MARGIN = 14;
 /** Enough for smooth letters, and few enough for small files. */
@@ -27,7 +25,7 @@ async function take(browser: Browser, example: Example, picture: Picture): Promi
   const { as, screen, path, prepare, shows, from, to } = picture;
   await using page = await browser.newPage({
     baseURL: example.url,
-    viewport: { width: screen.width, height: HEIGHT },
+    viewport: { width: screen.width, height: screen.height },
     deviceScaleFactor: screen.scale,
     locale: 'en-GB',
     reducedMotion: 'reduce',
