@@ -16,12 +16,9 @@ async function withService(clock: string, use: (service: ServiceHere) => Promise
   await use(service).finally(() => service.close());
 }
 
-shellTest.each([
-  ['short-tour.sh', 'system'],
-  ['council-tour.sh', 'simulated'],
-])('%s prints what it says, on the %s clock', (file, clock) =>
-  withService(clock, async (service) => {
-    const script = read(`test/cli/${file}`);
+shellTest('council-tour.sh prints what it says', () =>
+  withService('simulated', async (service) => {
+    const script = read('test/cli/council-tour.sh');
     const promised = [...script.matchAll(/^#→ (.*)$/gm)].map(([, line]) => line);
     expect((await runInBash(script, service)).trimEnd().split('\n')).toEqual(promised);
   }),

@@ -1,4 +1,4 @@
-// The tour of test/cli/short-tour.sh, as a typed program. Start a service with an empty data directory, and then:
+// From founding to a refused siphon attempt, as a typed program. Start a service with an empty data directory, and then:
 //   npm install openapi-fetch
 //   npx openapi-typescript http://127.0.0.1:2147/openapi.json -o biolithic.d.ts
 //   TOKEN=$(biolithic token --first-founder) node tour.ts

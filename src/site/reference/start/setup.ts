@@ -50,7 +50,8 @@ api $MEMBER POST /lots -d '{"material": "glass-cullet", "quantity": {"amount": "
 
 # Zara registers a company, and invites Lucan to act for it.
 api $STEWARD POST /parties -d '{"kind": "external", "name": "Meridian"}'
-api $STEWARD POST /parties/$(last .id)/invitations -d '{"scope": ["requests"], "until": "2000-12-31T00:00:00Z"}'
+api $STEWARD POST /parties/$(last .id)/invitations \\
+  -d "$(last '{scope: ["requests"], until: "\\(.time[:4] | tonumber + 1)-12-31T00:00:00Z"}')"
 join Lucan $(last '.invitation, .code')
 export OUTSIDER=$(last .token)`,
 };
