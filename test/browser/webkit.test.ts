@@ -130,6 +130,14 @@ const PIN = '2468';
     await browser.sees('It stays here');
   }
 
+  async function seeProtocol(): Promise<void> {
+    await browser.click('Decisions');
+    await browser.click('In force');
+    await browser.click('Copper stays here');
+    await browser.sees('Still here 120 kg');
+    await browser.sees('1 blocked offer');
+  }
+
   async function restart(): Promise<void> {
     await stopTrial();
     trial = startTrial();
@@ -147,6 +155,7 @@ const PIN = '2468';
     await proposeAndVote();
     await skipUntilInForce();
     await tryToSell();
+    await seeProtocol();
     await restart();
   });
 });

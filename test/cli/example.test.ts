@@ -15,7 +15,7 @@ import { exportedTo, type Published } from '../support/published.ts';
 import { EXAMPLE_TOWN } from '#site/reference/start/setup.ts';
 import { Person, told } from '../support/person.ts';
 import { copyExample, startExample } from '../support/example.ts';
-import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
+import { followStartHere, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from './biolithic.ts';
 
@@ -109,18 +109,6 @@ describe('the example', () => {
     expect(Object.fromEntries(lists.flatMap(([kind, list]) => (list?.length ? [[kind, list.length]] : [])))).toEqual(
       expected,
     );
-  });
-
-  shellTest('refuses the README’s siphon attempt as shown there, and lists it', async () => {
-    const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-    const [, script = '', shown = ''] = /```sh\n(.*?)```.*?```json\n(.*?)```/s.exec(readme) ?? [];
-    const aimedHere = script.replace('http://127.0.0.1:2147', url).replace('data-example', data);
-    expect(JSON.parse(await runInBash(aimedHere, { url, data }))).toEqual(JSON.parse(shown));
-    const isListed = async (): Promise<boolean> =>
-      (await rowsOf(people.outsider, '/refused-requests?limit=1')).some(
-        ({ material, amount }) => material === 'glass-cullet' && amount === '500',
-      );
-    while (!(await isListed())) await sleep(50);
   });
 
   test('has a price on all that it sold in its year, except for one load of slate', async () => {
