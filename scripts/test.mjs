@@ -177,7 +177,7 @@ if (isWholeRun && shard === undefined) {
 if (isWholeRun && (shard === undefined || shard.startsWith('1/'))) {
   check('types', 'node', ['node_modules/typescript-native/bin/tsc', '--noEmit']);
   check('format (npm run format fixes it)', 'oxfmt', ['--check']);
-  check('lint', 'oxlint', ['--deny-warnings', 'src', 'test', 'scripts']);
+  check('lint', 'oxlint', ['--deny-warnings', 'src', 'test', 'scripts', 'deploy', 'examples']);
   check('unused code and unlisted dependencies', 'knip', ['--no-progress']);
 }
 const chosen = names.length > 0 ? names.flatMap(suitesNamed) : suites;

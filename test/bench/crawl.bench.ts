@@ -14,7 +14,7 @@ const MAX_WAIT_MS = 500;
 /** A smaller difference in CPU is noise. */
 const MIN_DIFFERENCE_MS = 3;
 
-/** The reads that may grow, by their reason. `docs/performance.md` names the same. None may make others wait. */
+/** The reads that may grow, by their reason. None may make others wait. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'worked out from the log itself, on a worker thread': [
     ...['recount', 'outlook', 'tally-over-time', 'delegates', 'preview', 'disputes/:'].map(

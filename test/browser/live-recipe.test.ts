@@ -1,4 +1,4 @@
-// The live page in the guide to dashboards, as printed, on an origin of its own.
+// The live page in examples/, on an origin of its own.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -7,8 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { inBrowser, PHONE } from '../support/browser.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-const guide = readFileSync(new URL('../../docs/dashboards.md', import.meta.url), 'utf8');
-const recipe = /^```html\n(.*?)^```/ms.exec(guide)![1]!;
+const recipe = readFileSync(new URL('../../examples/stock.html', import.meta.url), 'utf8');
 
 inBrowser('the recipe for a live page', (browser) => {
   let html = '';

@@ -1,8 +1,8 @@
-// The projection in the API guide, run as printed against a replica whose cluster holds void events and goes away.
+// The projection in examples/stock.mjs, run against a replica whose cluster holds void events and goes away.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -53,9 +53,7 @@ beforeAll(async () => {
   await town.addsMaterial('copper');
   await town.addsMaterial('oil');
 
-  const guide = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
-  const [, script = ''] = /^```js\n(\/\/ stock\.mjs.*?)^```/ms.exec(guide) ?? [];
-  writeFileSync(join(place.path, 'stock.mjs'), script);
+  copyFileSync(new URL('../../examples/stock.mjs', import.meta.url), join(place.path, 'stock.mjs'));
 });
 
 afterAll(async () => {

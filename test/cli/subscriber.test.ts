@@ -1,8 +1,8 @@
-// The subscriber in the API guide and the accounts in the manual, run as printed against a cluster with users.
+// The subscriber in the API guide and deploy/accounts.mjs, run against a cluster with users.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -23,11 +23,8 @@ import { biolithic } from './biolithic.ts';
 
 journey();
 
-function programUnder(heading: string, file: string): string {
-  const guide = readFileSync(new URL(`../../docs/${file}`, import.meta.url), 'utf8');
-  return /^```js\n(.*?)^```/ms.exec(guide.slice(guide.indexOf(heading)))![1]!;
-}
-const program = programUnder('## Subscribe to the cluster', 'api.md');
+const guide = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
+const program = /^```js\n(.*?)^```/ms.exec(guide)![1]!;
 
 const place = temporaryDirectory();
 const at = (name: string): string => join(place.path, name);
@@ -45,7 +42,7 @@ beforeAll(async () => {
     tls: testCertificate,
     credentials: { username: 'admin', password: 'admin-word' },
   });
-  writeFileSync(at('accounts.mjs'), programUnder('### Accounts', 'operations.md'));
+  copyFileSync(new URL('../../deploy/accounts.mjs', import.meta.url), at('accounts.mjs'));
   writeFileSync(at('ca.crt'), testCertificate.certificate);
   writeFileSync(at('siphons.mjs'), program);
   symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), at('node_modules'));

@@ -184,10 +184,7 @@ describe('a sealed ballot', () => {
   });
 
   test('opens as the documented test vector says', async () => {
-    const [, vector = '{}'] =
-      /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
-        readFileSync(new URL('../../../docs/formats.md', import.meta.url), 'utf8'),
-      ) ?? [];
+    const vector = readFileSync(new URL('sealed-ballot.json', import.meta.url), 'utf8');
     const {
       vote,
       voter,

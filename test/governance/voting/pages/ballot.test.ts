@@ -31,10 +31,7 @@ describe('a ballot form is read as a choice', () => {
 });
 
 test('the browser seals a ballot exactly as the service does, and matches the documented test vector', async () => {
-  const [, vector = '{}'] =
-    /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
-      readFileSync(new URL('../../../../docs/formats.md', import.meta.url), 'utf8'),
-    ) ?? [];
+  const vector = readFileSync(new URL('../../privacy/sealed-ballot.json', import.meta.url), 'utf8');
   const { vote, voter, length, threshold, keys, ballot, contentKey, choice } = JSON.parse(vector) as Vector;
   const key = Uint8Array.from(Buffer.from(contentKey, 'base64url'));
   const trustees = keys.map((one) => ({ trustee: '', key: one }));
