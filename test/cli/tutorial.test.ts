@@ -12,6 +12,9 @@ const tutorial = read('docs/tutorial.md');
 const blocksOf = (text: string, language: string): string =>
   [...text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map(([, block]) => block).join('');
 
+/** How long a token is valid, and the progress of a slow rebuild. */
+const ASIDES = /^(Valid until|Building) .*\n/gm;
+
 /** What the service does by itself can come between two steps, so positions may differ. */
 const withoutPositions = (output: string): string => output.replace(/^\d+ /gm, '# ');
 
@@ -22,7 +25,7 @@ function shortenLike(shown: string, printed: string): string {
   return new RegExp(`^${pattern.join('\n[^]+\n')}$`).test(printed) ? shown : printed;
 }
 
-shellTest('the tutorial prints what it shows, and its last step needs no service', async () => {
+shellTest('the tutorial prints what it shows and no error, and its last step needs no service', async () => {
   const [online = '', offline = ''] = tutorial.split('Stop the trial with Ctrl-C.');
   const data = temporaryDirectory();
   const trial = begin(['start', '--trial', '--data', data.path, '--port', '0']);
@@ -31,12 +34,13 @@ shellTest('the tutorial prints what it shows, and its last step needs no service
     const served = { url, data: data.path };
     const variables = `${data.path}/variables.sh`;
     const script = blocksOf(online, 'sh').replace('/tmp/tutorial', data.path);
-    const first = await runInBash(`${script}\ndeclare -p PATH key file > ${variables}`, served);
+    const first = await runInBash(`exec 2>&1\n${script}\ndeclare -p PATH key file > ${variables}`, served);
     trial.interrupt();
     await trial.ended;
-    const last = await runInBash(`source ${variables}\n${blocksOf(offline, 'sh')}`, served);
+    const last = await runInBash(`exec 2>&1\nsource ${variables}\n${blocksOf(offline, 'sh')}`, served);
+    const printed = (first + last).replace(ASIDES, '');
     const shown = withoutPositions(blocksOf(tutorial, 'text'));
-    expect(shortenLike(shown, withoutPositions(first + last))).toBe(shown);
+    expect(shortenLike(shown, withoutPositions(printed))).toBe(shown);
   } finally {
     trial.interrupt();
     await trial.ended;

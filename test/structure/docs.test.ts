@@ -61,7 +61,7 @@ test('the map in src/README.md has one line for each feature, and for nothing el
 });
 
 test('the diagram of a proposal’s states has exactly the machine’s moves between the states that it draws', () => {
-  const [, diagram = ''] = /```mermaid\n([^]*?)```/.exec(read('docs/councils.md')) ?? [];
+  const [, diagram = ''] = /```mermaid\n([^]*?)```/.exec(read('src/README.md')) ?? [];
   const withoutLabels = diagram.replace(/\[.*?\]|\|.*?\|/g, '');
   const arrows = [...withoutLabels.matchAll(/^ +(.+) -\.?-> (\S+)$/gm)].flatMap(([, sources = '', to]) =>
     sources.split(' & ').map((from) => [from, to]),
