@@ -61,6 +61,8 @@ export async function found(browser: Pages, { service }: ServiceHere): Promise<[
   const oren = await joins(browser, links[0], 'Oren', 'Agree and join');
   const iva = await joins(browser, links[1], 'Iva', 'Agree and join');
   await follow(zara, 'See the next steps');
+  // Oren's page reloads itself after a random pause, which would cancel a link that he has just followed.
+  await sees(oren, 'See the next steps');
   return [zara, oren, iva];
 }
 

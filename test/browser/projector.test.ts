@@ -76,7 +76,10 @@ inBrowser('the room', (browser) => {
     const session = await a.opens(await a.calls(), a.members.slice(0, 4));
     const soup = await a.moves(session, 'Soup');
     const [member, steward] = [await open(PHONE, a.rosa, '/'), await open(PHONE, a.oren, '/')];
-    await a.triesVote(session, soup);
+    // Opening takes several events. A page that was fetched between them would rightly be fetched again.
+    const opened = Promise.withResolvers();
+    await member.route(`${a.town.url}/`, (route) => opened.promise.then(() => route.continue()));
+    opened.resolve(await a.triesVote(session, soup));
     await member.locator('.ballot').waitFor();
     const asked: string[] = [];
     member.on('request', (request) => request.resourceType() === 'xhr' && asked.push(request.url()));
