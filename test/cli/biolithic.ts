@@ -72,3 +72,15 @@ export const biolithic = (...args: readonly string[]): Promise<Exit> => begin(ar
 
 /** Nothing that a user did wrong is answered with a stack. */
 export const STACK = /\n\s+at .*[:(]\d+:\d+|node:internal/;
+
+/** Runs a trial in this data directory for as long as `use` takes. */
+export async function withTrial<T>(data: string, use: (url: string) => Promise<T>): Promise<T> {
+  const trial = begin(['start', '--trial', '--data', data, '--port', '0']);
+  try {
+    const [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
+    return await use(url);
+  } finally {
+    trial.interrupt();
+    await trial.ended;
+  }
+}

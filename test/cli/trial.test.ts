@@ -8,7 +8,7 @@ import { Person } from '../support/person.ts';
 import { startTestService } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
-import { begin, biolithic } from './biolithic.ts';
+import { begin, biolithic, withTrial } from './biolithic.ts';
 
 let data: TemporaryDirectory;
 beforeEach(() => void (data = temporaryDirectory()));
@@ -19,17 +19,8 @@ async function createLog(clock: Clock): Promise<void> {
   await log.shutdown();
 }
 
-/** Starts the trial, reads its clock, and stops it. */
-async function readTrialClock(): Promise<number> {
-  const trial = begin(['start', '--trial', '--data', data.path, '--port', '0']);
-  try {
-    const [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
-    return msOf((await new Person(url).reads('/clock')).body.now);
-  } finally {
-    trial.interrupt();
-    await trial.ended;
-  }
-}
+const readTrialClock = (): Promise<number> =>
+  withTrial(data.path, async (url) => msOf((await new Person(url).reads('/clock')).body.now));
 
 test('a new trial starts at the present time', async () => {
   const before = Date.now();

@@ -5,7 +5,7 @@ import { NEW_COMMUNITY, SHELL_FUNCTIONS } from '#site/reference/start/setup.ts';
 import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { runInBash, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { begin } from './biolithic.ts';
+import { withTrial } from './biolithic.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const tutorial = read('docs/tutorial.md');
@@ -28,22 +28,20 @@ function shortenLike(shown: string, printed: string): string {
 shellTest('the tutorial prints what it shows and no error, and its last step needs no service', async () => {
   const [online = '', offline = ''] = tutorial.split('Stop the trial with Ctrl-C.');
   const data = temporaryDirectory();
-  const trial = begin(['start', '--trial', '--data', data.path, '--port', '0']);
   try {
-    const [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
-    const served = { url, data: data.path };
     const variables = `${data.path}/variables.sh`;
     const script = blocksOf(online, 'sh').replace('/tmp/tutorial', data.path);
-    const first = await runInBash(`exec 2>&1\n${script}\ndeclare -p PATH key file > ${variables}`, served);
-    trial.interrupt();
-    await trial.ended;
-    const last = await runInBash(`exec 2>&1\nsource ${variables}\n${blocksOf(offline, 'sh')}`, served);
+    let url = '';
+    const run = (lines: string) => runInBash(`exec 2>&1\n${lines}`, { url, data: data.path });
+    const first = await withTrial(data.path, (address) => {
+      url = address;
+      return run(`${script}\ndeclare -p PATH key file > ${variables}`);
+    });
+    const last = await run(`source ${variables}\n${blocksOf(offline, 'sh')}`);
     const printed = (first + last).replace(ASIDES, '');
     const shown = withoutPositions(blocksOf(tutorial, 'text'));
     expect(shortenLike(shown, withoutPositions(printed))).toBe(shown);
   } finally {
-    trial.interrupt();
-    await trial.ended;
     data.remove();
   }
 });
