@@ -31,7 +31,7 @@ export function batchAppend(host: Host, call: BatchCall): void {
   call.on('data', (request: Streams.BatchAppendReq) => {
     if (host.faults.hang) return;
     host.counts.batchAppend++;
-    const refused = host.refuse(isAuthenticated ? undefined : call);
+    const refused = host.refuse(isAuthenticated ? undefined : call, true);
     try {
       if (refused) throw refused;
       isAuthenticated = true;

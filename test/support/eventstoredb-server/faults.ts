@@ -11,6 +11,8 @@ export interface Faults {
   dropBeforeCommit: number;
   /** The node has no leader: it reports that in gossip, and refuses calls. */
   leaderless: boolean;
+  /** A deposed leader has learnt who leads now, and says so when it refuses a call. */
+  namesLeader: boolean;
   /** Clients may read and write streams, but not $all. */
   deniesAll: boolean;
   /** Clients may not write to streams whose names begin with this. */
@@ -34,6 +36,7 @@ export interface Faults {
 export const noFaults = (): Faults => ({
   notReady: false,
   leaderless: false,
+  namesLeader: false,
   deniesAll: false,
   deniesWrites: null,
   loseReplies: 0,

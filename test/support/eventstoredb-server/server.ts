@@ -6,10 +6,11 @@ import type { AddressInfo, Server as NetServer, Socket } from 'node:net';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { Accounts, type Roles } from './accounts.ts';
 import { noFaults, type Faults } from './faults.ts';
+import type { Network } from './network.ts';
 import type { ServerVersion, Subscription } from './reads.ts';
 import { servicesOf, type Call, type Counts, type Host } from './services.ts';
 import { Store } from './store.ts';
-import { consumerTooSlow, noLeader, notReady, unauthenticated, type CallError } from './wire.ts';
+import { consumerTooSlow, noLeader, notLeader, notReady, unauthenticated, type CallError } from './wire.ts';
 
 export interface TestServerOptions {
   /** The server version whose quirks to imitate. Default: 23.10. */
@@ -24,13 +25,15 @@ export interface TestServerOptions {
   /** The first account. It may read $all, and `admin` is in `$admins`. Calls without an account are then refused. */
   readonly credentials?: { readonly username: string; readonly password: string };
   readonly faults?: Partial<Faults>;
+  /** What clients reach it through, so that a test can cut them off. They then look for the node as in a cluster. */
+  readonly network?: Network;
 }
 
 /** Larger messages get RESOURCE_EXHAUSTED, as on the real server. */
 const MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
 export class TestServer implements Host {
-  readonly store: Store;
+  store: Store;
   readonly version: ServerVersion;
   readonly faults: Faults;
   readonly subscriptions = new Set<Subscription>();
@@ -41,6 +44,8 @@ export class TestServer implements Host {
   private readonly sockets = new Set<Socket>();
   private listening: NetServer | undefined;
   private grpc: GrpcServer | undefined;
+  /** While this node is a deposed leader: the node that leads now. */
+  private successor: TestServer | undefined;
 
   private constructor(options: TestServerOptions) {
     this.options = options;
@@ -63,7 +68,29 @@ export class TestServer implements Host {
   get connectionString(): string {
     const { tls, credentials } = this.options;
     const user = credentials ? `${credentials.username}:${encodeURIComponent(credentials.password)}@` : '';
-    return `esdb://${user}127.0.0.1:${this.port}?tls=${tls ? 'true' : 'false'}`;
+    const host = `127.0.0.1:${this.publicPort}`;
+    // The client looks for a node only if it is given several.
+    return `esdb://${user}${this.options.network ? `${host},${host}` : host}?tls=${tls ? 'true' : 'false'}`;
+  }
+
+  get publicPort(): number {
+    return this.options.network?.port ?? this.port;
+  }
+
+  /** Cuts it off from the other nodes, but not from its clients. It keeps the log as it is now, and gets nothing new. */
+  depose(successor: TestServer): void {
+    this.successor = successor;
+    this.store = this.store.copy();
+    this.fault({ muteSubscriptions: true });
+  }
+
+  /** A deposed leader that reaches the others again exits, and catches up once it has been restarted. */
+  async rejoin(): Promise<void> {
+    await this.goAway();
+    this.store = this.successor?.store ?? this.store;
+    this.successor = undefined;
+    this.fault({ muteSubscriptions: false });
+    await this.comeBack();
   }
 
   fault(changes: Partial<Faults>): void {
@@ -123,6 +150,7 @@ export class TestServer implements Host {
     listening.listen(this.port, '127.0.0.1');
     await once(listening, 'listening');
     this.port = (listening.address() as AddressInfo).port;
+    if (this.options.network) this.options.network.target = this.port;
     this.grpc = grpc;
     this.listening = listening;
   }
@@ -137,9 +165,11 @@ export class TestServer implements Host {
     for (const socket of this.sockets) if (socket.remotePort === port) socket.destroy();
   }
 
-  refuse(call?: Call): CallError | undefined {
+  refuse(call?: Call, writes = false): CallError | undefined {
     if (this.faults.notReady) return notReady();
     if (this.faults.leaderless) return noLeader();
+    if (this.successor && (writes || call?.metadata.get('requires-leader')[0] === 'true'))
+      return this.faults.namesLeader ? notLeader(this.successor.publicPort) : noLeader();
     return call && this.rolesOf(call).length === 0 ? unauthenticated() : undefined;
   }
 

@@ -39,9 +39,9 @@ export interface Host {
   /** Cuts the connection a call came on. */
   dropPeer(peer: string): void;
   /** Returns undefined if the call is allowed. Credentials are checked only if the call is given. */
-  refuse(call?: Call): wire.CallError | undefined;
+  refuse(call?: Call, writes?: boolean): wire.CallError | undefined;
   rolesOf(call: Call): Roles;
-  readonly port: number;
+  readonly publicPort: number;
 }
 
 /** How often each method was called. */
@@ -53,7 +53,7 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
   host.counts.append++;
   let options: Streams.AppendReq.Options | undefined;
   const proposed: Proposed[] = [];
-  let refused = host.refuse(call);
+  let refused = host.refuse(call, true);
   call.on('data', (request: Streams.AppendReq) => {
     try {
       if (request.hasOptions()) options = request.getOptions();
@@ -170,7 +170,7 @@ function clusterInfo(host: Host): Gossip.ClusterInfo {
     .setIsAlive(true)
     .setTimeStamp('0');
   member.setInstanceId(new shared.UUID().setString(crypto.randomUUID()));
-  member.setHttpEndPoint(new gossip.EndPoint().setAddress('127.0.0.1').setPort(host.port));
+  member.setHttpEndPoint(new gossip.EndPoint().setAddress('127.0.0.1').setPort(host.publicPort));
   return new gossip.ClusterInfo().setMembersList([member]);
 }
 

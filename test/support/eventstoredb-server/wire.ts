@@ -24,6 +24,12 @@ export function callError(code: number, details: string, exception?: Record<stri
 
 export const notReady = (): CallError => callError(status.UNKNOWN, 'Could not recognize Server Is Not Ready');
 export const noLeader = (): CallError => callError(status.UNAVAILABLE, 'Leader info not available');
+export const notLeader = (port: number): CallError =>
+  callError(status.NOT_FOUND, 'Leader info available', {
+    exception: 'not-leader',
+    'leader-endpoint-host': '127.0.0.1',
+    'leader-endpoint-port': String(port),
+  });
 export const accessDenied = (): CallError =>
   callError(status.PERMISSION_DENIED, 'Access Denied', { exception: 'access-denied' });
 /** What gRPC makes of the server's bare HTTP 401. */

@@ -14,6 +14,7 @@ import { MAX_APPEND_BYTES } from '../event-log.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
 import { describeClientError, describeRefusal, hasCode, PERMISSION_DENIED, WriteRefused } from './client-errors.ts';
+import { withTimeout } from './connection.ts';
 import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from './wire.ts';
 
 /**
@@ -119,12 +120,10 @@ export class Appender {
     deadline: number,
   ): Promise<Answer> {
     const expectedRevision = expected === 'none' ? NO_STREAM : BigInt(expected);
+    const options = { expectedRevision, requiresLeader: true, deadline } as const;
     try {
-      await this.client.appendToStream(stream, events.map(toClientEvent), {
-        expectedRevision,
-        requiresLeader: true,
-        deadline,
-      });
+      // The client's deadline begins only once it has found a node, which can take a whole partition.
+      await withTimeout(deadline, this.client.appendToStream(stream, events.map(toClientEvent), options));
       return { kind: 'written' };
     } catch (error) {
       if (error instanceof WrongExpectedVersionError) return { kind: 'conflict', actual: actualRevisionOf(error) };

@@ -67,7 +67,8 @@ async function readOwnEvent(
   gone: (what: string) => LogDiverged,
 ): Promise<RecordedEvent | undefined> {
   try {
-    const options = { fromRevision: BigInt(revision), maxCount: skipped + 1 };
+    // A deposed leader lacks the latest events, which must not pass for another history.
+    const options = { fromRevision: BigInt(revision), maxCount: skipped + 1, requiresLeader: true };
     const found = await collectEvents(client.readStream(stream, options), READ_TIMEOUT);
     return found.findLast(({ event }) => event && !isForeign(event) && event.revision <= revision + skipped)?.event;
   } catch (error) {

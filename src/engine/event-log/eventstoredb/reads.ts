@@ -57,14 +57,18 @@ export async function* readWholeStream(
   return undefined;
 }
 
-/** Reads the events before a position in $all, the latest first. */
+/**
+ * Reads the events before a position in $all, the latest first. It asks only the leader, because a deposed one would
+ * still answer, with an old end of the log.
+ */
 export async function readBackwards(
   client: EventStoreDBClient,
   fromPosition: ReadPosition,
   maxCount: number,
   timeout = READ_TIMEOUT,
 ): Promise<AllStreamRecordedEvent[]> {
-  const page = await collectEvents(client.readAll({ direction: BACKWARDS, fromPosition, maxCount }), timeout);
+  const options = { direction: BACKWARDS, fromPosition, maxCount, requiresLeader: true } as const;
+  const page = await collectEvents(client.readAll(options), timeout);
   return page.flatMap(({ event }) => event ?? []);
 }
 
