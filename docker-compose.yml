@@ -37,6 +37,7 @@ x-biolithic-environment: &biolithic-environment
 x-eventstoredb: &eventstoredb
   # docs/operations.md says which versions have been tried.
   image: ${ESDB_IMAGE:-eventstore/eventstore:23.10.8-bookworm-slim}
+  # Not on-failure: a deposed leader exits with code 0, and must be started again.
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck:
@@ -178,6 +179,7 @@ services:
         condition: service_healthy
     environment:
       <<: *biolithic-environment
+      BIOLITHIC_PUBLIC_URL: ${BIOLITHIC_PUBLIC_URL:-http://127.0.0.1:2148}
       BIOLITHIC_TRUST_PROXY: ${BIOLITHIC_TRUST_PROXY:-172.30.21.0/24}
       BIOLITHIC_EVENT_LOG: ${BIOLITHIC_EVENT_LOG:-esdb://172.30.21.11:2113,172.30.21.12:2113,172.30.21.13:2113?tls=false&nodePreference=leader}
     networks: [cluster]
@@ -228,7 +230,8 @@ configs:
           proxy_pass http://biolithic;
           proxy_http_version 1.1;
           proxy_set_header Connection "";
-          proxy_set_header Host $$host;
+          # With its port: a form from an older browser is accepted only if its Origin names this host.
+          proxy_set_header Host $$http_host;
           # In place of what the client says of itself: each replica believes the balancer.
           proxy_set_header X-Forwarded-For $$remote_addr;
           # The live feed is a stream of its own length.

@@ -6,6 +6,8 @@ import { OPTIONS } from '#app/options.ts';
 
 interface ComposeService {
   readonly image: string;
+  readonly restart?: string;
+  readonly ports?: readonly string[];
   readonly env_file?: readonly { readonly path: string }[];
   readonly environment?: Readonly<Record<string, string | number | null>>;
 }
@@ -31,4 +33,17 @@ test.each(servicesOf('biolithic:'))(
 
 test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))('%s sends no telemetry', (_, { environment }) => {
   expect(environment).toMatchObject({ EVENTSTORE_TELEMETRY_OPTOUT: 'true' });
+});
+
+test('the cluster’s links lead to the balancer, which passes on the host with its port', () => {
+  const [published] = services['balancer']!.ports!;
+  for (const replica of ['replica1', 'replica2'])
+    expect(services[replica]!.environment!['BIOLITHIC_PUBLIC_URL']).toContain(
+      `:-http://${published!.replace(/:80$/, '')}}`,
+    );
+  expect(text).toContain('proxy_set_header Host $$http_host;');
+});
+
+test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))('%s is restarted even if it exits with code 0', (_, { restart }) => {
+  expect(restart).toBe('unless-stopped');
 });
