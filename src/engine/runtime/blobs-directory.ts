@@ -1,7 +1,7 @@
 // Stores blobs atomically as `<xx>/<hash>` in a local directory, which several replicas may share.
 import { createHash, randomBytes, type Hash } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
-import { link, mkdir, open, readdir, stat, unlink, type FileHandle } from 'node:fs/promises';
+import { existsSync, mkdirSync } from 'node:fs';
+import { mkdir, open, readdir, rename, rm, stat, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Transform, type Readable } from 'node:stream';
 import { errorCodeOf, systemClock } from '#kernel';
@@ -49,7 +49,7 @@ class BlobsDirectory implements Blobs {
     } finally {
       content.destroy();
       await file.close();
-      await unlink(incoming);
+      await rm(incoming, { force: true });
     }
   }
 
@@ -75,19 +75,12 @@ class BlobsDirectory implements Blobs {
     return join(this.directory, hash.slice(0, 2), hash);
   }
 
-  /**
-   * Puts a finished upload in its final place. It uses a hard link instead of a rename, so that an existing file is
-   * never replaced.
-   */
+  /** Puts a finished upload in its final place. If two uploads race for it, they have the same content. */
   private async publish(incoming: string, hash: string): Promise<void> {
     const path = this.pathOf(hash);
     const directory = join(this.directory, hash.slice(0, 2));
     await mkdir(directory, { recursive: true, mode: 0o700 });
-    try {
-      await link(incoming, path);
-    } catch (error) {
-      if (errorCodeOf(error) !== 'EEXIST') throw error;
-    }
+    if (!existsSync(path)) await rename(incoming, path);
     for (const entry of [directory, this.directory]) await syncDirectory(entry);
   }
 }

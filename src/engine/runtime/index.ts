@@ -7,7 +7,7 @@ export * from './command-executor.ts';
 export * from './executor-observer.ts';
 export * from './command-binding.ts';
 export * from './inquiries/index.ts';
-export { isTombstone, KeyFileDamaged } from './key-files.ts';
+export { isTombstone, KeyFileDamaged, NoHardLinks } from './key-files.ts';
 export { isPackAfterErasures } from './key-packs.ts';
 export { isLagging, unlessLagging } from './lagging.ts';
 export * from './mail-transports.ts';

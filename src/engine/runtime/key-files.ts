@@ -36,6 +36,20 @@ export class KeyFileDamaged extends Error {
   }
 }
 
+/** Without hard links, two replicas could each create a person's key, and one key would overwrite the other. */
+export class NoHardLinks extends Error {
+  constructor(directory: string, options: ErrorOptions) {
+    super(
+      `keys cannot be created in ${directory}, because its disk has no hard links, as with FAT and exFAT; put --data or --secrets on another disk`,
+      options,
+    );
+    this.name = 'NoHardLinks';
+  }
+}
+
+/** What `link` answers on such a disk, depending on the system. */
+const NO_LINKS = new Set<string | undefined>(['EPERM', 'ENOTSUP', 'ENOSYS']);
+
 const checksum = (key: string): string => createHash('sha256').update(`${HEADER}\n${key}`).digest('hex').slice(0, 16);
 
 function formatKeyFile(key: Uint8Array): string {
@@ -79,6 +93,7 @@ export function makeKeyFile(file: string): Uint8Array | 'destroyed' {
     syncToDisk(dirname(file));
     return key;
   } catch (error) {
+    if (NO_LINKS.has(errorCodeOf(error))) throw new NoHardLinks(dirname(file), { cause: error });
     if (errorCodeOf(error) !== 'EEXIST') throw error;
     const theirs = readKeyFile(file);
     if (theirs === undefined) throw new KeyFileDamaged(file, 'the key file vanished while it was read');

@@ -1,8 +1,7 @@
 // Backs up a live log file, and restores a backup.
-import { closeSync, existsSync, linkSync, mkdirSync, openSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
-import { errorCodeOf } from '#kernel';
 import { LogError } from '../errors.ts';
 import { toDiskError } from './failure.ts';
 import { openCheckedReader } from './file-check.ts';
@@ -44,7 +43,8 @@ export async function backupLog(
     await copyPages(file, making);
     const verified = await verifyLog(making, onProgress);
     const made = isDirectory ? join(target, `log-${verified.position}.sqlite`) : target;
-    linkWithoutOverwriting(making, made);
+    if (existsSync(made)) throw new TargetExists(made);
+    renameDurably(making, made);
     return { ...verified, file: made };
   } catch (error) {
     throw toDiskError(dirname(making), error);
@@ -65,16 +65,6 @@ async function copyPages(file: string, to: string): Promise<void> {
   copy.exec('PRAGMA journal_mode = DELETE');
   copy.close();
   syncToDisk(to);
-}
-
-/** Uses a hard link, which fails if the target exists, whereas a rename would overwrite it. */
-function linkWithoutOverwriting(from: string, to: string): void {
-  try {
-    linkSync(from, to);
-  } catch (cause) {
-    throw errorCodeOf(cause) === 'EEXIST' ? new TargetExists(to) : cause;
-  }
-  syncToDisk(dirname(to));
 }
 
 export interface RestoreOptions {

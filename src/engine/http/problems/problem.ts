@@ -9,6 +9,7 @@ import {
   isSqliteError,
   KeyFileDamaged,
   KeyMissing,
+  NoHardLinks,
   SealBroken,
   SecretsMissing,
 } from '#runtime';
@@ -65,8 +66,8 @@ const BY_STATUS: Record<number, (details?: Record<string, unknown>) => Rejection
   503: edgeRejections.Unavailable,
 };
 
-/** Errors that mean lost or altered keys, which the operator must restore. */
-const SECRETS_BROKEN = [SecretsMissing, KeyMissing, KeyFileDamaged, SealBroken] as const;
+/** Errors that mean that keys are lost, altered or cannot be made. Only the operator can put that right. */
+const SECRETS_BROKEN = [SecretsMissing, KeyMissing, KeyFileDamaged, NoHardLinks, SealBroken] as const;
 
 /** Converts an error to a rejection. Returns undefined for a bug. */
 export function rejectionOf(error: unknown): Rejection | undefined {
