@@ -3,6 +3,8 @@ import type { AlertOwed, Delivery } from './alert.ts';
 
 export class TakeAlertRound {
   readonly owed!: AlertOwed;
+  /** How long until the first receiver may be tried again, if all that are left have asked to wait. */
+  readonly waitMs?: number;
 }
 
 export class RecordDeliveries {

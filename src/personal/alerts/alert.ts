@@ -40,6 +40,8 @@ export interface SendResult {
   readonly cause?: Failure;
   /** The HTTP status, if the receiver responded with an error. */
   readonly status?: number;
+  /** The receiver has asked, with Retry-After, not to be tried again before this time. */
+  readonly retryAt?: Instant;
 }
 
 export interface Delivery extends SendResult {
@@ -61,8 +63,14 @@ const LIFETIMES: Readonly<Partial<Record<AlertKind, number>>> = { alarm: 15, 'lo
 /** The time after which an alert is no longer sent, in ms. */
 export const alertExpiryOf = ({ kind, since }: AlertOwed): number => msOf(since) + (LIFETIMES[kind] ?? 60) * MINUTE;
 
-/** A round's length in ms: 15 seconds at first, doubling each round up to five minutes. */
-export const roundDurationMs = (round: number): number => Math.min(15_000 * 2 ** (round - 1), 5 * MINUTE);
+const FIRST_ROUND_MS = 15_000;
+
+/**
+ * A round's length in ms: 15 seconds at first, doubling each round up to five minutes.
+ * @param waitMs how long the receivers have asked to wait. The round ends with that wait, but is no shorter than the first.
+ */
+export const roundDurationMs = (round: number, waitMs = Infinity): number =>
+  Math.min(FIRST_ROUND_MS * 2 ** (round - 1), 5 * MINUTE, Math.max(waitMs, FIRST_ROUND_MS));
 
 export const alertStream = (alert: string): string => `alert-${alert}`;
 
@@ -103,9 +111,9 @@ export const alertDecider = decider<AlertEvent, number>()({
   name: 'alerts',
   initial: 0,
   decide: {
-    TakeAlertRound({ owed }: TakeAlertRound, taken, { now }: Act) {
+    TakeAlertRound({ owed, waitMs }: TakeAlertRound, taken, { now }: Act) {
       if (owed.round <= taken) return refuse(alertRejections.AlertTakenElsewhere());
-      const until = instantOf(msOf(now) + roundDurationMs(owed.round));
+      const until = instantOf(msOf(now) + roundDurationMs(owed.round, waitMs));
       return accept<AlertEvent>({ type: 'AlertRoundTaken', data: { owed, until } });
     },
 
@@ -126,17 +134,25 @@ export interface AlertProgress {
   /** The latest result of each webhook, by its receiver id. */
   readonly webhooks: Readonly<Record<string, SendResult>>;
   readonly hasTriedPeople: boolean;
+  /** The receivers that are still to be retried, by their ids, each with its `retryAt` if it has one. */
+  readonly retries: ReadonlyMap<string, Instant | undefined>;
 }
 
-/** What earlier rounds have achieved, as far as webhooks need to know. People's devices are too many for a fold. */
+/** What earlier rounds have achieved. People's devices are too many for a fold, so it keeps only those that failed. */
 export const alertProgressFold: Fold<AlertEvent, AlertProgress> = {
   name: 'alert-progress',
-  initial: { webhooks: {}, hasTriedPeople: false },
+  initial: { webhooks: {}, hasTriedPeople: false, retries: new Map() },
   evolve(state, { type, data }) {
     if (type === 'AlertRoundTaken') return state;
     if (type !== 'AlertSent') return ignoreUnknown(state, type);
     const sent = data.deliveries.filter(({ webhook }) => webhook !== undefined);
+    const retries = new Map(state.retries);
+    for (const { receiver, cause, retryAt } of data.deliveries) {
+      if (cause === 'Unavailable') retries.set(receiver, retryAt);
+      else retries.delete(receiver);
+    }
     return {
+      retries,
       webhooks: { ...state.webhooks, ...Object.fromEntries(sent.map((one) => [one.receiver, one])) },
       hasTriedPeople: state.hasTriedPeople || sent.length < data.deliveries.length,
     };

@@ -333,6 +333,46 @@ describe('a receiver', () => {
     expect(await missed(incident)).toMatchObject([{ webhook: 2, cause: 'Unavailable', status: 500 }]);
   });
 
+  test('that asks to wait is tried again when the wait is over, and not before', async () => {
+    receivers.manners.set('siren', 429).set('kim', 503);
+    receivers.waits.set('siren', '120').set('kim', new Date(Date.now() + 400_000).toUTCString());
+    const incident = await alarmAt('Kiln');
+    await passes({});
+    receivers.manners.clear();
+    const tries = () => [siren.ids().length, kims.shown().length];
+    await passes({ seconds: 119 });
+    expect(tries()).toEqual([1, 1]);
+    await passes({ seconds: 1 });
+    expect(tries()).toEqual([2, 1]);
+    await passes({ seconds: 180 });
+    expect(tries()).toEqual([2, 1]);
+    await passes({ seconds: 100 });
+    expect(tries()).toEqual([2, 2]);
+    expect(await missed(incident)).toEqual([]);
+  });
+
+  test('that asks to wait again is obeyed again', async () => {
+    receivers.manners.set('siren', 429);
+    receivers.waits.set('siren', '400');
+    await alarmAt('Flue');
+    await passes({ seconds: 799 });
+    expect(siren.ids()).toHaveLength(2);
+    await passes({ seconds: 1 });
+    expect(siren.ids()).toHaveLength(3);
+  });
+
+  test('that asks to wait beyond the alarm’s life gets no more of it, and delays neither others nor the next alarm', async () => {
+    receivers.manners.set('siren', 429).set('chat', 500);
+    receivers.waits.set('siren', '9'.repeat(400)).set('chat', 'soon');
+    const incident = await alarmAt('Hopper');
+    await passes({ hours: 1 });
+    expect([siren.ids().length, chat.ids().length]).toEqual([1, 7]);
+    expect(await missed(incident)).toContainEqual(expect.objectContaining({ webhook: 2, status: 429 }));
+    await alarmAt('Chute');
+    await passes({});
+    expect(siren.ids()).toHaveLength(2);
+  });
+
   test('is not retried after a false alarm, either for the alarm or for its call for help', async () => {
     receivers.manners.set('siren', 500).set('mara', 503);
     const incident = await alarmAt('Loft');

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import ece from 'http_ece';
 import { Webhook } from 'standardwebhooks';
+import { defined } from '#kernel';
 import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
 
 interface Received {
@@ -31,12 +32,17 @@ export type Receivers = Awaited<ReturnType<typeof openReceivers>>;
 export async function openReceivers() {
   const received: Received[] = [];
   const manners = new Map<string, Manner>();
+  /** The Retry-After that a receiver answers with. */
+  const waits = new Map<string, string>();
   async function receive(request: IncomingMessage, response: ServerResponse) {
     const path = (request.url ?? '').slice(1);
     const manner = manners.get(path) ?? 201;
     received.push({ path, headers: request.headers, body: await buffer(request) });
     if (manner === 'vanishes') request.socket.destroy();
-    else response.writeHead(await manner, { location: '/elsewhere' }).end();
+    else
+      response
+        .writeHead(await manner, { location: '/elsewhere', ...defined({ 'retry-after': waits.get(path) }) })
+        .end();
   }
   const server = createServer((request, response) => void receive(request, response)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -46,6 +52,7 @@ export async function openReceivers() {
   return {
     port,
     manners,
+    waits,
     at,
 
     /** Its endpoint has a public name, so a test must lead the connection to `port`. */
@@ -78,6 +85,7 @@ export async function openReceivers() {
     forget(): void {
       received.length = 0;
       manners.clear();
+      waits.clear();
     },
 
     async close(): Promise<void> {

@@ -1,7 +1,7 @@
 // Sends alerts. The obligation runner calls it as if it were the command executor. It returns as soon as it has claimed
 // a round, and then sends in the background. So a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { derivedId, Rejection, SYSTEM_ACTOR } from '#kernel';
+import { defined, derivedId, instantOf, msOf, Rejection, SYSTEM_ACTOR, type Instant } from '#kernel';
 import { unlessLagging, type CommandExecutor, type Submission } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type SendResult } from '../alert.ts';
@@ -29,6 +29,19 @@ const toDelivery = (to: Receiver, outcome: SendResult): Delivery => ({
   ...('webhook' in to ? { webhook: to.webhook.number } : { person: to.person }),
   ...outcome,
 });
+
+/**
+ * How long until the first of the waits ends that receivers have asked for. Undefined if a receiver has asked for none,
+ * because the rounds must then keep their usual times.
+ */
+function findShortestWait({ retries }: Round, now: number): number | undefined {
+  const times = [...(retries?.values() ?? [])];
+  if (!times.every((at) => at !== undefined)) return undefined;
+  return times
+    .map((at) => msOf(at) - now)
+    .filter((wait) => wait > 0)
+    .toSorted((a, b) => a - b)[0];
+}
 
 export class Dispatcher {
   private readonly parts: DispatcherParts;
@@ -58,8 +71,9 @@ export class Dispatcher {
     // Derive a command id that is unique to this process. The obligation's id is the same on every replica, so each
     // would take another's claim for its own retry, and all would send.
     const id = derivedId(commandId, this.parts.run);
-    const taken = await this.runCommand('TakeAlertRound', { owed }, id);
-    const sending = this.sendAll(owed, round, id)
+    const waitMs = findShortestWait(round, this.parts.clock.now());
+    const taken = await this.runCommand('TakeAlertRound', { owed, ...defined({ waitMs }) }, id);
+    const sending = this.sendAll(owed, round, id, roundDurationMs(owed.round, waitMs))
       .catch(this.parts.failed)
       .finally(() => this.rounds.delete(sending));
     this.rounds.add(sending);
@@ -96,11 +110,12 @@ export class Dispatcher {
    */
   private async sendAll(
     owed: AlertOwed,
-    { title, subject = owed.subject, sends: known, findLate }: Round,
+    { title, subject = owed.subject, sends: known, findLate, retries }: Round,
     id: string,
+    durationMs: number,
   ): Promise<void> {
     const { clock } = this.parts;
-    const lastStart = clock.monotonic() + roundDurationMs(owed.round) - MARGIN;
+    const lastStart = clock.monotonic() + durationMs - MARGIN;
     const hasTime = () => !this.stopping && clock.monotonic() < lastStart;
     const sends = [...known];
     const answers: Delivery[] = [];
@@ -110,14 +125,14 @@ export class Dispatcher {
     let records = 0;
     const startSend = (pending: PendingSend): void => {
       const { to } = pending;
-      const sending = this.trySend(owed, pending).then((outcome) => {
+      const sending = this.trySend(owed, pending, retries?.get(to.receiver)).then((outcome) => {
         underWay.delete(sending);
         // A phone that is gone may have been a contact's last. The next round then goes to the keepers and stewards.
         const needsAnotherRound =
           outcome.cause === 'Unavailable' || (outcome.cause === 'Gone' && owed.kind === 'alarm');
         if (!needsAnotherRound) settled += 1;
         const isKnown = to.wasTried && (outcome.cause === 'Unavailable' || outcome.cause === 'Expired');
-        if (!isKnown) answers.push(toDelivery(to, outcome));
+        if (!isKnown || outcome.retryAt) answers.push(toDelivery(to, outcome));
       });
       underWay.add(sending);
       begun += 1;
@@ -152,10 +167,15 @@ export class Dispatcher {
    * Sends to one receiver, and never throws. An error for one person, such as a missing key, must not stop the alarm
    * from reaching the others.
    */
-  private async trySend(owed: AlertOwed, { to, send }: PendingSend): Promise<SendResult> {
-    if (this.parts.clock.now() >= alertExpiryOf(owed)) return { cause: 'Expired' };
+  private async trySend(owed: AlertOwed, { to, send }: PendingSend, retryAt: Instant | undefined): Promise<SendResult> {
+    const { clock } = this.parts;
+    const expiry = alertExpiryOf(owed);
+    if (clock.now() >= expiry) return { cause: 'Expired' };
+    if (retryAt !== undefined && clock.now() < msOf(retryAt)) return { cause: 'Unavailable' };
     try {
-      const outcome = await send();
+      const { waitMs, ...outcome } = await send();
+      if (outcome.cause === 'Unavailable' && waitMs !== undefined)
+        return { ...outcome, retryAt: instantOf(Math.min(clock.now() + waitMs, expiry)) };
       if (outcome.cause === 'Gone' && 'person' in to) await this.dropSubscription(to.person, to.receiver);
       return outcome;
     } catch (error) {

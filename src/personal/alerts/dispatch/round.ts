@@ -3,9 +3,10 @@ import { charter, CHARTER_STREAM, communityView, pickNoticeLanguage, type LoadNo
 import { instantOf, type Clock } from '#kernel';
 import { findAlarmRecipients, noticesView, type AddressedNotice } from '../../notices/index.ts';
 import { runInSteps, type CommandExecutor, type Secrets, type Views } from '#runtime';
-import { alertProgressFold, alertStream, type AlertOwed, type SendResult } from '../alert.ts';
+import { alertProgressFold, alertStream, type AlertOwed, type AlertProgress } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
 import { addressAlert, type ReadView } from './addressing.ts';
+import type { Attempt } from './http-post.ts';
 import { buildPushMessage, buildWebhookPayload } from './messages.ts';
 import { findWaitingPeople, findWaitingWebhooks, type Receiver, type WaitingPerson } from './receivers.ts';
 import type { WebPush } from './web-push.ts';
@@ -24,7 +25,7 @@ export interface RoundParts {
 
 export interface PendingSend {
   readonly to: Receiver;
-  readonly send: () => Promise<SendResult>;
+  readonly send: () => Promise<Attempt>;
 }
 
 export interface Round {
@@ -36,6 +37,7 @@ export interface Round {
   /** Finds an alarm's push messages. They need views, so the round begins without them. @throws Rejection ViewLagging */
   readonly findLate?: () => Promise<readonly PendingSend[]>;
   readonly isObsolete?: true;
+  readonly retries?: AlertProgress['retries'];
 }
 
 export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: WebPush): Promise<Round> {
@@ -63,7 +65,7 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
 
   const toPeople = async (notice: AddressedNotice): Promise<PendingSend[]> => {
     const [alerts, notices] = await Promise.all([read(alertsView), read(noticesView)]);
-    const sendTo = async ({ device, person }: WaitingPerson): Promise<SendResult> => {
+    const sendTo = async ({ device, person }: WaitingPerson): Promise<Attempt> => {
       if (!device) return { cause: 'NoDevice' };
       const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
         secrets.open(sealed),
@@ -79,8 +81,9 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   };
 
   const title = owed.kind === 'vote-closes' ? '' : about.facts.title;
+  const { retries } = progress;
   if (owed.kind !== 'alarm')
-    return { title, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
+    return { title, retries, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
   const findLate = async () => {
     const [community, notices, alerts] = await Promise.all([read(communityView), read(noticesView), read(alertsView)]);
     const recipients = findAlarmRecipients(owed, { community, notices, alerts });
@@ -88,5 +91,5 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
     const current = await address();
     return current ? toPeople({ ...current, ...recipients }) : [];
   };
-  return { title, sends: toWebhooks, findLate };
+  return { title, retries, sends: toWebhooks, findLate };
 }

@@ -3,8 +3,7 @@ import { createECDH, type ECDH } from 'node:crypto';
 import type { Agent } from 'node:https';
 import { systemClock } from '#kernel';
 import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from '#outbound';
-import type { SendResult } from '../alert.ts';
-import { isSuccess, sendHttpPost } from './http-post.ts';
+import { isSuccess, sendHttpPost, type Attempt, type PostResponse } from './http-post.ts';
 
 /** The name of the service-wide secret that is used as the private VAPID key. */
 export const PUSH_KEY = 'push';
@@ -49,11 +48,12 @@ export async function encryptPushPayload(
   return ece.encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
 }
 
-function toSendResult(answer: number | Error): SendResult {
-  if (typeof answer !== 'number') return { cause: isRefusedAddress(answer) ? 'NotPublic' : 'Unavailable' };
-  if (isSuccess(answer)) return {};
-  if (answer === 404 || answer === 410) return { cause: 'Gone', status: answer };
-  return { cause: answer === 408 || answer === 429 || answer >= 500 ? 'Unavailable' : 'Refused', status: answer };
+function toAttempt(answer: PostResponse | Error): Attempt {
+  if (!('status' in answer)) return { cause: isRefusedAddress(answer) ? 'NotPublic' : 'Unavailable' };
+  const { status } = answer;
+  if (isSuccess(status)) return {};
+  if (status === 404 || status === 410) return { cause: 'Gone', status };
+  return { cause: status === 408 || status === 429 || status >= 500 ? 'Unavailable' : 'Refused', ...answer };
 }
 
 /**
@@ -74,7 +74,7 @@ export class WebPush {
     this.agent = agent;
   }
 
-  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<SendResult> {
+  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<Attempt> {
     if (!isPublicHttps(target.endpoint)) return { cause: 'NotPublic' };
     const { href, origin } = new URL(target.endpoint);
     const [agent, authorization, body] = await Promise.all([
@@ -89,7 +89,7 @@ export class WebPush {
       ttl: String(seconds),
       urgency: isUrgent ? 'high' : 'normal',
     };
-    return toSendResult(await sendHttpPost({ url: href, headers, body, agent }));
+    return toAttempt(await sendHttpPost({ url: href, headers, body, agent }));
   }
 
   async close(): Promise<void> {
