@@ -47,14 +47,14 @@ export function lastCountOf({ count, line }: ReaderOf<Tables>, lot: string): Las
 
 /** Yields the lots at a place: first those with its id, then those that only have its name as their location. */
 export function* lotsAt(
-  { lot, departed }: Pick<CustodyTables, 'lot' | 'departed'>,
+  { lot }: Pick<CustodyTables, 'lot'>,
   place: { readonly key: string; readonly name: string },
 ): Generator<LotRow, void> {
-  for (const row of lot.scan({ place: place.key })) if (!departed.get(row.key)) yield row;
+  yield* lot.scan({ place: place.key });
   let after: string | undefined;
   do {
     const page = lot.find({ text: place.name, where: { location: place.name }, ...toPageOptions({ after }) });
-    yield* page.rows.filter((row) => row.place === null && !departed.get(row.key));
+    yield* page.rows.filter((row) => row.place === null);
     after = page.next;
   } while (after !== undefined);
 }

@@ -3,14 +3,14 @@
 // when a later day begins.
 import { addAmounts, type Day, type Unit } from '#kernel';
 import { facts, json, oneOf, temporal, type Row, type RowsOf } from '#runtime';
+import { departureTables } from '../material-custody/departure.rows.ts';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
 import type { Posting, Term } from './equation.ts';
 import { NO_CHANGES, STOCK_CHANGES, type StockChange } from './figures.ts';
 import { addToRejects, type rejectTables } from './rejects.rows.ts';
 
 export const figureTables = {
-  /** Carriers and external parties. A party's kind never changes. */
-  outsider: temporal({}),
+  ...departureTables,
   /** Keyed by span, material and unit. */
   sum: temporal(
     {

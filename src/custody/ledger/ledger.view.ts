@@ -5,6 +5,13 @@ import { facts, json, oneOf, temporal, view, type Read, type ReaderOf, type Row,
 import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
 import type { SourceCorrected } from '../names/source.events.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
+import {
+  inheritDeparture,
+  locateAfterHandover,
+  locateAsStated,
+  projectOutsider,
+  type Whereabouts,
+} from '../material-custody/departure.rows.ts';
 import { authorOf, projectSeller, sellerTables, type SaleRecorded } from '../material-custody/seller.rows.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
 import {
@@ -122,7 +129,19 @@ export function withSourceCorrected({ source }: LedgerTables, row: LedgerEntryRo
   return corrected ? { ...row, provenance: corrected.provenance } : row;
 }
 
-function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
+/** Where an event puts a lot. Undefined if it says nothing of that. */
+function locateLot({ type, data }: LedgerEvent, lot: string, rows: Rows): Whereabouts | undefined {
+  const readWhereabouts = (): Whereabouts => {
+    const { location, place } = rows.lot.require(data.lot);
+    return { location, place };
+  };
+  if (type === 'OfferAccepted') return locateAfterHandover(rows, data, readWhereabouts());
+  if (type === 'LotSplit' && inheritDeparture(rows, data)) return readWhereabouts();
+  if ('location' in data) return locateAsStated(rows, lot, { location: data.location, place: data.place ?? null });
+  return undefined;
+}
+
+function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined, rows: Rows): LotState {
   const { type, data, position } = event;
   return {
     // A lot's first entry always sets its balance, unit and location.
@@ -134,7 +153,7 @@ function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotSt
     ...before,
     owner: entry.owner,
     ...(entry.balance && { balance: entry.balance.amount, unit: entry.balance.unit }),
-    ...('location' in data && { location: data.location, place: data.place ?? null }),
+    ...locateLot(event, entry.lot, rows),
     ...(type === 'LotPacked' && { container: data.container }),
     takenInAt: type === 'LotRegistered' && entry.kind === 'intake' ? position : null,
     lineage: lineageAfter(event, position, entry, before?.lineage),
@@ -198,7 +217,7 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
-    const after = lotStateAfter(event, entry, before);
+    const after = lotStateAfter(event, entry, before, rows);
     const { balance, unit, location, place } = after;
     rows.lot.put(lot, after);
     const key = `${position}.${index}`;
@@ -283,13 +302,12 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
 
 export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleRecorded>()({
   name: 'ledger',
-  version: 13,
+  version: 14,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
-    PartyRegistered({ data: { party, kind } }, rows) {
-      if (kind !== 'facility') rows.outsider.open(party, {});
-    },
+    PartyRegistered: projectOutsider,
+    PartyRenamed: projectOutsider,
     RunRecorded({ data, commandId }, rows) {
       rows.run.open(commandId, { run: data.run });
       noteRejects(rows, data);

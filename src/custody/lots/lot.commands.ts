@@ -147,7 +147,7 @@ export class OnOffer {
 
 export class AcceptOffer extends OnOffer {
   @Doc(
-    'The lot’s new location. Unchanged if left out, except that a lot which leaves a place for an outside party gets that party’s name.',
+    'The lot’s new location. Unchanged if left out, except that a lot which goes to an outside party gets that party’s name.',
   )
   @Optional()
   @IsText(200)

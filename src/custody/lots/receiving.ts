@@ -138,16 +138,17 @@ function findReservations(lot: HeldLot, check: TransferCheck, context: TransferC
 
 /** The lot's new location, and its new holder's deadline and reporting duties. */
 function newStayFields(
-  lot: HeldLot,
+  { lot, offer }: LotWithOffer,
   { location, occurredAt }: AcceptanceTerms,
   { charter, now, recipient, reckonings, place, loanSource }: HandoverContext,
 ) {
   const { reports } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
   // A lot that goes to an outside party leaves the giver's place. Giving it a location but no place removes it from
-  // that place's stock.
+  // that place's stock. A lot that is still ours keeps a typed location to come back to.
   const withRecipient = 'party' in recipient && isKnownParty(recipient.party) ? recipient.party.name : lot.location;
-  const elsewhere =
-    lot.place !== undefined && isOutside(recipient) && lot.custodian !== recipient.id ? withRecipient : undefined;
+  const isTakenAway = isOutside(recipient) && lot.custodian !== recipient.id;
+  const leavesLocation = lot.place !== undefined || offer.passes !== 'custody';
+  const elsewhere = isTakenAway && leavesLocation ? withRecipient : undefined;
   // A borrowed lot goes back to where it was lent from, unless the lender says otherwise.
   const home = location === undefined && lot.loan?.lender === recipient.id ? findHome(lot, loanSource) : undefined;
   const where = defined({ location: home?.location ?? location ?? elsewhere, place: home?.place });
@@ -185,7 +186,7 @@ export function completeHandover(handover: Handover, context: HandoverContext): 
   const frees = context.givenBack && freedByReturn(context.givenBack, lot.quantity);
   const data = {
     ...transferFieldsOf(lot, offer),
-    ...newStayFields(lot, terms, context),
+    ...newStayFields(handover, terms, context),
     ...defined({ reserved, frees, arrival, entered, loan: loanAfterHandover(lot, offer, context) }),
   };
   const accepted = { type: 'OfferAccepted', data } as const;

@@ -3,6 +3,7 @@
 import type { Denial } from '#community';
 import { instantOf, type Recorded, type Unit } from '#kernel';
 import { json, nullable, oneOf, temporal, type Row, type RowsOf } from '#runtime';
+import { inheritDeparture } from './departure.rows.ts';
 import type { LotEvent, CustodyModel, Method, RequestId } from '../lot-state/lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from '../lot-state/movement.events.ts';
 import {
@@ -58,8 +59,6 @@ export const lotTables = {
   emptied: temporal(columns, [['number']]),
   /** The lots that no outside party owns. Sold lots stay in `lot` for good, so filtering that would get ever slower. */
   ours: temporal({ material: 'text' }, [['material']]),
-  /** The lots that an outside party took without naming a new location. Their `location` is where they were before. */
-  departed: temporal({}),
   ...stockTables,
 };
 
@@ -100,11 +99,6 @@ function updateOurLots({ ours, outsider }: Rows, id: string, { material, amount,
   if (was && !is) ours.close(id);
 }
 
-function setDeparted({ departed }: Rows, id: string, hasDeparted: boolean): void {
-  if (hasDeparted) departed.put(id, {});
-  else if (departed.current(id)) departed.close(id);
-}
-
 function insertLotRow(rows: Rows, id: string, row: Lot): void {
   rows.lot.open(id, row);
   updateOurLots(rows, id, row);
@@ -118,10 +112,7 @@ export function updateLotRow(rows: Rows, id: string, patch: Partial<Omit<Lot, 'a
     const after = { ...before, ...patch };
     updateTotalsForHandover(rows, before, after);
     if (after.owner !== before.owner) updateOurLots(rows, id, after);
-    if (after.custodian !== before.custodian)
-      setDeparted(rows, id, rows.outsider.current(after.custodian) !== undefined);
   }
-  if (patch.place !== undefined) setDeparted(rows, id, false);
   tableContaining(rows, id).change(id, patch);
 }
 
@@ -189,7 +180,7 @@ export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }
     leaveBy: leaveBy ?? null,
     overdue: null,
   });
-  if (rows.departed.current(lot)) rows.departed.open(part, {});
+  inheritDeparture(rows, { lot, part });
   changeAmount(rows, lot, left);
 }
 

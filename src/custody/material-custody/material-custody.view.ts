@@ -2,6 +2,7 @@
 import { formerNamesAfter, type CharterEvent, type PartyEvent } from '#community';
 import { instantOf, negated, type Recorded } from '#kernel';
 import { json, temporal, view, type RowsOf } from '#runtime';
+import { locateAsStated, projectOutsider } from './departure.rows.ts';
 import type { GrandfatheringEvent } from '../impact/grandfathering.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
@@ -101,14 +102,15 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 17,
+  version: 18,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
-    PartyRegistered({ data: { party, kind } }, rows) {
-      rows.holder.open(party, {});
-      if (kind !== 'facility') rows.outsider.open(party, {});
+    PartyRegistered(event, rows) {
+      rows.holder.open(event.data.party, {});
+      projectOutsider(event, rows);
     },
+    PartyRenamed: projectOutsider,
     MaterialRegistered({ data, time }, rows) {
       rows.addition.open(data.material, { at: instantOf(time) });
       rows.material.open(data.material, {
@@ -156,7 +158,8 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       projectQuantityBooked(event, rows);
       if (event.data.reweighed) projectCorrectedArrival(event.data.reweighed, rows);
     },
-    LotMoved: ({ data: { lot, place, location } }, rows) => updateLotRow(rows, lot, { place, location }),
+    LotMoved: ({ data: { lot, place, location } }, rows) =>
+      updateLotRow(rows, lot, locateAsStated(rows, lot, { place, location })),
     LotPacked: ({ data: { lot, container } }, rows) => updateLotRow(rows, lot, { container }),
 
     CustodyOffered: projectCustodyOffered,

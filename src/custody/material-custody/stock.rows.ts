@@ -2,6 +2,7 @@
 // them needs no scan of the lots.
 import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '#kernel';
 import { oneOf, temporal, type RowsOf } from '#runtime';
+import { departureTables } from './departure.rows.ts';
 
 /** The columns of a total: an exact sum in the base unit, and the number of lots in it. */
 const totalColumns = { material: 'text', amount: 'text', unit: oneOf<Unit>(), lots: 'integer' } as const;
@@ -19,8 +20,7 @@ export const stockTables = {
   holder: temporal({}),
   /** Each holder's total, keyed by holder, material and unit. */
   holding: temporal({ ...totalColumns, custodian: 'text' }, [['custodian']]),
-  /** Carriers and external parties. */
-  outsider: temporal({}),
+  ...departureTables,
   /**
    * Totals of the material that outside parties own (claim `owned`), or hold without owning (claim `held`). Keyed by
    * claim, material and unit.

@@ -1,6 +1,7 @@
 // The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
 import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
 import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
+import { locateAfterHandover, locateAsStated } from './departure.rows.ts';
 import { classifyDifference, type DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
@@ -157,18 +158,7 @@ function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAcce
 }
 
 export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
-  const {
-    lot,
-    transfer,
-    from,
-    owner: before,
-    to: custodian,
-    passes,
-    request,
-    location,
-    place = null,
-    leaveBy = null,
-  } = event.data;
+  const { lot, transfer, from, owner: before, to: custodian, passes, request, leaveBy = null } = event.data;
   const owner = passes === 'custody' ? before : custodian;
   const offeredBy = rows.transfer.cell(transfer, 'offeredBy') ?? null;
   const confirmedBy = rows.transfer.cell(transfer, 'confirmedBy') ?? [];
@@ -184,7 +174,9 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
   });
   markTransferAccepted(event, rows);
   const heldFrom = from === custodian ? readLotColumn(rows, lot, 'heldFrom') : instantOf(event.time);
+  const stored = { location: readLotColumn(rows, lot, 'location'), place: readLotColumn(rows, lot, 'place') };
   updateLotRow(rows, lot, {
+    ...locateAfterHandover(rows, event.data, stored),
     custodian,
     owner,
     heldFrom,
@@ -195,7 +187,6 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
     offeredTo: null,
   });
   rows.onOffer.close(lot);
-  if (location !== undefined) updateLotRow(rows, lot, { location, place });
   if (request !== undefined) settleRequest(rows, request, 'met');
   reassignRequests(rows, lot, custodian);
 }
@@ -205,7 +196,8 @@ export function projectTransferCancelled(event: RecordedLotEvent<'TransferCancel
   const { lot, transfer, from: custodian, owner, to, location, place = null, heldFrom, leaveBy = null } = event.data;
   addCustodyLink(rows, event, 'cancelled', { lot, custodian, owner, from: to, formerOwner: to, transfer });
   rows.transfer.change(transfer, { state: 'cancelled', accepted: null });
-  updateLotRow(rows, lot, { custodian, owner, location, place, heldFrom, leaveBy, overdue: null });
+  const whereabouts = locateAsStated(rows, lot, { location, place });
+  updateLotRow(rows, lot, { custodian, owner, ...whereabouts, heldFrom, leaveBy, overdue: null });
   reassignRequests(rows, lot, custodian);
 }
 

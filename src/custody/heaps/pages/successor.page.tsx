@@ -2,7 +2,6 @@
 import { lotById, followMerges, type CustodyTables, type LotRow } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { locationOf } from '../../lots/pages/community-stock.ts';
 import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 
 export function MergedIntoNotice({
@@ -24,7 +23,7 @@ export function MergedIntoNotice({
         <p>
           {heap.amount === '0'
             ? heaps.successorEmpty
-            : `${describeMaterialAmount(visit, tables, heap)} · ${locationOf(visit, tables, heap)}`}
+            : `${describeMaterialAmount(visit, tables, heap)} · ${heap.location}`}
         </p>
       )}
       <p class="acts">

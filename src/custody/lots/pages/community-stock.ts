@@ -28,10 +28,6 @@ export function listStock(visit: Visit, tables: CustodyTables, asked: LotSearch,
 export const leavesOutSoldLots = (visit: Visit, tables: CustodyTables, asked: LotSearch): boolean =>
   isOverview(visit, asked) && outsiderStockRows(tables, asked, 'owned').length > 0;
 
-/** Where a lot is. One that an outside party has taken away is with that party. */
-export const locationOf = (visit: Visit, { departed }: Pick<CustodyTables, 'departed'>, lot: LotRow): string =>
-  departed.get(lot.key) ? visit.name(lot.custodian) : lot.location;
-
 /** In an overview, subtracts the material that outside parties own from the totals. */
 export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Balances {
   if (!isOverview(visit, asked)) return all;

@@ -17,7 +17,6 @@ import type { Visit } from '#web/visit.ts';
 import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { withoutOutsiders } from './community-stock.ts';
 import { describeMaterialAmount, formatLotName, formatLotNumber } from './naming.ts';
-import { locationOf } from './community-stock.ts';
 
 /** How many of the materials that match to list the lots of. */
 const MAX_MATERIALS = 4;
@@ -86,15 +85,9 @@ function describeWhereabouts(visit: Visit, { custodian, heldFrom, location }: Lo
     : [search.heldBy({ name: visit.name(custodian), day: visit.say.day(heldFrom) }), location];
 }
 
-function toLotCandidate(
-  visit: Visit,
-  tables: Pick<CustodyTables, 'material' | 'departed'>,
-  row: LotRow,
-  loan?: LoanRow,
-): Candidate {
+function toLotCandidate(visit: Visit, tables: Pick<CustodyTables, 'material'>, row: LotRow, loan?: LoanRow): Candidate {
   const { search } = visit.words;
-  const { key, number, material, amount, provenance, heldFrom } = row;
-  const location = locationOf(visit, tables, row);
+  const { key, number, material, amount, provenance, heldFrom, location } = row;
   const { name = material, wasteCode, formerNames = [] } = tables.material.get(material) ?? {};
   const isEmpty = amount === '0';
   return {
@@ -104,7 +97,7 @@ function toLotCandidate(
     keywords: [key, formatLotNumber(number), location, material, wasteCode, ...formerNames].join(', '),
     at: heldFrom,
     describe: () => [
-      ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, { ...row, location }, loan)),
+      ...(isEmpty ? [search.emptyLot] : describeWhereabouts(visit, row, loan)),
       formatLotName(visit, key),
     ],
   };

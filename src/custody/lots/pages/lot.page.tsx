@@ -18,7 +18,6 @@ import type { LotActionData } from './actions.ts';
 import { LotActions } from './actions.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts, Link } from './custody-pages.ts';
-import { locationOf } from './community-stock.ts';
 import { CustodyTimeline } from './custody-timeline.page.tsx';
 import {
   describeEventsSinceViewedTime,
@@ -211,7 +210,7 @@ export function LotPage(props: LotPageProps) {
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
-      {describeOrigin(visit, { ...row, location: locationOf(visit, tables, row) }, chain[0], isMixed).join(' ')}
+      {describeOrigin(visit, row, chain[0], isMixed).join(' ')}
       <LeaveByNotice visit={visit} row={row} />
     </>
   );
