@@ -1,7 +1,9 @@
-// Logs one line when an outage of the event log begins, with its cause, and one when it ends.
-import type { EventLog } from '#event-log';
+// Watches for outages of the event log. It logs one line when one begins, with its cause, and one when it ends. Meanwhile
+// it knows since when reads may be out of date.
+import type { EventLog, LogStatus } from '#event-log';
 import type { Logger } from '#engine/http/opening';
-import { systemClock, type Clock } from '#kernel';
+import type { Staleness } from '#http';
+import { instantOf, systemClock, type Clock, type Instant } from '#kernel';
 
 const LOOK_EVERY_MS = 500;
 /** An outage is over once the log has worked for this long, so that a flapping log counts as one outage. */
@@ -13,10 +15,13 @@ interface Outage {
   workingSince: number | undefined;
 }
 
-export class OutageWatch {
+export class OutageWatch implements Staleness {
   private readonly log: Pick<EventLog, 'status' | 'onOutcome'>;
   private readonly logger: Pick<Logger, 'error' | 'warn'>;
   private readonly clock: Pick<Clock, 'monotonic'>;
+  /** The service's own time, which may be simulated. */
+  private readonly now: () => number;
+  private stale: Instant | undefined;
   private timer: NodeJS.Timeout | undefined;
   private outage: Outage | undefined;
   /**
@@ -27,9 +32,15 @@ export class OutageWatch {
   /** True if an append failed although the log's status is ok, as when a nearly full disk accepts only small writes. */
   private failsUnnoticed = false;
 
-  constructor(log: OutageWatch['log'], logger: OutageWatch['logger'], clock: OutageWatch['clock'] = systemClock) {
+  constructor(
+    log: OutageWatch['log'],
+    logger: OutageWatch['logger'],
+    now: () => number,
+    clock: OutageWatch['clock'] = systemClock,
+  ) {
     this.log = log;
     this.logger = logger;
+    this.now = now;
     this.clock = clock;
   }
 
@@ -48,8 +59,13 @@ export class OutageWatch {
     this.timer = undefined;
   }
 
+  staleSince(): Instant | undefined {
+    this.readStatus();
+    return this.stale;
+  }
+
   checkLogStatus(steadyMs = STEADY_MS): void {
-    const { state, reason = state } = this.log.status();
+    const { state, reason = state } = this.readStatus();
     if (state === 'ok') {
       this.hasBeenOk = true;
       if (!this.failsUnnoticed) this.noteSuccess(steadyMs);
@@ -58,6 +74,13 @@ export class OutageWatch {
       this.failsUnnoticed = false;
       this.noteFailure(reason);
     }
+  }
+
+  private readStatus(): LogStatus {
+    const status = this.log.status();
+    if (status.state === 'ok') this.stale = undefined;
+    else this.stale ??= instantOf(this.now() - status.lag);
+    return status;
   }
 
   private noteFailure(reason: string): void {

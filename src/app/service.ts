@@ -222,7 +222,7 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
     alerts,
     erasureRunner: new ErasureRunner(sending),
     backups: hasBackups(config, clock) ? new BackupRunner(sending, () => readCommunityTimeZone(executor)) : undefined,
-    outages: new OutageWatch(log, logger),
+    outages: new OutageWatch(log, logger, () => clock.now()),
     issuer: config.issuer ?? new SigningIssuer(secrets, config.namespace, config.audience),
     readiness: new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag }),
     moveClock:
@@ -250,7 +250,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
       },
     },
     feed: new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
-    readers: new FeedReaders(),
+    readers: new FeedReaders(runtime.outages),
     standing: new Standing(log, executor.folds, clock, isVoterOrSubject),
     ...createIssuers(config, clock, site, runtime.issuer),
     document: new ApiDocument(() => ({
@@ -286,7 +286,7 @@ function registerGauges(
   });
 }
 
-const openServiceEdge = ({ config, logger, log, clock, executor, metrics }: Runtime, parts: EdgeParts) =>
+const openServiceEdge = ({ config, logger, log, clock, executor, metrics, outages }: Runtime, parts: EdgeParts) =>
   openEdge(AppModule.of(parts), {
     bodyLimit: config.bodyLimit,
     evidenceLimit: config.evidenceLimit,
@@ -301,6 +301,7 @@ const openServiceEdge = ({ config, logger, log, clock, executor, metrics }: Runt
       now: () => clock.now(),
       timeZone: () => readCommunityTimeZone(executor),
     },
+    staleness: outages,
     onProblem: (name) => metrics.countRejection(name),
   });
 

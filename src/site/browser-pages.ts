@@ -19,7 +19,7 @@ import type { Rejection } from '#kernel';
 import { isLagging } from '#runtime';
 import { describeCatchingUpPage } from '#web/catching-up.tsx';
 import { Readable, titleOf } from './frame/readable.tsx';
-import { Refused } from '#web/refused.tsx';
+import { Refused, titleOfRefusal } from '#web/refused.tsx';
 import { Pages } from '#web/pages.ts';
 import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from '#web/visits.ts';
@@ -55,7 +55,7 @@ export class PlainPages extends BrowserPages {
     if (isRecorded || isLagging(rejection))
       return this.pages.show(visit, describeCatchingUpPage({ visit, progress }, request, rejection));
     return this.pages.show(visit, {
-      title: visit.words.refused.title({ status: rejection.status, isOurFault: rejection.status >= 500 }),
+      title: titleOfRefusal(visit, request, rejection),
       main: Refused({ visit, request, rejection, isFormUnavailable: progress !== undefined }),
       status: rejection.status,
     });

@@ -55,6 +55,14 @@ export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: V
   </p>
 );
 
+/** A form that met a passing fault may have been saved, now or on an earlier try. So it is not called a failure. */
+export const titleOfRefusal = (
+  { words: { refused } }: Visit,
+  { method }: FastifyRequest,
+  { status }: Rejection,
+): string =>
+  method === 'POST' && status === 503 ? refused.unconfirmed : refused.title({ status, isOurFault: status >= 500 });
+
 export function Refused({
   visit,
   request,
@@ -113,7 +121,7 @@ export function Refused({
   return (
     <>
       <h1>
-        <b>{overtakenBy === undefined ? refused.title({ status, isOurFault: status >= 500 }) : refused.overtaken}</b>
+        <b>{overtakenBy === undefined ? titleOfRefusal(visit, request, rejection) : refused.overtaken}</b>
       </h1>
       <p class="big">{overtakenBy ?? refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}

@@ -98,6 +98,8 @@ export class Visit {
   readonly query: Readonly<Record<string, string>>;
   readonly params: Readonly<Record<string, string>>;
   readonly refused: RefusedForm | undefined;
+  /** Set while the log is unavailable. What happened after this time may be missing. */
+  readonly staleSince: Instant | undefined;
   private readonly facts: VisitFacts;
   private readonly names = new Map<string, string | undefined>();
   private custody: CustodyTables | undefined;
@@ -122,6 +124,7 @@ export class Visit {
     );
     this.params = request.params;
     this.refused = refused;
+    this.staleSince = request.staleSince;
   }
 
   /**

@@ -19,7 +19,7 @@ beforeEach(() => {
   status = { state: 'ok', lag: 0 };
   const log = { status: () => status, onOutcome: (told: OutcomeListener) => void (outcome = told) };
   const logger = createLogger('warn', { write: (line) => void lines.push(JSON.parse(line)) });
-  watch = new OutageWatch(log, logger, { monotonic: () => now });
+  watch = new OutageWatch(log, logger, () => now, { monotonic: () => now });
   watch.start();
 });
 afterEach(() => watch.stop());

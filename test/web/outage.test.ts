@@ -1,35 +1,86 @@
-// Forms that are sent while the log cannot be written.
+// Pages, JSON and forms while the log is unavailable.
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { LogUnavailable } from '#event-log';
-import type { TestTown } from '../support/town.ts';
-import { openTown } from '../support/town-builders.ts';
-import { browserOf } from '../support/plain-browser.ts';
+import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import { beginOutage } from '../support/outage.ts';
+import { browserOf, type Browser } from '../support/plain-browser.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let town: TestTown;
+const STALE = 'biolithic-stale-since';
+const HOUR = 3_600_000;
+
+let town: TownWithYard;
+let browser: Browser;
+let endOutage = () => {};
 
 beforeAll(async () => {
-  town = await openTown();
+  town = await openTownWithYard();
+  browser = await browserOf(town.service, town.mara.id);
+  await town.does(town.kim, `POST /incidents/plans/${town.place}`, { call: 'Kim', phone: '555 0100' });
 });
+afterEach(() => endOutage());
 afterAll(() => town.close());
 
-test('a form submitted during an outage is kept, and can be resent under the same key', async () => {
-  const { service } = town;
-  const mara = await town.member('Mara');
-  const browser = await browserOf(service, mara.id);
-  const path = `/persons/${mara.id}/name`;
-  const fields = { name: 'Mara Lind', 'idempotency-key': randomUUID() };
+test.each(['/', '/alarm', '/lots', '/?wall', '/embed/custody', '/nowhere'])(
+  '%s says since when it may be out of date, until the log is back',
+  async (path) => {
+    const time = new Date(town.ago(HOUR)).toLocaleTimeString('en-GB', {
+      timeZone: 'Europe/Lisbon',
+      timeStyle: 'short',
+    });
+    endOutage = beginOutage(town.service, { lag: HOUR });
+    expect((await browser.open(path)).text).toMatch(new RegExp(`may be out of date since \\d+ \\w+ at ${time}\\.`));
+    endOutage();
+    expect((await browser.open(path)).text).not.toContain('out of date');
+  },
+);
 
-  const { log } = service.service.stores;
-  const append = log.append.bind(log);
-  log.append = () => Promise.reject(new LogUnavailable('the disk is full', 'none'));
+test('JSON and downloads say so in a header, which no cache may keep', async () => {
+  const { headers: before } = await town.does(town.mara, 'GET /lots');
+  endOutage = beginOutage(town.service, { lag: HOUR });
+  const authorization = `Bearer ${town.mara.token}`;
+  for (const path of ['/lots', '/lots.csv', '/events']) {
+    const { headers } = await fetch(town.url + path, {
+      headers: { authorization, 'if-none-match': before.get('etag')! },
+    });
+    expect([headers.get(STALE), headers.get('cache-control')]).toEqual([town.ago(HOUR), 'no-store']);
+  }
+  endOutage();
+  expect((await town.does(town.mara, 'GET /lots')).headers.has(STALE)).toBe(false);
+});
+
+test('a form submitted during an outage is kept, and can be resent under the same key', async () => {
+  const path = `/persons/${town.mara.id}/name`;
+  const fields = { name: 'Mara Lind', 'idempotency-key': randomUUID() };
+  endOutage = beginOutage(town.service);
   const { status, html, text } = await browser.send(path, fields);
   const foreign = await browser.send(path, fields, { 'sec-fetch-site': 'cross-site' });
-  log.append = append;
+  endOutage();
 
   expect(status).toBe(503);
-  expect(text).toContain('Send it again');
+  expect(text).toMatch(/This is not confirmed yet .* Send the same form again .* Send it again/);
+  expect(text).not.toMatch(/Nothing was|did not work/);
   for (const [name, value] of Object.entries(fields)) expect(html).toContain(`name="${name}" value="${value}"`);
   expect(foreign.text).not.toContain('Send it again');
   expect((await browser.send(path, fields)).status).toBe(303);
 });
+
+test.each([
+  ['none', 'Nobody has been told yet'],
+  ['unknown', 'Assume that nobody has been told yet'],
+] as const)(
+  'an alarm without scripts whose outcome is %s says whom to call, and is sent again',
+  async (outcome, told) => {
+    const path = `/alarm/${town.place}`;
+    const fields = { kind: 'hurt', 'idempotency-key': randomUUID() };
+    endOutage = beginOutage(town.service, { outcome });
+    const { status, html, text } = await browser.send(path, fields);
+    endOutage();
+
+    expect(status).toBe(503);
+    for (const part of ['East yard', 'Call 112 now', told, 'Send it again', 'Call Kim, 555 0100'])
+      expect(text).toContain(part);
+    expect(html).toContain(`action="${path}"`);
+    for (const [name, value] of Object.entries(fields)) expect(html).toContain(`name="${name}" value="${value}"`);
+    expect((await browser.send(path, fields)).location).toMatch(/^\/incidents\//);
+  },
+);

@@ -36,6 +36,9 @@ export const incidents = {
     unlockToFollow: 'Unlock to see who is coming',
     mayBeLate: 'It may reach people late just now, so call or fetch somebody too.',
     nobodyTold: 'Nobody has been told yet',
+    assumeNobodyTold: 'Assume that nobody has been told yet',
+    unconfirmed:
+      'The service could not confirm the alarm. Call or fetch somebody yourself, and send it again. It will not be raised twice.',
     waiting:
       'There is no connection. Call or fetch somebody yourself. Keep this page open, and it will send the alarm as soon as it can.',
     refused: 'The alarm was not accepted. Call or fetch somebody yourself.',

@@ -32,6 +32,7 @@ import { representation } from './requests/representation.ts';
 import { installResponseHook } from './responses/responses.ts';
 import { installSecurityHeaders } from './responses/security-headers.ts';
 import { installResponseCache } from './responses/response-cache.ts';
+import { announceStaleness, type Staleness } from './responses/staleness.ts';
 import { PHONE } from './auth/shared-phone.ts';
 
 export interface EdgeSettings {
@@ -50,6 +51,7 @@ export interface EdgeSettings {
   readonly hints?: () => Hints;
   readonly logger: Logger;
   readonly timeline: Timeline;
+  readonly staleness: Staleness;
   readonly onProblem: (name: string) => void;
 }
 
@@ -109,6 +111,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     (route) => rowSchemaOf(app, route),
     () => app.get(Downloads, { strict: false }),
   );
+  announceStaleness(server, settings.staleness);
   logRequests(server, logger);
   warnOfUntrustedProxy(server);
   setTimeline(server, timeline);

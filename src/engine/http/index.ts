@@ -147,3 +147,4 @@ export { AccessGuard } from './auth/guard.ts';
 export { ClockDial } from './operations/clock.controller.ts';
 export { waitForLogPosition } from './requests/waiting.ts';
 export { WaitingLine } from './waiting-line.ts';
+export type { Staleness } from './responses/staleness.ts';

@@ -1,6 +1,10 @@
 // Rejections that the runtime can give for any command. `details.retryAfter` is in seconds.
 import { defineRejections } from '#kernel';
 
+/** An earlier try may have been stored without its sender knowing, so no 503 may say that nothing was recorded. */
+const SEND_IT_AGAIN =
+  'Send the same form again in a moment, or the same request with the same Idempotency-Key. It will not be done twice.';
+
 export const runtimeRejections = defineRejections({
   IdempotencyKeyReused: [
     422,
@@ -23,21 +27,13 @@ export const runtimeRejections = defineRejections({
     'Nothing more can be stored about them. To take part again, they need a new invitation and a new account.',
   ],
   CommandTooLarge: [413, 'this is too much to record in one step', 'The limit is 900 KiB. Shorten it or split it up.'],
-  TooMuchContention: [
-    503,
-    'the service is handling too many requests like this at once',
-    'Nothing was done. Try again in a moment.',
-  ],
+  TooMuchContention: [503, 'the service is handling too many requests like this at once', SEND_IT_AGAIN],
   LogUnavailable: [
     503,
     'the service cannot save anything right now',
-    'Nothing was recorded. Try again in a moment. If it keeps happening, tell whoever runs the service.',
+    `${SEND_IT_AGAIN} If it keeps happening, tell whoever runs the service.`,
   ],
-  OutcomeUnknown: [
-    503,
-    'the service cannot tell yet whether this was saved',
-    'Send the same form again, or the same request with the same Idempotency-Key. It will not be done twice.',
-  ],
+  OutcomeUnknown: [503, 'the service cannot tell yet whether this was saved', SEND_IT_AGAIN],
   ClockUntrusted: [
     503,
     'the service has paused because its clock may be wrong',

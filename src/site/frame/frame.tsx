@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { isolate } from '#messages';
 import { Patterns } from '#web/kit/patterns.tsx';
+import { StaleNote } from '#web/kit/stale-note.tsx';
 import type { LinkPreview, Shown, Tab } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { CoreAside } from './core.tsx';
@@ -122,13 +123,14 @@ export function Document({
       >
         <PhoneContext.Provider value={visit.phone}>
           {isBare ? (
-            [<Patterns />, <main id="main">{main}</main>]
+            [<Patterns />, <StaleNote visit={visit} />, <main id="main">{main}</main>]
           ) : (
             <>
               <a class="skip" href="#main">
                 {frame.skip}
               </a>
               <Patterns />
+              <StaleNote visit={visit} />
               {top}
               <Header visit={visit} {...tabs} />
               <PhoneBar visit={visit} />

@@ -1,18 +1,19 @@
-// Shared worker that holds one feed connection per browser and sends the log's position to every tab.
-import { followLogPosition } from './feed.ts';
+// Shared worker that holds one feed connection per browser and sends the log's news to every tab.
+import { followLog, type LogNews } from './feed.ts';
 
 declare const self: { onconnect: (event: MessageEvent) => void };
 
 const ports = new Set<MessagePort>();
-let head = 0;
+/** The latest news of each kind, for tabs that open later. */
+const latest = new Map<'position' | 'staleness', LogNews>();
 
-followLogPosition((position) => {
-  head = position;
-  for (const port of ports) port.postMessage(head);
+followLog((news) => {
+  latest.set('position' in news ? 'position' : 'staleness', news);
+  for (const port of ports) port.postMessage(news);
 });
 
 self.onconnect = ({ ports: [port] }) => {
   if (!port) return;
   ports.add(port);
-  if (head > 0) port.postMessage(head);
+  for (const news of latest.values()) port.postMessage(news);
 };

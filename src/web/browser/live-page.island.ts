@@ -1,5 +1,6 @@
 // Polls a live page for changes about every ten seconds, without holding a connection. New lines load when the reader taps.
 import { keepAsking } from './back-off.ts';
+import { showStaleness, STALE_HEADER } from './staleness.ts';
 import { timeLimit } from './time-limit.ts';
 
 interface Report {
@@ -41,7 +42,9 @@ async function pollForChanges(): Promise<boolean> {
   const request = { headers, credentials: 'omit', cache: 'no-store' } as const;
   try {
     const response = await fetch(location.pathname, { ...request, signal: timeLimit(POLL_INTERVAL_MS) });
-    if (!response.ok) return response.status === 304;
+    if (!response.ok && response.status !== 304) return false;
+    showStaleness(response.headers.get(STALE_HEADER));
+    if (!response.ok) return true;
     showChanges((await response.json()) as Report);
     lastEtag = response.headers.get('etag');
     return true;

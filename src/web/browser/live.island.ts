@@ -3,7 +3,8 @@
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { backOffFromReload } from './back-off.ts';
 import { forgetCopiesExcept } from './copy.ts';
-import { followLogPosition } from './feed.ts';
+import { followLog, type LogNews } from './feed.ts';
+import { showStaleness } from './staleness.ts';
 import { findLiveParts, updateInPlace } from './update-in-place.ts';
 import { workerAddress } from './worker-address.ts';
 import { isSharedPhone } from './phone/requests.ts';
@@ -51,6 +52,9 @@ function onLogPosition(position: number): void {
   timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }
 
+const onNews = (news: LogNews): void =>
+  'position' in news ? onLogPosition(news.position) : showStaleness(news.staleSince);
+
 /**
  * Tabs share one feed: browsers allow six connections per host, so a feed per tab would block the seventh tab. Without
  * SharedWorker, and for a quiet feed, which is one page's own, a tab connects only while it is visible.
@@ -58,13 +62,13 @@ function onLogPosition(position: number): void {
 function subscribeToFeed(): void {
   if ('SharedWorker' in window && !isQuiet) {
     const { port } = new SharedWorker(workerAddress('feed'));
-    port.onmessage = ({ data }: MessageEvent<number>) => onLogPosition(data);
+    port.onmessage = ({ data }: MessageEvent<LogNews>) => onNews(data);
     return;
   }
   let end: (() => void) | undefined;
   const syncWithVisibility = (): void => {
     end?.();
-    end = document.hidden ? undefined : followLogPosition(onLogPosition, isQuiet ? head : undefined);
+    end = document.hidden ? undefined : followLog(onNews, isQuiet ? head : undefined);
   };
   document.addEventListener('visibilitychange', syncWithVisibility);
   syncWithVisibility();

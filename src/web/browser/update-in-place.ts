@@ -1,6 +1,7 @@
 // Brings the parts of a page marked `data-live="in-place"` up to date, without disturbing its reader.
 import { createPacer } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
+import { showStaleness, STALE_HEADER } from './staleness.ts';
 
 /** The usual pause between two updates. */
 const pace = createPacer(5_000);
@@ -76,10 +77,12 @@ function show(page: Document): boolean {
 /** Updates the page once, unless its reader is in the way. Returns false if the service did not answer. */
 export async function update(): Promise<boolean> {
   if (mustWait()) return true;
-  const { status, responseXML: page } = await fetchPage(location.href);
+  const answer = await fetchPage(location.href);
+  const { status, responseXML: page } = answer;
   // A captive portal answers 200 too, but not with one of our pages.
   const position = Number(page?.body.dataset['position']);
   if (status !== 200 || !page || Number.isNaN(position)) return false;
+  showStaleness(answer.getResponseHeader(STALE_HEADER));
   if (!mustWait() && show(page)) reached = position;
   return true;
 }

@@ -2,6 +2,7 @@
 // instead of reloading, because nobody is there to get a screen out of an error page.
 import { keepAsking } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
+import { showStaleness, STALE_HEADER } from './staleness.ts';
 
 const SECOND = 1_000;
 const POLL_INTERVAL = 5 * SECOND;
@@ -27,8 +28,8 @@ function askForWall(): Promise<XMLHttpRequest> {
 function show(page: Document, content: HTMLElement): void {
   // The service has just answered, so a reload is safe.
   if (isUpgraded(page)) return location.reload();
+  wall.replaceWith(content);
   wall = content;
-  document.body.replaceChildren(wall);
 }
 
 function warnOfAge(): void {
@@ -48,13 +49,15 @@ function goBlank(): void {
 
 /** A revoked link counts as a failure. It is still tried now and then, in case the service was being restored. */
 async function poll(): Promise<boolean> {
-  const { status, responseXML: page } = await askForWall();
+  const answer = await askForWall();
+  const { status, responseXML: page } = answer;
   // A captive portal or a maintenance page answers 200 too, but not with a wall.
   const content = status === 200 ? page?.querySelector<HTMLElement>('.wall main') : undefined;
   if (page && content) show(page, content);
   if (content || status === 204) {
     confirmedAt = Date.now();
     warning.remove();
+    showStaleness(answer.getResponseHeader(STALE_HEADER));
     return true;
   }
   if (status === 401) goBlank();

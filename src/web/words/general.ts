@@ -3,6 +3,9 @@ import { message } from '#messages';
 
 export const frame = {
   skip: 'Skip to the page',
+  stale: message<{ since: string }>(
+    'This page may be out of date since {since}. The service has a fault, so newer alarms and decisions may be missing.',
+  ),
   pages: 'Sections',
   inSection: 'In this section',
   today: 'Today',
@@ -147,7 +150,8 @@ export const refused = {
   typed: 'What you typed',
   toToday: 'Go to Today',
   mend: message<{ count: number }>('{count, plural, =1 {One thing to correct} other {{count} things to correct}}'),
-  failed: 'It was our fault, not yours. Nothing was recorded. Try again in a moment.',
+  failed: 'It was our fault, not yours. If you sent a form, check whether it was saved before you fill it in again.',
+  unconfirmed: 'This is not confirmed yet',
   onRecord: 'This refusal is on record.',
   overtaken: 'Somebody else has already dealt with this.',
 };

@@ -5,14 +5,17 @@ import { readCatalogue, type Catalogue, type Language } from '#messages';
 /** Gives the text of a rejection by its name. */
 export type Refusals = (name: string) => string | undefined;
 
+const SEND_IT_AGAIN = 'Send the same form again in a moment. It will not be done twice.';
+
 /** Overrides for rejections whose API message mentions HTTP headers, which users of the pages never see. */
 const ON_PAGES: Readonly<Record<string, string>> = {
   IdempotencyKeyReused:
     'You have already sent this form with different details. If you mean to make a second entry, send it again. The first one stays as it is.',
   IdempotencyKeyRequired: 'Part of this form did not arrive. Reload the page and try again.',
   InvalidIdempotencyKey: 'This form arrived damaged. Reload the page and try again.',
-  OutcomeUnknown:
-    'The service cannot tell yet whether this was saved. Send the same form again. It will not be done twice.',
+  LogUnavailable: `The service cannot save anything right now. ${SEND_IT_AGAIN} If it keeps happening, tell whoever runs the service.`,
+  OutcomeUnknown: `The service cannot tell yet whether this was saved. ${SEND_IT_AGAIN}`,
+  TooMuchContention: `The service is handling too many requests like this at once. ${SEND_IT_AGAIN}`,
   StreamChanged:
     'This was changed after you opened the form, by somebody else or in another tab. Your version has not been saved yet.',
 };

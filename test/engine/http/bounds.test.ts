@@ -222,7 +222,7 @@ describe('readers of the feed', () => {
   const refusal = expect.objectContaining({ name: 'TooManyListeners', status: 503 });
 
   test('are limited per person and per address, and those without a token leave room for the others', () => {
-    const readers = new FeedReaders();
+    const readers = new FeedReaders({ staleSince: () => undefined });
     const ends = Array.from({ length: 32 }, () => open(readers, 'ada', '192.0.2.1'));
     expect(() => open(readers, 'ada', '192.0.2.9')).toThrow(refusal);
     ends[0]?.();

@@ -271,7 +271,8 @@ export async function openToyService({
   const feed = new Feed(log, catalogue, (error) => {
     throw error;
   });
-  const readers = new FeedReaders();
+  const staleness = { staleSince: () => undefined };
+  const readers = new FeedReaders(staleness);
   const bindings = bindingsOf([NotesModule]);
   const executor = new CommandExecutor({
     log,
@@ -329,6 +330,7 @@ export async function openToyService({
       trustProxy: undefined,
       logger,
       onProblem: (name) => metrics.countRejection(name),
+      staleness,
       timeline: { positionAt: (time) => log.positionAt(time), now: () => clock.now(), timeZone: () => 'UTC' },
     },
   );

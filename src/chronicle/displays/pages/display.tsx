@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { assetPath, Html } from '#http';
 import { isolate } from '#messages';
+import { StaleNote } from '#web/kit/stale-note.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Display {
@@ -25,7 +26,10 @@ export function showDisplay(visit: Visit, { kind, title, head, body }: Display):
         <link rel="stylesheet" href={assetPath('style.css')} />
         {head}
       </head>
-      <body>{body}</body>
+      <body>
+        <StaleNote visit={visit} />
+        {body}
+      </body>
     </html>
   );
   return new Html(`<!doctype html>${renderToString(document)}`);

@@ -47,9 +47,9 @@ function renderBand(visit: Visit, { sabotage, emergencies: [emergency] }: WallSh
   );
 }
 
-/** Changes whenever the wall may look different: with an event, the minute on its clock, or an upgrade. */
-const editionOf = ({ position, say }: Visit): string =>
-  `${position}-${Math.floor(say.now / MINUTE)}-${assetPath('').replace(/\W/g, '')}`;
+/** Changes whenever the wall may look different: with an event, the minute on its clock, an outage or an upgrade. */
+const editionOf = ({ position, say, staleSince }: Visit): string =>
+  `${position}-${Math.floor(say.now / MINUTE)}${staleSince ? 's' : ''}-${assetPath('').replace(/\W/g, '')}`;
 
 /** Answers 204, without reading any figures, to a screen that asks with the `edition` that it already shows. */
 export async function showWall(visit: Visit, lookups: Lookups): Promise<Html> {
@@ -74,7 +74,9 @@ export async function showWall(visit: Visit, lookups: Lookups): Promise<Html> {
         <p class="soft small">
           <bdi>{visit.community?.name}</bdi>
           <br />
-          {isPast ? `${say.full(say.now)}, ${say.time(say.now)}` : wall.updated({ time: say.time(say.now) })}
+          {isPast
+            ? `${say.full(say.now)}, ${say.time(say.now)}`
+            : wall.updated({ time: say.time(visit.staleSince ?? say.now) })}
         </p>
       </div>
       {renderBand(visit, shown)}

@@ -1,17 +1,30 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { Acting, Command, EvenWhenLocked, ForLinkedPersons, phoneOf, SeeOther, ServiceClock, type Html } from '#http';
+import {
+  Acting,
+  Command,
+  EvenWhenLocked,
+  ForLinkedPersons,
+  phoneOf,
+  recordedPositionOf,
+  rejectionOf,
+  SeeOther,
+  ServiceClock,
+  type Html,
+} from '#http';
 import { RaiseAlarm, RaiseAlarmFromLockedPhone } from '../incident.commands.ts';
 import { ALARM_KINDS, type Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, VisitingEvenWithoutViews } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
 import { AlarmFacts } from './alarm-facts.ts';
 import { AlarmPage } from './alarm.page.tsx';
 import { readSites } from './sites.ts';
 import { SentFromLockedPhonePage } from './alarm-raised.page.tsx';
+import { AlarmUnsentPage } from './alarm-unsent.page.tsx';
 
 @Controller()
 export class AlarmPages {
@@ -20,6 +33,7 @@ export class AlarmPages {
     private readonly facts: AlarmFacts,
     private readonly forms: Forms,
     private readonly pages: Pages,
+    private readonly visits: Visits,
   ) {}
 
   @Page('alarm')
@@ -71,7 +85,7 @@ export class AlarmPages {
     @Command(RaiseAlarm) command: RaiseAlarm,
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
-  ): Promise<SeeOther> {
+  ): Promise<Html | SeeOther> {
     return this.raiseThere(command, acting, request);
   }
 
@@ -79,11 +93,24 @@ export class AlarmPages {
   @Form('alarm/:site', 'labelled')
   @ForLinkedPersons()
   @EvenWhenLocked()
-  raiseThere(
+  async raiseThere(
     @Command(RaiseAlarm) command: RaiseAlarm,
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
-  ): Promise<SeeOther> {
+  ): Promise<Html | SeeOther> {
+    try {
+      return await this.send(command, acting, request);
+    } catch (error) {
+      const rejection = rejectionOf(error);
+      if (rejection?.status !== 503 || recordedPositionOf(request) !== undefined) throw error;
+      const visit = await this.visits.beginEvenWithoutViews(request, rejection);
+      const site = command.site === undefined ? undefined : this.facts.site(visit, command.site);
+      const main = AlarmUnsentPage({ visit, kind: command.kind, site, number: this.facts.emergencyNumber() });
+      return this.pages.show(visit, { title: visit.words.incidents.raise, alone: true, refreshesItself: true, main });
+    }
+  }
+
+  private send(command: RaiseAlarm, acting: Acting, request: FastifyRequest): Promise<SeeOther> {
     const phone = phoneOf(request);
     const lockedPhoneOf = this.facts.memberOn(phone);
     if (phone && !phone.active && lockedPhoneOf !== undefined) {

@@ -64,6 +64,15 @@ class FollowFilter extends FeedFilter {
   @Transform(parseTrue)
   @Equals(true)
   readonly quiet?: boolean;
+
+  @Doc(
+    'Set this to also receive messages named `staleness`: one at once, and one whenever the log becomes unavailable or ' +
+      'available again. Their data is the time since when events may be missing, or `none`.',
+  )
+  @Optional()
+  @Transform(parseTrue)
+  @Equals(true)
+  readonly staleness?: boolean;
 }
 
 class EventsFilter extends FeedFilter {
@@ -132,7 +141,7 @@ export class EventsController {
   @Answers(FEED_EVENT, 'one', { mediaType: 'text/event-stream' })
   @Rejects('InvalidLastEventId', 'PositionBeyondHead', 'TooManyListeners')
   async follow(
-    @Listing(FollowFilter) { after, types, quiet = false, positions = quiet }: FollowFilter,
+    @Listing(FollowFilter) { after, types, quiet = false, positions = quiet, staleness = false }: FollowFilter,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
@@ -164,6 +173,7 @@ export class EventsController {
           after: from,
           types: types && new Set(types),
           positions,
+          staleness,
           quiet: quiet ? { person: who } : undefined,
           sight: () => (positions && !quiet ? NO_EVENTS : this.computeFeedAccess(caller, recordedOn)),
           isEntitled: () => this.isStillValid(caller),

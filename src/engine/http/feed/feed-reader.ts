@@ -18,6 +18,8 @@ export interface FeedReaderOptions {
   readonly types: ReadonlySet<string> | undefined;
   /** Send only log positions, and no events. */
   readonly positions?: boolean;
+  /** Also say whether the log is unavailable. */
+  readonly staleness?: boolean;
   /** Send a position only for news: an event that the reader may see, and that is not somebody else's routine. */
   readonly quiet?: { readonly person: string | undefined } | undefined;
   /**
@@ -49,6 +51,7 @@ export class FeedReader {
   private told: number;
   private state: 'idle' | 'scheduled' | 'blocked' | 'ended' = 'idle';
   private isBehind = false;
+  private toldStaleness: string | undefined;
   private impatience: NodeJS.Timeout | undefined;
 
   constructor(feed: Feed, response: ServerResponse, options: FeedReaderOptions) {
@@ -73,6 +76,13 @@ export class FeedReader {
     if (this.state === 'ended' || this.endUnlessEntitled() || this.state === 'blocked') return;
     this.write(this.told === this.cursor ? ': \n\n' : `: \nid: ${this.cursor}\n\n`);
     this.told = this.cursor;
+  }
+
+  /** Says since when events may be missing, if the client has asked for that and does not know yet. */
+  tellStaleness(since = 'none'): void {
+    if (!this.options.staleness || since === this.toldStaleness || this.state === 'blocked') return;
+    this.toldStaleness = since;
+    this.write(`event: staleness\ndata: ${since}\n\n`);
   }
 
   /** Ends the stream, sending the reason as a comment and the position to resume from. */

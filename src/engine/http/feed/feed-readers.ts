@@ -1,6 +1,7 @@
 // Tracks all clients of the live feed: limits their number, sends heartbeats, and disconnects them at shutdown.
 import type { FeedReader } from './feed-reader.ts';
 import { edgeRejections } from '../problems/rejections.ts';
+import type { Staleness } from '../responses/staleness.ts';
 
 /**
  * The most feed connections in total. Anonymous clients share a lower limit (below), because they might all be one
@@ -11,13 +12,20 @@ const MAX_ANONYMOUS = 512;
 const MAX_OF_ONE_PERSON = 32;
 const MAX_OF_ONE_ADDRESS = 64;
 const HEARTBEAT = 15_000;
+const STALENESS_CHECK = 1_000;
 
 export class FeedReaders {
   private readonly readers = new Map<FeedReader, string>();
   private readonly counts = new Map<string, number>();
   private anonymous = 0;
   private readonly heartbeat = setInterval(() => this.sendHeartbeats(), HEARTBEAT).unref();
+  private readonly stalenessCheck = setInterval(() => this.tellStaleness(), STALENESS_CHECK).unref();
+  private readonly staleness: Staleness;
   private closed = false;
+
+  constructor(staleness: Staleness) {
+    this.staleness = staleness;
+  }
 
   get count(): number {
     return this.readers.size;
@@ -47,12 +55,19 @@ export class FeedReaders {
     this.readers.set(reader, who);
     this.counts.set(who, (this.counts.get(who) ?? 0) + 1);
     if (person === undefined) this.anonymous += 1;
+    reader.tellStaleness(this.staleness.staleSince());
   }
 
   close(): void {
     this.closed = true;
     clearInterval(this.heartbeat);
+    clearInterval(this.stalenessCheck);
     for (const reader of this.readers.keys()) reader.end('closing');
+  }
+
+  private tellStaleness(): void {
+    const since = this.staleness.staleSince();
+    for (const reader of this.readers.keys()) reader.tellStaleness(since);
   }
 
   private sendHeartbeats(): void {

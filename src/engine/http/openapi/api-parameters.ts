@@ -102,6 +102,10 @@ export const POSITION_HEADERS = {
 };
 export const READ_HEADERS = {
   ...POSITION_HEADERS,
+  'Biolithic-Stale-Since': {
+    schema: { type: 'string', format: 'date-time' },
+    description: 'Sent only while the log is unavailable. What happened after this time may be missing.',
+  },
   ETag: { schema: { type: 'string' }, description: 'The position in quotes.' },
 };
 

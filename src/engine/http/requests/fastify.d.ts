@@ -1,4 +1,4 @@
-// Types a request's query and path parameters as Fastify's own parsers produce them.
+// Types a request's query and path parameters as Fastify's own parsers produce them, and what our hooks add.
 import 'fastify';
 
 declare module 'fastify' {
@@ -6,5 +6,10 @@ declare module 'fastify' {
     /** A repeated parameter is a list. */
     Querystring: Readonly<Record<string, string | [string, ...string[]]>>;
     Params: Readonly<Record<string, string>>;
+  }
+
+  interface FastifyRequest {
+    /** Set if the log was unavailable when the request arrived. What happened after this time may be missing. */
+    staleSince: string | undefined;
   }
 }

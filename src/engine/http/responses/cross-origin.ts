@@ -2,11 +2,12 @@
 // cookie.
 import type { FastifyInstance } from 'fastify';
 import { POSITION_HEADER } from './responses.ts';
+import { STALE_HEADER } from './staleness.ts';
 
 export const ALLOWED_ORIGIN = 'access-control-allow-origin';
 
 const READABLE = {
-  'access-control-expose-headers': `etag, ${POSITION_HEADER}, link, retry-after, content-disposition`,
+  'access-control-expose-headers': `etag, ${POSITION_HEADER}, ${STALE_HEADER}, link, retry-after, content-disposition`,
   'cross-origin-resource-policy': 'cross-origin',
 };
 

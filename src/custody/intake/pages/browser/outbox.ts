@@ -15,6 +15,7 @@ import { isHeldUp } from './expected.ts';
 import { fetchYard, sendEntry } from './api-client.ts';
 import { StoreTimeout, type EntryStore } from './store.ts';
 import { unsentKeyOf } from '#web/browser/phone/requests.ts';
+import { showStaleness, STALE_HEADER } from '#web/browser/staleness.ts';
 import { tryStorage } from '#web/browser/try-storage.ts';
 
 /** How long the phone keeps showing entries that the server has recorded. */
@@ -223,6 +224,7 @@ export class Outbox {
   private async refreshYard(): Promise<void> {
     const others = new Set(this.ofOthers.map(({ keeper }) => keeper));
     const { yard, html, headers } = await fetchYard([...others]);
+    showStaleness(headers.get(STALE_HEADER));
     await forgetCopiesExcept(yard?.keeper.id);
     if (yard?.keeper.id !== this.yard.keeper.id) {
       this.connection = 'signed-out';
