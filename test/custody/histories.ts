@@ -41,6 +41,8 @@ interface ModelLot {
   owner: string;
   custodian: string;
   location: string;
+  /** Where it is if it comes back from an outside party, and nobody says where to. */
+  home?: string;
   offer?: ModelOffer | undefined;
   /** Ids of the requests that wait, in order. */
   asked: string[];
@@ -215,7 +217,12 @@ export class History {
     if (one.do === 'accept') {
       const location = one.moves ? `with ${offer.to}` : undefined;
       await town.does(agentFor(offer.to), AcceptOffer, location === undefined ? body : { ...body, location });
-      lot.location = location ?? lot.location;
+      const outsider = HOLDERS.find(({ id, kind }) => id === offer.to && (kind === 'carrier' || kind === 'external'));
+      const buyer = offer.passes === 'custody' ? undefined : outsider;
+      if (location !== undefined || offer.to !== lot.custodian) {
+        lot.home = location ?? buyer?.name ?? lot.home ?? lot.location;
+        lot.location = location ?? outsider?.name ?? lot.home;
+      }
       lot.custodian = offer.to;
       if (offer.passes === 'ownership-and-custody') lot.owner = offer.to;
       lot.asked = lot.asked.filter((id) => id !== offer.request);

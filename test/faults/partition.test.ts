@@ -64,7 +64,7 @@ async function register(name: string, nextReplica: () => number): Promise<void> 
     const replica = nextReplica();
     const reply = await call(replicas[replica]!.url, 'POST', '/parties', options);
     if (reply.status < 300) return void acknowledged.push({ name, position: positionOf(reply), at: Date.now() });
-    const invitesResend = reply.status === 503 && /^Send the same form again/.test(String(reply.body['rule']));
+    const invitesResend = reply.status === 503 && String(reply.body['rule']).startsWith('Send the same form again');
     if (!invitesResend) return void untruths.push(`${name}: ${JSON.stringify(reply.body)}`);
     if (replica === CUT_OFF) admitted.add('command');
     await sleep(100);

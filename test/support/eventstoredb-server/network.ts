@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 /** Dropped packets leave every connection waiting, and arrive after all once the network heals. Resets end them. */
-export type Cut = 'silently' | 'with resets';
+type Cut = 'silently' | 'with resets';
 
 export class Network {
   /** The node's own port. */
