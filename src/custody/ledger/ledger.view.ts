@@ -129,7 +129,7 @@ export function withSourceCorrected({ source }: LedgerTables, row: LedgerEntryRo
   return corrected ? { ...row, provenance: corrected.provenance } : row;
 }
 
-/** Where an event puts a lot. Undefined if it says nothing of that. */
+/** Where an event puts a lot, or undefined if it says nothing of that. Also keeps the table `departed` in step. */
 function locateLot({ type, data }: LedgerEvent, lot: string, rows: Rows): Whereabouts | undefined {
   const readWhereabouts = (): Whereabouts => {
     const { location, place } = rows.lot.require(data.lot);

@@ -69,6 +69,8 @@ export interface HeldLot {
   readonly model: CustodyModel;
   readonly location: string;
   readonly place?: string;
+  /** Set if the lot has changed hands since its location was stated, so that the location is an earlier holder's. */
+  readonly hasFormerLocation?: true;
   readonly container?: string;
   /** The holds that were active when the lot was last moved. They still cover it at its new place. */
   readonly movedUnder?: readonly string[];
@@ -189,7 +191,7 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
     case 'LotMoved': {
       const { place, location, holds } = event.data;
-      const { movedUnder: _, ...free } = lot;
+      const { movedUnder: _, hasFormerLocation: _former, ...free } = lot;
       return { ...free, place, location, ...defined({ movedUnder: holds }) };
     }
     case 'LotPacked': {
@@ -224,11 +226,22 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
     }
     case 'OfferAccepted': {
       const { to, passes, request, transfer, reserved, location, place, loan } = event.data;
-      const { offer, trust: _over, overdue: _late, movedUnder: _free, loan: _, place: before, ...held } = lot;
+      const {
+        offer,
+        trust: _over,
+        overdue: _late,
+        movedUnder: _free,
+        loan: _,
+        place: before,
+        hasFormerLocation,
+        ...held
+      } = lot;
+      const keepsFormerLocation = location === undefined && (hasFormerLocation || to !== held.custodian);
       const lentFrom = offer?.loan && { location: lot.location, ...defined({ place: before }) };
       return {
         ...held,
         ...defined({ location, place: location === undefined ? before : place, loan, lentFrom }),
+        ...(keepsFormerLocation && { hasFormerLocation: true }),
         ...(offer?.sale && offer.entered && { leftWithSale: { ...offer, commandId: event.commandId } }),
         ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
         ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
@@ -238,7 +251,14 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
     }
     case 'TransferCancelled': {
       const { from: custodian, owner, location, place, heldSince, heldFrom } = event.data;
-      const { overdue: _late, movedUnder: _free, place: _theirs, leftWithSale: _sold, ...held } = lot;
+      const {
+        overdue: _late,
+        movedUnder: _free,
+        place: _theirs,
+        leftWithSale: _sold,
+        hasFormerLocation: _former,
+        ...held
+      } = lot;
       return { ...held, custodian, owner, location, ...defined({ place }), heldSince, heldFrom };
     }
     case 'LoanExtended': {

@@ -155,7 +155,8 @@ export function decideAuthorisedOffer(
   const expiresAt = terms.expiresAt === undefined ? undefined : instantOf(msOf(terms.expiresAt));
   if (expiresAt !== undefined && expiresAt <= now) return refuse(rejections.OfferEndsInThePast({ expiresAt }));
 
-  const movement = new Movement(context, [lot], terms.occurredAt);
+  const holders = new Map([[lot.custodian, context.custodian]]);
+  const movement = new Movement({ ...context, holders }, [lot], terms.occurredAt);
   const offered = terms.quantity
     ? movement.takeOut(lot.lot, splitPartId(context, lot.lot), requireValidQuantity(terms.quantity))
     : lot;

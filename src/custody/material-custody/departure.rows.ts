@@ -3,11 +3,12 @@
 import type { PartyEvent } from '#community';
 import { temporal, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
+import type { LotSplit } from '../lot-state/movement.events.ts';
 
 export const departureTables = {
   /** Carriers and external parties. A party's kind never changes. */
   outsider: temporal({ name: 'text' }),
-  /** Where such a lot is according to its events. It is there again if it comes back without a location. */
+  /** For each lot that is shown with a party's name: where its events say it is. It is there again if it comes back without a location. */
   departed: temporal({ location: 'text', place: 'text?' }),
 } as const;
 
@@ -44,12 +45,9 @@ export function locateAfterHandover(
   return { location: outsider.name, place: null };
 }
 
-/** A part that is split off such a lot has departed too. @returns whether it has */
-export function inheritDeparture(
-  { departed }: Rows,
-  { lot, part }: { readonly lot: string; readonly part: string },
-): boolean {
-  const stated = departed.current(lot);
-  if (stated) departed.put(part, stated);
-  return stated !== undefined;
+/** A part that is split off a departed lot has departed too. @returns whether it has */
+export function inheritDeparture({ departed }: Rows, { lot, part, location, place }: LotSplit['data']): boolean {
+  const hasDeparted = departed.current(lot) !== undefined;
+  if (hasDeparted) departed.put(part, { location, place: place ?? null });
+  return hasDeparted;
 }

@@ -162,7 +162,8 @@ export function projectLotRegistered(
   adjustSourceTotal(rows, data, quantity, 1);
 }
 
-export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }: LotSplit, rows: Rows): void {
+export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
+  const { lot, part, quantity, left, leaveBy } = data;
   const own = {
     number: lotNumberOf(part),
     ticket: null,
@@ -180,7 +181,7 @@ export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }
     leaveBy: leaveBy ?? null,
     overdue: null,
   });
-  inheritDeparture(rows, { lot, part });
+  inheritDeparture(rows, data);
   changeAmount(rows, lot, left);
 }
 

@@ -1,6 +1,6 @@
 // A movement collects one command's steps on any number of lots, to be appended atomically. Each step sees the result
 // of the previous ones, and throws a rejection if it is impossible. No step changes a lot's owner or holder.
-import { findDwellDeadline, type Charter, type Membership } from '#community';
+import { findDwellDeadline, isKnownParty, type Charter, type Membership } from '#community';
 import {
   add,
   compare,
@@ -19,8 +19,17 @@ import {
   type Quantity,
 } from '#kernel';
 import { activeHoldsOnLot, rejectionIfOnHold } from '../holds/on-hold.ts';
+import { isOutside, type Holder } from '../lot-state/holder.ts';
 import { lotStream, type LotId } from '../lot-state/lot.events.ts';
-import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import {
+  evolveLot,
+  isEmpty,
+  lotFold,
+  type AnyLotEvent,
+  type HeldLot,
+  type Lot,
+  type Whereabouts,
+} from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
 import { explainCountDifference, type InCount, type LastCount } from '../lot-state/late-entry.ts';
@@ -89,6 +98,15 @@ interface MovementAct extends Act {
   readonly membership: Membership;
   /** Needed for the lots that a backdated movement takes from. */
   readonly dailyStocks?: DailyStocks;
+  /** Needed for the custodians of the lots that are split. */
+  readonly holders?: ReadonlyMap<string, Holder>;
+}
+
+/** Where a part of a lot is. An outside party reads its own splits, so they must not name the store that it took the lot from. */
+function locatePart({ location, place, hasFormerLocation }: HeldLot, custodian: Holder | undefined): Whereabouts {
+  const party = custodian && isOutside(custodian) && 'party' in custodian ? custodian.party : undefined;
+  if (hasFormerLocation && party && isKnownParty(party)) return { location: party.name };
+  return { location, ...defined({ place }) };
 }
 
 export class Movement {
@@ -146,7 +164,7 @@ export class Movement {
     if (order === 0) return lot;
     if (!isPositive(amount)) throw custodyRejections.NothingThere();
     assertWholePieces(amount);
-    const { model, location, place } = lot;
+    const { model } = lot;
     // A lender who keeps the lot in trust has not borrowed what it splits off.
     const loan = lot.loan?.lender === lot.custodian ? undefined : lot.loan;
     const parted = {
@@ -154,8 +172,8 @@ export class Movement {
       quantity: amount,
       left: subtract(lot.quantity, amount),
       model,
-      location,
-      ...defined({ place, loan }),
+      ...locatePart(lot, this.act.holders?.get(lot.custodian)),
+      ...defined({ loan }),
     };
     this.add({ type: 'LotSplit', data: { ...this.lotFields(lot), ...this.inheritedRestrictions(lot), ...parted } });
     return this.lot(part);

@@ -20,6 +20,8 @@ async function expectStoreToBeHidden(lot: string): Promise<void> {
     expect([path, told.includes('Meridian'), told.includes(STORE)]).toEqual([path, true, false]);
   }
   expect(await town.reads(town.rana, '/lots?search=pump')).toMatchObject({ rows: [] });
+  const events = await fetch(`${town.url}/events`, { headers: { authorization: `Bearer ${town.rana.token}` } });
+  expect(await events.text()).not.toContain(STORE);
 }
 
 test('a sold lot is with its buyer', async () => {
@@ -33,8 +35,6 @@ test('a sold lot is with its buyer', async () => {
   );
   const { lines: sold } = await town.reads<{ lines: [{ lot: string }] }>(town.rana, `/sales/${sale}`);
   await expectStoreToBeHidden(sold[0].lot);
-  const events = await fetch(`${town.url}/events`, { headers: { authorization: `Bearer ${town.rana.token}` } });
-  expect(await events.text()).not.toContain(STORE);
   expect(await town.reads(town.kim, `/lots/${heap}`)).toMatchObject({ location: STORE });
 });
 
@@ -45,6 +45,12 @@ test('a lot that an outside party only holds is with that party, and is in our s
   const out = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
   await town.does(town.rana, `POST /lots/${lot}/offers/${out}/acceptance`, {}, forMeridian);
   await town.does(town.rana, `POST /lots/${lot}/splits`, { parts: [kg(10)] }, forMeridian);
+  await town.does(
+    town.rana,
+    `POST /lots/${lot}/offers`,
+    { to: town.community, passes: 'custody', quantity: kg(5) },
+    forMeridian,
+  );
   await expectStoreToBeHidden(lot);
 
   const back = await town.makes(
