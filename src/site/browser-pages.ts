@@ -58,6 +58,8 @@ export class PlainPages extends BrowserPages {
       title: titleOfRefusal(visit, request, rejection),
       main: Refused({ visit, request, rejection, isFormUnavailable: progress !== undefined }),
       status: rejection.status,
+      // The button for news reloads the page, which would send the form again.
+      follows: request.method === 'POST' ? 'none' : undefined,
     });
   }
 

@@ -55,13 +55,17 @@ export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: V
   </p>
 );
 
-/** A form that met a passing fault may have been saved, now or on an earlier try. So it is not called a failure. */
+/** A form that met one of these may have been saved, now or on an earlier try. So it is not called a failure. */
+const UNCONFIRMED = ['OutcomeUnknown', 'LogUnavailable', 'TooMuchContention', 'ShuttingDown', 'ClockUntrusted'];
+
 export const titleOfRefusal = (
   { words: { refused } }: Visit,
   { method }: FastifyRequest,
-  { status }: Rejection,
+  { name, status }: Rejection,
 ): string =>
-  method === 'POST' && status === 503 ? refused.unconfirmed : refused.title({ status, isOurFault: status >= 500 });
+  method === 'POST' && UNCONFIRMED.includes(name)
+    ? refused.unconfirmed
+    : refused.title({ status, isOurFault: status >= 500 });
 
 export function Refused({
   visit,

@@ -15,7 +15,7 @@ inBrowser('in an outage', (browser) => {
   test.each(['/', '/?wall', '/yard'])('%s says so without being reloaded, and stops saying so', async (path) => {
     const page = await signIn(await browser.page(PHONE), town.service, town.kim.id);
     await page.goto(town.url + path);
-    const note = page.getByText('This page may be out of date since');
+    const note = page.getByText('This page may be out of date');
     const endOutage = beginOutage(town.service, { lag: 60_000 });
     try {
       await note.waitFor();

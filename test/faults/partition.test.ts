@@ -92,7 +92,7 @@ async function look(replica: number): Promise<void> {
   if (headers.has(STALE)) admit('json');
 
   const { text, html } = await new Browser(url, { authorization: `Bearer ${town.zara.token}` }).open('/');
-  if (text.includes('This page may be out of date since')) admit('page');
+  if (text.includes('This page may be out of date')) admit('page');
   else checkCurrent('Today', Number(/data-position="(\d+)"/.exec(html)![1]), asked, null);
 }
 

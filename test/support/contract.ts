@@ -155,8 +155,9 @@ export class Contract {
       status === 200 && this.dryRun?.content?.[mediaType] && parameters.some((one) => 'x-response' in one);
     const response = isDryRun ? this.dryRun : responses[status];
     if (!response) return yield `the status is not described: ${text}`;
-    for (const name of Object.keys(response.headers ?? {}))
-      if (!headers.has(name)) yield `the header ${name} is missing`;
+    for (const [name, header] of Object.entries(response.headers ?? {}))
+      if (!headers.has(name) && !('required' in header && header.required === false))
+        yield `the header ${name} is missing`;
     if (!response.content) return;
     const content = response.content[mediaType] ?? response.content['*/*'];
     if (!content) return yield `${mediaType} is not described`;

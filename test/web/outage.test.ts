@@ -28,7 +28,9 @@ test.each(['/', '/alarm', '/lots', '/?wall', '/embed/custody', '/nowhere'])(
       timeStyle: 'short',
     });
     endOutage = beginOutage(town.service, { lag: HOUR });
-    expect((await browser.open(path)).text).toMatch(new RegExp(`may be out of date since \\d+ \\w+ at ${time}\\.`));
+    expect((await browser.open(path)).text).toMatch(
+      new RegExp(`may be out of date.*after \\d+ \\w+ at ${time} may be missing`),
+    );
     endOutage();
     expect((await browser.open(path)).text).not.toContain('out of date');
   },
@@ -59,17 +61,15 @@ test('a form submitted during an outage is kept, and can be resent under the sam
   expect(status).toBe(503);
   expect(text).toMatch(/This is not confirmed yet .* Send the same form again .* Send it again/);
   expect(text).not.toMatch(/Nothing was|did not work/);
+  expect(html).toContain('data-follows="none"');
   for (const [name, value] of Object.entries(fields)) expect(html).toContain(`name="${name}" value="${value}"`);
   expect(foreign.text).not.toContain('Send it again');
   expect((await browser.send(path, fields)).status).toBe(303);
 });
 
-test.each([
-  ['none', 'Nobody has been told yet'],
-  ['unknown', 'Assume that nobody has been told yet'],
-] as const)(
+test.each(['none', 'unknown'] as const)(
   'an alarm without scripts whose outcome is %s says whom to call, and is sent again',
-  async (outcome, told) => {
+  async (outcome) => {
     const path = `/alarm/${town.place}`;
     const fields = { kind: 'hurt', 'idempotency-key': randomUUID() };
     endOutage = beginOutage(town.service, { outcome });
@@ -77,7 +77,7 @@ test.each([
     endOutage();
 
     expect(status).toBe(503);
-    for (const part of ['East yard', 'Call 112 now', told, 'Send it again', 'Call Kim, 555 0100'])
+    for (const part of ['East yard', 'Call 112 now', 'nobody has been told yet', 'Send it again', 'Call Kim, 555 0100'])
       expect(text).toContain(part);
     expect(html).toContain(`action="${path}"`);
     for (const [name, value] of Object.entries(fields)) expect(html).toContain(`name="${name}" value="${value}"`);

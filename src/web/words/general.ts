@@ -4,7 +4,7 @@ import { message } from '#messages';
 export const frame = {
   skip: 'Skip to the page',
   stale: message<{ since: string }>(
-    'This page may be out of date since {since}. The service has a fault, so newer alarms and decisions may be missing.',
+    'This page may be out of date. The service has a fault, so alarms and decisions after {since} may be missing.',
   ),
   pages: 'Sections',
   inSection: 'In this section',

@@ -1,4 +1,5 @@
-// Answers an alarm that was sent as a plain form while the service could not store it.
+// Answers an alarm that was sent as a plain form while the service could not store it. An earlier try may have been
+// stored, so it is not certain that nobody knows.
 import { Kept } from '#web/refused.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AlarmKind } from '../index.ts';
@@ -14,7 +15,6 @@ interface Props {
 
 export function AlarmUnsentPage({ visit, kind, site, number }: Props) {
   const { alarm: words, kinds } = visit.words.incidents;
-  const mayBeStored = visit.refused?.rejection.name === 'OutcomeUnknown';
   return (
     <div class="alarm night">
       <p class="where">
@@ -23,7 +23,7 @@ export function AlarmUnsentPage({ visit, kind, site, number }: Props) {
       {kind === 'hurt' && <EmergencyCallButton visit={visit} number={number} />}
       <div class="yours">
         <h1>
-          <b>{mayBeStored ? words.assumeNobodyTold : words.nobodyTold}</b>
+          <b>{words.assumeNobodyTold}</b>
         </h1>
         <p>{words.unconfirmed}</p>
         <Kept visit={visit} url={visit.path} typed={[...(visit.refused?.typed ?? [])]} />

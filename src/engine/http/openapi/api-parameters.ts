@@ -103,6 +103,7 @@ export const POSITION_HEADERS = {
 export const READ_HEADERS = {
   ...POSITION_HEADERS,
   'Biolithic-Stale-Since': {
+    required: false,
     schema: { type: 'string', format: 'date-time' },
     description: 'Sent only while the log is unavailable. What happened after this time may be missing.',
   },

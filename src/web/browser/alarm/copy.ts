@@ -1,5 +1,6 @@
 // Caches the alarm page for offline use. The page holds every site's plan, so one copy serves all labels.
 import { forgetCopiesExcept, cacheOfflinePage } from '../copy.ts';
+import { showStaleness, STALE_HEADER } from '../staleness.ts';
 import { workerAddress } from '../worker-address.ts';
 import { isSharedPhone, REFRESH, sentBy } from '../phone/requests.ts';
 
@@ -20,6 +21,8 @@ async function refreshAlarmCopy(): Promise<void> {
   const html = await answer.text();
   const reader = /data-reader="([^"]+)"/.exec(html)?.[1];
   if (!answer.ok || reader === undefined) return;
+  // The page that is shown may be a copy from before an outage, or from during one.
+  showStaleness(answer.headers.get(STALE_HEADER));
   await forgetCopiesExcept(reader);
   // During a rebuild the page lacks its sites, and must not replace a copy that has them.
   if (reader === 'nobody' || /<div[^>]* data-incomplete/.test(html)) return;
