@@ -100,6 +100,7 @@ describe('the document', () => {
     expect(named(of('get', '/feed'))).toEqual([
       'query positions',
       'query quiet',
+      'query staleness',
       'query after',
       'query types',
       'header Last-Event-ID',
