@@ -7,8 +7,8 @@ export const STALE_HEADER = 'biolithic-stale-since';
 export function showStaleness(since: string | null): void {
   const note = document.querySelector<HTMLElement>('.stale-note');
   if (!note) return;
-  const { text = '', locale, zone } = note.dataset;
-  const wanted = since === null ? '' : text.replace('#', formatStaleTime(since, locale, zone));
+  const { note: text = '', locale, timeZone } = note.dataset;
+  const wanted = since === null ? '' : text.replace('#', formatStaleTime(since, locale, timeZone));
   // A screen reader would announce the same text again.
   if (note.textContent !== wanted) note.textContent = wanted;
 }

@@ -7,7 +7,7 @@ export function StaleNote({ visit: { staleSince, words, say } }: { readonly visi
   const { locale, timeZone } = say;
   const text = words.frame.stale({ since: '#' });
   return (
-    <p class="stale-note" role="status" data-text={text} data-locale={locale} data-zone={timeZone}>
+    <p class="stale-note" role="status" data-note={text} data-locale={locale} data-time-zone={timeZone}>
       {staleSince && text.replace('#', formatStaleTime(staleSince, locale, timeZone))}
     </p>
   );
