@@ -215,7 +215,7 @@ describe('readers of the feed', () => {
     readers.assertBelowConnectionLimits(person, address);
     readers.add(person, address, (onEnd) => {
       end = onEnd;
-      return { heartbeat: () => undefined, end: onEnd } as object as FeedReader;
+      return { tellStaleness() {}, heartbeat: () => undefined, end: onEnd } as object as FeedReader;
     });
     return () => end();
   };
