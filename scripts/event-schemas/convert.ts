@@ -48,6 +48,17 @@ function stringAliasIn(node: ts.TypeNode | undefined): Schema | undefined {
   return others.length === 0 ? stringAliasIn(only) : undefined;
 }
 
+/**
+ * Puts an interface's own properties before those that it inherits. The checker orders them by their offsets, even across
+ * files, so moving an interface would reorder its schema. `Rules` was released in the checker's order.
+ */
+function ownFirst(type: ts.Type, properties: readonly ts.Symbol[]): readonly ts.Symbol[] {
+  if (!type.isClassOrInterface() || type.symbol.name === 'Rules') return properties;
+  const isOwn = ({ escapedName }: ts.Symbol): boolean => type.symbol.members?.has(escapedName) ?? false;
+  const offsetOf = ({ declarations }: ts.Symbol): number => declarations?.[0]?.pos ?? 0;
+  return properties.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || offsetOf(a) - offsetOf(b));
+}
+
 export class SchemaConverter {
   /** The schemas of named types, which others refer to. */
   readonly definitions = new Map<string, Schema>();
@@ -118,7 +129,7 @@ export class SchemaConverter {
   private convertObject(type: ts.Type): Schema {
     const properties: Record<string, Schema> = {};
     const required: string[] = [];
-    for (const property of this.checker.getPropertiesOfType(type)) {
+    for (const property of ownFirst(type, this.checker.getPropertiesOfType(type))) {
       const members = membersOf(this.checker.getTypeOfSymbol(property));
       if (members.every(isAbsent)) continue;
       properties[property.name] = this.convertProperty(property);

@@ -1,7 +1,6 @@
 // Rewrites another community's clauses with our materials and parties, and lists what had to be left out.
-import { materialsNamedIn, partiesNamedIn, type Clause } from '#community';
+import { materialsNamedIn, partiesNamedIn, replaceIds, rulesOf, type Clause, type ReplaceId } from '#community';
 import type { ProposedText, SingleMeasure } from '#governance';
-import { isUuid } from '#kernel';
 import type { ProtocolFile } from './protocol-file.ts';
 import { adoptionRejections } from './rejections.ts';
 
@@ -34,46 +33,6 @@ export interface MatchResult {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Maps an id to its replacement, or to undefined to drop it. */
-type Replace = (id: string) => string | undefined;
-
-const replaceIds = (ids: readonly string[], replace: Replace): string[] => [
-  ...new Set(ids.flatMap((id) => replace(id) ?? [])),
-];
-
-/** Returns a copy of the clause with every party id replaced. */
-export function replaceParties(clause: Clause, replace: Replace): Clause {
-  const replacePartyInRights = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
-    rights.flatMap((right) => replaceIds([right.party], replace).map((party) => ({ ...right, party })));
-  switch (clause.kind) {
-    case 'untouchable': {
-      const { parties, exceptions, carriers, quotas, mandates } = clause;
-      return {
-        ...clause,
-        parties: parties === 'all-external' ? parties : replaceIds(parties, replace),
-        exceptions: replaceIds(exceptions, replace),
-        ...(carriers && { carriers: replaceIds(carriers, replace) }),
-        ...(quotas && { quotas: replacePartyInRights(quotas) }),
-        ...(mandates && { mandates: replacePartyInRights(mandates) }),
-      };
-    }
-    case 'certified-keeper':
-    case 'dwell':
-    case 'reporting':
-      return clause.exceptions ? { ...clause, exceptions: replaceIds(clause.exceptions, replace) } : clause;
-    case 'allocation': {
-      const shares = clause.shares.flatMap((share) =>
-        isUuid(share.to) ? replaceIds([share.to], replace).map((to) => ({ ...share, to })) : share,
-      );
-      return { ...clause, shares };
-    }
-    case 'two-person':
-    case 'ration':
-    case 'barrier-response':
-      return clause;
-  }
-}
-
 /** Mandates are dropped because they depend on other protocols of that community, which we do not have. */
 function withoutMandates(clause: Clause): Clause {
   if (clause.kind !== 'untouchable') return clause;
@@ -88,13 +47,11 @@ export const idsToMatch = ({ clauses }: Pick<ProtocolFile, 'clauses'>) => ({
 });
 
 const appliesToNothing = (clause: Clause): boolean =>
-  clause.materials.length === 0 ||
-  (clause.kind === 'untouchable' && clause.parties.length === 0) ||
-  (clause.kind === 'allocation' && clause.shares.length === 0);
+  clause.materials.length === 0 || rulesOf(clause).appliesToNobody(clause);
 
-function adaptClause(theirs: Clause, material: Replace, party: Replace): { ours: Clause; lost: LeftOut } {
+function adaptClause(theirs: Clause, material: ReplaceId, party: ReplaceId): { ours: Clause; lost: LeftOut } {
   const materials = theirs.materials === 'all' ? 'all' : replaceIds(theirs.materials, material);
-  const ours = { ...replaceParties(withoutMandates(theirs), party), materials } satisfies Clause;
+  const ours = { ...rulesOf(theirs).replaceParties(withoutMandates(theirs), party), materials } satisfies Clause;
   const named = idsToMatch({ clauses: [theirs] });
   const mandates = theirs.kind === 'untouchable' ? (theirs.mandates ?? []) : [];
   const lost = {
@@ -111,7 +68,7 @@ function adaptClause(theirs: Clause, material: Replace, party: Replace): { ours:
  * Turns the matches into a look-up from their id to ours.
  * @throws Rejection unless every id in `named` has exactly one match, so that nothing is dropped by accident
  */
-function toReplacer(named: readonly string[], matches: readonly Match[]): Replace {
+function toReplacer(named: readonly string[], matches: readonly Match[]): ReplaceId {
   const unmatched = named.filter((id) => matches.filter(({ theirs }) => theirs === id).length !== 1);
   if (unmatched.length > 0) throw adoptionRejections.MatchMissing({ unmatched });
   const ours = new Map(matches.map((match) => [match.theirs, match.ours]));

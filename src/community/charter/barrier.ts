@@ -1,7 +1,7 @@
 // Barriers: a vote can stop materials from leaving the community for a time. Raised barriers are stored in the charter,
 // because every movement is checked against it.
 import { ignoreUnknown, type Event, type Instant, type Recorded } from '#kernel';
-import { coversMaterial } from './clause.ts';
+import { coversMaterial } from './clauses/terms.ts';
 import type { Unratified } from './emergency.ts';
 
 /** Which materials a barrier covers, and which parties may not receive them. */

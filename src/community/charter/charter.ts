@@ -18,7 +18,9 @@ import {
 import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
 import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
-import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
+import { quotasIn, type Binding, type Clause } from './clause.ts';
+import type { Quota } from './clauses/quota.ts';
+import { coversMaterial } from './clauses/terms.ts';
 import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from './clause-suspension.ts';
 import { applyHoldEvent, type Hold, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';

@@ -1,8 +1,10 @@
 // Finds conflicts between a proposed protocol and those in force. Any denial wins, so one clause can block what another
 // means to allow. Without this check, nobody would notice until a transfer was refused.
-import type { Role, Instant } from '#kernel';
-import { coversMaterial, materialsNamedIn, describeClause, type Binding, type Clause } from './clause.ts';
-import { evaluateClauses, type Acquired, type Movement } from './evaluation.ts';
+import type { Instant } from '#kernel';
+import { materialsNamedIn, describeClause, rulesOf, type Binding, type Clause } from './clause.ts';
+import { coversMaterial } from './clauses/terms.ts';
+import type { Movement } from './clauses/movement.ts';
+import { evaluateClauses } from './evaluation.ts';
 
 export interface Conflict {
   /** Id of the proposed clause. */
@@ -28,19 +30,6 @@ interface ClauseInProtocol {
   readonly clause: Clause;
 }
 
-/** The parties that a clause explicitly allows to have its materials, and whether as owner or only as custodian. */
-function intendedRecipientsOf(clause: Clause): readonly { readonly party: string; readonly gets: Acquired }[] {
-  if (clause.kind === 'allocation')
-    return clause.shares.map(({ to: party }) => ({ party, gets: 'ownership-and-custody' }));
-  if (clause.kind !== 'untouchable') return [];
-  const { exceptions, carriers = [], mandates = [], quotas = [] } = clause;
-  const free = [...exceptions, ...[...mandates, ...quotas].map(({ party }) => party)];
-  return [
-    ...free.map((party) => ({ party, gets: 'ownership-and-custody' as const })),
-    ...carriers.map((party) => ({ party, gets: 'custody' as const })),
-  ];
-}
-
 /** Finds a material that both clauses cover. */
 function findSharedMaterial(a: Clause, b: Clause): string | undefined {
   if (a.materials === 'all') return b.materials === 'all' ? 'anything' : b.materials[0];
@@ -55,30 +44,25 @@ function findBlockedRecipients(
   isExternal: (party: string) => boolean,
   at: Instant,
 ): string[] {
-  if (blocker.clause.kind !== 'untouchable') return [];
-  const { quotas = [], mandates = [] } = blocker.clause;
   const held = { protocol: blocker.binding.protocol, title: blocker.binding.title, clauses: [blocker.clause] };
-  return intendedRecipientsOf(clause).flatMap(({ party, gets }) => {
-    // If the blocking clause gives the party a quota or a mandate, the party is not always barred, so there is no
-    // conflict.
-    if ([...quotas, ...mandates].some((one) => one.party === party)) return [];
-    const movement: Movement = {
-      act: 'acceptance',
-      material,
-      party,
-      external: isExternal(party),
-      gets,
-      roles: [],
-      seconded: [],
-      attempts: [],
-      at,
-    };
-    return evaluateClauses([held], movement).allowed ? [] : [party];
-  });
+  return rulesOf(clause)
+    .intendedRecipients(clause)
+    .flatMap(({ party, gets }) => {
+      if (!rulesOf(blocker.clause).blocksForGood(blocker.clause, party)) return [];
+      const movement: Movement = {
+        act: 'acceptance',
+        material,
+        party,
+        external: isExternal(party),
+        gets,
+        roles: [],
+        seconded: [],
+        attempts: [],
+        at,
+      };
+      return evaluateClauses([held], movement).allowed ? [] : [party];
+    });
 }
-
-const requiredRolesOf = (clause: Clause): readonly Role[] | undefined =>
-  clause.kind === 'certified-keeper' ? clause.roles : undefined;
 
 function findClauseConflicts(
   one: ClauseInProtocol,
@@ -92,8 +76,8 @@ function findClauseConflicts(
   const there = findBlockedRecipients(other, one, material, isExternal, at);
   const a = one.clause;
   const b = other.clause;
-  const ours = requiredRolesOf(a);
-  const theirs = requiredRolesOf(b);
+  const ours = rulesOf(a).requiredRoles(a);
+  const theirs = rulesOf(b).requiredRoles(b);
   const apart = ours !== undefined && theirs !== undefined && !ours.some((role) => theirs.includes(role));
   const sharers =
     a.kind === 'allocation' && b.kind === 'allocation'

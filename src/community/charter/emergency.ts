@@ -1,7 +1,7 @@
 // The charter's limits on emergency sessions, and the emergency decisions that an ordinary vote has yet to ratify.
 import { after, msOfDuration, type Duration, type Event, type Instant } from '#kernel';
 import type { BarrierScope } from './barrier.ts';
-import type { Clause } from './clause.ts';
+import { rulesOf, type Clause } from './clause.ts';
 import { findDecisionRuleFault, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
 import type { Office } from './offices.ts';
 import { proposalReaders } from './publicity.ts';
@@ -136,8 +136,9 @@ export function effectsOfClause(clause: Clause): readonly DecisionEffect[] {
     parties: 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all',
     exceptions: 'exceptions' in clause ? (clause.exceptions ?? []) : [],
   };
-  if (clause.kind !== 'reporting') return [closes];
-  return [{ does: 'reports', ...EVERYTHING }, ...(clause.closes ? [closes] : [])];
+  return rulesOf(clause)
+    .effects(clause)
+    .map((does) => (does === 'closes' ? closes : { does, ...EVERYTHING }));
 }
 
 /** All rallies count as having the same effect, because their free-text purposes cannot be compared. */

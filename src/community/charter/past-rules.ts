@@ -3,6 +3,7 @@ import { canonicalJson, defined, instantOf, type Fold, type Instant } from '#ker
 import type { Barrier } from './barrier.ts';
 import type { CharterEvent } from './charter.events.ts';
 import { charter, type Charter, type ProtocolInForce } from './charter.ts';
+import { rulesOf } from './clause.ts';
 
 /** One version of a rule, and when it was in the charter. */
 interface Version<R> {
@@ -52,8 +53,8 @@ function findEndOfQuotas(all: CharterHistory['protocols'], version: Version<Prot
 }
 
 /**
- * The charter with the barriers and `untouchable` clauses of an earlier time. Other clauses depend on state that is not
- * kept, such as who held which role. A protocol's `until` is when its quotas ended or changed.
+ * The charter with the barriers of an earlier time, and those of its clauses that are judged on their day.
+ * A protocol's `until` is when its quotas ended or changed.
  */
 export function findRulesAt({ present, protocols, barriers }: CharterHistory, at: Instant): Charter {
   if (present.status === 'absent') return present;
@@ -65,7 +66,7 @@ export function findRulesAt({ present, protocols, barriers }: CharterHistory, at
     protocols: inForce.map((version) => {
       const { until: _planned, clauses, ...rule } = version.rule;
       const until = findEndOfQuotas(protocols, version);
-      return { ...rule, clauses: clauses.filter(({ kind }) => kind === 'untouchable'), ...defined({ until }) };
+      return { ...rule, clauses: clauses.filter((one) => rulesOf(one).isJudgedOnItsDay), ...defined({ until }) };
     }),
     barriers: barriers.filter(wasInCharter).map(({ rule }) => rule),
     suspensions: [],

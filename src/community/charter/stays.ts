@@ -2,7 +2,7 @@
 import { after, type Instant } from '#kernel';
 import type { Charter } from './charter.ts';
 import { suspensionOf } from './clause-suspension.ts';
-import { coversMaterial } from './clause.ts';
+import { coversMaterial } from './clauses/terms.ts';
 
 /** A party has held a material since the given time. */
 export interface HeldMaterial {

@@ -1,5 +1,5 @@
 // The sale that a report describes: which rules each line broke, and how it is booked.
-import { findProtocolInForce, activeBarriersOf } from '#community';
+import { findProtocolInForce, activeBarriersOf, rulesOf } from '#community';
 import { defined, refuse, type Decision, type Instant } from '#kernel';
 import { listForbiddingRules } from '../enforcement/forbidding-rules.ts';
 import { findExpulsion, isOurs, isUnrepresented } from '../lot-state/holder.ts';
@@ -18,7 +18,8 @@ import type { ReportedLine } from './breach.events.ts';
 import { breachRejections as rejections } from './rejections.ts';
 
 /** The booking judges these itself, as they stood when the material left. */
-const isJudgedOnItsDay = ({ kind }: ForbiddingRule): boolean => kind === 'untouchable' || kind === 'barrier';
+const isJudgedOnItsDay = (rule: ForbiddingRule): boolean =>
+  'clause' in rule ? rulesOf(rule).isJudgedOnItsDay : rule.kind === 'barrier';
 
 /**
  * Books a line past every clause, barrier and expulsion. A hold or missing stock still refuses it.

@@ -14,12 +14,12 @@ import {
   describeBarrier,
   isMeasuredLikeRation,
   rationBalanceOf,
+  rulesOf,
   type AllocationUsage,
   type BarrierResponse,
   type Binding,
   type Charter,
   type Clause,
-  type ClauseKind,
   type Closure,
   type Denial,
   type Membership,
@@ -235,15 +235,12 @@ export const checkTransfer = (
   ...checks: readonly TransferCheck[]
 ): Violations | undefined => findViolations(protocolBindingsAt(charter, at), charter, at, checks);
 
-/** The kinds of clause that limit how much a party may take. */
-const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation', 'ration'];
-
 /** Like `checkTransfer`, but applies only the clauses that limit how much a party may take. Barriers still apply. */
 export const checkTransferLimits = (charter: Charter, at: Instant, check: TransferCheck): Violations | undefined =>
   findViolations(
     protocolBindingsAt(charter, at).map((one) => ({
       ...one,
-      clauses: one.clauses.filter(({ kind }) => LIMITING_CLAUSE_KINDS.includes(kind)),
+      clauses: one.clauses.filter((clause) => rulesOf(clause).limitsAmount),
     })),
     charter,
     at,
@@ -253,11 +250,8 @@ export const checkTransferLimits = (charter: Charter, at: Instant, check: Transf
 export const findClauseInForce = (charter: Charter, denial: Denial): Clause | undefined =>
   findClause(charter.status === 'absent' ? [] : charter.protocols, denial);
 
-/**
- * Whether a clause bars certain parties from a material. Other clauses only regulate how it moves, whoever receives it.
- */
 const barsParties = (clause: Clause | undefined): boolean =>
-  clause?.kind === 'untouchable' || (clause?.kind === 'barrier-response' && clause.closes !== undefined);
+  clause !== undefined && rulesOf(clause).barsParties(clause);
 
 /** Whether a barrier or clause barred the party from the material. Only then is the refusal a siphon attempt. */
 export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violations): boolean =>

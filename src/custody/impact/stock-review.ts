@@ -6,11 +6,11 @@ import {
   findDwellDeadline,
   materialsNamedIn,
   quotasIn,
+  rulesOf,
   type Acquired,
   type Binding,
   type CharterInForce,
   type Clause,
-  type ClauseKind,
 } from '#community';
 import { add, massOf, defined, type Instant } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
@@ -31,31 +31,21 @@ export interface Stock {
   readonly affiliatesOf: (party: string) => readonly string[];
 }
 
-/** The kinds of clause that require a review of the existing stock when they are enacted. */
-const REVIEWED_CLAUSE_KINDS = [
-  'untouchable',
-  'dwell',
-  'reporting',
-  'allocation',
-] as const satisfies readonly ClauseKind[];
-type ReviewedClause = Extract<Clause, { kind: (typeof REVIEWED_CLAUSE_KINDS)[number] }>;
+export const needsStockReview = (clause: Clause): boolean => rulesOf(clause).stockReview !== 'none';
 
-export const needsStockReview = (clause: Clause): clause is ReviewedClause =>
-  REVIEWED_CLAUSE_KINDS.some((kind) => kind === clause.kind);
-
-const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly ReviewedClause[] =>
+const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly Clause[] =>
   (findProtocolInForce(state, protocol)?.clauses ?? []).filter(needsStockReview);
 
 /**
- * The protocols to evaluate during the review. Only the reviewed protocol keeps any clauses, and only its `untouchable`
- * ones. The others are listed without clauses, because a mandate can depend on one of them being in force.
+ * The protocols to evaluate during the review. Only the reviewed protocol keeps any clauses, and only those that
+ * judge holdings. The others are listed without clauses, because a mandate can depend on one of them being in force.
  */
-function untouchableBindings(state: CharterInForce, protocol: string): readonly Binding[] {
-  const untouchable = reviewedClausesOf(state, protocol).filter(({ kind }) => kind === 'untouchable');
+function bindingsForReview(state: CharterInForce, protocol: string): readonly Binding[] {
+  const judging = reviewedClausesOf(state, protocol).filter((one) => rulesOf(one).stockReview === 'holdings');
   return state.protocols.map(({ protocol: code, title }) => ({
     protocol: code,
     title,
-    clauses: code === protocol ? untouchable : [],
+    clauses: code === protocol ? judging : [],
   }));
 }
 
@@ -71,7 +61,7 @@ function createClauseCheck(
   protocol: string,
   at: Instant,
 ) {
-  const bindings = untouchableBindings(state, protocol);
+  const bindings = bindingsForReview(state, protocol);
   const reviewed = reviewedClausesOf(state, protocol);
   return (
     act: 'request' | 'offer' | 'acceptance',
@@ -258,7 +248,7 @@ export function* reviewStock(
  */
 function* scanLotsToReview(
   { lot }: Stock['tables'],
-  clauses: readonly ReviewedClause[],
+  clauses: readonly Clause[],
   after: LotId | undefined,
 ): Generator<LotRow | undefined> {
   if (clauses.some(({ materials }) => materials === 'all')) return yield* lot.scan({}, after);

@@ -4,9 +4,9 @@ import {
   coversMaterialOrInputs,
   activeBarriersOf,
   protocolBindingsAt,
+  rulesOf,
   materialAndInputs,
   type Charter,
-  type Clause,
 } from '#community';
 import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
 import type { Inquiry, Load, StreamCache, WholeLog } from '#runtime';
@@ -107,18 +107,12 @@ function checkBarriersAfterHandover(lot: HeldLot, context: TransferContext): Rej
   return violations?.barriers && toRejection({ ...violations, clauses: [] });
 }
 
-/** Whether a clause could refuse a particular outsider although it allows an unknown one. */
-function dependsOnRecipient(clause: Clause): boolean {
-  if (clause.kind === 'barrier-response' || clause.kind === 'reporting') return Boolean(clause.closes);
-  return clause.kind === 'untouchable' || clause.kind === 'dwell';
-}
-
 function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant): boolean {
   const clauses = protocolBindingsAt(charter, now).flatMap((binding) => binding.clauses);
   return (
     activeBarriersOf(charter, now).some((barrier) =>
       materialAndInputs(lot).some((one) => coversMaterial(barrier.scope, one)),
-    ) || clauses.some((clause) => dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
+    ) || clauses.some((clause) => rulesOf(clause).dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
   );
 }
 

@@ -20,6 +20,7 @@ import {
   isExternal,
   isInForce,
   partiesNamedIn,
+  rulesOf,
   suspensionOf,
   type Charter,
   type CharterEvent,
@@ -61,8 +62,7 @@ interface SuspensionContext {
  * who represents such a party may not suspend the clause. A clause that binds everyone equally does not count.
  */
 const isAboutParty = (clause: Clause, of: KnownParty): boolean =>
-  partiesNamedIn(clause).includes(of.party) ||
-  (clause.kind === 'untouchable' && clause.parties === 'all-external' && isExternal(of));
+  partiesNamedIn(clause).includes(of.party) || (rulesOf(clause).targetsOutsiders(clause) && isExternal(of));
 
 export const suspensionDecider = decider<CharterEvent, Charter>()({
   ...charter,

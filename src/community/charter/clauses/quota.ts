@@ -1,7 +1,18 @@
 // How much of a quota is used. A handover that a keeper entered late counts at the time when it happened.
-import { add, compare, msOf, msOfDuration, negated, type Instant, type Quantity } from '#kernel';
-import { coversMaterial, type Quota, type Untouchable } from './clause.ts';
-import type { Taking } from './evaluation.ts';
+import { add, compare, msOf, msOfDuration, negated, type Duration, type Instant, type Quantity } from '#kernel';
+import type { Taking } from './movement.ts';
+import { coversMaterial, type OnMaterials } from './terms.ts';
+
+/**
+ * A limit on how much of a clause's materials a party may take within any rolling `window`. Amounts taken by the
+ * party's declared affiliates count towards it.
+ */
+export interface Quota {
+  readonly party: string;
+  /** Always a mass. */
+  readonly quantity: Quantity;
+  readonly window: Duration;
+}
 
 /**
  * The amount, in the quota's unit, in the fullest window that contains the time `at`. For the present, that is the window
@@ -9,7 +20,7 @@ import type { Taking } from './evaluation.ts';
  */
 export function sumQuotaUsage(
   { window, quantity: { unit } }: Quota,
-  clause: Untouchable,
+  clause: OnMaterials,
   takings: readonly Taking[],
   now: Instant,
   at = now,

@@ -1,0 +1,37 @@
+// Only people with a role take a material over.
+import type { Role } from '#kernel';
+import type { ClauseRules } from './clause-rules.ts';
+import { takesCustody } from './movement.ts';
+import { joinWords, replaceExceptions, type ClauseOfKind, type Restriction } from './terms.ts';
+
+/** Only a person with one of these roles may take custody of the materials. */
+export interface CertifiedKeeper extends ClauseOfKind<'certified-keeper'>, Restriction {
+  readonly roles: readonly Role[];
+  /** Ids of the parties that may take custody without one of the roles. */
+  readonly exceptions?: readonly string[];
+}
+
+export const certifiedKeeper: ClauseRules<CertifiedKeeper> = {
+  denies: ({ roles, exceptions = [] }, movement) =>
+    takesCustody(movement) &&
+    !exceptions.includes(movement.party) &&
+    !roles.some((role) => movement.roles.includes(role)),
+  sentence: ({ roles }, materials) => `Only a ${joinWords(roles, 'or')} may take over ${materials}`,
+  explain: () => [],
+  conditionsToAllow: ({ roles }) => [`A ${roles.join(' or a ')} takes it over.`],
+
+  coversProducts: true,
+  limitsAmount: false,
+  isJudgedOnItsDay: false,
+  keepsMaterialIn: false,
+  stockReview: 'none',
+  barsParties: () => false,
+  dependsOnRecipient: () => false,
+  targetsOutsiders: () => false,
+  effects: () => ['closes'],
+  intendedRecipients: () => [],
+  blocksForGood: () => false,
+  requiredRoles: ({ roles }) => roles,
+  replaceParties: replaceExceptions,
+  appliesToNobody: () => false,
+};
