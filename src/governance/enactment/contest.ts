@@ -28,14 +28,14 @@ const vetoRejections = defineRejections({
  * veto one that also changes other rules, so that nobody can avoid a veto by bundling.
  */
 function targetsGuardians(measure: SingleMeasure, membershipOf: (person: string) => Membership): boolean {
+  if (measure.kind === 'change-rules') return Object.keys(measure.rules).every((rule) => rule === 'veto');
+  if (!('person' in measure)) return false;
   switch (measure.kind) {
     case 'recall-role':
       return measure.role === 'guardian';
     case 'expel-member':
       return membershipOf(measure.person).roles.includes('guardian');
-    case 'change-rules':
-      return Object.keys(measure.rules).every((rule) => rule === 'veto');
-    default:
+    case 'grant-role':
       return false;
   }
 }

@@ -5,6 +5,7 @@ import {
   accept,
   after,
   decider,
+  defined,
   refuse,
   type Act,
   type Decision,
@@ -233,14 +234,15 @@ function carryOut<E extends Event>(
 function toMembershipEvent(concerned: OrderTarget, proposal: string): MembershipEvent | undefined {
   if (!('membership' in concerned)) return undefined;
   const { order, membership: standing } = concerned;
-  if (order.kind === 'expel-member')
-    return { type: 'MemberExpelled', data: { person: order.person, roles: standing.roles, proposal } };
-  const { person, role } = order;
-  if (order.kind === 'recall-role') return { type: 'RoleRecalled', data: { person, role, proposal } };
-  return {
-    type: 'RoleGranted',
-    data: { person, role, ...(order.until === undefined ? {} : { until: order.until }), proposal },
-  };
+  const { person } = order;
+  switch (order.kind) {
+    case 'expel-member':
+      return { type: 'MemberExpelled', data: { person, roles: standing.roles, proposal } };
+    case 'recall-role':
+      return { type: 'RoleRecalled', data: { person, role: order.role, proposal } };
+    case 'grant-role':
+      return { type: 'RoleGranted', data: { person, role: order.role, ...defined({ until: order.until }), proposal } };
+  }
 }
 
 function toPartyEvent(concerned: OrderTarget, proposal: string): PartyEvent | undefined {

@@ -100,27 +100,33 @@ export interface Option extends ProposedText<SingleMeasure> {
 
 export type Measure = SingleMeasure | ChooseOne;
 
-export const MEASURE_KINDS = Object.keys({
-  'adopt-protocol': true,
-  'repeal-protocol': true,
-  'change-rules': true,
-  'change-charter-text': true,
-  'rename-community': true,
-  'grant-role': true,
-  'recall-role': true,
-  'expel-member': true,
-  'register-party': true,
-  'ally-party': true,
-  'expel-party': true,
-  'raise-barrier': true,
-  'lift-barrier': true,
-  'mandate-rally': true,
-  'ratify-emergency': true,
-  'ratify-suspension': true,
-  'repeat-hold': true,
-  resolution: true,
-  'choose-one': true,
-} satisfies Record<Measure['kind'], true>) as readonly Measure['kind'][];
+/**
+ * Recalling someone from a role is ordinary, like electing them. Otherwise they could stay in office against most
+ * members' wishes.
+ * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
+ */
+const DECISION_CLASS_OF_KIND: Readonly<Record<SingleMeasure['kind'], DecisionClass>> = {
+  'adopt-protocol': 'ordinary',
+  'repeal-protocol': 'ordinary',
+  'change-rules': 'charter',
+  'change-charter-text': 'charter',
+  'rename-community': 'charter',
+  'grant-role': 'ordinary',
+  'recall-role': 'ordinary',
+  'expel-member': 'charter',
+  'register-party': 'ordinary',
+  'ally-party': 'ordinary',
+  'expel-party': 'ordinary',
+  'raise-barrier': 'ordinary',
+  'lift-barrier': 'ordinary',
+  'mandate-rally': 'ordinary',
+  'ratify-emergency': 'ordinary',
+  'ratify-suspension': 'ordinary',
+  'repeat-hold': 'ordinary',
+  resolution: 'ordinary',
+};
+
+export const MEASURE_KINDS = [...Object.keys(DECISION_CLASS_OF_KIND), 'choose-one'] as readonly Measure['kind'][];
 
 /** What people vote on: the wording and the measure. */
 export interface ProposedText<M extends Measure = Measure> {
@@ -199,16 +205,9 @@ export function decidedTextOf(
 /**
  * Whether a measure needs the ordinary majority or the stricter one for charter changes. An election takes the
  * strictest class among its options.
- * Recalling someone from a role is ordinary, like electing them. Otherwise they could stay in office against most
- * members' wishes.
- * An expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
-  singleMeasuresOf(measure).some(({ kind }) =>
-    ['change-rules', 'change-charter-text', 'rename-community', 'expel-member'].includes(kind),
-  )
-    ? 'charter'
-    : 'ordinary';
+  singleMeasuresOf(measure).some(({ kind }) => DECISION_CLASS_OF_KIND[kind] === 'charter') ? 'charter' : 'ordinary';
 
 /**
  * Collects every value of one setting, such as the timelock, that applies to a measure. A rule change is subject to
@@ -238,11 +237,32 @@ export const decisionRuleFor = (measure: Measure, rules: Rules): DecisionRule =>
 
 /** The part of the charter that a measure changes. */
 export function charterPartOf(measure: SingleMeasure): CharterPart | undefined {
-  if ('protocol' in measure) return `protocol ${measure.protocol}`;
-  if ('barrier' in measure) return `barrier ${measure.barrier}`;
-  if (measure.kind === 'change-charter-text') return 'text';
-  if (measure.kind === 'rename-community') return 'name';
-  return measure.kind === 'change-rules' ? 'rules' : undefined;
+  switch (measure.kind) {
+    case 'adopt-protocol':
+    case 'repeal-protocol':
+    case 'ratify-suspension':
+      return `protocol ${measure.protocol}`;
+    case 'lift-barrier':
+      return `barrier ${measure.barrier}`;
+    case 'change-charter-text':
+      return 'text';
+    case 'rename-community':
+      return 'name';
+    case 'change-rules':
+      return 'rules';
+    case 'grant-role':
+    case 'recall-role':
+    case 'expel-member':
+    case 'register-party':
+    case 'ally-party':
+    case 'expel-party':
+    case 'raise-barrier':
+    case 'mandate-rally':
+    case 'ratify-emergency':
+    case 'repeat-hold':
+    case 'resolution':
+      return undefined;
+  }
 }
 
 /** The people whom a measure is about, without duplicates. */

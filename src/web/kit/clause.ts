@@ -262,7 +262,8 @@ export function measureInWords(
       return [visit.words.holds.repeats];
     case 'ratify-emergency':
       return [words.ratifyEmergency({ title: titleOf(measure.decision) })];
-    default:
+    case 'change-rules':
+    case 'resolution':
       return [];
   }
 }
