@@ -64,10 +64,18 @@ const TIME_TO_RULE = { days: 7 };
 const JUDGES = 3;
 
 /**
- * Stewards cannot suspend anyone who holds one of these roles, because these roles share or oversee the stewards'
- * power. Only a vote can remove such a person.
+ * Stewards cannot suspend anyone whose role shares or oversees the stewards' power. Only a vote can remove such a
+ * person.
  */
-export const BY_VOTE_ONLY: readonly Office[] = ['steward', 'guardian', 'arbiter', 'auditor'];
+const IS_BY_VOTE_ONLY: Readonly<Record<Office, boolean>> = {
+  steward: true,
+  guardian: true,
+  arbiter: true,
+  auditor: true,
+  keeper: false,
+  chronicler: false,
+};
+export const BY_VOTE_ONLY = (Object.keys(IS_BY_VOTE_ONLY) as readonly Office[]).filter((role) => IS_BY_VOTE_ONLY[role]);
 
 /**
  * Lists who could judge an appeal: the arbiters who are not involved in the suspension. If there are none, the stewards
