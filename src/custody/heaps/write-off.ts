@@ -8,7 +8,7 @@ import { assertLotUnlocked, assertMayChangeLot } from '../movements/in-hand.ts';
 import { Movement, requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { statelessHeapFold, partId, type HeapContext } from './heap.ts';
-import type { WriteOff } from './heaps.commands.ts';
+import type { WriteOff, WriteOffCause } from './heaps.commands.ts';
 import { heapRejections as rejections } from './rejections.ts';
 
 /** Holding a lot gives no right to consume it. Facilities are the exception: they exist to process the community's material. */
@@ -28,8 +28,15 @@ function assertMayWriteOffLoan(lot: HeldLot, context: HeapContext): void {
   assertLotUnlocked(lot);
 }
 
+const IS_DELIBERATE: Readonly<Record<WriteOffCause, boolean>> = {
+  used: true,
+  disposed: true,
+  lost: false,
+  taken: false,
+};
+
 function assertValidWriteOff({ cause, operation, reason }: WriteOff, lot: HeldLot, context: HeapContext): void {
-  const isDeliberate = cause === 'used' || cause === 'disposed';
+  const isDeliberate = IS_DELIBERATE[cause];
   if (isDeliberate && !mayConsume(lot, context)) throw rejections.NotYoursToUse();
   if (!isDeliberate && reason === undefined) throw rejections.LossNeedsReason();
   if (cause === 'disposed' && operation === undefined) throw rejections.DisposalNeedsCode();

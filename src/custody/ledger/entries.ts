@@ -2,7 +2,7 @@
 // entries.
 import { inBaseUnit, negated, type Quantity, type Unit } from '#kernel';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
-import { CAUSES } from '../lot-state/movement.events.ts';
+import { CAUSES, type Cause } from '../lot-state/movement.events.ts';
 
 export const ENTRY_KINDS = [
   ...CAUSES,
@@ -34,18 +34,23 @@ export const LEDGER_EVENTS = [
 export type LedgerEvent = Extract<AnyLotEvent, { type: (typeof LEDGER_EVENTS)[number] }>;
 
 /** One event's effect on one lot. Quantities are in the base unit of their dimension. */
-export interface Entry {
+export type Entry = EntryOnLot & (ChangedQuantity | SameQuantity);
+
+/** A quantity changes only for a cause, which the accounts have a term for, or between two lots. */
+interface ChangedQuantity {
+  readonly kind: Cause | 'split' | 'merged';
+  /** Negative for a decrease. */
+  readonly change: Quantity;
+  /** The lot's quantity afterwards, according to the event. */
+  readonly balance: Quantity;
+}
+
+type SameQuantity = { readonly kind: EntryKind; readonly change?: never; readonly balance?: never };
+
+interface EntryOnLot {
   readonly lot: string;
-  readonly kind: EntryKind;
   readonly owner: string;
   readonly custodian: string;
-  /**
-   * The change in the lot's quantity, negative for a decrease. Left out, like `balance`, if the quantity stays the
-   * same.
-   */
-  readonly change?: Quantity;
-  /** The lot's quantity afterwards, according to the event. */
-  readonly balance?: Quantity;
   readonly otherLot?: string;
   readonly formerOwner?: string;
   readonly formerCustodian?: string;
@@ -64,7 +69,7 @@ const changeAndBalance = (change: Quantity, balance: Quantity) => ({
   balance: inBaseUnit(balance),
 });
 
-const lotAndParties = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
+const lotAndParties = ({ lot, owner, custodian }: EntryOnLot) => ({ lot, owner, custodian });
 
 /** A split or merge produces two entries: first for the source lot, then for the receiving lot. */
 export function toLedgerEntries({ type, data }: LedgerEvent): readonly Entry[] {

@@ -47,15 +47,13 @@ function postingsExplainingChange(
   if (formerOwner !== undefined && cancels !== undefined)
     return ownershipTransferPostings({ ...lot, quantity: negated(lot.quantity) }, owner, formerOwner);
   if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
-  if (!change) return [];
+  if (!change || kind === 'split' || kind === 'merged') return [];
   const changed = { ...lot, owner: givers[0]?.owner ?? owner, quantity: change };
   const passed = givers.flatMap((giver, n) =>
     ownershipTransferPostings({ ...changed, passedOnAt: giver.until }, giver.owner, givers[n + 1]?.owner ?? owner),
   );
-  const gain = INCOMING.find((term) => term === kind);
-  const loss = ACCOUNTED.find((term) => term === kind);
-  if (gain) return [{ ...changed, term: gain }, ...passed];
-  return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
+  const isGain = INCOMING.some((term) => term === kind);
+  return [{ ...changed, term: kind, quantity: isGain ? change : negated(change) }, ...passed];
 }
 
 /**

@@ -3,6 +3,7 @@
 // material on in proportion to mass. The same calculation serves both directions, walking the flows forwards or
 // backwards in log order.
 import { add, compare, scaleInProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
+import { CAUSES } from '../lot-state/movement.events.ts';
 import { quantityInUnit } from './entries.ts';
 import { Flows, ENTRIES_PER_TURN, type Flow, type RunFlow } from './flows.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
@@ -82,7 +83,7 @@ function classifyTraceEnd({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   if (entry.kind === 'lost' || entry.kind === 'found' || isReweighed) return way === 'in' ? 'found' : 'lost';
   // This is a recovery for which the viewer sees no theft.
   if (entry.kind === 'taken' && way === 'in') return 'found';
-  return END_KINDS.find((kind) => kind === entry.kind) ?? (way === 'in' ? 'received' : 'given');
+  return CAUSES.find((cause) => cause === entry.kind) ?? (way === 'in' ? 'received' : 'given');
 }
 
 /** Walks a trace in one direction: upstream along the inflows, or downstream along the outflows. */

@@ -1,9 +1,20 @@
 // Totals the material that came in, went out or was refused at a gathering, using the ledger and the defence log.
-import type { CustodyTables, LedgerTables } from '#custody';
+import { CAUSES, type Cause, type CustodyTables, type LedgerTables } from '#custody';
 import type { LedgerEntryRow } from '#custody/ledger';
 import { findReportOfOffer, type DefenceTables } from '../defence-log/index.ts';
 import { add, inBaseUnit, isPositive, negated, quantityOf, type Quantity } from '#kernel';
 import type { ListOptions, Page } from '#runtime';
+
+/** Whether a change in a lot's quantity counts as material that came in or went out. */
+const WAY_OF_CAUSE: Readonly<Record<Cause, 'in' | 'out' | 'neither'>> = {
+  intake: 'in',
+  found: 'neither',
+  made: 'neither',
+  used: 'neither',
+  disposed: 'out',
+  lost: 'neither',
+  taken: 'neither',
+};
 
 export interface MaterialTotal {
   readonly material: string;
@@ -100,12 +111,14 @@ class SiteFlows {
     const isThere = this.isAtSite(lot);
     const change = quantityOf(entry);
     const balance = quantityOf({ amount: entry.balance, unit });
+    const cause = CAUSES.find((one) => one === kind);
+    const way = cause && WAY_OF_CAUSE[cause];
     if (kind === 'moved' || entry.formerCustodian !== null) this.countMovement(wasThere, isThere, material, balance);
     // A split or merge has two entries. Count only the second, which belongs to the lot that receives the material.
     else if (otherLot !== null && isPositive(change))
       this.countMovement(this.isAtSite(otherLot), isThere, material, change);
-    else if (kind === 'intake') this.countMovement(false, isThere, material, change);
-    else if (kind === 'disposed') this.countMovement(isThere, false, material, negated(change));
+    else if (way === 'in') this.countMovement(false, isThere, material, change);
+    else if (way === 'out') this.countMovement(isThere, false, material, negated(change));
   }
 
   private countMovement(wasThere: boolean, isThere: boolean, material: string, quantity: Quantity): void {
