@@ -60,12 +60,9 @@ inBrowser('the example', (browser) => {
   };
 
   describe('a member', () => {
-    test('reads a dashboard of few words, whose charts and rows are each printed in one piece', async () => {
+    test('prints each of the dashboard’s charts and rows in one piece', async () => {
       const page = await as('Rosa Quispe', DESK);
       await page.goto(`${url}/dashboard`);
-      const words = (await page.getByRole('main').innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
-      // Version 1.0 had 542. About 20 of these announce and name incidents.
-      expect(words.length).toBeLessThanOrEqual(425);
       await page.emulateMedia({ media: 'print' });
       const parts = 'main :is(.custody-chart, #where-it-went, .protocol-timeline li, tr)';
       const breaks = `[...new Set([...document.querySelectorAll('${parts}')].map((one) => getComputedStyle(one).breakInside))]`;

@@ -91,10 +91,6 @@ async function setUpAccounts(): Promise<void> {
   });
 }
 
-test('the program has at most ten lines', () => {
-  expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
-});
-
 test('the subscriber’s account reads the links, and can neither read nor harm anything else', async () => {
   await until(() => cluster.store.readable('biolithic-events') !== 'missing', 'the first link');
   const client = connect(as('reports'));

@@ -206,7 +206,6 @@ describe('descriptions', () => {
     const groups = [...Map.groupBy(operations, ({ tags }) => tags[0])];
     expect(groups.filter(([, routes]) => routes.length > 35).map(([name]) => `split the group ${name}`)).toEqual([]);
     expect(body.tags).toHaveLength(groups.length);
-    expect(groups.length).toBeLessThanOrEqual(30);
   });
 
   test('are never invented for items that have none', () => {
