@@ -1,5 +1,6 @@
 // Reads everything in two histories, one ten times the other. Prints what costs more than twice as much for the
 // same length of answer, what makes others wait, and what it could not reach.
+import assert from 'node:assert/strict';
 import { planCrawl, SPREADSHEETS, UNREACHABLE, type Read } from './crawl-plan.ts';
 import { makeUnlistedThings, Site } from './crawl-site.ts';
 import { compared, interleaved, stated, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
@@ -85,6 +86,21 @@ function findException({ kind, reader }: Read): string | undefined {
 const OVER_LIMIT = /too ?(many|much|long|large)|has more than/i;
 const NOT_COMPARED = 'not compared, being over its stated limit or addressed by a log position';
 
+/** The history must repeat what has ended, and not what is open. Otherwise the figures would mean nothing. */
+async function checkRepetition(site: Site, times: number): Promise<void> {
+  const expected = {
+    '/incidents?state=closed': times,
+    '/incidents?state=open': 1,
+    '/sessions?state=convened': 2,
+    '/holds': times,
+    '/polls': times + 1,
+  };
+  for (const [address, count] of Object.entries(expected)) {
+    const { rows } = await site.read<{ rows: unknown[] }>(address);
+    assert.equal(rows.length, count, `${address} has ${rows.length} rows instead of ${count}`);
+  }
+}
+
 async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, many: Site]> {
   const play = async () => {
     const data = newDirectory();
@@ -100,7 +116,10 @@ async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, ma
     };
     return Site.start(await keepStore(`repeated-${times}`, make, keep));
   };
-  return [await start(quick ? 10 : 20), await start(quick ? 100 : 200)];
+  const times = quick ? 10 : 20;
+  const few = await start(times);
+  await checkRepetition(few, times);
+  return [few, await start(10 * times)];
 }
 
 async function measure(site: Site, read: Read, address: string) {
@@ -228,6 +247,8 @@ export const bench: Bench = {
         reason ? `Exception: ${path} is not reached, as ${reason}` : `${path} is not reached`,
       );
     }
+    for (const path of Object.keys(UNREACHABLE).filter((one) => !unreached.includes(one)))
+      emit({ ...stated(`crawl/reached ${path}`, 'route', 1, 1), reached: false }, `${path} needs no exception`);
     // Downloads come last, because their garbage makes whatever follows look dearer.
     const partOf = ({ format, reader }: Read) =>
       format in SPREADSHEETS || format === 'file' ? 'downloads' : READERS.includes(reader) ? reader : 'steward';

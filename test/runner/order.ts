@@ -6,7 +6,7 @@ interface Suite {
 }
 
 /** These wait until `browser/every-page` has made the example town, so they must not take the first places beside it. */
-const WAITS_FOR_EXAMPLE = /\/(example|crawl-plan)\.test/;
+const WAITS_FOR_EXAMPLE = /\/example\.test/;
 const WAITING_RANK_SECONDS = 60;
 
 function rankOf(path: string): number {

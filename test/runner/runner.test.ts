@@ -16,7 +16,7 @@ const pathsOf = (some: typeof suites) => some.map(({ path }) => path);
 
 test('slower suites start earlier, apart from those that wait for the example town', () => {
   const order = pathsOf(slowestFirst(suites));
-  const seconds = order.filter((path) => !/example|crawl-plan/.test(path)).map(secondsOf);
+  const seconds = order.filter((path) => !path.includes('example')).map(secondsOf);
   expect(seconds).toEqual(seconds.toSorted((a, b) => b - a));
   expect(seconds[0]).toBeGreaterThan(seconds.at(-1)!);
   expect(order.slice(0, 3).filter((path) => path.includes('example'))).toEqual([]);
