@@ -144,13 +144,11 @@ export class ScriptedPhone {
 
   /** It has no `SharedWorker`. With one tab, that would only hold the same connection. */
   private imitateBrowser(path: string, left: AbortSignal) {
-    const began = performance.now();
     return {
       document: toDocument(this.html, (html) => left.aborted || this.show(html)),
       window: {},
       location: { href: path, reload: () => left.aborted || ((this.refreshes += 1), void this.open(path)) },
       localStorage: { getItem: () => null, removeItem() {} },
-      performance: { now: () => performance.now() - began },
       isSecureContext: false,
       addEventListener() {},
       setTimeout: (then: () => void, ms: number) => setTimeout(() => left.aborted || then(), ms).unref(),

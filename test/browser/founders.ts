@@ -61,7 +61,7 @@ export async function found(browser: Pages, { service }: ServiceHere): Promise<[
   const oren = await joins(browser, links[0], 'Oren', 'Agree and join');
   const iva = await joins(browser, links[1], 'Iva', 'Agree and join');
   await follow(zara, 'See the next steps');
-  // Oren's page reloads itself after a random pause, which would cancel a link that he has just followed.
+  // Oren was waiting too, and gets the new page a moment later.
   await sees(oren, 'See the next steps');
   return [zara, oren, iva];
 }

@@ -32,6 +32,7 @@ inBrowser('founding and joining', (browser) => {
 
     // Her page changes by itself as they come.
     const links = [await linkOn(zara), await linkOn(zara, 1)];
+    await zara.evaluate('navigator.share = async ({ url }) => void (window.shared = url); undefined');
     for (const [nth, name] of ['Oren', 'Iva'].entries()) {
       const founder = await browser.page(PHONE, { scripts: nth === 0 });
       const link = links[nth] ?? '';
@@ -43,6 +44,11 @@ inBrowser('founding and joining', (browser) => {
       await type(founder.getByLabel('Your name'), name);
       await press(founder.getByRole('button', { name: 'Agree and join' }));
       await founder.waitForURL((url) => !url.pathname.startsWith('/join'));
+      if (nth > 0) continue;
+      // A reload would have lost the stand-in for the share sheet.
+      await zara.getByRole('heading', { name: 'Rivermouth needs one more founder.' }).waitFor();
+      await press(zara.locator('a[data-share]'));
+      expect(await zara.evaluate('window.shared')).toBe(links[1]);
     }
 
     await zara.getByRole('heading', { name: 'All three founders are in. Rivermouth has begun.' }).waitFor();

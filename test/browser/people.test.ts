@@ -1,12 +1,10 @@
 // On phones: a steward gives a buyer its representative, and lets a member back in who has lost every device.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { noticeKey, noticeStream } from '#personal/notices';
 import { barriers, DESK, inBrowser, PHONE, signIn, type Viewport } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import type { Townsperson } from '../support/person.ts';
 import { TestTown } from '../support/town.ts';
-import { until } from '../support/until.ts';
 
 inBrowser('people', (browser) => {
   let here: ServiceHere;
@@ -87,10 +85,6 @@ inBrowser('people', (browser) => {
     await oren.goto(`${here.url}/relinkings`);
     await isSound(oren);
     await oren.getByRole('button', { name: `I recognise them: ${number}` }).click();
-    // Her new device reloads by itself for each entry, and the last one is the notice to her.
-    const { log } = here.service.stores;
-    await until(() => log.readStream(noticeStream(noticeKey('relinking', mara.id))).length > 0);
-    await fresh.locator(`body[data-position="${log.head().position}"]`).waitFor();
     await fresh.getByRole('heading', { name: 'You have been recognised.' }).waitFor();
     await isSound(fresh);
   });

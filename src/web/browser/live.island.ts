@@ -1,7 +1,6 @@
 // Offers a reload button when new events arrive, so that nothing moves while the user taps. A page marked
 // `data-live` updates by itself instead.
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
-import { backOffFromReload } from './back-off.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLog, type LogNews } from './feed.ts';
 import { showStaleness } from './staleness.ts';
@@ -12,14 +11,11 @@ import { leaveOnceShared } from './phone/leave-once-shared.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
-/** True on pages where nobody types and the reader is waiting for others. */
-const reloadsItself = document.querySelector('[data-live="page"]') !== null;
 /** True where a whole hall has the page open, and other people's ballots and check-ins must not update it. */
 const isQuiet = body.dataset['follows'] === 'quiet';
 const isPast = root.classList.contains('then');
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const DEBOUNCE_MS = 400;
-const RELOAD_DELAY_MS = backOffFromReload(2_000);
 
 let head = shown;
 let button: HTMLButtonElement | undefined;
@@ -38,7 +34,6 @@ function addReloadButton(): HTMLButtonElement {
 
 function announceNewEvents(): void {
   if (isWriting) return;
-  if (reloadsItself) return location.reload();
   button ??= addReloadButton();
 }
 
@@ -46,8 +41,6 @@ function onLogPosition(position: number): void {
   if (!(position > head)) return;
   head = position;
   if (findLiveParts(document).length > 0) return void updateInPlace(position);
-  // A busy hall leaves no gap between events, so a reload must not wait for one.
-  if (reloadsItself) return void (timer ??= setTimeout(announceNewEvents, RELOAD_DELAY_MS));
   clearTimeout(timer);
   timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }

@@ -11,6 +11,14 @@ let reached = 0;
 let wanted = 0;
 let isRunning = false;
 
+/** How long a tapped link or form may take to lead to its page. */
+const LEAVING_MS = 15_000;
+let leavingUntil = 0;
+
+addEventListener('click', ({ target, defaultPrevented }) => {
+  if (!defaultPrevented && (target as Element).closest('a, button')) leavingUntil = Date.now() + LEAVING_MS;
+});
+
 const isBehind = (): boolean => reached < wanted;
 
 export const findLiveParts = (page: Document): Element[] => [...page.querySelectorAll('[data-live="in-place"]')];
@@ -31,7 +39,7 @@ const isBeingFilledIn = (shown: Node, fresh: Node): boolean =>
   shown instanceof HTMLFormElement && (isWrittenIn(shown) || (hasTicks(shown) && isSameTag(shown, fresh)));
 
 /** Replaces only what differs, so that focus, selections and scroll positions survive. Nothing typed is replaced. */
-function patch(shown: ChildNode, fresh: ChildNode): void {
+export function patch(shown: ChildNode, fresh: ChildNode): void {
   if (shown.isEqualNode(fresh) || isBeingFilledIn(shown, fresh)) return;
   const before = [...shown.childNodes];
   const after = [...fresh.childNodes];
@@ -55,17 +63,20 @@ function keepFoldsOpen(shown: Element, fresh: Element): void {
 const mustWait = (): boolean =>
   document.hidden || findLiveParts(document).every((part) => part.querySelector('input.f:focus'));
 
+/** Returns false instead if a reload would lose typed text, or cancel a link or form that is on its way. */
+export function tryReload(): boolean {
+  if (isWrittenIn(document.body) || Date.now() < leavingUntil) return false;
+  location.reload();
+  return true;
+}
+
 /** Returns false if a part had to be left as it was. */
 function show(page: Document): boolean {
   const shown = findLiveParts(document);
   const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.
   const isOtherReader = page.body.dataset['reader'] !== document.body.dataset['reader'];
-  if (isUpgraded(page) || isOtherReader || fresh.length !== shown.length) {
-    if (isWrittenIn(document.body)) return false;
-    location.reload();
-    return true;
-  }
+  if (isUpgraded(page) || isOtherReader || fresh.length !== shown.length) return tryReload();
   for (const [index, part] of shown.entries()) {
     keepFoldsOpen(part, fresh[index] as Element);
     patch(part, fresh[index] as Element);

@@ -64,9 +64,8 @@ export async function losePhone(group: Group): Promise<void> {
   await sees(oren, 'That was not me. Stop it');
 
   await sees(phone, 'You have been recognised.');
-  // The page would reload by itself while the day passes.
-  await phone.goto('about:blank');
   await passes({ days: 1 });
+  await phone.waitForURL(({ pathname }) => pathname === '/');
   await phone.goto(vote);
   await sees(phone, 'That ballot stands, and cannot be changed or withdrawn.');
   expect(await phone.getByRole('button', { name: 'Cast my vote' }).count()).toBe(0);

@@ -191,7 +191,7 @@ function FounderInvitations({ visit, shown, seats }: ProgressProps) {
             {again}
           </>
         ) : (
-          <details>
+          <details id={`invitation-${invitation}`}>
             <summary>{title}</summary>
             {card}
             {about}
@@ -234,7 +234,7 @@ export function FoundingProgressPage({ visit, shown, seats }: ProgressProps) {
   const first = visit.phone?.users.find(({ person }) => person === visit.people.seat.get(FIRST_SEAT)?.person);
   const [needs, founders] = founding.needs({ name, missing });
   return (
-    <div class="slim" data-live="page">
+    <div class="slim" data-live={visit.refused ? undefined : 'in-place'}>
       <Headline>
         {needs} <b>{founders}</b>
       </Headline>

@@ -195,7 +195,7 @@ function PendingClaimNotice({ visit, claimed }: { readonly visit: Visit; readonl
   if (identity !== null && identity !== own) return <ClaimEndedNotice visit={visit} />;
   const [who, what] = effectiveAt === null ? waits : words.recognised({ when: visit.formatDayAndTime(effectiveAt) });
   return (
-    <div class="slim" data-live="page">
+    <div class="slim" data-live={visit.refused ? undefined : 'in-place'}>
       <Headline>
         {who} <b>{what}</b>
       </Headline>

@@ -70,7 +70,7 @@ export function AwaitingRecognitionPage({
   const { claim } = visit.words.register;
   const [who, missing] = claim.almost({ name });
   return (
-    <div class="slim" data-live="page">
+    <div class="slim" data-live={visit.refused ? undefined : 'in-place'}>
       <Headline>
         {who} <b>{missing}</b>
       </Headline>
