@@ -33,7 +33,7 @@ export interface Shown {
   readonly refreshesItself?: boolean;
   /** For a page that a whole hall has open. `quiet` skips other people's ballots and check-ins; `none` follows nothing. */
   readonly follows?: 'quiet' | 'none' | undefined;
-  /** It reloads every few seconds, until what it waits for is ready. */
+  /** It updates every few seconds, until what it waits for is ready. */
   readonly isWaiting?: boolean;
   /** Name of the web manifest with which it can be put on a home screen. */
   readonly manifest?: string;

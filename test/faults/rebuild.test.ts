@@ -102,7 +102,7 @@ afterAll(async () => {
 
 describe('before any view is built', () => {
   test.each(['/', '/proposals', '/lots', '/dashboard', '/my-page'])(
-    '%s shows the progress, offers the alarm and reloads itself',
+    '%s shows the progress, offers the alarm and updates itself',
     async (path) => {
       const { status, text, html } = await iva.open(path);
       expect([status, text]).toEqual([503, expect.stringMatching(/not ready yet.*0% is done.*Raise the alarm/)]);

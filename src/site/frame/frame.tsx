@@ -139,7 +139,7 @@ export function Document({
                 {strata && <CoreAside visit={visit} strata={strata} marks={marks} />}
                 <div class="page">
                   {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
-                  <main id="main" tabindex={-1}>
+                  <main id="main" tabindex={-1} data-waiting={shown.isWaiting ? '' : undefined}>
                     {main}
                   </main>
                   {replay && (

@@ -10,9 +10,6 @@ export function backOff(usualMs: number, { tookMs = 0, failures = 0 } = {}): num
   return Math.min(LONGEST_PAUSE_MS, Math.max(usualMs * 2 ** failures, tookMs)) * (1 - Math.random() / 2);
 }
 
-/** For a page that reloads itself. Call it as the script starts, which tells how long the page took to arrive. */
-export const backOffFromReload = (usualMs: number): number => backOff(usualMs, { tookMs: performance.now() });
-
 /** Returns a function that runs `ask`, and then waits until the next request is due. `ask` says if it got an answer. */
 export function createPacer(usualMs: number): (ask: () => Promise<boolean>) => Promise<void> {
   let failures = 0;
