@@ -1,5 +1,5 @@
 // Reads a protocol's or a barrier's figures from the same sums as the dashboard.
-import { communityView, coversMaterial, readCommunity } from '#community';
+import { communityView, coversMaterial, readCommunity, rulesOf } from '#community';
 import {
   ledgerView,
   materialCustodyView,
@@ -57,8 +57,8 @@ interface Cover {
   readonly end: Instant | null;
 }
 
-const listUntouchable = ({ clauses }: ProtocolTextRow): Materials =>
-  materialsCoveredBy(clauses.filter(({ kind }) => kind === 'untouchable'));
+const listKeptMaterials = ({ clauses }: ProtocolTextRow): Materials =>
+  materialsCoveredBy(clauses.filter((one) => rulesOf(one).keepsMaterialIn));
 
 const isSameList = (a: Materials, b: Materials): boolean =>
   a === 'all' || b === 'all' ? a === b : a.length === b.length && a.every((code) => b.includes(code));
@@ -66,7 +66,8 @@ const isSameList = (a: Materials, b: Materials): boolean =>
 /** A renewal, or an amendment that keeps the materials, does not begin the count again. */
 function findFirstText(texts: TextTables, text: ProtocolTextRow): ProtocolTextRow {
   const before = texts.protocolText.get(protocolTextKey(text.protocol, text.revision - 1));
-  const isContinued = before?.endedAt === text.enactedAt && isSameList(listUntouchable(before), listUntouchable(text));
+  const isContinued =
+    before?.endedAt === text.enactedAt && isSameList(listKeptMaterials(before), listKeptMaterials(text));
   return isContinued ? findFirstText(texts, before) : text;
 }
 
@@ -74,7 +75,7 @@ function findProtocolCover(texts: TextTables, code: string): Cover | undefined {
   const text = latestProtocolText(texts, code);
   if (!text) return undefined;
   const { proposal, enactedAt: start } = findFirstText(texts, text);
-  return { materials: listUntouchable(text), proposal, start, end: text.endedAt };
+  return { materials: listKeptMaterials(text), proposal, start, end: text.endedAt };
 }
 
 function findBarrierCover(governance: GovernanceTables, ref: CourseRef): Cover | undefined {

@@ -35,7 +35,7 @@ const RULES: { readonly [K in ClauseKind]: ClauseRules<Extract<Clause, { kind: K
   reporting,
 };
 
-/** The rules of a clause's kind. Ask them only about that clause: TypeScript cannot tie the two together. */
+/** The rules of a clause's kind. Pass that same clause to them, since TypeScript cannot tie the two together. */
 export const rulesOf = ({ kind }: Pick<Clause, 'kind'>): ClauseRules<Clause> => RULES[kind] as ClauseRules<Clause>;
 
 /** A protocol in force, in the form needed to evaluate its clauses. */

@@ -48,7 +48,7 @@ function findBlockedRecipients(
   return rulesOf(clause)
     .intendedRecipients(clause)
     .flatMap(({ party, gets }) => {
-      if (!rulesOf(blocker.clause).blocksForGood(blocker.clause, party)) return [];
+      if (!rulesOf(blocker.clause).blocksPermanently(blocker.clause, party)) return [];
       const movement: Movement = {
         act: 'acceptance',
         material,

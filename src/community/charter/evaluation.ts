@@ -2,7 +2,7 @@
 // pure.
 import { msOf, msOfDuration, type Duration, type Instant } from '#kernel';
 import { coversMaterialOrInputs, describeClause, rulesOf, type Binding, type Clause } from './clause.ts';
-import { clauseKey, type Movement } from './clauses/movement.ts';
+import type { Movement } from './clauses/movement.ts';
 import { coversMaterial } from './clauses/terms.ts';
 
 /** Describes how long a party has held a material, so that this can be checked against `dwell` clauses. */
@@ -48,7 +48,7 @@ function explainDenial(
   const rule = describeClause(clause, title);
   if (subject.act === 'stay' || subject.act === 'due') return rule;
   const inherited = coversMaterial(clause, subject.material) ? [] : [`This also binds ${subject.material} made of it.`];
-  const details = rulesOf(clause).explain(clause, subject, { key: clauseKey(protocol, clause.id), protocols });
+  const details = rulesOf(clause).explain(clause, subject, { protocol, protocols });
   return [rule, ...inherited, ...details].join(' ');
 }
 
@@ -76,7 +76,7 @@ function clauseDenies(
       msOf(subject.at) >= addDurationMs(countedFrom, clause.longest)
     );
   }
-  return rulesOf(clause).denies(clause, subject, { key: clauseKey(protocol, clause.id), protocols });
+  return rulesOf(clause).denies(clause, subject, { protocol, protocols });
 }
 
 /**

@@ -11,7 +11,7 @@ type PathName = keyof typeof PATHS;
 type Outcome = Result | 'refused' | `impossible: ${string}`;
 
 interface Row<K extends ClauseKind> {
-  /** Terms that forbid the receiver's 80 kg, though not 40 kg if they limit an amount. */
+  /** Terms that forbid the receiver's 80 kg, though not 40 kg if they limit an amount. Where that passes all the same, expect `allowed`. */
   readonly terms: (scene: Scene) => Omit<Extract<Clause, { kind: K }>, 'kind' | 'id'>;
   readonly receiver: 'outsider' | 'member';
   /** What has to happen after the vote before the clause refuses. Two days pass afterwards. */
@@ -45,7 +45,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'impossible: LotMustTravelAlone',
       product: 'refused',
-      'upward correction': 'refused',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'refused',
       breach: 'marked',
     },
   },
@@ -62,7 +63,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'refused',
       product: 'refused',
-      'upward correction': 'refused',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'refused',
       breach: 'marked',
     },
   },
@@ -79,7 +81,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'refused',
       product: 'refused',
-      'upward correction': 'allowed',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'allowed',
       breach: 'impossible: NoRuleRefuses',
     },
   },
@@ -97,7 +100,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'refused',
       product: 'allowed',
-      'upward correction': 'refused',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'refused',
       breach: 'marked',
     },
   },
@@ -114,7 +118,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'allowed',
       'container of two lots': 'impossible: LotMustTravelAlone',
       product: 'allowed',
-      'upward correction': 'allowed',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'allowed',
       breach: 'marked',
     },
   },
@@ -131,7 +136,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'allowed',
       'container of two lots': 'impossible: LotMustTravelAlone',
       product: 'allowed',
-      'upward correction': 'allowed',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'allowed',
       breach: 'impossible: NotReportable',
     },
   },
@@ -152,7 +158,8 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'refused',
       product: 'refused',
-      'upward correction': 'refused',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'refused',
       breach: 'marked',
     },
   },
@@ -170,11 +177,21 @@ const TABLE: { readonly [K in ClauseKind]: Row<K> } = {
       loan: 'refused',
       'container of two lots': 'refused',
       product: 'allowed',
-      'upward correction': 'refused',
+      'upward correction of a handover': 'refused',
+      'upward correction of an intake': 'refused',
       breach: 'marked',
     },
   },
 };
+
+/** The commonest clause. Without a quota, it refuses a container by itself. */
+const PLAIN_BAN: Row<'untouchable'> = {
+  ...TABLE.untouchable,
+  terms: ({ material }) => ({ materials: [material], parties: 'all-external', exceptions: [] }),
+  outcomes: { ...TABLE.untouchable.outcomes, 'container of two lots': 'refused' },
+};
+
+const ROWS: [string, Row<ClauseKind>][] = [...Object.entries(TABLE), ['untouchable', PLAIN_BAN]];
 
 async function setScene(town: TownWithYard, kind: Row<ClauseKind>['receiver'], name: string): Promise<Scene> {
   const party = kind === 'outsider' ? await town.party('external', `Dealer in ${name}`) : undefined;
@@ -200,7 +217,7 @@ function toOutcome({ message }: Error, clause: string): Outcome {
 const PATH_NAMES = Object.keys(PATHS) as PathName[];
 const idOf = (path: PathName): string => path.replaceAll(' ', '-');
 
-describe.each(Object.entries(TABLE))('a clause of the kind %s', (kind, { terms, receiver, provoke, outcomes }) => {
+describe.each(ROWS)('a clause of the kind %s', (kind, { terms, receiver, provoke, outcomes }) => {
   let town: TownWithYard;
   const steps = new Map<PathName, () => Promise<Result>>();
 

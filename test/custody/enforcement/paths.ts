@@ -1,4 +1,5 @@
 // Every path by which material moves. Each prepares before the vote, and returns the step that moves 80 kg after it.
+// A find and a count's surplus are checked as an intake is.
 import type { Somebody } from '../../support/person.ts';
 import { kg, type TownWithYard } from '../../support/town-builders.ts';
 
@@ -41,6 +42,13 @@ async function sell(scene: Scene, lots: readonly string[], quantity?: object): P
   const sale = await town.makes(town.kim, 'POST /sales', { to, lines: lots.map((lot) => ({ lot, quantity })) });
   if (receiver.id === to) await scene.receiverDoes(`POST /sales/${sale}/acceptance`);
   return sale;
+}
+
+async function correctTo80({ town }: Scene, lot: string, entry?: number): Promise<Result> {
+  const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { entry, quantity: kg(80) });
+  const { state } = await town.reads(town.lee, `/corrections/${correction}`);
+  if (state === 'waiting') await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
+  return (await town.reads(town.kim, `/lots/${lot}`))['amount'] === '80' ? 'allowed' : 'waits';
 }
 
 export const PATHS = {
@@ -111,14 +119,21 @@ export const PATHS = {
     return async () => accept(scene, rows[0].key, await offer(scene, rows[0].key));
   },
 
-  async 'upward correction'({ town, material, to }) {
-    const lot = await town.lot(material, 10, { owner: to, custodian: to });
+  async 'upward correction of a handover'(scene) {
+    const { town, material } = scene;
+    const heap = await town.lot(material, 80);
     return async () => {
-      const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(90) });
-      const { state } = await town.reads(town.lee, `/corrections/${correction}`);
-      if (state === 'waiting') await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
-      return (await town.reads(town.kim, `/lots/${lot}`))['amount'] === '90' ? 'allowed' : 'waits';
+      const transfer = await offer(scene, heap, { quantity: kg(40) });
+      const { lot } = await town.reads<{ lot: string }>(town.kim, `/transfers/${transfer}`);
+      await accept(scene, lot, transfer);
+      const { rows } = await town.reads<{ rows: [{ entry: number }] }>(town.kim, `/lots/${lot}/entries`);
+      return correctTo80(scene, lot, rows[0].entry);
     };
+  },
+
+  async 'upward correction of an intake'(scene) {
+    const lot = await scene.town.lot(scene.material, 10, { owner: scene.to, custodian: scene.to });
+    return () => correctTo80(scene, lot);
   },
 
   async breach(scene) {

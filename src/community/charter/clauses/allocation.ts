@@ -2,6 +2,7 @@
 import { add, compare, isUuid, multiplyQuantity } from '#kernel';
 import type { Fraction } from '../decision-rule.ts';
 import type { ClauseRules } from './clause-rules.ts';
+import { clauseKey } from './movement.ts';
 import { describeDuration, joinWords, replaceIds, type ClauseOfKind, type OnMaterials } from './terms.ts';
 
 /** Shares out the incoming materials among parties or purposes. Each may receive at most its share. */
@@ -14,8 +15,8 @@ export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
 
 export const allocation: ClauseRules<Allocation> = {
   // Over the share means: taken + mass > share × yielded. Cross-multiplying avoids rounding. What has no mass is always over.
-  denies({ shares }, { allotted, mass }, { key }) {
-    const usage = allotted?.of[key];
+  denies({ id, shares }, { allotted, mass }, { protocol }) {
+    const usage = allotted?.of[clauseKey(protocol, id)];
     if (!usage) return false;
     const { n, d } = shares.find(({ to }) => to === allotted.to)?.share ?? { n: 0, d: 1 };
     return !mass || compare(multiplyQuantity(add(usage.taken, mass), d), multiplyQuantity(usage.yielded, n)) > 0;
@@ -24,8 +25,8 @@ export const allocation: ClauseRules<Allocation> = {
     const recipients = shares.map(({ to, share }) => `${to} (${share.n}/${share.d})`);
     return `What comes in of ${materials} within ${describeDuration({ days })} goes to ${joinWords(recipients, 'and')}, and to nobody else`;
   },
-  explain(_, { allotted }, { key }) {
-    const { yielded, taken } = allotted?.of[key] ?? {};
+  explain({ id }, { allotted }, { protocol }) {
+    const { yielded, taken } = allotted?.of[clauseKey(protocol, id)] ?? {};
     return yielded && taken
       ? [`Of ${yielded.amount} ${yielded.unit} that came in, ${taken.amount} have gone there.`]
       : [];
@@ -42,7 +43,7 @@ export const allocation: ClauseRules<Allocation> = {
   targetsOutsiders: () => false,
   effects: () => ['closes'],
   intendedRecipients: ({ shares }) => shares.map(({ to }) => ({ party: to, gets: 'ownership-and-custody' })),
-  blocksForGood: () => false,
+  blocksPermanently: () => false,
   requiredRoles: () => undefined,
   replaceParties: (clause, replace) => ({
     ...clause,

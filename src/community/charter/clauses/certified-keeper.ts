@@ -30,7 +30,7 @@ export const certifiedKeeper: ClauseRules<CertifiedKeeper> = {
   targetsOutsiders: () => false,
   effects: () => ['closes'],
   intendedRecipients: () => [],
-  blocksForGood: () => false,
+  blocksPermanently: () => false,
   requiredRoles: ({ roles }) => roles,
   replaceParties: replaceExceptions,
   appliesToNobody: () => false,

@@ -4,8 +4,8 @@ import type { Acquired, Movement } from './movement.ts';
 import type { ClauseOfKind, OnMaterials, ReplaceId } from './terms.ts';
 
 export interface ClauseSetting {
-  /** The `clauseKey` of the clause that is asked. */
-  readonly key: string;
+  /** The code of the clause's protocol. */
+  readonly protocol: string;
   /** The protocols in force. */
   readonly protocols: readonly {
     readonly protocol: string;
@@ -25,7 +25,10 @@ export interface RefusedRecipient {
 }
 
 export interface ClauseRules<C> {
-  /** Whether it forbids a movement of a material that it covers. */
+  /**
+   * Whether it forbids a movement of a material that it covers. When a lot goes to an outsider, it is also asked about an
+   * offer to the giver, since somebody who could not get the lot today may only bring it back.
+   */
   readonly denies: (clause: C, movement: Movement, setting: ClauseSetting) => boolean;
   /** Its rule in English, without a full stop. Refusals store this, so keep a released wording. */
   readonly sentence: (clause: C, materials: string) => string;
@@ -36,7 +39,10 @@ export interface ClauseRules<C> {
 
   /** Whether it also binds products that are made of its materials. */
   readonly coversProducts: boolean;
-  /** Whether the amount matters. It is then asked again when an amount is reserved, and when that is corrected upwards. */
+  /**
+   * Whether the amount matters. If a quota, ration or share counts a handover, it is then asked again when
+   * that is reserved or corrected upwards. Those movements have no roles, confirmations or overdue duties.
+   */
   readonly limitsAmount: boolean;
   /**
    * Whether a handover that is entered late is also judged by the clause as it stood on that day. Only a clause that needs
@@ -57,13 +63,13 @@ export interface ClauseRules<C> {
   readonly dependsOnRecipient: (clause: C) => boolean;
   /** Whether it is aimed at all outsiders. A guardian who represents one may then not suspend it. */
   readonly targetsOutsiders: (clause: C) => boolean;
-  /** Whether it closes material to anybody, or asks for reports. An emergency meeting may not repeat either. */
+  /** Whether it closes material to anybody, or asks for reports. The limits on emergency decisions compare these effects. */
   readonly effects: (clause: C) => readonly ('closes' | 'reports')[];
 
   /** The parties that it means to have the material. Another protocol conflicts with it if it blocks one of them. */
   readonly intendedRecipients: (clause: C) => readonly IntendedRecipient[];
   /** Whether a refusal of this party would hold at any time, for any amount and in any hands. */
-  readonly blocksForGood: (clause: C, party: string) => boolean;
+  readonly blocksPermanently: (clause: C, party: string) => boolean;
   /** The roles that alone may take the material over, if it demands any. Two such clauses conflict if they share none. */
   readonly requiredRoles: (clause: C) => readonly Role[] | undefined;
 

@@ -1,6 +1,7 @@
 // A time limit on holding a material. `custody/limits` finds out who is over it.
 import type { Duration } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
+import { clauseKey } from './movement.ts';
 import { describeDuration, replaceExceptions, type ClauseOfKind, type OnMaterials } from './terms.ts';
 
 /**
@@ -14,8 +15,8 @@ export interface Dwell extends ClauseOfKind<'dwell'>, OnMaterials {
 }
 
 export const dwell: ClauseRules<Dwell> = {
-  denies: ({ exceptions = [] }, { gets, party, overdue = [] }, { key }) =>
-    gets !== 'ownership' && !exceptions.includes(party) && overdue.includes(key),
+  denies: ({ exceptions = [], id }, { gets, party, overdue = [] }, { protocol }) =>
+    gets !== 'ownership' && !exceptions.includes(party) && overdue.includes(clauseKey(protocol, id)),
   sentence: ({ longest }, materials) => `Nobody holds ${materials} for longer than ${describeDuration(longest)}`,
   explain: () => ['The party has had some for longer, and gets no more until that is handed over.'],
   conditionsToAllow: () => ['What the party has had for too long is handed over.'],
@@ -30,7 +31,7 @@ export const dwell: ClauseRules<Dwell> = {
   targetsOutsiders: () => false,
   effects: () => ['closes'],
   intendedRecipients: () => [],
-  blocksForGood: () => false,
+  blocksPermanently: () => false,
   requiredRoles: () => undefined,
   replaceParties: replaceExceptions,
   appliesToNobody: () => false,

@@ -1,6 +1,7 @@
 // A duty to report on a material. `custody/limits` finds out whose report is overdue.
 import type { Duration } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
+import { clauseKey } from './movement.ts';
 import { describeDuration, replaceExceptions, type ClauseOfKind, type OnMaterials } from './terms.ts';
 
 /** Requires a regular report from every party that holds or receives the materials. */
@@ -15,8 +16,8 @@ export interface Reporting extends ClauseOfKind<'reporting'>, OnMaterials {
 }
 
 export const reporting: ClauseRules<Reporting> = {
-  denies: ({ closes = false, exceptions = [] }, { gets, party, overdue = [] }, { key }) =>
-    closes && gets !== 'ownership' && !exceptions.includes(party) && overdue.includes(key),
+  denies: ({ closes = false, exceptions = [], id }, { gets, party, overdue = [] }, { protocol }) =>
+    closes && gets !== 'ownership' && !exceptions.includes(party) && overdue.includes(clauseKey(protocol, id)),
   sentence: ({ every, report }, materials) =>
     `Who holds or gets ${materials} reports every ${describeDuration(every)}: ${report}`,
   explain: () => ['The party is overdue with it, and gets no more until it has reported.'],
@@ -32,7 +33,7 @@ export const reporting: ClauseRules<Reporting> = {
   targetsOutsiders: () => false,
   effects: ({ closes }) => (closes ? ['reports', 'closes'] : ['reports']),
   intendedRecipients: () => [],
-  blocksForGood: () => false,
+  blocksPermanently: () => false,
   requiredRoles: () => undefined,
   replaceParties: replaceExceptions,
   appliesToNobody: () => false,

@@ -114,7 +114,7 @@ export const untouchable: ClauseRules<Untouchable> = {
     })),
     ...(clause.carriers ?? []).map((party) => ({ party, gets: 'custody' as const })),
   ],
-  blocksForGood: (clause, party) => !granteesOf(clause).includes(party),
+  blocksPermanently: (clause, party) => !granteesOf(clause).includes(party),
   requiredRoles: () => undefined,
   replaceParties: (clause, replace) => ({
     ...clause,

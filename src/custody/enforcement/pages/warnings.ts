@@ -1,5 +1,5 @@
 // Names the votes that an act touches, although it breaks none of them.
-import { coversMaterial } from '#community';
+import { coversMaterial, rulesOf } from '#community';
 import {
   barriersCovering,
   listCoursesUnderWay,
@@ -18,12 +18,12 @@ export interface KeepingRule {
 
 export type KeepingRules = (material: string, madeOf?: readonly string[] | null) => KeepingRule[];
 
-/** Looks up the barriers, and the protocols with an `untouchable` clause, that keep a material or a product here. */
+/** Looks up the barriers and protocols that keep a material or a product here. */
 export async function loadKeepingRules(visit: Visit): Promise<KeepingRules> {
   const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
   return (material, madeOf) => [
     ...protocolsCovering(governance, material, visit.now, madeOf ?? [])
-      .filter(({ clauses, suspended }) => [...clauses, ...suspended].some(({ kind }) => kind === 'untouchable'))
+      .filter(({ clauses, suspended }) => [...clauses, ...suspended].some((one) => rulesOf(one).keepsMaterialIn))
       .map(({ protocol: id, title }) => ({ id, title })),
     ...barriersCovering(mandates, material, visit.now, madeOf ?? []).map(({ barrier: id, title }) => ({ id, title })),
   ];
