@@ -118,7 +118,10 @@ async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, ma
   };
   const times = quick ? 10 : 20;
   const few = await start(times);
-  await checkRepetition(few, times);
+  await checkRepetition(few, times).catch(async (error: unknown) => {
+    await few.service.stop();
+    throw error;
+  });
   return [few, await start(10 * times)];
 }
 

@@ -72,7 +72,7 @@ document.addEventListener('input', () => {
   button?.remove();
 });
 
-// A reload would cancel a form that is on its way.
+// Offer no reload while a form is on its way, because it would cancel that form.
 document.addEventListener('submit', () => (isWriting = true));
 
 // Focus the error summary, so that screen readers announce it and the user can start correcting from there.

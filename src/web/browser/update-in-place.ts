@@ -16,7 +16,8 @@ const LEAVING_MS = 15_000;
 let leavingUntil = 0;
 
 addEventListener('click', ({ target, defaultPrevented }) => {
-  if (!defaultPrevented && (target as Element).closest('a, button')) leavingUntil = Date.now() + LEAVING_MS;
+  const leadsAway = (target as Element).closest('a[href^="/"], button:not([type="button"])');
+  if (leadsAway && !defaultPrevented) leavingUntil = Date.now() + LEAVING_MS;
 });
 
 const isBehind = (): boolean => reached < wanted;

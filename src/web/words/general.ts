@@ -166,7 +166,7 @@ export const catchingUp = {
   ),
   behind: 'The pages are still catching up with the latest changes.',
   unfinished: 'A fault on our side has held up the next step.',
-  reloads: 'This page reloads by itself.',
+  reloads: 'This page updates by itself.',
   finishLater: 'Keep this page open, and continue in a minute. Nothing will count twice.',
   resendFile: 'To finish, reload this page in a minute. Nothing will count twice.',
   proceed: 'Continue',
