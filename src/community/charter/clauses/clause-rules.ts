@@ -13,13 +13,13 @@ export interface ClauseSetting {
   }[];
 }
 
-export interface IntendedRecipient {
+interface IntendedRecipient {
   readonly party: string;
   readonly gets: Acquired;
 }
 
 /** Who was refused, and what they would have got. A request does not say. */
-export interface RefusedRecipient {
+interface RefusedRecipient {
   readonly party: string;
   readonly passes: Acquired | null;
 }
