@@ -164,6 +164,7 @@ export {
   type DatedBinding,
   type StandingBarrier,
 } from './protocol-status/binding.queries.ts';
+export { listProtocolBindings } from './protocol-status/council.queries.ts';
 export {
   findTimeInForce,
   listCoursesUnderWay,
@@ -200,7 +201,7 @@ export { sessionsRegistry } from './sessions/index.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { buildMinutes, type Minutes, type SourceEvent } from './sessions/minutes/document.ts';
 export { createSourceReader } from './sessions/minutes/minutes.inquiry.ts';
-export { countMembers, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
+export { countMembers, findInvited, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
 export type { TermsOfVotes } from './sessions/paper/annex.ts';
 export { createVoice, lineAsText } from './sessions/paper/line.ts';
 export { composePaper, titleOfPassage, type CountedMinutes } from './sessions/paper/paper.ts';

@@ -50,6 +50,7 @@ import { guardians } from '#governance/enactment/texts.ts';
 import { polling } from '#governance/paper-votes/texts.ts';
 import { polls } from '#governance/polls/texts.ts';
 import { clauses, decisions } from '#governance/proposals/texts.ts';
+import { council } from '#governance/proposals/council.texts.ts';
 import { roll, turning } from '#governance/proposals/tally.texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
 import { room } from '#governance/room/texts.ts';
@@ -98,6 +99,7 @@ const textsIn = translatable('', {
   today,
   search,
   decisions,
+  council,
   reminders,
   sharing,
   attachments,

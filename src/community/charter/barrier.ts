@@ -1,8 +1,9 @@
 // Barriers: a vote can stop materials from leaving the community for a time. Raised barriers are stored in the charter,
 // because every movement is checked against it.
-import { ignoreUnknown, type Event, type Instant, type Recorded } from '#kernel';
+import { ignoreUnknown, type Event, type Instant, type Recorded, defined } from '#kernel';
 import { coversMaterial } from './clauses/terms.ts';
 import type { Unratified } from './emergency.ts';
+import type { ByCouncil } from './council.ts';
 
 /** Which materials a barrier covers, and which parties may not receive them. */
 export interface BarrierScope {
@@ -27,16 +28,17 @@ export type BarrierEvent =
    */
   | Event<
       'BarrierRaised',
-      Unratified & {
-        readonly proposal: string;
-        readonly by?: string;
-        readonly title: string;
-        readonly scope: BarrierScope;
-        readonly transit: Transit;
-        readonly reasons: string;
-        readonly until: Instant;
-        readonly charterRevision: number;
-      }
+      Unratified &
+        ByCouncil & {
+          readonly proposal: string;
+          readonly by?: string;
+          readonly title: string;
+          readonly scope: BarrierScope;
+          readonly transit: Transit;
+          readonly reasons: string;
+          readonly until: Instant;
+          readonly charterRevision: number;
+        }
     >
   /**
    * A vote has lifted the barrier. `until` is set if the vote was in an emergency session. The barrier then applies
@@ -44,7 +46,7 @@ export type BarrierEvent =
    */
   | Event<
       'BarrierLifted',
-      {
+      ByCouncil & {
         readonly proposal: string;
         readonly barrier: string;
         readonly until?: Instant;
@@ -63,7 +65,7 @@ export const barrierEvents = {
   BarrierEnded: { wire: 'community.barrier-ended.v1', visibility: 'public' },
 } as const;
 
-export interface Barrier extends Unratified {
+export interface Barrier extends Unratified, ByCouncil {
   /** The barrier's id, which is the id of the proposal or guardian's order that raised it. */
   readonly barrier: string;
   readonly title: string;
@@ -82,7 +84,7 @@ export const barrierIdOf = (event: BarrierEvent): string =>
 export function applyBarrierEvent(barriers: readonly Barrier[], event: Recorded<BarrierEvent>): readonly Barrier[] {
   const id = barrierIdOf(event);
   if (event.type === 'BarrierRaised') {
-    const { title, scope, transit, until, ifRatified } = event.data;
+    const { title, scope, transit, until, ifRatified, council } = event.data;
     return [
       ...barriers,
       {
@@ -92,7 +94,7 @@ export function applyBarrierEvent(barriers: readonly Barrier[], event: Recorded<
         transit,
         until,
         since: event.position,
-        ...(ifRatified === undefined ? {} : { ifRatified }),
+        ...defined({ ifRatified, council }),
       },
     ];
   }

@@ -8,6 +8,7 @@ import { holdEvents, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
 import type { Rules } from './rules.ts';
 import { proposalReaders } from './publicity.ts';
+import type { ByCouncil } from './council.ts';
 
 /** An invitation to become one of the community's founders. */
 export interface FounderInvitation {
@@ -44,8 +45,12 @@ export interface ProtocolOrigin {
 /** A part of the charter that can change independently of the others. */
 export type CharterPart = 'name' | 'text' | 'rules' | `protocol ${string}` | `barrier ${string}`;
 
-/** What the last change is recorded for: each part, and each setting of the rules. */
-export type TrackedPart = CharterPart | `setting ${string}`;
+/** What the last change is recorded for: each part, each setting of the rules, and the council's changes apart. */
+export type TrackedPart = CharterPart | `setting ${string}` | `council ${CharterPart}`;
+
+/** The council's changes are tracked apart, so that they never hold up a proposal of the members. */
+export const trackedPartOf = (part: CharterPart, { council }: ByCouncil): TrackedPart =>
+  council ? `council ${part}` : part;
 
 /**
  * Defaults for communities founded before these rules existed. They must never change, even if the current defaults do.
@@ -95,26 +100,27 @@ export type CharterEvent =
   | Event<'CommunityInForce', { readonly community: string; readonly founders: readonly string[] }>
   | Event<
       'ProtocolEnacted',
-      Unratified & {
-        readonly proposal: string;
-        /** The protocol's code, chosen by its author. */
-        readonly protocol: string;
-        /** The protocol’s title. */
-        readonly title: string;
-        readonly prose: string;
-        /** The rules that the service enforces. */
-        readonly clauses: readonly Clause[];
-        /** Set if the protocol was copied from another community. */
-        readonly origin?: ProtocolOrigin;
-        /** When the protocol expires. */
-        readonly until?: Instant;
-        /** The charter revision that this enactment created. */
-        readonly charterRevision: number;
-      }
+      Unratified &
+        ByCouncil & {
+          readonly proposal: string;
+          /** The protocol's code, chosen by its author. */
+          readonly protocol: string;
+          /** The protocol’s title. */
+          readonly title: string;
+          readonly prose: string;
+          /** The rules that the service enforces. */
+          readonly clauses: readonly Clause[];
+          /** Set if the protocol was copied from another community. */
+          readonly origin?: ProtocolOrigin;
+          /** When the protocol expires. */
+          readonly until?: Instant;
+          /** The charter revision that this enactment created. */
+          readonly charterRevision: number;
+        }
     >
   | Event<
       'ProtocolRepealed',
-      {
+      ByCouncil & {
         readonly proposal: string;
         readonly protocol: string;
         /** The charter revision that this repeal created. */

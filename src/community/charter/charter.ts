@@ -14,10 +14,17 @@ import {
   type Instant,
   type Recorded,
   type Buckets,
+  defined,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
 import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
-import type { CharterEvent, FounderInvitation, CharterPart, TrackedPart } from './charter.events.ts';
+import {
+  type CharterEvent,
+  type FounderInvitation,
+  type CharterPart,
+  type TrackedPart,
+  trackedPartOf,
+} from './charter.events.ts';
 import { quotasIn, type Binding, type Clause } from './clause.ts';
 import type { Quota } from './clauses/quota.ts';
 import { coversMaterial } from './clauses/terms.ts';
@@ -27,10 +34,11 @@ import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
+import { bodyOf, type Body, type ByCouncil } from './council.ts';
 
 export const CHARTER_STREAM = 'charter-self';
 
-export interface ProtocolInForce {
+export interface ProtocolInForce extends ByCouncil {
   readonly protocol: string;
   readonly title: string;
   readonly proseHash: string;
@@ -107,6 +115,8 @@ export type Charter =
        * expiry.
        */
       readonly movers: Readonly<Partial<Record<TrackedPart, string>>>;
+      /** For each protocol that was ever in force, who voted on it last. An emergency session counts as the members. */
+      readonly lastDecidedBy: Readonly<Partial<Record<CharterPart, Body>>>;
     });
 
 export type CharterInForce = Extract<Charter, { status: 'forming' | 'in-force' }> & { readonly status: 'in-force' };
@@ -120,13 +130,13 @@ export const findProtocolInForce = (state: Charter, protocol: string): ProtocolI
 export const protocolBindingsAt = (state: Charter, at: Instant): readonly Binding[] =>
   state.status === 'absent'
     ? []
-    : state.protocols.map(({ protocol, title, clauses, clausesSince: since }) => {
+    : state.protocols.map(({ protocol, title, clauses, clausesSince: since, council = false }) => {
         const suspended = state.suspensions
           .filter((one) => one.protocol === protocol && isSuspensionActive(one, at))
           .map(({ clause }) => clause);
         return suspended.length === 0
-          ? { protocol, title, clauses, since }
-          : { protocol, title, clauses, since, suspended };
+          ? { protocol, title, clauses, since, council }
+          : { protocol, title, clauses, since, council, suspended };
       });
 
 /** A vote can lift any barrier that has not expired, even one that is temporarily lifted already. */
@@ -195,7 +205,7 @@ const settleProposal = (state: FoundedCharter, proposal: string, result?: Partia
 const recordChangeByProposal = (
   state: FoundedCharter,
   proposal: string,
-  touched: CharterPart,
+  touched: TrackedPart,
   charterRevision: number,
 ): FoundedCharter =>
   recordEnactmentResult(markPartChanged(state, touched, charterRevision, proposal), proposal, { charterRevision });
@@ -214,6 +224,21 @@ const removeProtocol = (state: FoundedCharter, protocol: string): FoundedCharter
   protocols: state.protocols.filter((one) => one.protocol !== protocol),
   suspensions: state.suspensions.filter((one) => one.protocol !== protocol),
 });
+
+const recordWhoDecided = (state: FoundedCharter, vote: ByCouncil & { readonly protocol: string }): FoundedCharter => ({
+  ...state,
+  lastDecidedBy: { ...state.lastDecidedBy, [`protocol ${vote.protocol}`]: bodyOf(vote) },
+});
+
+/** Takes a protocol's text out of force, because a vote has replaced or repealed it. */
+function applyVoteOnProtocol(
+  state: FoundedCharter,
+  vote: Extract<CharterEvent, { type: 'ProtocolRepealed' }>['data'],
+): FoundedCharter {
+  const { protocol, proposal, charterRevision } = vote;
+  const removed = recordWhoDecided(removeProtocol(state, protocol), vote);
+  return recordChangeByProposal(removed, proposal, trackedPartOf(`protocol ${protocol}`, vote), charterRevision);
+}
 
 /** Works out when each clause came into force. An unchanged clause keeps its original date and revision. */
 function findClauseStartDates(
@@ -251,6 +276,7 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
       emergencies: [],
       moved: {},
       movers: {},
+      lastDecidedBy: {},
     };
   }
   if (state.status === 'absent') return state;
@@ -314,7 +340,7 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<Charte
       const mover = 'proposal' in event.data ? event.data.proposal : undefined;
       const moved = markPartChanged(
         { ...state, barriers: applyBarrierEvent(state.barriers, event) },
-        `barrier ${barrierIdOf(event)}`,
+        trackedPartOf(`barrier ${barrierIdOf(event)}`, 'proposal' in event.data ? event.data : {}),
         charterRevision,
         mover,
       );
@@ -363,7 +389,7 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<Charte
 function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
   switch (event.type) {
     case 'ProtocolEnacted': {
-      const { protocol, title, prose, clauses, proposal, charterRevision, until } = event.data;
+      const { protocol, title, prose, clauses, proposal, charterRevision, until, council } = event.data;
       const enacted = {
         protocol,
         title,
@@ -373,20 +399,13 @@ function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>
         charterRevision,
         since: event.position,
         ...findClauseStartDates(state, event),
-        ...(until === undefined ? {} : { until }),
+        ...defined({ until, council }),
       };
-      const moved = recordChangeByProposal(
-        removeProtocol(state, protocol),
-        proposal,
-        `protocol ${protocol}`,
-        charterRevision,
-      );
+      const moved = applyVoteOnProtocol(state, event.data);
       return { ...moved, protocols: [...moved.protocols, enacted] };
     }
-    case 'ProtocolRepealed': {
-      const { protocol, proposal, charterRevision } = event.data;
-      return recordChangeByProposal(removeProtocol(state, protocol), proposal, `protocol ${protocol}`, charterRevision);
-    }
+    case 'ProtocolRepealed':
+      return applyVoteOnProtocol(state, event.data);
     case 'ProtocolEnded': {
       const { protocol, charterRevision } = event.data;
       return markPartChanged(removeProtocol(state, protocol), `protocol ${protocol}`, charterRevision);
@@ -395,7 +414,8 @@ function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>
       return { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
     case 'SuspensionRatified': {
       const extended = { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
-      return settleProposal(extended, event.data.proposal);
+      // A new text from the council would end the suspension that the members have just extended.
+      return settleProposal(recordWhoDecided(extended, event.data), event.data.proposal);
     }
     case 'SuspensionEnded':
       return findProtocolInForce(state, event.data.protocol)?.charterRevision === event.data.charterRevision

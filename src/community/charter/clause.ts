@@ -47,6 +47,8 @@ export interface Binding {
   readonly since?: Readonly<Record<string, Instant>>;
   /** Ids of the suspended clauses. */
   readonly suspended?: readonly string[];
+  /** Whether the council enacted it. It then has no bearing on the members' clauses. */
+  readonly council?: boolean;
 }
 
 /** Ids of all the parties that a clause names. */

@@ -44,7 +44,7 @@ function findBlockedRecipients(
   isExternal: (party: string) => boolean,
   at: Instant,
 ): string[] {
-  const held = { protocol: blocker.binding.protocol, title: blocker.binding.title, clauses: [blocker.clause] };
+  const held = { ...blocker.binding, clauses: [blocker.clause], suspended: [] };
   return rulesOf(clause)
     .intendedRecipients(clause)
     .flatMap(({ party, gets }) => {

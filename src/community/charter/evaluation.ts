@@ -90,24 +90,24 @@ const mustIgnoreSuspensions = (protocols: readonly Binding[], subject: Evaluatio
     clauses.some((clause) => rulesOf(clause).keepsMaterialIn && coversMaterialOrInputs(clause, subject)),
   );
 
+function listDenials(binding: Binding, protocols: readonly Binding[], subject: EvaluationSubject): Denial[] {
+  const applies = ({ id }: Clause) => !binding.suspended?.includes(id) || mustIgnoreSuspensions(protocols, subject);
+  return binding.clauses
+    .filter((clause) => clauseDenies(clause, binding, subject, protocols) && applies(clause))
+    .map((clause) => ({
+      protocol: binding.protocol,
+      clause: clause.id,
+      words: explainDenial(clause, binding, subject, protocols),
+    }));
+}
+
 /**
  * Checks an action against every clause in force, and returns all the clauses that deny it. One denial is enough to
  * refuse. An exception exempts a party only from the clause that lists it.
  */
 export function evaluateClauses(protocols: readonly Binding[], subject: EvaluationSubject): Verdict {
-  const ignoresSuspensions = mustIgnoreSuspensions(protocols, subject);
-  const denied = protocols.flatMap((binding) =>
-    binding.clauses
-      .filter(
-        (clause) =>
-          clauseDenies(clause, binding, subject, protocols) &&
-          (ignoresSuspensions || !(binding.suspended ?? []).includes(clause.id)),
-      )
-      .map((clause) => ({
-        protocol: binding.protocol,
-        clause: clause.id,
-        words: explainDenial(clause, binding, subject, protocols),
-      })),
-  );
+  // The members' clauses never see the council's protocols. One could otherwise satisfy a mandate, or dodge a ration.
+  const ofMembers = protocols.filter(({ council }) => !council);
+  const denied = protocols.flatMap((binding) => listDenials(binding, binding.council ? protocols : ofMembers, subject));
   return denied.length === 0 ? { allowed: true } : { allowed: false, denied };
 }

@@ -16,6 +16,8 @@ export const charterEvents = {
   recordSentences: {
     ProtocolEnacted: 'The protocol {protocol} came into force.',
     'ProtocolEnacted proposal': 'The protocol {protocol} came into force, as decided in {proposal}.',
+    'ProtocolEnacted + council': 'The council decided it.',
+    'ProtocolRepealed + council': 'The council decided it.',
     ProtocolRepealed: 'The protocol {protocol} was repealed.',
     EnactmentRefused: '{proposal} could not take effect, because another decision had changed the same rules.',
     MeasureOrdered: 'Biolithic began to carry out {proposal}.',

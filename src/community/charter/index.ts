@@ -21,6 +21,7 @@ export * from './clauses/terms.ts';
 export * from './clauses/two-person.ts';
 export * from './clauses/untouchable.ts';
 export * from './conflicts.ts';
+export * from './council.ts';
 export * from './decision-rule.ts';
 export * from './emergency.ts';
 export * from './enactment-rules.ts';

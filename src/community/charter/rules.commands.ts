@@ -18,6 +18,7 @@ import { MAX_REQUIRED_TRUSTEES, PRIVACIES, USUAL_PRIVACY, type Privacy } from '.
 import { StatedDecisionRule, StatedDuration, StatedFraction } from './rule-values.commands.ts';
 import { MAX_SPONSORS } from './rules.ts';
 import { StatedPublicity } from './publicity.commands.ts';
+import { COUNCIL_MATTERS, type CouncilMatter, USUAL_COUNCIL } from './council.ts';
 
 /** A decision rule for each class of proposal. */
 export class StatedDecisionRules {
@@ -216,12 +217,36 @@ export class StatedEmergency {
   readonly every!: StatedDuration;
 }
 
+/** What the stewards decide as the members' council. Replaces the whole rule. */
+export class StatedCouncil {
+  @Doc('What the council may decide. An empty list turns it off, which alone needs only the ordinary majority.')
+  @IsArray()
+  @ArrayUnique()
+  @IsIn(COUNCIL_MATTERS, { each: true })
+  readonly decides!: readonly CouncilMatter[];
+
+  @Doc('The minimum time between freezing a council’s proposal and opening its vote. Default: 1 day.')
+  @Optional()
+  @Nested(() => StatedDuration)
+  readonly reading: StatedDuration = Object.assign(new StatedDuration(), USUAL_COUNCIL.reading);
+
+  @Doc('The minimum time that a council’s vote stays open. Default: 3 days.')
+  @Optional()
+  @Nested(() => StatedDuration)
+  readonly voting: StatedDuration = Object.assign(new StatedDuration(), USUAL_COUNCIL.voting);
+}
+
 /** The rules to set. Omitted rules keep their current or default values. */
 export class StatedRules {
   @Doc('Rules for delegating votes. Without them, delegation is off.')
   @Optional()
   @Nested(() => StatedDelegation)
   readonly delegation?: StatedDelegation;
+
+  @Doc('What the stewards decide as a council. Without it, the members decide everything.')
+  @Optional()
+  @Nested(() => StatedCouncil)
+  readonly council?: StatedCouncil;
 
   @Doc('Rules for emergency sessions. Without them, none can be held.')
   @Optional()

@@ -11,6 +11,7 @@ import { findDecisionRuleFault, inLowestTerms, isFraction, type DecisionRule, ty
 import { OFFICES, type Office } from './offices.ts';
 import { findPrivacyRuleFault, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
 import { areOutflowsPublic, NOTHING_PUBLIC, type Publicity } from './publicity.ts';
+import type { CouncilRule } from './council.ts';
 
 /** `ordinary` is for protocols and resolutions. `charter` is for changes to the rules themselves. */
 export const DECISION_CLASSES = ['ordinary', 'charter'] as const;
@@ -83,6 +84,8 @@ export interface Rules extends EnactmentRules {
   readonly objections?: Duration;
   /** The number of sponsors, besides the proposer, needed to admit a proposal. The default is 2. */
   readonly sponsors?: number;
+  /** If absent, the members decide everything. */
+  readonly council?: CouncilRule;
   /** If absent, there are no emergency sessions. */
   readonly emergency?: EmergencyRule;
   /**
@@ -196,6 +199,7 @@ function normaliseRules({
   disputes,
   roleMinimum = {},
   delegation,
+  council,
   emergency,
   canvass = {},
   objections = {},
@@ -238,6 +242,9 @@ function normaliseRules({
     rules,
     enactment,
     delegated,
+    council: council?.decides.length
+      ? [council.decides.toSorted(), msOfDuration(council.reading), msOfDuration(council.voting)]
+      : null,
     emergency: normaliseEmergencyRule(emergency, inLowestTerms, normaliseDecisionRule),
     private: { ...privacy, allowed: privacy.allowed.toSorted(), release: msOfDuration(privacy.release) },
     minimum,
@@ -288,6 +295,7 @@ type DurationRuleName = keyof Omit<
   | 'recovery'
   | 'roleMinimum'
   | 'delegation'
+  | 'council'
   | 'emergency'
   | 'privacy'
   | 'largeDifference'
@@ -333,6 +341,11 @@ const LIMITS: readonly (readonly [isMet: (rules: Rules) => boolean, fault: strin
   [
     (rules) => lastsBetween(recoveryWaitOf(rules), DAY, MAX_WAIT),
     `recovery lasts between 1 and ${MAX_WAIT / DAY} days`,
+  ],
+  [
+    ({ council }) =>
+      !council || (lastsBetween(council.reading, ...BOUNDS.reading) && lastsBetween(council.voting, ...BOUNDS.voting)),
+    `council.reading lasts at most ${MAX_WAIT / DAY} days, and council.voting between 1 second and ${MAX_WAIT / DAY} days`,
   ],
   [({ corroborations }) => isCountBetween(corroborations, 1, 100), 'between 1 and 100 members corroborate a report'],
   [({ canvass = {} }) => lastsBetween(canvass, 0, MAX_WAIT), `canvass last at most ${MAX_WAIT / DAY} days`],

@@ -45,6 +45,7 @@ export const charter = {
   publishesPast:
     'If this passes, anybody can read our proposals and minutes. That includes the earlier ones, with their comments, results and any names typed in them.',
   unit: 'Unit',
+  matters: { resolutions: 'resolutions', protocols: 'protocols', barriers: 'barriers' },
   units: { days: 'days', hours: 'hours', minutes: 'minutes', seconds: 'seconds' },
   zeroIsNone: 'Enter 0 for none.',
   noLimit: 'Leave empty for no limit.',
@@ -158,6 +159,10 @@ export const charter = {
     privateDecisions: message<{ isOn: boolean }>(
       '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. People can always read a proposal that they could vote on, or that is about them. The charter, protocols, barriers and anything quoted in a story are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them.}}',
     ),
+    council: message<{ matters: string; reading: string | undefined; voting: string }>(
+      'The stewards are the council, and can decide {matters}. More than half of them must say yes. {hasReading, select, true {Their vote opens after {reading} of reading, and} other {Their vote}} lasts at least {voting}. The council never changes what the members decided, and the members can end what it decided.',
+    ),
+    noCouncil: 'All members vote on everything. The stewards decide nothing as a council.',
     holds: message<{ isOn: boolean }>(
       '{isOn, select, true {During an incident, a keeper or guardian can put the lots at its place on hold for up to 72 hours. Any steward can lift the hold. Repeating it within 30 days needs a vote.} other {Nobody can put lots on hold during an incident.}}',
     ),
@@ -181,6 +186,7 @@ export const charter = {
     token: 'How long people stay signed in',
     recovery: 'Wait after a lost phone',
     holds: 'Putting lots on hold',
+    council: 'What the council decides',
     privateDecisions: 'Who can read decisions',
     publicity: 'What may be public',
     corroborations: 'Witnesses who confirm sabotage',
@@ -202,6 +208,9 @@ export const charter = {
   },
   /** Field labels, where the name above will not do. */
   settings: {
+    'council.decides': 'The council may decide',
+    'council.reading': 'Reading time before the council’s vote',
+    'council.voting': 'Shortest vote of the council',
     lateSwing: 'Final period in which a swing extends the vote',
     outage: 'Outage that extends a vote',
     largeDifference: 'Largest correction that one person can make alone (kg, litres or pieces)',

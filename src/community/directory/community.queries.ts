@@ -190,6 +190,12 @@ export function readMember(
 export const listActiveHolders = (tables: Pick<CommunityTables, 'role'>, role: Office): string[] =>
   [...tables.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
+/** The stewards who would be on the roll of a council's vote. */
+export const listCouncillors = ({ role }: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
+  [...role.scan({ role: 'steward' })]
+    .filter(({ resting, until }) => !resting && (until === null || now < until))
+    .map(({ person }) => person);
+
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
 export function listRoleHolders(
   tables: CommunityTables,

@@ -156,7 +156,10 @@ export class ReplayState {
       this.charter.status === 'absent'
         ? []
         : this.charter.protocols.filter(({ protocol }) => protocol !== proposed.protocol);
-    return [proposed, ...others.map(({ protocol, title }) => ({ protocol, title, clauses: [] }))];
+    return [
+      proposed,
+      ...others.map(({ protocol, title, council = false }) => ({ protocol, title, council, clauses: [] })),
+    ];
   }
 
   findConflictsWith(proposed: Binding, at: Instant): Conflict[] {

@@ -8,6 +8,7 @@ import {
   type Clause,
   type Conflict,
   type HeldMaterial,
+  isForCouncil,
 } from '#community';
 import { isElection, proposalFold, proposalRejections, proposalStream, type ProposedText } from '#governance';
 import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
@@ -93,7 +94,7 @@ function proposedProtocolOf(text: ProposedText, option: string | undefined): Bin
   const { title, measure } = (option === undefined ? text : options.find((one) => one.option === option)) ?? text;
   if (measure.kind !== 'adopt-protocol')
     throw previewRejections.NothingToPreview({ kind: measure.kind, options: options.map((one) => one.option) });
-  return { protocol: measure.protocol, title, clauses: measure.clauses };
+  return { protocol: measure.protocol, title, clauses: measure.clauses, council: isForCouncil(text) };
 }
 
 /** Counts the acts that were checked and refused, and keeps the first refused cases. */

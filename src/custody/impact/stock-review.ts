@@ -42,9 +42,10 @@ const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly Cl
  */
 function bindingsForReview(state: CharterInForce, protocol: string): readonly Binding[] {
   const judging = reviewedClausesOf(state, protocol).filter((one) => rulesOf(one).stockReview === 'holdings');
-  return state.protocols.map(({ protocol: code, title }) => ({
+  return state.protocols.map(({ protocol: code, title, council = false }) => ({
     protocol: code,
     title,
+    council,
     clauses: code === protocol ? judging : [],
   }));
 }

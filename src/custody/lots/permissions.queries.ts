@@ -214,9 +214,10 @@ export function partiesBarredFrom(
   madeOf?: LotRow['madeOf'],
 ): ReadonlyMap<string, string> {
   const bindings = protocolsCovering(governance, material, now, madeOf ?? []);
-  const all = [...governance.protocol.scan()].map(({ key, title }) => ({
+  const all = [...governance.protocol.scan()].map(({ key, title, decidedBy }) => ({
     protocol: key,
     title,
+    council: decidedBy === 'council',
     clauses: bindings.find(({ protocol }) => protocol === key)?.clauses ?? [],
   }));
   const limited = new Set(

@@ -1,6 +1,17 @@
 // Takes a proposal from freeze to certificate: seals the roll, opens the vote, closes it in two steps and certifies the
 // count.
-import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
+import {
+  accept,
+  after,
+  decider,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Instant,
+  defined,
+} from '#kernel';
 import { eventsAfterCertification } from './enactment-delays.ts';
 import { isInForce, reachesShare, type Charter } from '#community';
 import { effectOfResult } from '../voting/election.ts';
@@ -189,7 +200,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
         }
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
-        const { rule, at, emergency, room } = frozenTermsOf(present);
+        const { rule, at, emergency, room, council } = frozenTermsOf(present);
         const { size, root, eligible = size } = sealedRollOf(present);
         const { stampedLater, delegation, paper, entered, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
@@ -204,7 +215,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           pollsClosedAt: closingPositionOf(present),
           stampedLater,
           ...(extended === undefined ? {} : { extended }),
-          ...(closedEarly ? { closedEarly } : {}),
+          ...defined({ closedEarly, council }),
           ...(rollRound === undefined ? {} : { override: true as const }),
           ...(delegation ? { delegation } : {}),
           ...(canvassedAt === undefined ? {} : { canvassedAt }),

@@ -44,7 +44,8 @@ async function sealVoters(state: ExistingProposal, load: Load): Promise<RollSumm
   const { proposal: id, round } = state;
   const frozen = frozenTermsOf(state);
   const { at } = frozen;
-  const isLarge = await load.closedSet(communityView, at.position, ({ member }) => member.count() >= LARGE_ROLL);
+  const isLarge =
+    !frozen.council && (await load.closedSet(communityView, at.position, ({ member }) => member.count() >= LARGE_ROLL));
   if (isLarge) return load.inquire(rollSealInquiry, { proposal: id, key: load.key('roll') }, at.position);
   const { voters, ...eligible } = await loadVoters(frozen, load);
   return { ...computeRollSeal(load.key('roll'), voteKey(id, round), voters), ...eligible };

@@ -27,6 +27,7 @@ import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { differenceAnswer, measure, requires } from './texts.controller.ts';
 import { textsView } from './texts.view.ts';
+import { BODIES } from '#community';
 
 const AMENDMENT = {
   key: { format: 'uuid', description: 'The amendment’s id.' },
@@ -42,6 +43,7 @@ const AMENDMENT = {
   author: 'The author’s id.',
   title: 'The proposal’s title as amended.',
   privacy: 'The ballot privacy requested; null for the default.',
+  decidedBy: { enum: BODIES, description: 'Who is to decide it.' },
   proposedAt: 'When the amendment was proposed.',
   settledAt: 'When it was accepted, rejected or withdrawn.',
 };

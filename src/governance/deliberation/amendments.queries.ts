@@ -87,9 +87,10 @@ export function findAmendmentWithDiff(
     prose,
     topic,
     privacy,
+    decidedBy,
     requires,
     measure,
-  }: typeof row | typeof before): Comparable => ({ title, prose, topic, privacy, requires, does: measure });
+  }: typeof row | typeof before): Comparable => ({ title, prose, topic, privacy, decidedBy, requires, does: measure });
   return {
     ...toAmendmentShown(proposals, secrets, row),
     ...diffTexts(toComparable(before), toComparable(row), [`revision ${row.against}`, 'amendment']),

@@ -1,7 +1,7 @@
 // The view of amendments and their outcomes.
 import { instantOf } from '#kernel';
 import { temporal, view, json, nullable, oneOf } from '#runtime';
-import type { Privacy } from '#community';
+import type { Privacy, Body } from '#community';
 import type { AmendmentEvent } from './amendment.ts';
 import { withoutNames } from '../proposal-state/generated-titles.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
@@ -12,7 +12,7 @@ export type AmendmentState = 'open' | 'withdrawn' | 'rejected' | 'accepted';
 
 export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
   name: 'amendments',
-  version: 3,
+  version: 4,
   tables: {
     /** Keyed by AmendmentId. */
     amendment: temporal(
@@ -27,6 +27,7 @@ export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
         topic: 'text?',
         requires: json<readonly string[]>(),
         privacy: nullable(oneOf<Privacy>()),
+        decidedBy: oneOf<Body>(),
         state: oneOf<AmendmentState>(),
         proposedAt: 'instant',
         settledAt: 'instant?',
@@ -45,6 +46,7 @@ export const amendmentsView = view<AmendmentEvent | ProposalEvent>()({
         topic,
         requires,
         privacy,
+        decidedBy: data.decidedBy ?? 'members',
         state: 'open',
         proposedAt: instantOf(time),
         settledAt: null,

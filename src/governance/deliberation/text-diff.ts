@@ -1,8 +1,9 @@
-// Compares two texts line by line: title, topic, requirements, privacy, attachments, prose, and the measure as JSON.
+// Compares two texts line by line: title, how it is voted on, attachments, prose, and the measure as JSON.
 import { diffWordsWithSpace, formatPatch, structuredPatch, type StructuredPatch } from 'diff';
 import { canonicalJson } from '#kernel';
+import type { Decided } from '#community';
 
-export interface Comparable {
+export interface Comparable extends Decided {
   readonly title: string;
   readonly prose: string;
   /** A proposal's measure, or a protocol's clauses. */
@@ -32,12 +33,22 @@ export type TextDiff = Difference & { readonly from: number; readonly to: number
  */
 const MAX_LINE_EDITS = 2_000;
 
-const toDiffLines = ({ title, topic, requires = [], privacy, attachments = [], prose, does }: Comparable): string[] =>
+const toDiffLines = ({
+  title,
+  topic,
+  requires = [],
+  privacy,
+  decidedBy,
+  attachments = [],
+  prose,
+  does,
+}: Comparable): string[] =>
   [
     title,
     ...(topic ? [`topic: ${topic}`] : []),
     ...requires.map((id) => `requires: ${id}`),
     ...(privacy ? [`privacy: ${privacy}`] : []),
+    ...(decidedBy === 'council' ? ['decidedBy: council'] : []),
     ...attachments.map((id) => `attachment: ${id}`),
     '',
     prose,

@@ -2,7 +2,7 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
-import type { ProtocolOrigin } from '#community';
+import { type ProtocolOrigin, BODIES } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -70,7 +70,7 @@ export const differenceAnswer = {
   diff: {
     type: 'string',
     description:
-      'A unified diff of the title, topic, requirements, privacy, attachment ids, prose and measure (as JSON). Empty if nothing differs.',
+      'A unified diff of the title, topic, requirements, privacy, deciding body, attachment ids, prose and measure (as JSON). Empty if nothing differs.',
   },
 };
 const diffAnswer = objectOf<TextDiff>({
@@ -93,7 +93,7 @@ const revisionRow = rowOf(textsView.tables.revision, {
   textHash: {
     pattern: '^[0-9a-f]{64}$',
     description:
-      'SHA-256 of the title, prose and measure, with any topic, requirements, privacy and attachments (RFC 8785), as recorded when this revision is frozen.',
+      'SHA-256 of the title, prose and measure, with any topic, requirements, privacy, attachments and `decidedBy: council` (RFC 8785), as recorded when this revision is frozen.',
   },
   amendment: {
     ...objectOf<{ readonly amendment: string; readonly author: string }>({
@@ -105,6 +105,7 @@ const revisionRow = rowOf(textsView.tables.revision, {
   frozenAt: 'When this revision was last frozen, if ever.',
   title: 'The proposal’s title.',
   privacy: 'The ballot privacy requested; null for the default.',
+  decidedBy: { enum: BODIES, description: 'Who is to decide it.' },
   writtenAgainst: 'The charter revision the text was based on.',
   writtenAt: 'When this version was written.',
 });

@@ -46,6 +46,7 @@ const toComparableRevision = ({
   topic,
   requires,
   privacy,
+  decidedBy,
   attachments,
   revision,
 }: RevisionRow): Comparable & { readonly revision: number } => ({
@@ -55,6 +56,7 @@ const toComparableRevision = ({
   topic,
   requires,
   privacy,
+  decidedBy,
   attachments,
   revision,
 });

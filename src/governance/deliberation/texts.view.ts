@@ -1,6 +1,6 @@
 // The view of every proposal revision, and every version of each protocol that has been in force.
 import { contentHash, instantOf } from '#kernel';
-import type { CharterEvent, Privacy, Clause, ProtocolOrigin } from '#community';
+import type { CharterEvent, Privacy, Clause, ProtocolOrigin, Body } from '#community';
 import { temporal, view, json, nullable, oneOf, type RowsOf } from '#runtime';
 import { pickTextFields, type ProposedText, type Measure } from '../proposal-state/measure.ts';
 import type { ProposalEvent, Shown } from '../proposal-state/proposal.events.ts';
@@ -28,10 +28,11 @@ const tables = {
       /** The ids of the proposals that must be enacted first. */
       requires: json<readonly string[]>(),
       privacy: nullable(oneOf<Privacy>()),
+      decidedBy: oneOf<Body>(),
       /** The ids of the attached files. */
       attachments: json<readonly string[]>(),
       /**
-       * The hash of the text, including topic, requirements, privacy and attachments. If this revision is frozen for a
+       * The hash of the text, including how it is voted on, and its attachments. If this revision is frozen for a
        * vote, `ProposalFrozen` records the same hash.
        */
       textHash: 'text',
@@ -119,6 +120,7 @@ function addRevision(
     topic,
     requires,
     privacy,
+    decidedBy: text.decidedBy ?? 'members',
     attachments: text.attachments ?? [],
     textHash,
     amendment: amendment ?? null,
@@ -151,7 +153,7 @@ function endProtocolVersion(
 
 export const textsView = view<CharterEvent | ProposalEvent>()({
   name: 'texts',
-  version: 7,
+  version: 8,
   tables,
   project: {
     ProposalDrafted: ({ data, time }, rows) => addRevision(rows, data, time, 'community'),

@@ -17,7 +17,7 @@ import {
   type Fold,
   type Buckets,
 } from '#kernel';
-import type { Correctable, Membership } from '#community';
+import { type Correctable, type Membership, isEligibleForNewRolls } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
 import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
@@ -208,6 +208,13 @@ export interface BenchContext extends Candidates {
   readonly holds: Holds;
 }
 
+/** The council does not judge its own vote, even if it has been elected anew since. */
+export const isCouncillorOrSuccessor = (
+  { councillors }: { readonly councillors?: readonly string[] | null },
+  { steward }: Candidates['holders'],
+  person: string,
+): boolean => Boolean(councillors && (councillors.includes(person) || steward.includes(person)));
+
 /**
  * People who helped to run the vote are a last resort, not barred. Otherwise two stewards could rule out every arbiter
  * by making them polling officers, and then judge their own case.
@@ -223,7 +230,8 @@ export function drawTermsFor(
   // Somebody with a complaint of their own about the vote cannot stand in for an arbiter.
   const hasOwnComplaint = (person: string): boolean =>
     !holders.arbiter.includes(person) && state.some((one) => one.round === vote.round && isDisputedBy(one, person));
-  const isBarred = (person: string): boolean => isInvolved(person) || hasOwnComplaint(person);
+  const isBarred = (person: string): boolean =>
+    isInvolved(person) || hasOwnComplaint(person) || isCouncillorOrSuccessor(vote.frozen ?? {}, holders, person);
   return { holders, stewardsThen, members, isBarred, steppedAside: everSteppedAside(state), lastResort: hands };
 }
 
@@ -278,7 +286,9 @@ export const disputeDecider = decider<DisputeEvent, Disputes>()({
           }),
         );
       }
-      const onRoll = hasVote(frozen, actor, membership);
+      // Any member may dispute what the council decided for them.
+      const onRoll =
+        hasVote(frozen, actor, membership) || (frozen.council && isEligibleForNewRolls(membership.admissions));
       const hasClaimed = provisional?.round === round;
       const wasStruck = frozen.corrections?.struck.includes(actor) === true;
       if (!onRoll && !hasClaimed && !wasStruck && !hasConflictOfInterest(proposal, actor, representatives))

@@ -139,7 +139,10 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
         return accept<ProposalEvent>(
           cast,
           { type: 'ProposalVetoed', data: { proposal: id, guardians } },
-          ...openOverrideVote(present, now, sealing),
+          // The council would be overriding a veto on itself.
+          ...(frozen?.council
+            ? [{ type: 'VetoUpheld' as const, data: { proposal: id } }]
+            : openOverrideVote(present, now, sealing)),
         );
       });
     },

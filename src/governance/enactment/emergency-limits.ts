@@ -7,9 +7,11 @@ import {
   findUnratifiedDecision,
   type CharterInForce,
   type DecisionEffect,
+  isForCouncil,
 } from '#community';
 import { defineRejections, type Rejection } from '#kernel';
-import { singleMeasuresOf, type Measure, type SingleMeasure } from '../proposal-state/measure.ts';
+import { singleMeasuresOf, type Measure, type SingleMeasure, type ProposedText } from '../proposal-state/measure.ts';
+import { councilRejections } from '../proposal-state/council.ts';
 
 export const emergencyRejections = defineRejections({
   NotForEmergency: [
@@ -94,3 +96,9 @@ export function checkEmergencyMeasure(measure: Measure, charter: CharterInForce)
   }
   return undefined;
 }
+
+/** An emergency session is one of the members, so it decides nothing that is meant for the council. */
+export const checkEmergencyText = (text: ProposedText, charter: CharterInForce): Rejection | undefined =>
+  isForCouncil(text)
+    ? councilRejections.ForTheOtherBody({ decidedBy: 'council' })
+    : checkEmergencyMeasure(text.measure, charter);

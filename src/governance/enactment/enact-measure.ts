@@ -28,6 +28,7 @@ import {
   type CharterInForce,
   type ProtocolInForce,
   type CharterPart,
+  councilFlagOf,
 } from '#community';
 import { seatOrdersOf, type OrderOutcome } from './orders.ts';
 import { decidedTextOf, expiresBy, type ProposedText, type SingleMeasure } from '../proposal-state/measure.ts';
@@ -38,6 +39,7 @@ import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
+import { councilRecordOf, whyCouncilCannotDecide, type CouncilSetting } from '../proposal-state/council.ts';
 
 const NOT_IN_TIME = 'NotEnactedInTime';
 
@@ -202,6 +204,11 @@ function toCharterEvent(
 /** How long a passed proposal waits for the proposals it requires before it expires. */
 const MAX_WAIT = { days: 365 };
 
+interface EnactmentContext extends Act, CouncilSetting {
+  readonly proposal: Proposal;
+  readonly required?: RequiredProposals;
+}
+
 export const enactMeasureDecider = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'enactment',
@@ -209,7 +216,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
     EnactMeasure(
       _: EnactMeasure,
       state,
-      { proposal, required = {}, ...act }: { readonly proposal: Proposal; readonly required?: RequiredProposals } & Act,
+      { proposal, required = {}, ...act }: EnactmentContext,
     ): Decision<CharterEvent> {
       if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
         return refuse(enactmentRejections.NotPassed());
@@ -250,12 +257,15 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         return giveUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return giveUp('ClauseNotSuspended');
-      // Two emergency sessions may have passed the same measure. The first to reach the charter wins.
-      const fault = frozen.emergency && checkEmergencyMeasure(measure, state);
+      // Two emergency sessions may have passed the same measure. The members may have overtaken their council.
+      const fault = frozen.emergency
+        ? checkEmergencyMeasure(measure, state)
+        : whyCouncilCannotDecide(decided, councilRecordOf(state), act);
       if (fault) return giveUp(fault.name);
       const orders = seatOrdersOf(proposal);
       if (orders[0]) return accept({ type: 'MeasureOrdered', data: { proposal: id, order: orders[0], orders } });
-      return accept(toCharterEvent(decided, id, state, act, frozen.emergency?.effect));
+      const event = toCharterEvent(decided, id, state, act, frozen.emergency?.effect);
+      return accept({ ...event, data: { ...event.data, ...councilFlagOf(decided) } } as CharterEvent);
     },
   },
 });

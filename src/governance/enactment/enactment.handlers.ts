@@ -28,6 +28,7 @@ import {
   partyOrderDecider,
   personOrderDecider,
 } from './orders.ts';
+import { createExternalCheck } from '../proposal-state/council.context.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
 const loadOrderContext = (
@@ -66,7 +67,8 @@ export const serviceCommands = [
     stream: () => CHARTER_STREAM,
     context: (command, load) => {
       const of = load(proposalFold, proposalStream(command.proposal));
-      return { proposal: of, required: of.status === 'absent' ? {} : loadDirectRequirements(of.text, load) };
+      const required = of.status === 'absent' ? {} : loadDirectRequirements(of.text, load);
+      return { proposal: of, required, isExternal: createExternalCheck(load) };
     },
   }),
   handles(enactmentConclusionDecider, [ConcludeEnactment], {

@@ -23,7 +23,7 @@ export const guardians = {
       reasons: { label: 'Your reasons' },
     },
     consequence:
-      'You cannot take a veto back. Once enough guardians have vetoed the decision, it is stopped, and the members vote on whether to override the veto.',
+      'You cannot take a veto back. Once enough guardians have vetoed the decision, it is stopped, and the members vote on whether to override the veto. A veto on a decision of the council is final.',
     submit: 'Cast my veto',
   },
   suspensions: {

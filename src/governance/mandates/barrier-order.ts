@@ -12,7 +12,7 @@ import {
   type CharterEvent,
 } from '#community';
 import type { ProposalContext } from '../proposals/proposal.decider.ts';
-import { checkProposedText } from '../proposals/text-checks.ts';
+import { checkProposedText, type TextReferences } from '../proposals/text-checks.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
 import { emergencyRejections } from '../enactment/emergency-limits.ts';
@@ -20,8 +20,7 @@ import { emergencyRejections } from '../enactment/emergency-limits.ts';
 /** How long a guardian's order lasts without ratification: just long enough to hold an emergency session. */
 const MAX_ORDER_DURATION = { hours: 72 };
 
-interface Context
-  extends Pick<ProposalContext, 'membership' | 'unregistered' | 'uncatalogued' | 'tooManyNamed' | 'concerned'>, Act {
+interface Context extends Pick<ProposalContext, 'membership'>, TextReferences, Act {
   /** The ids of the parties that the guardian represents. */
   readonly represented: readonly string[];
 }

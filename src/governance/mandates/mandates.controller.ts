@@ -1,7 +1,7 @@
 // Routes for barriers, rallies, emergency decisions and guardians' orders.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { TRANSITS } from '#community';
+import { TRANSITS, BODIES } from '#community';
 import {
   Acting,
   Answers,
@@ -39,6 +39,7 @@ const barrierRow = rowOf(mandatesView.tables.barrier, {
     format: 'uuid',
     description: 'The barrier’s id, which is that of the proposal or guardian’s order that raised it.',
   },
+  decidedBy: { enum: [...BODIES, null], description: 'Who voted to raise it; null for a guardian’s order.' },
   orderedBy: { format: 'uuid', description: 'Id of the guardian who ordered it; null if a vote raised it.' },
   state: { enum: BARRIER_STATES, description: 'The status of the barrier.' },
   scope: { allOf: [StatedScope], description: 'The materials and parties the barrier covers.' },

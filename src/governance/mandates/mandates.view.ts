@@ -1,7 +1,7 @@
 // The view of mandates: barriers, rallies and emergency decisions, with their current status.
-import type { CharterEvent, BarrierScope, Transit } from '#community';
+import { type CharterEvent, type BarrierScope, type Transit, bodyOf, type Body } from '#community';
 import { instantOf } from '#kernel';
-import { temporal, view, json, oneOf, type RowsOf } from '#runtime';
+import { temporal, view, json, oneOf, type RowsOf, nullable } from '#runtime';
 
 export const BARRIER_STATES = ['raised', 'lifted', 'ended'] as const;
 
@@ -23,6 +23,8 @@ const tables = {
       /** The proposal that lifted the barrier, if any. */
       liftedBy: 'text?',
       liftedUntil: 'instant?',
+      /** Null for a guardian's order. */
+      decidedBy: nullable(oneOf<Body>()),
     },
     [['state']],
     { text: ['title', 'reasons'] },
@@ -70,7 +72,7 @@ function recordEmergencyDecision(
 
 export const mandatesView = view<CharterEvent>()({
   name: 'mandates',
-  version: 3,
+  version: 4,
   tables,
   project: {
     ProtocolEnacted: (event, rows) =>
@@ -80,6 +82,7 @@ export const mandatesView = view<CharterEvent>()({
       recordEmergencyDecision(rows, 'barrier-raised', event, ifRatified && until);
       rows.barrier.open(proposal, {
         orderedBy: by,
+        decidedBy: by === null ? bodyOf(event.data) : null,
         title,
         scope,
         transit,

@@ -18,7 +18,15 @@ import {
   type Rejection,
   type Fold,
 } from '#kernel';
-import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
+import {
+  communityRejections,
+  holdsRole,
+  isInForce,
+  isMember,
+  type Charter,
+  type Membership,
+  rulesFor,
+} from '#community';
 import type { Encrypted } from '#runtime';
 import {
   hasConflictOfInterest,
@@ -240,9 +248,12 @@ export const objectionDecider = decider<ObjectionEvent, Objections>()({
     ): Decision<ObjectionEvent> {
       return withProposalInDeliberation(proposal, (present) => {
         const { proposal: id } = present;
-        if (!holdsRole(membership, 'steward') && !(isMember(membership) && mayProposerFreeze(present, actor, now)))
+        if (
+          !holdsRole(membership, 'steward') &&
+          !(isMember(membership) && mayProposerFreeze(present, actor, now, charter))
+        )
           return refuse(communityRejections.StewardRequired());
-        const time = isInForce(charter) ? charter.rules.objections : undefined;
+        const time = isInForce(charter) ? rulesFor(present.text, charter.rules).objections : undefined;
         if (!time || after(now, time) === now) return refuse(objectionRejections.NoObjections());
         if (laid && now < laid.holds) return refuse(objectionRejections.RollLiesOpen({ until: laid.holds }));
         const until = after(now, time);

@@ -38,6 +38,8 @@ export interface FrozenTerms {
   readonly delegation?: FrozenDelegation;
   /** Set for a vote in an emergency session, where only those present are on the roll. */
   readonly emergency?: FrozenEmergency;
+  /** Set if the council votes. Its roll is in the `CouncilListed` just before. */
+  readonly council?: true;
   /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;
   /** The session at which the vote was started, to be decided in the room. It has the ordinary roll. */
@@ -157,6 +159,8 @@ export interface Certified {
   readonly closedEarly?: true;
   /** Set for a vote on overriding a veto, which uses the previous vote's roll. */
   readonly override?: true;
+  /** Set for a vote of the council, whose roll is the stewards. */
+  readonly council?: true;
   /** In a sealed vote, the number of ballots that could not be opened or held no valid choice. They are not counted. */
   readonly spoiled?: number;
   /** Delegated votes, which are included in the counts. Unset if delegation did not apply. */

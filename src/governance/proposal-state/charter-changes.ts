@@ -10,6 +10,9 @@ import {
   type Rules,
   type RulesChange,
   type TrackedPart,
+  isForCouncil,
+  trackedPartOf,
+  type Decided,
 } from '#community';
 import { charterPartOf, singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
 
@@ -35,16 +38,23 @@ const partsReliedOn = (measure: SingleMeasure, touched: CharterPart, rules: Rule
     ? settingsNamedIn(measure.rules).map((setting) => `setting ${setting}` as const)
     : [touched];
 
+/** A proposal's text, or its row. */
+export type Proposed = Decided & { readonly measure: Measure };
+
 /** The latest change since `revision` that the measure would overwrite, or that it does not fit in with. */
 export function findChangeSince(
   { rules, lastChangeOf }: CharterHistory,
-  measure: Measure,
+  text: Proposed,
   revision: number,
 ): CharterChange | undefined {
-  const changes = singleMeasuresOf(measure).flatMap((way) => {
+  const changes = singleMeasuresOf(text.measure).flatMap((way) => {
     const touched = charterPartOf(way);
     if (touched === undefined) return [];
-    return partsReliedOn(way, touched, rules).flatMap((part): CharterChange[] => {
+    // A council's change stands only in the way of the council's own proposals.
+    const parts = isForCouncil(text)
+      ? [touched, trackedPartOf(touched, { council: true })]
+      : partsReliedOn(way, touched, rules);
+    return parts.flatMap((part): CharterChange[] => {
       const { movedTo = 0, by = null } = lastChangeOf(part) ?? {};
       if (movedTo <= revision) return [];
       if (by !== null) return [{ touched, movedTo, by }];
@@ -55,13 +65,13 @@ export function findChangeSince(
   return changes.toSorted((a, b) => b.movedTo - a.movedTo)[0];
 }
 
-export function charterChangeSince(charter: Charter, measure: Measure, revision: number): CharterChange | undefined {
+export function charterChangeSince(charter: Charter, text: Proposed, revision: number): CharterChange | undefined {
   if (charter.status === 'absent') return undefined;
   const lastChangeOf = (part: TrackedPart) => ({
     movedTo: lastChangedRevision(charter, part),
     by: lastChangingProposal(charter, part) ?? null,
   });
-  return findChangeSince({ rules: charter.rules, lastChangeOf }, measure, revision);
+  return findChangeSince({ rules: charter.rules, lastChangeOf }, text, revision);
 }
 
 function wouldOvertake(first: SingleMeasure, second: SingleMeasure, rules: Rules): boolean {

@@ -35,6 +35,7 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalRebased: 'deliberation',
     ProposalTakenOver: 'deliberation',
     RollCorrected: 'deliberation',
+    CouncilListed: 'deliberation',
     ProposalFrozen: 'frozen',
     ProposalWithdrawn: 'withdrawn',
   },
@@ -82,7 +83,7 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalVetoed: 'vetoed',
     ProposalReleased: 'passed',
   },
-  vetoed: { OverrideVotingOpened: 'override-voting' },
+  vetoed: { OverrideVotingOpened: 'override-voting', VetoUpheld: 'veto-upheld' },
   'override-voting': { PollsClosed: 'polls-closed' },
   'needs-rebase': {
     ProposalRebased: 'deliberation',

@@ -19,6 +19,7 @@ import {
   type RulesChange,
   type CharterPart,
   type Transit,
+  hasCouncil,
 } from '#community';
 import { defined, type Instant } from '#kernel';
 
@@ -141,14 +142,16 @@ export interface ProposedText<M extends Measure = Measure> {
   readonly requires?: readonly string[];
   /** The requested ballot privacy. Defaults to the charter's setting for this kind of vote. */
   readonly privacy?: Privacy;
+  /** Set if the council decides it, and not the members. */
+  readonly decidedBy?: 'council';
   /** The ids of the attached files, if any. Each id fixes a file's content. */
   readonly attachments?: readonly string[];
 }
 
 /** Picks just the text's fields out of a larger object. The text's hash covers exactly these. */
 export function pickTextFields(text: ProposedText): ProposedText {
-  const { title, prose, measure, topic, requires, privacy, attachments } = text;
-  return { title, prose, measure, ...defined({ topic, requires, privacy, attachments }) };
+  const { title, prose, measure, topic, requires, privacy, decidedBy, attachments } = text;
+  return { title, prose, measure, ...defined({ topic, requires, privacy, decidedBy, attachments }) };
 }
 
 /** The text with exactly these attachments. An empty list is left out, so that it does not change the text's hash. */
@@ -193,21 +196,27 @@ export const wouldReplace = (measure: Measure, roles: readonly string[]): boolea
  * @throws Error if `elected` is not one of the options
  */
 export function decidedTextOf(
-  { title, prose, measure }: ProposedText,
+  { title, prose, measure, decidedBy }: ProposedText,
   elected: string | undefined,
 ): ProposedText<SingleMeasure> {
-  if (!isElection(measure)) return { title, prose, measure };
+  if (!isElection(measure)) return { title, prose, measure, ...defined({ decidedBy }) };
   const option = measure.options.find((one) => one.option === elected);
   if (!option) throw new Error(`${elected} is not among the options`);
   return option;
 }
+
+/** The members can take their decisions back from the council more easily than they handed them over. */
+const onlyEndsCouncil = (measure: SingleMeasure): boolean =>
+  measure.kind === 'change-rules' && Object.keys(measure.rules).join() === 'council' && !hasCouncil(measure.rules);
 
 /**
  * Whether a measure needs the ordinary majority or the stricter one for charter changes. An election takes the
  * strictest class among its options.
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
-  singleMeasuresOf(measure).some(({ kind }) => DECISION_CLASS_OF_KIND[kind] === 'charter') ? 'charter' : 'ordinary';
+  singleMeasuresOf(measure).some((way) => DECISION_CLASS_OF_KIND[way.kind] === 'charter' && !onlyEndsCouncil(way))
+    ? 'charter'
+    : 'ordinary';
 
 /**
  * Collects every value of one setting, such as the timelock, that applies to a measure. A rule change is subject to

@@ -14,6 +14,8 @@ interface RollTerms {
   readonly at: FreezePoint;
   readonly membershipBeforeFreeze: Duration;
   readonly corrections?: RollCorrections | null;
+  /** In a council's vote, the only members who are on the roll. */
+  readonly councillors?: readonly string[] | null;
 }
 
 type Standing = Pick<Membership, 'admissions' | 'endedAt'>;
@@ -23,10 +25,11 @@ const hasResignedSince = ({ admissions = [], endedAt = 0 }: Standing, at: Freeze
   endedAt >= at.time && admissions.every(({ time }) => time >= endedAt);
 
 export function hasVote(
-  { at, membershipBeforeFreeze, corrections }: RollTerms,
+  { at, membershipBeforeFreeze, corrections, councillors }: RollTerms,
   person: string,
   standing: Standing,
 ): boolean {
+  if (councillors && !councillors.includes(person)) return false;
   if (corrections?.added.includes(person)) return !hasResignedSince(standing, at);
   return !corrections?.struck.includes(person) && isOnRoll(standing, at, membershipBeforeFreeze);
 }

@@ -65,7 +65,7 @@ export function findCharterConflict(
   now: Instant,
 ): Overtaken | undefined {
   const { measure } = text;
-  const change = charterChangeSince(state, measure, frozen.charterRevision);
+  const change = charterChangeSince(state, text, frozen.charterRevision);
   if (!change) return undefined;
   if (isMoot(text, state, now)) return { ...change, superseded: true };
   const { by: _, ...moved } = change;

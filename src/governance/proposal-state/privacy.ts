@@ -1,5 +1,5 @@
 // A vote's privacy level: who can read its ballots, and when. It is fixed at the freeze.
-import { PRIVACIES, USUAL_PRIVACY, type Privacy, type Rules } from '#community';
+import { PRIVACIES, USUAL_PRIVACY, type Privacy, type Rules, isForCouncil, type Decided } from '#community';
 import { defineRejections, type Rejection } from '#kernel';
 import { personsConcernedBy, type ProposedText } from './measure.ts';
 
@@ -29,22 +29,23 @@ export type ClosedPrivacy = Exclude<Privacy, 'open'>;
  * default for such votes.
  */
 function privacyOptionsFor(
-  { measure }: PrivacyAsked,
+  text: PrivacyAsked,
   { privacy: { usual, persons, allowed } = USUAL_PRIVACY }: Pick<Rules, 'privacy'>,
 ): { readonly given: Privacy; readonly allowed: readonly Privacy[] } {
-  if (personsConcernedBy(measure).length === 0) return { given: usual, allowed };
+  if (isForCouncil(text)) return { given: 'open', allowed: ['open'] };
+  if (personsConcernedBy(text.measure).length === 0) return { given: usual, allowed };
   return { given: persons, allowed: allowed.filter((one) => PRIVACIES.indexOf(one) >= PRIVACIES.indexOf(persons)) };
 }
 
 /** The privacy level of a vote on this text; undefined if the charter does not allow the requested level. */
-export function privacyOf(text: ProposedText, rules: Pick<Rules, 'privacy'>): Privacy | undefined {
-  const { privacy: asked } = text;
+export function privacyOf(text: PrivacyAsked, rules: Pick<Rules, 'privacy'>): Privacy | undefined {
+  const asked = text.privacy ?? undefined;
   const { given, allowed } = privacyOptionsFor(text, rules);
   return asked === undefined || asked === given || allowed.includes(asked) ? (asked ?? given) : undefined;
 }
 
 /** A proposal's text, or its row. */
-export type PrivacyAsked = Pick<ProposedText, 'measure'> & { readonly privacy?: Privacy | null };
+export type PrivacyAsked = Pick<ProposedText, 'measure'> & Decided & { readonly privacy?: Privacy | null };
 
 /** The level that was asked for, or else the charter's default. */
 export const expectedPrivacyOf = (text: PrivacyAsked, rules: Pick<Rules, 'privacy'>): Privacy =>

@@ -105,6 +105,15 @@ export type ProposalEvent =
   | Event<'ProposalTakenOver', { readonly proposal: string; readonly proposer: string; readonly before: string }>
   /** The changes to the roll from upheld objections. Recorded just before the freeze. */
   | Event<'RollCorrected', RollCorrections & { readonly proposal: string }>
+  /** The roll of a council's vote. Recorded just before the freeze. */
+  | Event<
+      'CouncilListed',
+      {
+        readonly proposal: string;
+        /** The ids of the stewards in office, sorted. */
+        readonly councillors: readonly string[];
+      }
+    >
   | Event<'ProposalFrozen', FrozenTerms & { readonly proposal: string }>
   | Event<
       'RollSealed',
@@ -259,7 +268,8 @@ export type ProposalEvent =
         readonly enacted?: true;
       }
     >
-  | Event<'VetoUpheld', { readonly proposal: string; readonly outcome: Outcome }>
+  /** `outcome` is that of the vote to override the veto. A council's decision gets no such vote. */
+  | Event<'VetoUpheld', { readonly proposal: string; readonly outcome?: Outcome }>
   | Event<
       'ProposalEnacted',
       {
@@ -335,6 +345,7 @@ export const proposalEvents = describeEvents<ProposalEvent>({
   },
   ProposalTakenOver: { wire: 'governance.proposal-taken-over.v1', visibility: proposalReaders },
   RollCorrected: { wire: 'governance.roll-corrected.v1', visibility: 'community' },
+  CouncilListed: { wire: 'governance.council-listed.v1', visibility: 'community' },
   ProposalFrozen: {
     wire: 'governance.proposal-frozen.v2',
     visibility: proposalReaders,

@@ -1,6 +1,6 @@
 // A proposal's state, and the fold that builds it from the proposal's events.
 import { after, instantOf, defined, type Fold, type Instant, type Recorded } from '#kernel';
-import type { FreezePoint } from '#community';
+import { type FreezePoint, isInForce, type Charter } from '#community';
 import { nextStatesFor, type ProposalState } from './machine.ts';
 import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
 import type { RollCorrections } from './on-roll.ts';
@@ -8,6 +8,7 @@ import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
 import type { Certificate, Extended, FrozenTerms } from './certificate.ts';
 import { shiftLateSwing, addExtensionReason } from './extensions.ts';
 import { winnersOf } from './seats.ts';
+import { councilRecordOf, curbsCouncil } from './council.ts';
 
 export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
 
@@ -49,7 +50,9 @@ export type Proposal =
       readonly rollRound?: number;
       /** Corrections to the roll, held here until the freeze that follows them. */
       readonly corrections?: RollCorrections;
-      readonly frozen?: FrozenTerms & { readonly at: FreezePoint };
+      /** The roll of a council's vote, held likewise. */
+      readonly councillors?: readonly string[];
+      readonly frozen?: CertifiedVote['frozen'];
       readonly roll?: RollSummary;
       /** The log position of the last `PollsClosed`. */
       readonly pollsClosedAt?: number;
@@ -81,7 +84,7 @@ export interface CertifiedVote {
   /** The text that was voted on. */
   readonly text: ProposedText;
   readonly election?: ChooseOne;
-  readonly frozen: FrozenTerms & { readonly at: FreezePoint };
+  readonly frozen: FrozenTerms & { readonly at: FreezePoint; readonly councillors?: readonly string[] };
   readonly certificate: Certificate;
 }
 
@@ -114,10 +117,16 @@ export const proposerMayFreezeFrom = (since: Instant): Instant => after(since, P
 /**
  * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. They may do
  * so even if the proposal is about them. Otherwise nobody could call an election in which the proposer and all the
- * stewards are candidates.
+ * stewards are candidates. They need not wait if it curbs the council, since the stewards are that council.
  */
-export const mayProposerFreeze = ({ proposer, pursuedAt }: ExistingProposal, member: string, now: Instant): boolean =>
-  proposer === member && now >= proposerMayFreezeFrom(pursuedAt);
+export const mayProposerFreeze = (
+  { proposer, pursuedAt, text }: ExistingProposal,
+  member: string,
+  now: Instant,
+  charter: Charter,
+): boolean =>
+  proposer === member &&
+  (now >= proposerMayFreezeFrom(pursuedAt) || (isInForce(charter) && curbsCouncil(text, councilRecordOf(charter))));
 
 /** The proposal's latest certified vote, if any. */
 export const lastCertifiedVote = (state: ExistingProposal): CertifiedVote | undefined => {
@@ -284,15 +293,17 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
       const { proposal: _, ...corrections } = event.data;
       return { ...state, corrections };
     }
+    case 'CouncilListed':
+      return { ...state, councillors: event.data.councillors };
     case 'ProposalFrozen': {
       const { proposal: _, ...frozen } = event.data;
-      const { corrections, ...rest } = state;
+      const { corrections, councillors, ...rest } = state;
       return {
         ...rest,
         round: state.round + 1,
         frozen: {
           ...frozen,
-          ...(corrections ? { corrections } : {}),
+          ...defined({ corrections, councillors }),
           at: { position: event.position, time: event.time },
         },
       };

@@ -10,14 +10,14 @@ import { proposalRejections } from '../proposal-state/rejections.ts';
  * the part of the charter that the text would change has been changed since. Passes if no revision is given.
  */
 export function checkBaseRevision(
-  { measure }: ProposedText,
+  text: ProposedText,
   writtenAgainst: number | undefined,
   charter: CharterInForce,
 ): Rejection | undefined {
   if (writtenAgainst === undefined) return undefined;
   if (writtenAgainst > charter.revision)
     return proposalRejections.NoSuchCharterRevision({ revision: charter.revision });
-  const moved = charterChangeSince(charter, measure, writtenAgainst);
+  const moved = charterChangeSince(charter, text, writtenAgainst);
   return moved && proposalRejections.NeedsRebase({ ...moved, writtenAgainst });
 }
 
@@ -48,7 +48,8 @@ function existingPartChangedBy(
     const touched = `protocol ${way.protocol}` as const;
     const read = `/protocols/${way.protocol}` as const;
     if (findProtocolInForce(charter, way.protocol)) return { touched, read };
-    if (lastChangedRevision(charter, touched) > 0) return { touched, read: `${read}/history` };
+    if (lastChangedRevision(charter, touched) > 0 || charter.lastDecidedBy[touched] === 'council')
+      return { touched, read: `${read}/history` };
   }
   return undefined;
 }

@@ -28,6 +28,10 @@ import {
   type Privacy,
   type Register,
   type Rules,
+  councilFlagOf,
+  councilMajorityOf,
+  isForCouncil,
+  rulesFor,
 } from '#community';
 import { enactmentDelaysFor, earliestEnactment } from '../counting/enactment-delays.ts';
 import {
@@ -41,7 +45,7 @@ import { hasHumanTrustees } from '../voting/sealing.ts';
 import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
 import type { FrozenTerms, FrozenDelegation } from '../proposal-state/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
-import { charterChangeSince } from '../proposal-state/charter-changes.ts';
+import { charterChangeSince, type Proposed } from '../proposal-state/charter-changes.ts';
 import {
   decisionClassOf,
   decisionRuleFor,
@@ -58,6 +62,13 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { mayProposerFreeze, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
+import {
+  checkCouncilSize,
+  councilRecordOf,
+  curbsCouncil,
+  whyCouncilCannotDecide,
+  type CouncilSetting,
+} from '../proposal-state/council.ts';
 
 /**
  * How much longer than the charter's minimum the reading period and the voting period may each be. The limit stops
@@ -68,7 +79,7 @@ const LEEWAY = { days: 30 };
 /** Normalises an RFC 3339 timestamp to the form that sorts chronologically. */
 export const canonicalInstant = (instant: string): Instant => instantOf(msOf(instant));
 
-export interface FreezeContext {
+export interface FreezeContext extends Pick<CouncilSetting, 'isExternal'> {
   readonly charter: Charter;
   readonly membership: Membership;
   /** The other proposals that must be enacted before this one. */
@@ -81,6 +92,8 @@ export interface FreezeContext {
   readonly objections?: Objections;
   /** The representatives of the parties that the measure is about. */
   readonly representatives?: readonly string[];
+  /** The stewards in office, if the text is for the council. */
+  readonly councillors?: readonly string[];
 }
 
 /** When and how votes are cast. */
@@ -196,11 +209,12 @@ const latestResultTime = ({ closesAt, lateSwing, canvass = {}, sealing }: Voting
  * When a measure would be in force if an open vote were called now and passed, allowing for the charter's usual
  * periods.
  */
-export function expectedEnactmentTime(measure: Measure, rules: Rules, now: Instant): Instant {
+export function expectedEnactmentTime(text: Proposed, ofCharter: Rules, now: Instant): Instant {
+  const rules = rulesFor(text, ofCharter);
   const opensAt = after(now, rules.reading);
   const closesAt = after(opensAt, rules.voting);
   const times = defined({ lateSwing: lateSwingWindowOf(rules.lateSwing, opensAt, closesAt), canvass: rules.canvass });
-  return earliestEnactment(latestResultTime({ opensAt, closesAt, ...times }), enactmentDelaysFor(measure, rules));
+  return earliestEnactment(latestResultTime({ opensAt, closesAt, ...times }), enactmentDelaysFor(text.measure, rules));
 }
 
 /**
@@ -214,10 +228,10 @@ export function decideFreeze(
   termsFor: (asked: TermsInput) => VotingTerms | Rejection,
 ): Decision<ProposalEvent> {
   const { charter, membership, required = {}, register = {}, representatives = [], actor, now } = context;
-  const { objections = { made: [] } } = context;
+  const { objections = { made: [] }, councillors = [] } = context;
   return withProposalInPhase(state, 'deliberation', (present) => {
     const { proposal: id, text, textRevision, writtenAgainst } = present;
-    const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now);
+    const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now, charter);
     if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
     const isOwnCase = measureConcerns(text.measure, actor, representatives);
     if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
@@ -225,7 +239,10 @@ export function decideFreeze(
       return refuse(proposalRejections.OwnCase());
     if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
-    const { rules, revision } = charter;
+    const record = councilRecordOf(charter);
+    const beyond = whyCouncilCannotDecide(text, record, context) ?? checkCouncilSize(text, councillors);
+    if (beyond) return refuse(beyond);
+    const rules = rulesFor(text, charter.rules);
     const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
     const objected = hasObjectionPeriod ? whyCannotFixRoll(objections, now) : undefined;
     if (objected) return refuse(objected);
@@ -238,10 +255,10 @@ export function decideFreeze(
     if (!privacy) return refuse(privacyNotAllowedRejection(text, rules));
     const requirement = checkRequirements(text, required, now);
     if (requirement) return refuse(requirement);
-    const moved = charterChangeSince(charter, text.measure, writtenAgainst);
+    const moved = charterChangeSince(charter, text, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
     // Only a steward with no stake in the proposal may choose longer periods than the charter's.
-    const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles);
+    const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles) || curbsCouncil(text, record);
     const leeway = holdsRole(membership, 'steward') && !hasStake ? LEEWAY : {};
     const terms = termsFor({ present, rules, privacy, leeway });
     if (terms instanceof Rejection) return refuse(terms);
@@ -251,15 +268,19 @@ export function decideFreeze(
     const corrected: readonly ProposalEvent[] = corrections
       ? [{ type: 'RollCorrected', data: { proposal: id, ...corrections } }]
       : [];
-    return accept<ProposalEvent>(...corrected, {
+    const listed: readonly ProposalEvent[] = isForCouncil(text)
+      ? [{ type: 'CouncilListed', data: { proposal: id, councillors } }]
+      : [];
+    return accept<ProposalEvent>(...corrected, ...listed, {
       type: 'ProposalFrozen',
       data: {
         proposal: id,
         textHash: contentHash(text),
         textRevision,
-        charterRevision: revision,
+        charterRevision: charter.revision,
         decisionClass: decisionClassOf(text.measure),
-        rule: decisionRuleFor(text.measure, rules),
+        rule: isForCouncil(text) ? councilMajorityOf(councillors.length) : decisionRuleFor(text.measure, rules),
+        ...councilFlagOf(text),
         membershipBeforeFreeze: excludesNewMembers
           ? timeSinceRollOpened(objections, now)
           : rules.membershipBeforeFreeze,

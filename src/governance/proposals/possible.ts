@@ -12,10 +12,10 @@ import {
 } from '../protocol-status/protocol-status.queries.ts';
 import { awaitsBallot, mustStandAside } from '../protocol-status/awaiting.queries.ts';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
-import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
 import { isBallotFixed } from '../voting/ballot.ts';
 import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../proposal-state/machine.ts';
+import { findOwnFreezeTime } from '../protocol-status/council.queries.ts';
 
 export interface AllowedProposalActions {
   /** Cast or replace an online ballot. */
@@ -71,7 +71,7 @@ function assessText(tables: GovernanceTables, row: ProposalRow) {
 
 function proposerActions(tables: GovernanceTables, reader: Reader, row: ProposalRow, now: Instant) {
   const { needsRebase, isChangeable, isReadyForVote } = assessText(tables, row);
-  const hasWaited = reader.member && msOf(now) >= msOf(proposerMayFreezeFrom(row.standsSince));
+  const hasWaited = reader.member && msOf(now) >= msOf(findOwnFreezeTime(tables, row));
   return {
     submit: row.state === 'draft',
     revise: reader.member && isChangeable && REVISABLE.includes(row.state),

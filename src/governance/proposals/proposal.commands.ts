@@ -13,7 +13,7 @@ import {
   Max,
   Min,
 } from 'class-validator';
-import { MAX_REQUIRED_TRUSTEES, MAX_TRUSTEES, PRIVACIES, type Privacy } from '#community';
+import { MAX_REQUIRED_TRUSTEES, MAX_TRUSTEES, PRIVACIES, type Privacy, BODIES, type Body } from '#community';
 import { CHOICES, NONE, STATUS_QUO } from '../proposal-state/choice.ts';
 import { CODE } from '../proposal-state/clause.commands.ts';
 import { PROTOCOL, SINGLE_MEASURES, type StatedMeasure } from './measure.commands.ts';
@@ -108,6 +108,14 @@ export class StatedText extends Words {
   @Optional()
   @IsIn(PRIVACIES)
   readonly privacy?: Privacy;
+
+  @Doc(
+    'Who decides it. Default: `members`. The `council` decides only what the charter hands to it. Once the proposal ' +
+      'is admitted, this can change only to `members`.',
+  )
+  @Optional()
+  @IsIn(BODIES)
+  readonly decidedBy?: Body;
 
   @Doc('What happens if the proposal passes.')
   @OneOf({ ...SINGLE_MEASURES, 'choose-one': ChooseOne })

@@ -12,6 +12,7 @@ import {
   partyStream,
   REGISTER_STREAM,
   registerFold,
+  isForCouncil,
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -30,6 +31,7 @@ import type { Proposal } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { loadAllRequirements, loadDirectRequirements } from '../enactment/requirements.ts';
 import { MAX_REFERENCES } from './text-checks.ts';
+import { createExternalCheck, loadCouncillors } from '../proposal-state/council.context.ts';
 
 /**
  * Finds the parties and materials that a measure names but that are not registered. A clause with a misspelt code would
@@ -53,11 +55,17 @@ export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'require
     ...findUnknownReferences(text, load),
     concerned: { persons, parties },
     required: loadAllRequirements(text, load),
+    isExternal: createExternalCheck(load),
   };
 }
 
 /** Empty references, for commands that carry no text. */
-export const NO_TEXT_REFERENCES = { unregistered: [], uncatalogued: [], concerned: { persons: {}, parties: {} } };
+export const NO_TEXT_REFERENCES = {
+  unregistered: [],
+  uncatalogued: [],
+  concerned: { persons: {}, parties: {} },
+  isExternal: () => false,
+};
 
 /** The keys that a sealed vote can use: the trustees', or the service's. */
 const loadSealingKeys = ({ trusteeKeys = [] }: FreezeProposal, load: Load, state: Proposal): Sealers => ({
@@ -78,6 +86,8 @@ export const loadFreezeContext = (proposal: string, load: Load, { actor, now }: 
   objections: load(objections, objectionsStream(proposal)),
   representatives: loadRepresentatives(state, load, now),
   required: state.status === 'absent' ? {} : loadDirectRequirements(state.text, load),
+  councillors: state.status !== 'absent' && isForCouncil(state.text) ? loadCouncillors(load, now) : [],
+  isExternal: createExternalCheck(load),
 });
 
 export const loadProposalContext = (command: object, load: Load, act: Act, state: Proposal) => {
@@ -85,13 +95,14 @@ export const loadProposalContext = (command: object, load: Load, act: Act, state
   return {
     charter: load(charter, CHARTER_STREAM),
     membership: actorMembership,
-    ...(command instanceof FreezeProposal
-      ? { ...loadFreezeContext(command.proposal, load, act, state), sealers: loadSealingKeys(command, load, state) }
-      : {}),
+
     ...(command instanceof AdmitProposal ? { representatives: loadRepresentatives(state, load, act.now) } : {}),
     // Non-members are refused anyway, so skip the lookups for them.
     ...(command instanceof StatedText && isMember(actorMembership)
       ? loadTextReferences(command, load)
       : NO_TEXT_REFERENCES),
+    ...(command instanceof FreezeProposal
+      ? { ...loadFreezeContext(command.proposal, load, act, state), sealers: loadSealingKeys(command, load, state) }
+      : {}),
   };
 };

@@ -27,6 +27,7 @@ import { type ExistingProposal, type Proposal, proposalFold } from '../proposal-
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { checkProposedText, type TextReferences } from './text-checks.ts';
+import { checkStaysWithMembers } from '../proposal-state/council.ts';
 
 const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
 
@@ -35,11 +36,20 @@ export interface ProposalContext extends TextReferences, FreezeContext {}
 type Context = ProposalContext & Act;
 
 /** Converts the text fields of a validated command into an ordinary object in canonical form. */
-export function toProposedText({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
+export function toProposedText({
+  title,
+  prose,
+  measure,
+  topic,
+  requires = [],
+  privacy,
+  decidedBy,
+}: StatedText): ProposedText {
   const about = {
     ...(topic === undefined ? {} : { topic }),
     ...(requires.length === 0 ? {} : { requires: requires.toSorted() }),
     ...(privacy === undefined ? {} : { privacy }),
+    ...(decidedBy === 'council' ? { decidedBy } : {}),
   };
   if (measure.kind !== 'choose-one') return { ...toSingleMeasureText({ title, prose, measure }), ...about };
   const { kind, method, tie, options, seats = 1, replacesHolders } = measure;
@@ -106,13 +116,14 @@ function decideRebase(command: RebaseProposal, state: Proposal, context: Context
   const { status, proposal: id, text: before } = state;
   if (status !== 'needs-rebase' && status !== 'deliberation')
     return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
-  if (status === 'deliberation' && !charterChangeSince(charter, before.measure, state.writtenAgainst))
+  if (status === 'deliberation' && !charterChangeSince(charter, before, state.writtenAgainst))
     return refuse(proposalRejections.NoRebaseNeeded());
   const text = withAttachments(toProposedText(command), before.attachments);
   if (measureSubjectOf(text.measure) !== measureSubjectOf(before.measure))
     return refuse(proposalRejections.AnotherMatter({ proposed: measureSubjectOf(before.measure) }));
   const { writtenAgainst } = command;
   const fault =
+    checkStaysWithMembers(before, text) ??
     checkBaseRevision(text, writtenAgainst, charter) ??
     checkProposedText(text, charter, context, id) ??
     requireBaseRevision(text, writtenAgainst, charter);

@@ -1,7 +1,7 @@
 // The filter and the response schema of the proposal routes.
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { OFFICES, PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
+import { OFFICES, PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass, BODIES, type Body } from '#community';
 import { count, objectOf, Paging, PeriodQuery, rowOf } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import {
@@ -53,6 +53,11 @@ export class ProposalFilter extends IntersectionType(Paging, PeriodQuery) {
   @Optional()
   @IsIn(VOTE_CLASSES)
   readonly decisionClass?: VoteClass;
+
+  @Doc('Only proposals that this body decides. With `from` or `to`, the default is `members`, as in the turnout.')
+  @Optional()
+  @IsIn(BODIES)
+  readonly decidedBy?: Body;
 
   @Doc('Only proposals by the person with this id.')
   @Optional()
@@ -230,6 +235,12 @@ export const proposalPage = rowOf(
     vetoUntil: 'The deadline for a veto.',
     vetoes: { type: 'array', items: veto, description: 'The vetoes that guardians have cast.' },
     vetoedCertificate: { ...certificate, description: 'The certificate of the vote that guardians vetoed, if any.' },
+    decidedBy: { enum: BODIES, description: 'Who decides it.' },
+    councillors: {
+      type: 'array',
+      items: { type: 'string', format: 'uuid' },
+      description: 'Ids of the stewards on the roll of a council’s vote; null for other votes, and for non-members.',
+    },
     proposer: 'The proposer’s id.',
     title: 'The proposal’s title.',
     writtenAgainst: 'The charter revision the text was based on.',
@@ -280,6 +291,7 @@ const decidedVote = {
     round: { type: 'integer', minimum: 1, description: 'The proposal’s `round` at the time.' },
     title: { type: 'string', description: 'The title that was voted on, even if the proposal was rewritten later.' },
     override: { type: 'boolean', description: 'Whether it was a vote on overriding a veto.' },
+    council: { type: 'boolean', description: 'Whether it was a vote of the council.' },
     decidedAt: { type: 'string', format: 'date-time', description: 'When its result was certified.' },
     outcome: { ...outcome, description: 'Its certified outcome, even if it was annulled later.' },
     eligible: count('The number of people on its roll.'),

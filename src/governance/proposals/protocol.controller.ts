@@ -1,7 +1,7 @@
 // Routes for the results of votes: protocols and resolutions.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { SUSPENSION_GROUNDS } from '#community';
+import { SUSPENSION_GROUNDS, BODIES } from '#community';
 import {
   Acting,
   Answers,
@@ -95,6 +95,7 @@ const protocolRow = rowOf(
     suspended: { type: 'array', items: suspended, description: 'The clauses that are currently suspended.' },
     title: 'The protocol’s title.',
     proposal: 'Id of the proposal that enacted this text.',
+    decidedBy: { enum: BODIES, description: 'Who voted on this text.' },
     enactedAt: 'When this text came into force.',
     until: 'The protocol’s expiry date, if it has one.',
     announcedAt: 'When its upcoming expiry was announced; null until then.',

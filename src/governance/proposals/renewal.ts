@@ -18,6 +18,7 @@ import type { AnnounceSunset, EndProtocol, RenewProtocol } from './proposal.comm
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
+import { councilRecordOf, whyCouncilCannotDecide } from '../proposal-state/council.ts';
 
 /** Announces and records a protocol's expiry. The protocol stops applying at the log position of `ProtocolEnded`. */
 export const sunsetDecider = decider<CharterEvent, Charter>()({
@@ -127,9 +128,12 @@ export const renewalDecider = decider<ProposalEvent, Proposal>()({
       });
       const fault = checkProposedText(text, self, context);
       if (fault) return refuse(fault);
+      // The council renews its own protocol, for as long as it may.
+      const forCouncil = { ...text, decidedBy: 'council' as const };
+      const renewal = whyCouncilCannotDecide(forCouncil, councilRecordOf(self), context) ? text : forCouncil;
       return accept({
         type: 'ProposalDrafted',
-        data: { proposal: newId(), proposer: actor, writtenAgainst: self.revision, renews, ...text },
+        data: { proposal: newId(), proposer: actor, writtenAgainst: self.revision, renews, ...renewal },
       });
     },
   },

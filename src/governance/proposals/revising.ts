@@ -11,6 +11,7 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
+import { checkStaysWithMembers } from '../proposal-state/council.ts';
 
 /** The phases in which the text can still be revised. */
 export const REVISABLE: readonly ProposalState[] = ['draft', 'submitted', 'deliberation'];
@@ -35,7 +36,7 @@ export function withOwnRevisable(
 /** Refuses any change to an admitted text that another decision has overtaken. It needs a rebase first. */
 export function checkUpToDate({ status, text, writtenAgainst }: ExistingProposal, charter: Charter) {
   if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
-  const moved = status === 'deliberation' ? charterChangeSince(charter, text.measure, writtenAgainst) : undefined;
+  const moved = status === 'deliberation' ? charterChangeSince(charter, text, writtenAgainst) : undefined;
   return moved && proposalRejections.NeedsRebase({ ...moved, writtenAgainst });
 }
 
@@ -48,7 +49,7 @@ export function checkRevision(
   text: ProposedText,
   context: Pick<
     Context,
-    'charter' | 'tooManyNamed' | 'unregistered' | 'uncatalogued' | 'concerned' | 'required' | 'now'
+    'charter' | 'tooManyNamed' | 'unregistered' | 'uncatalogued' | 'concerned' | 'required' | 'isExternal' | 'now'
   >,
   from?: number,
 ) {
@@ -64,6 +65,7 @@ export function checkRevision(
     return proposalRejections.TextUnchanged();
   // A revision that changes the subject must state its charter revision, just like a new draft.
   return (
+    (admitted ? checkStaysWithMembers(present.text, text) : undefined) ??
     checkBaseRevision(text, from, charter) ??
     checkProposedText(text, charter, context, present.proposal) ??
     (before === after ? undefined : requireBaseRevision(text, from, charter))

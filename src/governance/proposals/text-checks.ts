@@ -34,9 +34,15 @@ import { proposalRejections } from '../proposal-state/rejections.ts';
 import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
 import { privacyNotAllowedRejection, privacyOf } from '../proposal-state/privacy.ts';
 import { emergencyRejections } from '../enactment/emergency-limits.ts';
+import {
+  BEYOND_THE_COUNCIL,
+  councilRecordOf,
+  whyCouncilCannotDecide,
+  type CouncilSetting,
+} from '../proposal-state/council.ts';
 
 /** The state of everything that a text refers to. */
-export interface TextReferences {
+export interface TextReferences extends Pick<CouncilSetting, 'isExternal'> {
   /** The PartyIds in the text that are not registered. */
   readonly unregistered: readonly string[];
   /** The material codes in the text that are not in the catalogue. */
@@ -90,6 +96,7 @@ export const TEXT_REJECTIONS = [
   'RoleHeldAlready',
   'RoleNotHeld',
   'AlliedAlready',
+  ...BEYOND_THE_COUNCIL,
 ] as const;
 
 /** Why a text, or any of its options, could not be enacted under the current charter; undefined if it could. */
@@ -117,7 +124,7 @@ export function checkProposedText(
         : checkSingleMeasure(way, charter, context);
     if (fault) return fault;
   }
-  return undefined;
+  return whyCouncilCannotDecide(text, councilRecordOf(charter), context);
 }
 
 /**

@@ -198,6 +198,7 @@ export const decisions = {
     'no-member': 'Members vote on this.',
     'too-late-a-member': 'You joined after this vote was called. You can take part in later votes.',
     'struck-off': 'You were taken off the roll of this vote after an objection.',
+    'not-on-council': 'Only the council votes on this. Members can comment, and see how each councillor votes.',
     'no-vote-yet': '',
     'on-paper': 'You have voted on paper.',
     'not-present': 'Only members who are at the meeting can vote on this.',

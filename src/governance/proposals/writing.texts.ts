@@ -2,7 +2,7 @@
 import { message } from '#messages';
 
 /** Pairs an option's label with a sentence that explains it. */
-const told = (name: string, hint: string): readonly [name: string, hint: string] => [name, hint];
+export const told = (name: string, hint: string): readonly [name: string, hint: string] => [name, hint];
 
 export const writing = {
   proposing: {
@@ -23,6 +23,14 @@ export const writing = {
       'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
+      council: told(
+        'Let the council decide everyday matters',
+        'The stewards decide resolutions, protocols and barriers. The members keep the last word.',
+      ),
+      'no-council': told(
+        'Take everyday matters back from the council',
+        'All members vote on everything again. An ordinary majority is enough.',
+      ),
       'change-rules': told('Change how we decide', 'The charter’s text, voting times, majorities and other settings.'),
       'change-charter-text': told('Change the charter’s text', 'Members see the difference when they vote.'),
       'rename-community': told(

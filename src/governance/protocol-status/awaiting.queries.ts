@@ -13,7 +13,8 @@ import {
   type GovernanceTables,
 } from './protocol-status.queries.ts';
 import { listAdmissionQueue } from './queue.rows.ts';
-import { proposerMayFreezeFrom, TAKEOVER_STATES, VOTING_STATES } from '../proposal-state/proposal.ts';
+import { TAKEOVER_STATES, VOTING_STATES } from '../proposal-state/proposal.ts';
+import { findOwnFreezeTime } from './council.queries.ts';
 
 export interface EndingProtocol {
   readonly protocol: string;
@@ -74,8 +75,7 @@ export function ownProposalsAwaitingFreeze(
       (viewer.roles.includes('steward') && !mustStandAside(row, viewer, rulesInForce(tables)))
     )
       continue;
-    if (waiting.push({ proposal: row.key, title: row.title, from: proposerMayFreezeFrom(row.standsSince) }) === limit)
-      break;
+    if (waiting.push({ proposal: row.key, title: row.title, from: findOwnFreezeTime(tables, row) }) === limit) break;
   }
   return waiting;
 }

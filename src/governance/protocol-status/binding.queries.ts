@@ -1,5 +1,5 @@
 // Queries for the protocols and barriers that currently apply to a material.
-import { coversMaterialOrInputs, coversMaterial, type BarrierScope, type Clause } from '#community';
+import { coversMaterialOrInputs, coversMaterial, type BarrierScope, type Clause, type Body } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../mandates/mandates.view.ts';
@@ -13,6 +13,7 @@ export interface BindingProtocol {
   readonly title: string;
   /** The proposal that enacted it. */
   readonly proposal: string;
+  readonly decidedBy: Body;
   readonly enactedAt: Instant;
   /** The expiry date, if it has one. */
   readonly until: Instant | null;
@@ -28,7 +29,7 @@ export function protocolsCovering(
   madeOf: readonly string[] = [],
 ): BindingProtocol[] {
   return [...protocol.scan()].flatMap(
-    ({ key, title, proposal, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
+    ({ key, title, proposal, decidedBy, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
       const about = clauses.filter((clause) => coversMaterialOrInputs(clause, { material, madeOf }));
       const suspendedIds = new Set(suspended.flatMap((one) => (now < one.until ? one.clause : [])));
       if (about.length === 0) return [];
@@ -36,7 +37,7 @@ export function protocolsCovering(
         clauses: about.filter(({ id }) => !suspendedIds.has(id)),
         suspended: about.filter(({ id }) => suspendedIds.has(id)),
       };
-      return [{ protocol: key, title, proposal, enactedAt, until, ...bound }];
+      return [{ protocol: key, title, proposal, decidedBy, enactedAt, until, ...bound }];
     },
   );
 }

@@ -1,14 +1,23 @@
 // Records the revision at which each part of the charter last changed, so that proposers can be warned when their text
 // is out of date.
-import { FOUNDING_RULES, settingsChangedBy, type CharterPart, type Rules, type TrackedPart } from '#community';
+import {
+  FOUNDING_RULES,
+  settingsChangedBy,
+  type CharterPart,
+  type Rules,
+  type TrackedPart,
+  trackedPartOf,
+  type Body,
+} from '#community';
 import { type Instant, instantOf } from '#kernel';
-import { temporal, json, type ReaderOf, type RowsOf } from '#runtime';
-import { findChangeSince } from '../proposal-state/charter-changes.ts';
-import type { Measure } from '../proposal-state/measure.ts';
+import { temporal, json, type ReaderOf, type RowsOf, oneOf } from '#runtime';
+import { findChangeSince, type Proposed } from '../proposal-state/charter-changes.ts';
 
 export const charterChangeTables = {
   /** Keyed by the part's `TrackedPart` name. `by` is the proposal that changed it, or null if it expired. */
   movedPart: temporal({ movedTo: 'integer', by: 'text?' }),
+  /** Who voted on a protocol last, by its code. */
+  lastVote: temporal({ decidedBy: oneOf<Body>() }),
   /** One row, with the rules in force. `roomVotesSince` is null while they allow no votes in the room. */
   charterRules: temporal({ rules: json<Rules>(), roomVotesSince: 'instant?' }),
 };
@@ -45,14 +54,16 @@ export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by:
  * enactment was not recorded as a change either.
  */
 export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: number, proposal: string): void {
-  if (rows.movedPart.current(touched)?.by === proposal) recordCharterChange(rows, touched, movedTo, null);
+  const parts = [touched, trackedPartOf(touched, { council: true })];
+  if (parts.some((part) => rows.movedPart.current(part)?.by === proposal))
+    recordCharterChange(rows, touched, movedTo, null);
 }
 
 /** Whether a vote since this text was written has made a change that stands in its way. */
 export function isBasedOnOutdatedCharter(
   tables: Tables,
-  { measure, writtenAgainst }: { readonly measure: Measure; readonly writtenAgainst: number },
+  text: Proposed & { readonly writtenAgainst: number },
 ): boolean {
   const history = { rules: rulesInForce(tables), lastChangeOf: (part: TrackedPart) => tables.movedPart.get(part) };
-  return findChangeSince(history, measure, writtenAgainst) !== undefined;
+  return findChangeSince(history, text, text.writtenAgainst) !== undefined;
 }

@@ -1,6 +1,6 @@
 // The part of the protocol status projection that follows the charter: protocols, barriers, rules and resolutions.
 import { canonicalJson, instantOf, type Instant } from '#kernel';
-import type { CharterEvent } from '#community';
+import { type CharterEvent, bodyOf, trackedPartOf } from '#community';
 import type { Projection, RowsOf } from '#runtime';
 import { recordCharterChange, recordCharterExpiry, recordRules, recordRulesChange } from './charter-changes.rows.ts';
 import { courseKey, endInForce, materialsCoveredBy, restoreBarrier, startInForce } from './courses.rows.ts';
@@ -56,13 +56,16 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
       until,
       announcedAt: null,
       suspended: [],
+      decidedBy: bodyOf(data),
     };
     const before = rows.protocol.current(protocol);
     const isAmendment = before !== undefined && wordingOf(before) !== wordingOf(row);
     rows.protocol.put(protocol, row);
     const text = { title, proposal, materials: materialsCoveredBy(clauses) };
     startInForce(rows, protocolRef(protocol), text, time, isAmendment);
-    if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);
+    if (ifRatified === undefined)
+      recordCharterChange(rows, trackedPartOf(`protocol ${protocol}`, data), charterRevision, proposal);
+    rows.lastVote.put(protocol, { decidedBy: bodyOf(data) });
     addMilestone(rows, 'protocol-enacted', protocol, title, event);
   },
   EmergencyRatified({ data: { decision, stands } }, rows) {
@@ -74,7 +77,8 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
   SunsetAnnounced: ({ data, time }, rows) => rows.protocol.change(data.protocol, { announcedAt: instantOf(time) }),
   ProtocolRepealed({ data, time }, rows) {
     endProtocol(rows, data.protocol, 'repealed', time);
-    recordCharterChange(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
+    recordCharterChange(rows, trackedPartOf(`protocol ${data.protocol}`, data), data.charterRevision, data.proposal);
+    rows.lastVote.put(data.protocol, { decidedBy: bodyOf(data) });
   },
   ProtocolEnded(event, rows) {
     const { protocol, charterRevision, proposal } = event.data;
@@ -88,7 +92,10 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
       ...rows.protocol.require(protocol).suspended.filter((one) => one.clause !== clause),
       { clause, ground, by, until },
     ]),
-  SuspensionRatified: ({ data }, rows) => setSuspensionEnd(rows, data),
+  SuspensionRatified({ data }, rows) {
+    setSuspensionEnd(rows, data);
+    rows.lastVote.put(data.protocol, { decidedBy: 'members' });
+  },
   EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && setSuspensionEnd(rows, suspended),
   SuspensionEnded({ data: { protocol, clause, charterRevision } }, rows) {
     if (rows.protocol.current(protocol)?.charterRevision !== charterRevision) return;

@@ -34,7 +34,7 @@ export function findVisibleVotes(
   viewer: Viewer,
   period: Period,
   timeZone: string,
-  { search, after: _after, limit: _limit, ...columns }: ProposalQuery = {},
+  { search, after: _after, limit: _limit, decidedBy, ...columns }: ProposalQuery = {},
 ): VoteRow[] {
   const matching = search === undefined ? undefined : findProposalsMatching(tables, search);
   const wanted = Object.entries(defined(columns)) as [keyof typeof columns, string][];
@@ -43,7 +43,7 @@ export function findVisibleVotes(
     maySee(viewer, [{ decision: proposal }]) &&
     (matching?.has(proposal) ?? true) &&
     wanted.every(([column, value]) => tables.proposal.get(proposal)?.[column] === value);
-  return findVotesDecidedIn(tables, period, timeZone).filter(isListed).toReversed();
+  return findVotesDecidedIn(tables, period, timeZone, decidedBy).filter(isListed).toReversed();
 }
 
 const cursorAt = ({ proposal, round }: VoteRow): string => voteKey(proposal, round);

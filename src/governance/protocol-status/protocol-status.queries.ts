@@ -1,5 +1,5 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
-import type { Admission, DecisionRule, VoteClass } from '#community';
+import { type Admission, type DecisionRule, type VoteClass, type Body, isForCouncil } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
 import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer } from '#kernel';
 import {
@@ -116,13 +116,13 @@ const withCounts = (tables: Tables, viewer: Viewer, row: ProposalRow): ProposalP
 
 /** Whether a person is on the roll that was fixed at the proposal's freeze. */
 export function isOnProposalRoll(
-  { frozenAt, frozenTime, membershipBeforeFreeze, corrections }: ProposalRow,
+  { frozenAt, frozenTime, membershipBeforeFreeze, corrections, councillors }: ProposalRow,
   person: string,
   admissions: readonly Admission[],
 ): boolean {
   if (frozenAt === null || frozenTime === null || membershipBeforeFreeze === null) return false;
   const at = { position: frozenAt, time: msOf(frozenTime) };
-  return hasVote({ at, membershipBeforeFreeze, corrections }, person, { admissions });
+  return hasVote({ at, membershipBeforeFreeze, corrections, councillors }, person, { admissions });
 }
 
 export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
@@ -136,10 +136,10 @@ export function meetsPresenceRule(tables: Tables, { emergency, frozenAt }: Propo
 export const ballotOf = (tables: Tables, row: ProposalRow, voter: string): BallotRow | undefined =>
   tables.ballot.get(ballotKey(currentVoteKey(row), voter));
 
-/** Prepares a proposal for a response. Only members see who was added to or struck off the roll. */
+/** Prepares a proposal for a response. Only members see who is on a council's roll, or was added to or struck off one. */
 export const toProposalShown = (viewer: Viewer, page: ProposalPage): ProposalShown => ({
   ...page,
-  corrections: maySee(viewer, ['community']) ? page.corrections : null,
+  ...(!maySee(viewer, ['community']) && { corrections: null, councillors: null }),
   certificateHash: page.certificate === null ? null : contentHash(page.certificate),
 });
 
@@ -166,6 +166,7 @@ export interface ProposalQuery {
   readonly state?: ProposalState;
   readonly kind?: Measure['kind'];
   readonly decisionClass?: VoteClass;
+  readonly decidedBy?: Body;
   readonly proposer?: string;
   readonly protocol?: string;
   readonly after?: string;
@@ -296,6 +297,7 @@ export const BALLOT_STANDINGS = [
   'provisional',
   'claim-rejected',
   'claim-undecided',
+  'not-on-council',
 ] as const;
 
 /** A person's ballot in a proposal's latest vote, and whether it counts. */
@@ -336,7 +338,9 @@ export function ownBallotOf(
   if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };
   if (claim) return { choice: null, castAt: claim.castAt, standing: STANDING_BY_CLAIM_STATE[claim.state] };
   if (row.corrections?.struck.includes(voter)) return { ...none, standing: 'struck-off' };
-  if (!isOnProposalRoll(row, voter, admissions))
+  if (!isOnProposalRoll(row, voter, admissions)) {
+    if (isForCouncil(row)) return { ...none, standing: 'not-on-council' };
     return { ...none, standing: admissions.length === 0 ? 'no-member' : 'too-late-a-member' };
+  }
   return { ...none, standing: meetsPresenceRule(tables, row, voter) ? 'no-ballot' : 'not-present' };
 }

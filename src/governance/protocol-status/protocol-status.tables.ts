@@ -1,5 +1,14 @@
 // The tables of the protocol status projection.
-import type { Clause, DecisionRule, Outcome, SuspensionGround, CharterPart, Privacy, VoteClass } from '#community';
+import type {
+  Clause,
+  DecisionRule,
+  Outcome,
+  SuspensionGround,
+  CharterPart,
+  Privacy,
+  VoteClass,
+  Body,
+} from '#community';
 import { instantOf, type Duration } from '#kernel';
 import { facts, json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
 import type { SeatOrder } from '../proposal-state/seats.ts';
@@ -36,6 +45,7 @@ export const protocolColumns = {
   until: 'instant?',
   announcedAt: 'instant?',
   suspended: json<readonly SuspendedClause[]>(),
+  decidedBy: oneOf<Body>(),
 } as const;
 
 export const tables = {
@@ -146,6 +156,9 @@ export const tables = {
       vetoUntil: 'instant?',
       vetoes: nullable(json<readonly VetoShown[]>()),
       vetoedCertificate: nullable(json<Certificate>()),
+      decidedBy: oneOf<Body>(),
+      /** The roll of a council's vote. */
+      councillors: nullable(json<readonly string[]>()),
     },
     // A search starts from the first of the longest lists that fit. Nearly every proposal is shown, so those come last.
     [

@@ -39,6 +39,7 @@ const UNFROZEN_COLUMNS = {
   equalLinks: null,
   membershipBeforeFreeze: null,
   corrections: null,
+  councillors: null,
   charterRevision: null,
   rule: null,
   opensAt: null,
@@ -79,8 +80,9 @@ const UNFROZEN_COLUMNS = {
 };
 
 /** The columns that are derived from a proposal's text. */
-const textColumnsOf = ({ title, prose, measure, topic, requires = [], privacy }: ProposedText) => ({
+const textColumnsOf = ({ title, prose, measure, topic, requires = [], privacy, decidedBy }: ProposedText) => ({
   requires,
+  decidedBy: decidedBy ?? ('members' as const),
   topic: topic ?? null,
   privacy: privacy ?? null,
   title,
@@ -150,7 +152,7 @@ export const protocolStatusView = view<
   | RunoffEvent
 >()({
   name: 'protocol-status',
-  version: 36,
+  version: 38,
   tables,
   parts: [charterProjection, ballotProjection, presenceProjection, runoffProjection],
   project: {
@@ -219,8 +221,17 @@ export const protocolStatusView = view<
     ProposalTakenOver: ({ data }, rows) => rows.proposal.change(data.proposal, { proposer: data.proposer }),
     RollCorrected: ({ data: { proposal, added, struck } }, rows) =>
       rows.proposal.change(proposal, { corrections: { added, struck } }),
+    CouncilListed: ({ data: { proposal, councillors } }, rows) => rows.proposal.change(proposal, { councillors }),
     ProposalFrozen({ data, position, time }, rows) {
-      const { proposal, textHash: _, textRevision: _fixed, lateSwing, privacy = 'open', ...frozen } = data;
+      const {
+        proposal,
+        textHash: _,
+        textRevision: _fixed,
+        council: _council,
+        lateSwing,
+        privacy = 'open',
+        ...frozen
+      } = data;
       const round = rows.proposal.require(proposal).round + 1;
       rows.proposal.change(proposal, {
         state: 'frozen',

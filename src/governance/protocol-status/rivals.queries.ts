@@ -3,6 +3,7 @@ import { rulesInForce } from './charter-changes.rows.ts';
 import { mayOvertake } from '../proposal-state/charter-changes.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
+import { isForCouncil } from '#community';
 
 /** The states between the freeze and the enactment. */
 const UNDER_WAY: readonly ProposalState[] = [
@@ -19,10 +20,13 @@ const UNDER_WAY: readonly ProposalState[] = [
   'override-voting',
 ];
 
-/** An emergency decision is no rival, because it never holds up an ordinary one. */
-export function findRivals(tables: GovernanceTables, { measure }: ProposalRow): ProposalRow[] {
+/** An emergency decision never holds up an ordinary one, nor the council's one of the members. */
+export function findRivals(tables: GovernanceTables, row: ProposalRow): ProposalRow[] {
   const rules = rulesInForce(tables);
   return UNDER_WAY.flatMap((state) => [...tables.proposal.scan({ state })]).filter(
-    (other) => other.emergency === null && mayOvertake(other.measure, measure, rules),
+    (other) =>
+      other.emergency === null &&
+      (isForCouncil(row) || !isForCouncil(other)) &&
+      mayOvertake(other.measure, row.measure, rules),
   );
 }

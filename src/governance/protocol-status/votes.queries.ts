@@ -1,6 +1,7 @@
 // The votes that were decided in a period, and their turnout. Does no access control.
 import { dayOf, msOf, type Day, type Period } from '#kernel';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
+import { bodyOf, type Body } from '#community';
 
 export type VoteRow = NonNullable<ReturnType<GovernanceTables['vote']['get']>>;
 
@@ -28,12 +29,17 @@ function findLastVoteBefore({ vote }: GovernanceTables, day: Day, timeZone: stri
   return found;
 }
 
-/** Oldest first. Reads no vote outside the period, except to find where it starts and ends. */
-export function findVotesDecidedIn(governance: GovernanceTables, { from, to }: Period, timeZone: string): VoteRow[] {
+/** The votes of one body, oldest first, since their turnouts do not add up. Reads no vote outside the period, except to find where it starts and ends. */
+export function findVotesDecidedIn(
+  governance: GovernanceTables,
+  { from, to }: Period,
+  timeZone: string,
+  body: Body = 'members',
+): VoteRow[] {
   const votes: VoteRow[] = [];
   for (const vote of governance.vote.scan({}, findLastVoteBefore(governance, from, timeZone)?.key)) {
     if (dayDecided(vote, timeZone) > to) break;
-    votes.push(vote);
+    if (bodyOf(vote) === body) votes.push(vote);
   }
   return votes;
 }

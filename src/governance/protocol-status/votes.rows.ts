@@ -11,6 +11,7 @@ export const voteTables = {
     round: 'integer',
     /** Whether it was a vote on overriding a veto. */
     override: 'boolean',
+    council: 'boolean',
     decidedAt: 'instant',
     outcome: oneOf<Outcome>(),
     eligible: 'integer',
@@ -29,7 +30,7 @@ export function recordVote(
   { proposal, round, time }: { readonly proposal: string; readonly round: number; readonly time: number },
   certificate: Certificate,
 ): void {
-  const { outcome, override = false, roll: eligible } = certificate;
+  const { outcome, override = false, council = false, roll: eligible } = certificate;
   const voted = countVotesCast(certificate);
-  rows.vote.add({ proposal, round, override, decidedAt: instantOf(time), outcome, eligible, voted });
+  rows.vote.add({ proposal, round, override, council, decidedAt: instantOf(time), outcome, eligible, voted });
 }

@@ -6,7 +6,7 @@ import { proposalRejections } from '../proposal-state/rejections.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import { MAX_ITEMS } from '../sessions/session.commands.ts';
 import { findActiveSession, sessions, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
-import { whyMeetingCannotVoteNow, whyNotForTheRoom, type Meeting } from './notice.ts';
+import { whyMeetingCannotVoteNow, whyNotForTheRoom, type Meeting, checkBody } from './notice.ts';
 import { roomRejections } from './rejections.ts';
 import type { MoveMotion } from './room.commands.ts';
 
@@ -36,7 +36,7 @@ export const motionDecider = decider<SessionEvent, Sessions>()({
       const listed = agenda.flatMap((item) => ('proposal' in item ? item.proposal : []));
       if (listed.includes(proposal)) return refuse(sessionRejections.AlreadyOnAgenda());
       if (listed.length >= MAX_ITEMS) return refuse(sessionRejections.AgendaIsFull());
-      const fault = whyNotForTheRoom(text.measure, 'floor');
+      const fault = (meeting && checkBody(text, meeting)) ?? whyNotForTheRoom(text.measure, 'floor');
       if (fault) return refuse(fault);
       return accept({
         type: 'AgendaRevised',

@@ -1,5 +1,5 @@
 // When a meeting may vote, and which of its proposals members were told of in time. Decisions and pages both ask here.
-import type { Rules } from '#community';
+import { type Rules, hasCouncil, isForCouncil, type Decided } from '#community';
 import { after, contentHash, instantOf, msOf, msOfDuration, type Instant, type Rejection } from '#kernel';
 import {
   decisionClassOf,
@@ -13,23 +13,28 @@ import { findRoomVotesStart, rulesInForce } from '../protocol-status/charter-cha
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
-import { noticeOf } from '../sessions/notice-period.ts';
+import { noticeOf, rulesOfMeeting } from '../sessions/notice-period.ts';
 import { roomRejections } from './rejections.ts';
+import { councilRejections } from '../proposal-state/council.ts';
 
 /** How long after its announced beginning a meeting can start a vote. Nobody is to be outsat. */
 const TIME_TO_VOTE = { hours: 4 };
 
-export type Meeting = Pick<SessionRow, 'key' | 'kind' | 'state' | 'convenedAt' | 'movedAt' | 'beginsAt' | 'endsAt'>;
+export type Meeting = Pick<
+  SessionRow,
+  'key' | 'kind' | 'council' | 'state' | 'convenedAt' | 'movedAt' | 'beginsAt' | 'endsAt'
+>;
 
 /** The last moment to call or move the meeting, and to announce a proposal for it. */
-export const announceBy = ({ beginsAt }: Meeting, rules: Rules): Instant =>
-  instantOf(msOf(beginsAt) - msOfDuration(noticeOf(rules)));
+export const announceBy = (meeting: Meeting, rules: Rules): Instant =>
+  instantOf(msOf(meeting.beginsAt) - msOfDuration(noticeOf(rulesOfMeeting(meeting, rules))));
 
 /** Why the meeting can start no vote from now on. Undefined if it can, once it is open. */
 export function whyMeetingCannotVote(meeting: Meeting | undefined, rules: Rules, now: Instant): Rejection | undefined {
   if (!meeting || !['convened', 'open'].includes(meeting.state) || now >= meeting.endsAt)
     return sessionRejections.NoSuchSession();
-  if (!rules.roomVotes || meeting.kind !== 'ordinary') return roomRejections.NoRoomVotes();
+  if (meeting.council && !hasCouncil(rules)) return councilRejections.NoCouncil();
+  if (!rulesOfMeeting(meeting, rules).roomVotes || meeting.kind !== 'ordinary') return roomRejections.NoRoomVotes();
   if ((meeting.movedAt ?? meeting.convenedAt) > announceBy(meeting, rules)) return roomRejections.CalledTooLate();
   return now > after(meeting.beginsAt, TIME_TO_VOTE) ? roomRejections.TimeToVoteOver() : undefined;
 }
@@ -73,13 +78,23 @@ export function announcementOf(
   deadline: Instant,
 ): Announcement {
   // Until the charter allowed it, nobody could know that the meeting would decide.
-  const wasKnown = listedAt <= deadline && (findRoomVotesStart(governance) ?? deadline) <= deadline;
+  const wasKnown =
+    listedAt <= deadline && (isForCouncil(row) || (findRoomVotesStart(governance) ?? deadline) <= deadline);
   const announced = wasKnown ? findTextAdmittedAt(governance, row, deadline) : undefined;
   if (!announced) return 'floor';
   const isSame =
     announced.textRevision === row.textRevision || hasOnlyGainedCandidates(announced, row, rulesInForce(governance));
   return isSame ? 'announced' : 'amended';
 }
+
+/** The council starts no vote of the members, and the members none of the council. */
+export const checkBody = (text: Decided, meeting: Meeting): Rejection | undefined =>
+  isForCouncil(text) === Boolean(meeting.council)
+    ? undefined
+    : councilRejections.ForTheOtherBody({ decidedBy: text.decidedBy ?? 'members' });
+
+/** Whether any meeting can vote in the room. */
+export const hasRoomVotes = (rules: Rules | undefined): boolean => rules?.roomVotes === true || hasCouncil(rules);
 
 /** Why a meeting cannot decide a measure, even with the majority of all members. */
 export function whyNotForTheRoom(measure: Measure, announcement: Announcement): Rejection | undefined {

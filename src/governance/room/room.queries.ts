@@ -5,7 +5,15 @@ import type { ProposalState } from '../proposal-state/machine.ts';
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { listCertifiedRounds } from '../protocol-status/votes.queries.ts';
 import { upcomingSessions, type SessionRow, type SessionTables } from '../sessions/sessions.queries.ts';
-import { announceBy, announcementOf, findListingTime, whyMeetingCannotVote, type Announcement } from './notice.ts';
+import {
+  announceBy,
+  announcementOf,
+  findListingTime,
+  whyMeetingCannotVote,
+  type Announcement,
+  checkBody,
+  hasRoomVotes,
+} from './notice.ts';
 
 export interface RoomTables {
   readonly sessions: SessionTables;
@@ -15,11 +23,13 @@ export interface RoomTables {
 
 /** The upcoming and open meetings that can vote, soonest first. */
 export const listVotingMeetings = ({ sessions, rules }: RoomTables, now: Instant): SessionRow[] =>
-  rules.roomVotes ? upcomingSessions(sessions).filter((meeting) => !whyMeetingCannotVote(meeting, rules, now)) : [];
+  hasRoomVotes(rules) ? upcomingSessions(sessions).filter((meeting) => !whyMeetingCannotVote(meeting, rules, now)) : [];
 
-/** The first of them that has a proposal on its agenda. */
-export const findMeetingFor = (tables: RoomTables, proposal: string, now: Instant): SessionRow | undefined =>
-  listVotingMeetings(tables, now).find(({ key }) => findListingTime(tables.sessions, key, proposal));
+/** The first of them that has a proposal on its agenda, and is of the body that decides it. */
+export const findMeetingFor = (tables: RoomTables, row: ProposalRow, now: Instant): SessionRow | undefined =>
+  listVotingMeetings(tables, now).find(
+    (one) => !checkBody(row, one) && findListingTime(tables.sessions, one.key, row.key),
+  );
 
 export const awaitsVote = ({ state }: ProposalRow): boolean => state === 'submitted' || state === 'deliberation';
 
@@ -32,7 +42,7 @@ export function findAnnouncement(tables: RoomTables, meeting: SessionRow, row: P
 export const listAnnounced = (tables: RoomTables, meeting: SessionRow): ProposalRow[] =>
   meeting.agenda
     .flatMap((item) => ('proposal' in item && tables.governance.proposal.get(item.proposal)) || [])
-    .filter((row) => awaitsVote(row) && findAnnouncement(tables, meeting, row) !== 'floor');
+    .filter((row) => awaitsVote(row) && !checkBody(row, meeting) && findAnnouncement(tables, meeting, row) !== 'floor');
 
 /** A proposal's row during its latest vote, if that was in a room. It may have gone back to discussion since. */
 export function findRoomVote(governance: GovernanceTables, row: ProposalRow): ProposalRow | undefined {

@@ -14,7 +14,7 @@ import {
 } from '../proposals/freezing.ts';
 import { whyCannotAdmit } from '../proposals/proposal.decider.ts';
 import { isForShowOfHands, showOfHandsRejections } from '../show-of-hands/show-of-hands.ts';
-import { whyMeetingCannotVoteNow, whyNotForTheRoom, type Announcement, type Meeting } from './notice.ts';
+import { whyMeetingCannotVoteNow, whyNotForTheRoom, type Announcement, type Meeting, checkBody } from './notice.ts';
 import { roomRejections } from './rejections.ts';
 import { USUAL_MINUTES, type VoteNow } from './room.commands.ts';
 
@@ -65,6 +65,7 @@ export const voteNowDecider = decider<ProposalEvent, Proposal>()({
         // Otherwise a few could vote an absent member's proposal down, unseen.
         const isUndefended = announcement === 'floor' && !context.isProposerPresent;
         const fault =
+          checkBody(present.text, meeting) ??
           whyNotForTheRoom(present.text.measure, announcement) ??
           (isUndefended ? roomRejections.ProposerNotPresent() : undefined) ??
           (needsAdmission ? whyCannotAdmit(command, present, context) : undefined);
@@ -76,7 +77,9 @@ export const voteNowDecider = decider<ProposalEvent, Proposal>()({
           const terms = command.byHands
             ? roomHandsTerms(asked, meeting, now)
             : roomBallotTerms(asked, meeting.key, now, command.minutes);
-          return terms instanceof Error || announcement === 'announced' ? terms : needingMajorityOfAll(terms, asked);
+          // The council always needs the majority of all its councillors.
+          const isPlain = announcement === 'announced' || meeting.council;
+          return terms instanceof Error || isPlain ? terms : needingMajorityOfAll(terms, asked);
         });
         return freeze.accepted ? accept(...admission, ...freeze.events) : freeze;
       });

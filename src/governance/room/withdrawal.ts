@@ -21,10 +21,10 @@ export const motionWithdrawalDecider = decider<ProposalEvent, Proposal>()({
   decide: {
     WithdrawMotion(_: WithdrawMotion, state, { announcement, actor, now }: Context): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'voting', (vote) => {
-        const { rule, opensAt } = frozenTermsOf(vote);
+        const { rule, opensAt, council } = frozenTermsOf(vote);
         if (vote.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
         if (vote.takenOver) return refuse(proposalRejections.NotOnesOwn());
-        const isFromTheFloor = rule.ofAllMembers && announcement === 'floor';
+        const isFromTheFloor = (rule.ofAllMembers || council) && announcement === 'floor';
         if (!isFromTheFloor) return refuse(roomRejections.NotAFloorMotion());
         if (now >= withdrawableUntil(opensAt)) return refuse(roomRejections.TooLateToWithdraw());
         return accept({ type: 'ProposalWithdrawn', data: { proposal: vote.proposal, admitted: true, inRoom: true } });

@@ -1,7 +1,7 @@
 // Builds an agenda. An item keeps its id through every revision, so that its note and agreements stay with it.
 import type { CharterInForce } from '#community';
 import { contentHash, derivedId, type Act, type Rejection } from '#kernel';
-import { checkEmergencyMeasure } from '../enactment/emergency-limits.ts';
+import { checkEmergencyText } from '../enactment/emergency-limits.ts';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { sessionRejections } from './rejections.ts';
@@ -22,7 +22,7 @@ export const findItem = (agenda: readonly AgendaItem[], words: string) =>
 /** An emergency agenda needs admitted proposals within the emergency limits. */
 function checkForEmergency(proposal: Exclude<Proposal, { status: 'absent' }>, charter: CharterInForce) {
   return proposal.status === 'deliberation'
-    ? checkEmergencyMeasure(proposal.text.measure, charter)
+    ? checkEmergencyText(proposal.text, charter)
     : proposalRejections.WrongPhase({ proposal: proposal.proposal, phase: proposal.status, needed: 'deliberation' });
 }
 

@@ -9,7 +9,7 @@ import type { Language } from '#messages';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import type { Minutes } from './minutes/document.ts';
 import { minutesInquiry } from './minutes/minutes.inquiry.ts';
-import { countMembers, listAgendaTitles } from './minutes/minutes.queries.ts';
+import { findInvited, listAgendaTitles } from './minutes/minutes.queries.ts';
 import type { TermsOfVotes } from './paper/annex.ts';
 import { createVoice } from './paper/line.ts';
 import { composePaper, type CountedMinutes } from './paper/paper.ts';
@@ -43,7 +43,7 @@ export class SessionDocuments {
     for (const minutes of await this.inquiries.answer(minutesInquiry, { sessions }, asking)) {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
-      counted.push({ ...minutes, members: then && countMembers(then.tables) });
+      counted.push({ ...minutes, ...(then && findInvited(then.tables, minutes.text)) });
     }
     return counted;
   }
@@ -60,7 +60,7 @@ export class SessionDocuments {
     const [minutes = notFound('minutes', session)] = await this.readMinutes([session], position, viewer);
     const terms = await this.terms.describe(request, position, voice.language, minutes);
     const paper = composePaper(voice, { ...minutes, terms });
-    return { position, markdown: renderMinutes(voice, community, row.kind, paper) };
+    return { position, markdown: renderMinutes(voice, community, row, paper) };
   }
 
   /** Markdown is in the community's language. */

@@ -17,7 +17,7 @@ import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { requirementStatusOf, type RequiredProposals } from '../enactment/requirements.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
-import { checkEmergencyMeasure, emergencyRejections } from '../enactment/emergency-limits.ts';
+import { checkEmergencyText, emergencyRejections } from '../enactment/emergency-limits.ts';
 import type { PutToVote } from './session.commands.ts';
 import { findActiveSession, type Sessions } from './session.events.ts';
 import { sessionRejections } from './rejections.ts';
@@ -61,11 +61,11 @@ export const emergencyVoteDecider = decider<ProposalEvent, Proposal>()({
             return refuse(sessionRejections.NotOnAgenda({ textRevision }));
           if (lastVote?.frozen.emergency?.session === id) return refuse(sessionRejections.VotedOnHere());
           if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
-          const moved = charterChangeSince(charter, text.measure, writtenAgainst);
+          const moved = charterChangeSince(charter, text, writtenAgainst);
           if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
           if (text.privacy !== undefined && text.privacy !== 'open')
             return refuse(emergencyRejections.NotForEmergency({ why: 'those present vote openly' }));
-          const fault = checkEmergencyMeasure(text.measure, charter);
+          const fault = checkEmergencyText(text, charter);
           if (fault) return refuse(fault);
           // An emergency decision is enacted at once, so it cannot wait for other proposals.
           if (requirementStatusOf(text, required, now) !== 'met')

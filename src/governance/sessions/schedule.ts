@@ -84,7 +84,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
       const last = ended.find(({ session }) => session === follows);
       if (!last?.series || actor !== SYSTEM_ACTOR) return refuse(sessionRejections.DoesNotRepeat());
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      const { kind, by, title, open, wasCalledOff, regularSecretary: secretary } = last;
+      const { kind, by, title, open, wasCalledOff, regularSecretary: secretary, council } = last;
       // Calling a session off, as over the holidays, shows that somebody still looks after the series.
       const missed = open || wasAttended || wasCalledOff ? 0 : (last.missed ?? 0) + 1;
       if (missed >= MAX_MISSED) return accept({ type: 'RepeatingStopped', data: { session: follows } });
@@ -99,7 +99,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
           // What members wanted to discuss is not lost with a session that did not take place.
           agenda: open ? [] : last.agenda.filter((item) => 'words' in item),
           follows,
-          ...defined({ secretary }),
+          ...defined({ secretary, council }),
           ...(missed > 0 && { missed }),
         },
       });

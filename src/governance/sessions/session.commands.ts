@@ -45,6 +45,11 @@ export class ConveneSession extends StatedAgenda {
   @IsIn(SESSION_KINDS)
   readonly kind: SessionKind = 'ordinary';
 
+  @Doc('Whether an ordinary session is one of the council. It then votes only on the council’s proposals.')
+  @Optional()
+  @IsBoolean()
+  readonly council?: boolean;
+
   @Doc('The session’s title.')
   @IsText(200)
   @PublicText('decision')

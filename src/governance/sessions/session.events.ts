@@ -44,6 +44,8 @@ export type SessionEvent =
         readonly beginsAt: Instant;
         readonly endsAt: Instant;
         readonly agenda: readonly AgendaItem[];
+        /** Set if the council meets, and not the members. */
+        readonly council?: true;
         /** Set if the session repeats. */
         readonly series?: Series;
         /** Id of the previous session of the series. The service convened this one, and `by` began the series. */
@@ -155,6 +157,7 @@ export interface Session {
   /** What was taken off the agenda since the opening. An item that is put back is the same item. */
   readonly takenOff?: readonly AgendaItem[];
   readonly open: boolean;
+  readonly council?: true;
   readonly secretary?: string | undefined;
   /** Who takes the minutes of the following sessions. */
   readonly regularSecretary?: string | undefined;
@@ -219,8 +222,20 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
   const { session } = event.data;
   switch (event.type) {
     case 'SessionConvened': {
-      const { kind, by, title, place, beginsAt, endsAt, agenda, series, follows, missed, secretary } = event.data;
-      const convened = { session, kind, by, title, place, beginsAt, endsAt, agenda, open: false };
+      const { kind, by, title, place, beginsAt, endsAt, agenda, series, follows, missed, secretary, council } =
+        event.data;
+      const convened = {
+        session,
+        kind,
+        by,
+        title,
+        place,
+        beginsAt,
+        endsAt,
+        agenda,
+        open: false,
+        ...defined({ council }),
+      };
       const repeated = defined({ series, follows, missed, secretary, regularSecretary: secretary });
       return { ...forgetEnded(state, follows), present: [...state.present, { ...convened, ...repeated }] };
     }

@@ -44,6 +44,7 @@ export const sessionRow = rowOf(
     kind: { enum: SESSION_KINDS, description: 'Whether it is an ordinary or an emergency session.' },
     endsAt: 'When it ends, unless it is closed earlier.',
     agenda: { type: 'array', items: item, description: 'The proposals and other items, in order.' },
+    council: 'Whether the council meets, and not the members.',
     title: 'The session’s title.',
     place: 'Where people meet: a venue or a web address.',
     reasons: 'Why the session is being held, if the agenda does not make that clear.',

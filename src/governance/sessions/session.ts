@@ -23,6 +23,7 @@ import {
   type EmergencyRule,
   type Membership,
   type Office,
+  hasCouncil,
 } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';
@@ -48,6 +49,8 @@ import {
 import { sessionRejections } from './rejections.ts';
 import { startSeries } from './series.ts';
 import type { FrozenTerms } from '../proposal-state/certificate.ts';
+import { councilRejections } from '../proposal-state/council.ts';
+import { rulesOfMeeting } from './notice-period.ts';
 
 /**
  * The longest that a session may last. Together with `MAX_LEAD_TIME`, this stops one emergency session from blocking
@@ -191,13 +194,14 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
   decide: {
     ConveneSession(command: ConveneSession, state, context: SessionContext): Decision<SessionEvent> {
       const { charter, membership, actor, now, newId, onBehalfOf } = context;
-      const { kind, title, place, reasons, repeats } = command;
+      const { kind, title, place, reasons, repeats, council } = command;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
       const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
       if (kind === 'emergency' && !limits) return refuse(sessionRejections.NoEmergencySessions());
       if (onBehalfOf !== undefined || !mayChair(kind, charter, membership))
         return refuse(sessionRejections.MayNotConvene());
       if (limits && repeats) return refuse(sessionRejections.EmergencyIsFixed());
+      if (council && (limits || !hasCouncil(charter.rules))) return refuse(councilRejections.NoCouncil({ kind }));
       const time = sessionTimesFor(command, limits ? after(now, limits.notice) : now, now);
       if (isRejection(time)) return refuse(time);
       // A session that has not opened blocks only its own convener from calling another. Otherwise someone could block
@@ -220,6 +224,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
           ...(reasons === undefined ? {} : { reasons }),
           ...time,
           agenda,
+          ...(council && { council }),
           ...(repeats && { series: startSeries(repeats, { ...time, place }, charter.timeZone) }),
         },
       });
@@ -239,7 +244,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         if (contentHash(agenda) === contentHash(session.agenda.map(withId)))
           return refuse(sessionRejections.AgendaUnchanged());
         const added = command.proposals.filter((one) => !session.agenda.some((item) => itemIdOf(item) === one));
-        const news = charter.rules.roomVotes && added.length > 0 && { added };
+        const news = rulesOfMeeting(session, charter.rules).roomVotes && added.length > 0 && { added };
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda, ...news } });
       });
     },

@@ -6,6 +6,7 @@ import { isPresent } from '../voting/presence.ts';
 import type { SessionKind } from './session.events.ts';
 import type { SessionState } from './sessions.tables.ts';
 import type { sessionsView } from './sessions.view.ts';
+import type { Somebody } from '#community';
 
 export type SessionTables = ReaderOf<typeof sessionsView.tables>;
 export type SessionRow = Read<(typeof sessionsView.tables.session)['columns']>;
@@ -38,16 +39,16 @@ export function pastSessions({ session }: SessionTables, after?: string): Page<S
   };
 }
 
-/** The open and upcoming sessions that a person has not checked in to, up to `limit` of each. */
+/** The open and upcoming sessions that a person is asked to and has not checked in to, up to `limit` of each. */
 export const sessionsToAttend = (
   { session }: SessionTables,
   { presence }: PresenceTables,
-  person: string,
+  { person, roles }: Pick<Somebody, 'person' | 'roles'>,
   limit: number,
 ): AwaitedSession[] =>
   AHEAD.flatMap((state) => session.list({ where: { state }, limit }).rows).flatMap(
-    ({ key, kind, title, place, beginsAt }): AwaitedSession[] =>
-      isPresent(presence.get(presenceKey(key, person))?.turns ?? [])
+    ({ key, kind, title, place, beginsAt, council }): AwaitedSession[] =>
+      (council && !roles.includes('steward')) || isPresent(presence.get(presenceKey(key, person))?.turns ?? [])
         ? []
         : [{ session: key, kind, title, place, beginsAt }],
   );

@@ -35,6 +35,7 @@ export const sessionTables = {
       /** Set for a past session that was entered afterwards. */
       enteredAt: 'instant?',
       secretary: 'text?',
+      council: 'boolean',
     },
     [['state'], ['kind'], ['state', 'kind']],
     { ordered: ['beginsAt'], text: ['title', 'place'] },

@@ -53,11 +53,12 @@ const NOTHING_YET = {
   movedBy: null,
   enteredAt: null,
   secretary: null,
+  council: false,
 };
 
 export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 7,
+  version: 9,
   tables,
   parts: [textProjection, minutesProjection],
   project: {
@@ -66,7 +67,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
       replaceItems(rows, session, agenda, time);
       rows.session.open(session, {
         ...NOTHING_YET,
-        ...defined({ reasons, series, secretary }),
+        ...defined({ reasons, series, secretary, council: data.council }),
         state: 'convened',
         kind,
         title,

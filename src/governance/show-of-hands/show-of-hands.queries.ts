@@ -6,10 +6,8 @@ import { isForShowOfHands } from './show-of-hands.ts';
 import { TELLERS } from './tellers.ts';
 
 /** Whether a proposal could still be frozen for a show of hands. */
-export const canCallShowOfHands = ({ state, title, prose, measure, privacy }: ProposalRow, rules: Rules): boolean =>
-  rules.showOfHands === true &&
-  state === 'deliberation' &&
-  isForShowOfHands({ title, prose, measure, ...(privacy === null ? {} : { privacy }) }, rules);
+export const canCallShowOfHands = (row: ProposalRow, rules: Rules): boolean =>
+  rules.showOfHands === true && row.state === 'deliberation' && isForShowOfHands(row, rules);
 
 export const awaitsShowOfHands = ({ state, meeting }: ProposalRow): boolean => state === 'frozen' && meeting !== null;
 

@@ -2,12 +2,12 @@
 // ballots are taken. It is certified once the tellers agree on a count, and goes back to deliberation if the session
 // ends first.
 import { accept, after, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
-import type { Rules } from '#community';
+import { type Rules, isForCouncil } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { PollingEvent } from '../paper-votes/paper-votes.events.ts';
-import { privacyOf } from '../proposal-state/privacy.ts';
+import { privacyOf, type PrivacyAsked } from '../proposal-state/privacy.ts';
 import { decideFreeze, type FreezeContext } from '../proposals/freezing.ts';
-import { decisionClassOf, isElection, type ProposedText } from '../proposal-state/measure.ts';
+import { decisionClassOf, isElection } from '../proposal-state/measure.ts';
 import { proposalIdOf } from '../proposal-state/proposal-id.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { proposalFold, type Proposal } from '../proposal-state/proposal.ts';
@@ -16,6 +16,7 @@ import { findActiveSession, type SessionEvent, type Sessions } from '../sessions
 import { sessionRejections } from '../sessions/rejections.ts';
 import { earliestMeetingTime } from '../sessions/notice-period.ts';
 import type { CallShowOfHands, ConcludeShowOfHands } from './show-of-hands.commands.ts';
+import { councilRejections } from '../proposal-state/council.ts';
 
 export const showOfHandsRejections = defineRejections({
   NoShowOfHands: [
@@ -58,8 +59,11 @@ export const showOfHandsRejections = defineRejections({
   HandsCounted: [409, 'the tellers have already agreed on the count', 'If it is wrong, dispute the result.'],
 });
 
-export const isForShowOfHands = (text: ProposedText, rules: Rules): boolean =>
-  decisionClassOf(text.measure) === 'ordinary' && !isElection(text.measure) && privacyOf(text, rules) === 'open';
+export const isForShowOfHands = (text: PrivacyAsked, rules: Rules): boolean =>
+  !isForCouncil(text) &&
+  decisionClassOf(text.measure) === 'ordinary' &&
+  !isElection(text.measure) &&
+  privacyOf(text, rules) === 'open';
 
 interface Context extends Act {
   readonly sessions: Sessions;
@@ -78,6 +82,7 @@ export const showOfHandsDecider = decider<ProposalEvent, Proposal>()({
         const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
         const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
         if (kind !== 'ordinary' || !isListed) return showOfHandsRejections.NotOnSessionAgenda();
+        if (session.council) return councilRejections.ForTheOtherBody({ decidedBy: 'members' });
         const earliest = earliestMeetingTime(rules, now);
         if (opensAt < earliest) return showOfHandsRejections.SessionTooSoon({ earliest });
         const latest = after(earliest, leeway);

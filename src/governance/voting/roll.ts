@@ -27,7 +27,14 @@ const hashRollEntry = (key: Uint8Array, vote: string, person: string): Buffer =>
 
 /** The people on a vote's roll, from the memberships in the log at the freeze. */
 export function readRoll(
-  { at, membershipBeforeFreeze, corrections, emergency }: NonNullable<ExistingProposal['frozen']>,
+  {
+    at,
+    membershipBeforeFreeze,
+    corrections,
+    emergency,
+    council,
+    councillors = [],
+  }: NonNullable<ExistingProposal['frozen']>,
   log: WholeLog,
 ): readonly string[] {
   const admissions = new Map<string, readonly Admission[]>();
@@ -47,6 +54,7 @@ export function readRoll(
   const members = [...admissions].flatMap(([person, own]) =>
     own.some((one) => qualifiesForRoll(one, at, membershipBeforeFreeze)) ? [person] : [],
   );
+  if (council) return members.filter((person) => councillors.includes(person));
   const eligible = applyRollCorrections(members, corrections);
   const present = emergency && readAttendeesAt(emergency.session, at.position, log);
   return present ? eligible.filter((person) => present.has(person)) : eligible;

@@ -40,7 +40,8 @@ export async function loadVoters(
   frozen: NonNullable<ExistingProposal['frozen']>,
   load: Load,
 ): Promise<{ readonly voters: readonly string[]; readonly eligible?: number }> {
-  const { at, membershipBeforeFreeze } = frozen;
+  const { at, membershipBeforeFreeze, councillors } = frozen;
+  if (councillors) return { voters: councillors };
   const members = await load.closedSet(communityView, at.position, (tables) =>
     listRollAtFreeze(tables, at, membershipBeforeFreeze),
   );

@@ -40,6 +40,8 @@ export interface StatedFacts {
   readonly offers?: Readonly<Record<string, Quantity>>;
   /** How many members the community had when a meeting began. */
   readonly members?: number;
+  /** For a council's meeting, the ids of those who sat on it then. */
+  readonly councillors?: readonly string[];
 }
 
 /** The context passed to each function that selects a case file's entries. */

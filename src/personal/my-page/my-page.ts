@@ -316,7 +316,7 @@ export function listAwaitingAttention(
     ...listStewardWork(tables, viewer),
     suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MAX_ROWS),
     sessions: isEligibleForNewRolls(admissions)
-      ? sessionsToAttend(tables.sessions, tables.governance, person, MAX_ROWS)
+      ? sessionsToAttend(tables.sessions, tables.governance, viewer, MAX_ROWS)
       : [],
     sunsets: viewer.member ? protocolsEndingSoon(tables.governance, MAX_ROWS) : [],
     relinkings: listRelinkingsAwaiting(tables.community, viewer, now, MAX_ROWS),

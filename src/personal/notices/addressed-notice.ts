@@ -16,7 +16,16 @@ export interface Facts {
   /** The titles of the proposals that a session can decide in the room. */
   readonly decides?: readonly string[];
   /** Adds a sentence to the text. */
-  readonly note?: 'noDelegation' | 'noWinner' | 'winnerLeft' | undefined;
+  readonly note?:
+    | 'noDelegation'
+    | 'noWinner'
+    | 'winnerLeft'
+    | 'councilVotes'
+    | 'councilDecided'
+    | 'councilMeets'
+    | undefined;
+  /** Set for a veto that no vote can override. */
+  readonly isFinal?: true;
   /** Set if a session was moved: its place from now on. */
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */

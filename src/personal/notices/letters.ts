@@ -42,7 +42,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, isOverdue, movedTo, note, decides, ...alarm }: Facts,
+  { title, at, certificate, byHands, isFinal, isOverdue, movedTo, note, decides, ...alarm }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -51,6 +51,7 @@ export function composeNoticeText(
   const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? formatTimeInWords : formatDeadlineInWords;
   const wording =
     (byHands && phrases.showOfHands) ??
+    (isFinal && phrases.finalVeto) ??
     (alarm.isAnotherOpen && phrases.anotherOpen) ??
     (alarm.isFalseAlarm && phrases.falseAlarm) ??
     (isOverdue && phrases.overdueLoan) ??

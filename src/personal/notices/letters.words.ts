@@ -155,9 +155,17 @@ export const letterWordsIn = translatable('letters', {
   notes: {
     noDelegation:
       'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
+    councilVotes: 'The council decides this, and you are on it.',
+    councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
+    councilMeets: 'It is a meeting of the council.',
     noWinner: 'No option had enough support. It can be proposed again.',
     winnerLeft: 'Somebody who won a seat has left the community, and cannot take it.',
   },
+  /** Replaces `veto` for a council's decision. */
+  finalVeto: pair<{ title: string }>(
+    'Your proposal was vetoed: {title}',
+    'Guardians have vetoed “{title}”. The council cannot override that, but you can propose it to the members.',
+  ),
   /** Replaces `vote-opens` for a vote by show of hands. */
   showOfHands: pair<{ title: string; at: string }>(
     'To be decided at a meeting: {title}',

@@ -62,6 +62,10 @@ const proposalColumns = (make: Columns): Column[] => [
   ...voteColumns(make),
   make.choice('outcome', make.visit.words.decisions.outcome),
   winnerColumn(make),
+  {
+    ...make.text('decidedBy', (row) => make.visit.words.council.bodies[(row as ProposalRow).decidedBy][0]),
+    isNeededBy: ({ decidedBy }) => decidedBy === 'council',
+  },
 ];
 
 const decidedVoteOf = (row: Row) => row['decidedVote'] as DecidedVote;

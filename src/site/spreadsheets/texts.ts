@@ -70,6 +70,7 @@ export const spreadsheets = {
     clauses: 'What it enforces',
     closedAt: 'Ended',
     closesAt: 'Vote closes',
+    decidedBy: 'Who decides',
     confirmedAt: 'Confirmed on',
     convenedBy: 'Called by',
     corroborations: 'Witnesses',

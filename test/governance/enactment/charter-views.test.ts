@@ -129,7 +129,11 @@ test('no sequence of charter changes crashes a view, and views agree with the ch
           },
         };
         take(
-          enactMeasureDecider.decide.EnactMeasure({ proposal: voted.proposal }, state, { ...act(), proposal: voted }),
+          enactMeasureDecider.decide.EnactMeasure({ proposal: voted.proposal }, state, {
+            ...act(),
+            proposal: voted,
+            isExternal: () => false,
+          }),
         );
       });
       // Each view throws if an event changes a row that does not exist.
@@ -146,7 +150,7 @@ test('no sequence of charter changes crashes a view, and views agree with the ch
         ] satisfies Measure[]) {
           expect(
             revisions.filter((writtenAgainst) => isBasedOnOutdatedCharter(tables, { measure: would, writtenAgainst })),
-          ).toEqual(revisions.filter((revision) => charterChangeSince(state, would, revision)));
+          ).toEqual(revisions.filter((revision) => charterChangeSince(state, { measure: would }, revision)));
         }
       }
     }),

@@ -100,7 +100,7 @@ describe('a barrier', () => {
       standing([raised, ended], NOON),
     ]).toEqual([[], [P], [], []]);
     expect([standing([raised], instantOf(msOf(UNTIL) - 1)), standing([raised], UNTIL)]).toEqual([[P], []]);
-    expect(charterChangeSince(folded(charter, ...inForce, raised, lifted), lift, 2)).toMatchObject({
+    expect(charterChangeSince(folded(charter, ...inForce, raised, lifted), { measure: lift }, 2)).toMatchObject({
       touched: `barrier ${P}`,
       movedTo: 3,
     });
@@ -123,6 +123,7 @@ describe('a barrier', () => {
     const row = {
       state: 'raised' as const,
       orderedBy: null,
+      decidedBy: 'members' as const,
       title: text.title,
       scope,
       transit,

@@ -63,6 +63,7 @@ describe('protocol status', () => {
   test('shows a protocol in force: since when, and by which vote', () => {
     given(protocolStatusView, enacted(P, 2)).then('protocol', {
       [measure.protocol]: {
+        decidedBy: 'members',
         title: text.title,
         prose: text.prose,
         clauses: [clause],

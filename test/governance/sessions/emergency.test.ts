@@ -236,7 +236,8 @@ describe('the same matter', () => {
 
 test('a temporary emergency decision does not force a full vote on the same part of the charter to be repeated', () => {
   const moved = (...events: readonly CharterEvent[]) =>
-    charterChangeSince(living(...events), { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] }, 1)?.movedTo;
+    charterChangeSince(living(...events), { measure: { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] } }, 1)
+      ?.movedTo;
   const text_: CharterEvent = {
     type: 'ProtocolEnacted',
     data: {
@@ -351,7 +352,10 @@ describe('an emergency decision', () => {
             newId: () => 'id',
             proposal: { ...one, ...(frozenThen ? { frozen: frozenThen } : {}) },
           };
-          const decision = enactMeasureDecider.decide.EnactMeasure({ proposal: one.proposal }, state, act);
+          const decision = enactMeasureDecider.decide.EnactMeasure({ proposal: one.proposal }, state, {
+            ...act,
+            isExternal: () => false,
+          });
           if (!decision.accepted) throw decision.rejection;
           state = recorded(decision.events.map((event) => at(event, { position: 100 + n }))).reduce(
             charter.evolve,
@@ -453,7 +457,7 @@ describe('an emergency decision', () => {
     expect([
       activeBarriersOf(there, NOON),
       there.emergencies.map((one) => one.proposal),
-      charterChangeSince(there, lift, 2),
+      charterChangeSince(there, { measure: lift }, 2),
     ]).toEqual([[], [OTHER], undefined]);
     expect(checkEmergencyMeasure(lift, there)?.name).toBe('NotForEmergency');
     given(mandatesView, raised(inEmergency), lifted).thenRow('barrier', OTHER, { state: 'lifted', liftedBy: P });
@@ -611,7 +615,7 @@ describe('an emergency whose vote is annulled', () => {
     expect(
       charterChangeSince(
         living(protocol, over, annulled()),
-        { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] },
+        { measure: { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] } },
         1,
       ),
     ).toBeUndefined();

@@ -518,6 +518,7 @@ describe('a session’s papers', () => {
       'Mossgate',
       {
         kind: 'ordinary',
+        council: false,
         title: '*Spring*\n# <script>',
         place: 'Main hall',
         reasons: '- [soup](javascript:x)',
@@ -616,7 +617,7 @@ describe('a session’s papers', () => {
       disputes: [],
       nameChanges: [],
     });
-    expect(renderMinutes(voiceIn('de'), 'Mossgate', 'ordinary', paper).split(/\n+/)).toEqual([
+    expect(renderMinutes(voiceIn('de'), 'Mossgate', { kind: 'ordinary', council: false }, paper).split(/\n+/)).toEqual([
       '# Protokoll: Frühling',
       'Sitzung von Mossgate, Main hall.',
       'Abgehalten: 7. März 2147',

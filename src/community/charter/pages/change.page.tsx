@@ -14,10 +14,12 @@ interface Props {
   readonly community: CommunityShown;
   readonly rule: keyof Rules;
   readonly form: RulesForm;
+  /** A title for the proposal, if there is a better one than the rule's name. */
+  readonly title: string | undefined;
   readonly idea: ProposalRow | undefined;
 }
 
-function ChangeForm({ visit, community, rule, form, idea }: Props) {
+function ChangeForm({ visit, community, rule, form, title, idea }: Props) {
   const { change, rules } = visit.words.charter;
   return (
     <PostForm action={visit.path}>
@@ -35,7 +37,7 @@ function ChangeForm({ visit, community, rule, form, idea }: Props) {
         name="title"
         label={change.title}
         publicWhen="decision"
-        value={idea?.title ?? change.titled({ rule: rules[rule] })}
+        value={idea?.title ?? title ?? change.titled({ rule: rules[rule] })}
         required
       />
       <Field
@@ -68,7 +70,7 @@ export function RuleChangePage(props: Props) {
           </>
         }
       >
-        <b>{charter.rules[rule]}</b>
+        <b>{props.title ?? charter.rules[rule]}</b>
       </Headline>
       {visit.viewer.member ? <ChangeForm {...props} /> : <p class="big">{charter.change.membersOnly}</p>}
     </div>

@@ -1,7 +1,7 @@
 // Pages of the charter: read it, and propose a change to one of its rules.
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { withoutUnchangedSettings } from '#community';
+import { withoutUnchangedSettings, hasCouncil, USUAL_COUNCIL } from '#community';
 import { DraftProposal, ReviseProposal } from '#governance/proposals/proposal.commands.ts';
 import { Acting, ForLinkedPersons, notFound, SeeOther, submittedFieldsOf, toValidatedCommand, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -17,12 +17,24 @@ import { withSuggestedRules } from './suggested-rules.ts';
 
 const requireCommunity = ({ community }: Visit) => community ?? notFound('community', 'community');
 
+/** Handing over to the council, and taking back from it, come with their title and their ticks. */
+function findCouncilStart({ community, query }: Visit) {
+  if (!hasCouncil(community?.rules)) return 'council';
+  return query['off'] === undefined ? undefined : 'no-council';
+}
+
 function loadRequestedRule(visit: Visit) {
   const community = requireCommunity(visit);
   const name = visit.params['rule'] ?? '';
   const rule = isRule(name) ? name : notFound('rule', name);
-  const form = { name: 'rules', settings: settingsOfRule(rule), rules: withSuggestedRules(community.rules) };
-  return { community, rule, form };
+  const suggested = withSuggestedRules(community.rules);
+  const start = rule === 'council' ? findCouncilStart(visit) : undefined;
+  const rules =
+    start === 'no-council'
+      ? { ...suggested, council: { ...USUAL_COUNCIL, ...suggested.council, decides: [] } }
+      : suggested;
+  const title = start && visit.words.decisions.proposing.starts[start][0];
+  return { community, rule, title, form: { name: 'rules', settings: settingsOfRule(rule), rules } };
 }
 
 @Controller('charter')

@@ -10,7 +10,17 @@ import type { Visit } from '#web/visit.ts';
 import { describeCharterRule, isRuleOff } from './sentences.ts';
 
 export const RULE_GROUPS = {
-  deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'roomVotes', 'showOfHands', 'emergency'],
+  deciding: [
+    'council',
+    'sponsors',
+    'reading',
+    'voting',
+    'decision',
+    'earlyClose',
+    'roomVotes',
+    'showOfHands',
+    'emergency',
+  ],
   ballots: ['privacy', 'canvass', 'enteredBallots', 'delegation', 'objections', 'lateSwing', 'outage'],
   aftermath: ['contest', 'disputes', 'timelock', 'veto'],
   members: ['admission', 'membershipBeforeFreeze', 'roleMinimum', 'invitation', 'token', 'recovery'],

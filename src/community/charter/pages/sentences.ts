@@ -10,6 +10,7 @@ import {
   type DecisionRule,
   type Fraction,
   type Rules,
+  hasCouncil,
 } from '#community';
 import { closeResultContestPeriodOf } from '#governance';
 import { msOfDuration, type Duration } from '#kernel';
@@ -60,6 +61,14 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
   voting: ({ voting }, says) => says.voting({ time: says.span(voting) }),
   decision: ({ decision }, says) =>
     says.decision({ ordinary: says.needs(decision.ordinary), charter: says.needs(decision.charter) }),
+  council: ({ council }, says, { words, say }) =>
+    council?.decides.length
+      ? says.council({
+          matters: say.list(council.decides.map((matter) => words.charter.matters[matter])),
+          reading: says.time(council.reading),
+          voting: says.span(council.voting),
+        })
+      : says.noCouncil,
   earlyClose: ({ earlyClose = false }, says) => says.earlyClose({ isOn: earlyClose }),
   roomVotes: ({ roomVotes = false }, says) => says.roomVotes({ isOn: roomVotes }),
   showOfHands: ({ showOfHands = false }, says) => says.showOfHands({ isOn: showOfHands }),
@@ -151,6 +160,7 @@ const isZero = (time: Duration = {}): boolean => msOfDuration(time) === 0;
 
 /** For each rule that a charter can do without, whether this one does. */
 const IS_OFF: Readonly<Partial<Record<keyof Rules, (rules: Rules) => boolean>>> = {
+  council: (rules) => !hasCouncil(rules),
   earlyClose: ({ earlyClose }) => !earlyClose,
   roomVotes: ({ roomVotes }) => !roomVotes,
   showOfHands: ({ showOfHands }) => !showOfHands,

@@ -13,6 +13,7 @@ import {
   VETO_GROUNDS,
   type Rules,
   type RulesChange,
+  COUNCIL_MATTERS,
 } from '#community';
 import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { Visit, Words } from '#web/visit.ts';
@@ -46,6 +47,9 @@ export const SETTINGS = {
   'decision.charter.threshold': input.thresholdInput,
   'decision.charter.turnout': input.fractionInput,
   'decision.charter.floor': input.fractionInput,
+  'council.decides': input.multipleChoiceInput(COUNCIL_MATTERS, ({ council }, one) => council.matters[one], 0),
+  'council.reading': waitingPeriodInput,
+  'council.voting': input.periodInput(SECOND, QUARTER),
   earlyClose: input.onOffInput,
   roomVotes: input.onOffInput,
   showOfHands: input.onOffInput,

@@ -9,6 +9,8 @@ import {
   VETO_GROUNDS,
   type EmergencyRule,
   type Rules,
+  hasCouncil,
+  USUAL_COUNCIL,
 } from '#community';
 
 /** A two-thirds majority, with a quorum of half. */
@@ -34,6 +36,7 @@ export const withSuggestedRules = (rules: Rules): Rules => ({
   publicity: NOTHING_PUBLIC,
   largeDifference: USUAL_LARGE_DIFFERENCE,
   ...rules,
+  council: (hasCouncil(rules) && rules.council) || USUAL_COUNCIL,
   sponsors: requiredSponsors(rules),
   recovery: recoveryWaitOf(rules),
 });

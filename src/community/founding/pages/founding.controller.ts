@@ -2,7 +2,7 @@
 // force when the last of them accepts the charter.
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath } from '#community';
+import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath, USUAL_COUNCIL } from '#community';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '../founding.commands.ts';
 import {
   Acting,
@@ -34,7 +34,7 @@ import {
   NoCommunityPage,
   type Seat,
 } from './founding.page.tsx';
-import { PRESETS } from './presets.ts';
+import { PRESETS, WITH_COUNCIL } from './presets.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 
 const PATH = '/founding';
@@ -94,9 +94,10 @@ export class FoundingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const form = PRESETS.find(({ name }) => name === preset);
-    const chosen =
-      form && applyRulesChange(form.rules, readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language));
-    const rules = { ...chosen, ...defined({ publicity }) };
+    const typed = new Map(submittedFieldsOf(request));
+    const chosen = form && applyRulesChange(form.rules, readSettings(form, typed, visit.say.language));
+    const council = preset === 'town' && typed.has(WITH_COUNCIL) ? USUAL_COUNCIL : undefined;
+    const rules = { ...chosen, ...defined({ publicity, council }) };
     await this.commands.run(await toValidatedCommand(FoundCommunity, { ...fields, rules }), acting);
     // The author of the charter accepts it automatically.
     return this.acceptCharterAndRedirect({ ...acting, commandId: derivedId(acting.commandId, 'acceptance') });

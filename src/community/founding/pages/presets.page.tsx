@@ -1,12 +1,13 @@
 // The part of the founding form where founders choose a preset of voting rules.
 import { SettingFields } from '../../charter/pages/settings.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
-import { FieldGroup } from '#web/kit/form.tsx';
+import { FieldGroup, Checkbox } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { PRESETS } from './presets.ts';
+import { PRESETS, WITH_COUNCIL } from './presets.ts';
 
 export function RulePresetChoice({ visit }: { readonly visit: Visit }) {
   const { founding, disputes } = visit.words;
+  const [label, hint] = visit.words.decisions.proposing.starts.council;
   const chosen = visit.refused?.typed.get('preset') ?? PRESETS[0].name;
   return (
     <FieldGroup visit={visit} name="preset" label={founding.howToDecide} hint={founding.changeLater}>
@@ -17,6 +18,9 @@ export function RulePresetChoice({ visit }: { readonly visit: Visit }) {
             {founding.presets[form.name].name}
           </label>
           <p>{founding.presets[form.name].about}</p>
+          {form.name === 'town' && (
+            <Checkbox visit={visit} name={WITH_COUNCIL} label={label} hint={hint} checked={false} />
+          )}
           <details open={visit.refused !== undefined}>
             <summary>{founding.adjust}</summary>
             <SettingFields visit={visit} form={form} />

@@ -16,6 +16,9 @@ const settings: readonly Setting[] = [
   'privateDecisions',
 ];
 
+/** The tick that lets a town's council decide. */
+export const WITH_COUNCIL = 'town.council';
+
 export const PRESETS = [
   {
     name: 'small',

@@ -1,5 +1,5 @@
 // Shows what members have left of the rations on a lot.
-import { isMeasuredLikeRation, rationsIn, type RationBalance } from '#community';
+import { isMeasuredLikeRation, rationsIn, type RationBalance, isForCouncil } from '#community';
 import { accountsView, readRationBalance, type LotRow } from '#custody';
 import { protocolsCovering, protocolStatusView } from '#governance';
 import { compare, convert, isPositive, type Quantity } from '#kernel';
@@ -10,10 +10,13 @@ import { isCommunityOrFacility, isKeeper } from '../../recorded-handovers/pages/
 
 /** Returns what a member has left of each ration that would count the lot. Suspended ones are left out. */
 export async function loadRationBalances(visit: Visit, lot: LotRow): Promise<(member: string) => RationBalance[]> {
-  const rations = protocolsCovering(await visit.read(protocolStatusView), lot.material, visit.now)
-    .flatMap(({ clauses }) => rationsIn(clauses, lot.material))
-    .filter((ration) => isMeasuredLikeRation(ration, lot));
-  if (rations.length === 0 || !isCommunityOrFacility(visit, lot.owner)) return () => [];
+  const protocols = protocolsCovering(await visit.read(protocolStatusView), lot.material, visit.now);
+  const rationsOf = (some: typeof protocols) => some.flatMap(({ clauses }) => rationsIn(clauses, lot.material));
+  const rations = rationsOf(protocols).filter((ration) => isMeasuredLikeRation(ration, lot));
+  // A lot that the members' rations cannot count is refused, whatever the council's would leave.
+  const ofMembers = rationsOf(protocols.filter((one) => !isForCouncil(one)));
+  const isUncountable = ofMembers.length > 0 && !ofMembers.some((ration) => rations.includes(ration));
+  if (rations.length === 0 || isUncountable || !isCommunityOrFacility(visit, lot.owner)) return () => [];
   const tables = await visit.read(accountsView);
   return (member) => rations.map((ration) => readRationBalance(tables, ration, member, visit.now));
 }

@@ -134,7 +134,9 @@ export function explainCount(
     {
       title: words.roll,
       sentences: [
-        words.onRoll({ count: say.number(vote.roll) }),
+        certificate.council
+          ? visit.words.council.onRoll({ size: vote.roll })
+          : words.onRoll({ count: say.number(vote.roll) }),
         ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
         ...(certificate.closedEarly ? [row.room === null ? words.closedEarly : visit.words.room.closedSooner] : []),
       ],

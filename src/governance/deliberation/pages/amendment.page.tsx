@@ -113,6 +113,7 @@ function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPagePro
     },
   } = visit;
   const describeEffects = (measure: Measure): string => describeMeasureEffects(visit, measure, tables).join('\n');
+  const { council } = visit.words;
   const describePrivacy = (privacy: string | null): string =>
     Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
   const parts = [
@@ -122,6 +123,7 @@ function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPagePro
     [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(amendment.measure)],
     [words.topic, before.topic ?? '', amendment.topic ?? ''],
     [visit.words.charter.rules.privacy, describePrivacy(before.privacy), describePrivacy(amendment.privacy)],
+    [council.who, council.bodies[before.decidedBy][0], council.bodies[amendment.decidedBy][0]],
   ] as const;
   const shown = parts.filter(([, from, to]) => from !== to);
   const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(amendment));

@@ -36,7 +36,7 @@ export function WhoWouldRule({ visit, panel }: Props) {
         )}
       </>
     );
-  if (panel.arbiters.length === 0) return <p>{words.steward}</p>;
+  if (panel.arbiters.length === 0) return <p>{panel.isOfCouncil ? visit.words.council.judges : words.steward}</p>;
   const names = panel.arbiters.flatMap((person) => visit.nameOf(person) ?? []);
   return (
     <p>

@@ -9,6 +9,7 @@ import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { RatificationStatus, type MandateRow, type Mandates } from './ratification.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { AskMembersButton } from '../../proposals/pages/council.tsx';
 
 type Barrier = MandateRow<'barrier'>;
 
@@ -60,6 +61,7 @@ export function BarrierPage({
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
   const { key, title, reasons, orderedBy, raisedAt, liftedBy, until } = barrier;
+  const ending = { kind: 'lift-barrier', barrier: key };
   const decisions = [key, liftedBy].flatMap((id) => (id === null ? [] : (mandates.decision.get(id) ?? [])));
   return (
     <div class="slim procedure">
@@ -67,18 +69,21 @@ export function BarrierPage({
         detail={<b>{describeBarrierState(visit, barrier)}</b>}
         actions={
           isInForce(visit, barrier) &&
-          mayPropose(visit) && (
-            <ButtonLink variant="secondary" href={newProposalPath({ kind: 'lift-barrier', barrier: key })}>
+          mayPropose(visit) && [
+            <ButtonLink variant="secondary" href={newProposalPath(ending)}>
               {barriers.lift}
-            </ButtonLink>
-          )
+            </ButtonLink>,
+            barrier.decidedBy === 'council' && <AskMembersButton visit={visit} ending={ending} />,
+          ]
         }
       >
         <b>{title}</b>
       </Headline>
       {lead}
       <section>
-        <p>{describeBarrierScope(props, barrier)}</p>
+        <p>
+          {describeBarrierScope(props, barrier)} {barrier.decidedBy === 'council' && visit.words.council.voted}
+        </p>
         <p>
           {order.fields.transit.label}: {order.fields.transit.options[barrier.transit]}.
         </p>

@@ -7,6 +7,7 @@ import { findMeantItem } from '../../room/pages/in-place.tsx';
 import { IS_URGENT, OPENS_VOTE } from './admit.form.ts';
 import type { ProposalProps } from './proposal.ts';
 import { isReaderAtStake } from './state.ts';
+import { rulesFor } from '#community';
 
 export function AdmitForm({
   visit,
@@ -33,7 +34,8 @@ export function AdmitForm({
             {calling.admitAndOpen}
           </button>
           <p>
-            {calling.opensNow({ closes: visit.formatDeadline(after(now, community.rules.voting)) })} {calling.final}
+            {calling.opensNow({ closes: visit.formatDeadline(after(now, rulesFor(row, community.rules).voting)) })}{' '}
+            {calling.final}
           </p>
           {willBeSealed(visit, row) && <p>{calling.withoutTrustees}</p>}
         </>

@@ -23,9 +23,14 @@ import { describeNoWinner, nameWinners, optionTitleLookup } from '../../counting
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
 import { hasMissedSeat } from './seating.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
+import { isForCouncil } from '#community';
 
 const describeProposer = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
   `${visit.words.decisions.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
+
+/** Puts a word on the council before the line about one of its proposals. */
+const withBody = ({ words: { council } }: Visit, row: ProposalRow, line: string): string =>
+  isForCouncil(row) && row.certificate === null ? `${council.decides} ${line}` : line;
 
 const describeIdea = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
   `${visit.words.decisions.ideas.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
@@ -39,6 +44,7 @@ function describeResult(visit: Visit, row: ProposalRow): string {
   const { outcome } = certificate;
   const counts = certifiedCountsOf(certificate);
   return [
+    certificate.council && visit.words.council.voted,
     state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome],
     outcome === 'NotApproved' && 'election' in certificate && describeNoWinner(visit, row.measure),
     'yes' in counts
@@ -56,7 +62,10 @@ function describeResult(visit: Visit, row: ProposalRow): string {
  * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is
  * still in force.
  */
-export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
+export const describeProposalStatus = (visit: Visit, row: ProposalRow, tables?: GovernanceTables): string =>
+  withBody(visit, row, describeProgress(visit, row, tables));
+
+function describeProgress(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
   const { decisions } = visit.words;
   const { state, closesAt, certificate } = row;
   const stateSentence = `${describeProposalState(visit, row, tables)}.`;
@@ -84,7 +93,9 @@ function VotedBadge({ visit: { viewer, words }, tables, row }: BoardContext & { 
 function OpenItem({ visit, tables, row, isAwaited }: BoardContext & BoardEntry) {
   const { vote } = visit.words.decisions;
   const href = visit.to(`/proposals/${row.key}`);
-  const detail = NAMED_BY_GROUP.includes(row.state) ? describeProposer(visit, row) : describeProposalStatus(visit, row);
+  const detail = NAMED_BY_GROUP.includes(row.state)
+    ? withBody(visit, row, describeProposer(visit, row))
+    : describeProposalStatus(visit, row);
   return (
     <ListItem title={row.title} href={href} detail={detail}>
       {isAwaited && !visit.isPast && (

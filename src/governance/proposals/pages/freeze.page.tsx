@@ -6,6 +6,7 @@ import { Section } from '#web/kit/section.tsx';
 import { requiredTrustees } from '../../privacy/pages/on-proposal.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isReaderAtStake } from './state.ts';
+import { rulesFor } from '#community';
 
 /** Two trustees are needed to open the ballots, and the third is a spare. */
 const MIN_TRUSTEES = 3;
@@ -52,12 +53,12 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
   const { viewer, say, now, community } = visit;
   const { decisions } = visit.words;
   const { calling } = decisions;
-  if (!possible.freeze || !community || (seen.awaitsInspection && !visit.refused)) return null;
-  const { rules } = community;
+  if (!possible.freeze || !community || seen.council.obstacle || (seen.awaitsInspection && !visit.refused)) return null;
+  const rules = rulesFor(row, community.rules);
   const opens = after(now, rules.reading);
   const closes = after(opens, rules.voting);
   // Only a steward may choose a later deadline. A proposer who calls the vote gets the charter's periods.
-  const mayChoose = viewer.roles.includes('steward') && !isReaderAtStake(visit, row);
+  const mayChoose = viewer.roles.includes('steward') && !isReaderAtStake(visit, row) && !seen.council.isCurbed;
   return (
     <PostForm action={`/proposals/${row.key}/freeze`} class="yours freeze">
       <input type="hidden" name="textRevision:number" value={row.textRevision} />

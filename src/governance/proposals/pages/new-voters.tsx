@@ -1,5 +1,5 @@
 // Names the voters whom one steward admitted alone, at the first vote that they can take part in.
-import { admissionsOf, isOnRoll, listSoleAdmissions } from '#community';
+import { admissionsOf, isOnRoll, listSoleAdmissions, isForCouncil } from '#community';
 import { msOf } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -28,7 +28,7 @@ function listNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow)
   if (onRoll.length === 0) return [];
   const previous = tables.vote
     .list({ order: 'newest', limit: MAX_VOTES })
-    .rows.flatMap(({ proposal }) => tables.proposal.get(proposal) ?? [])
+    .rows.flatMap(({ proposal, council }) => (!council && tables.proposal.get(proposal)) || [])
     .find(({ frozenAt }) => frozenAt !== null && frozenAt < (row.frozenAt ?? Infinity));
   const wasOnPreviousRoll = previous && createRollTest(visit, previous);
   return onRoll.filter(({ person }) => !wasOnPreviousRoll?.(person));
@@ -37,6 +37,7 @@ function listNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow)
 /** For whoever can call the vote. Stewards see it until the result is in, since the caller may be the admitter. */
 export function renderNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow, mayCall: boolean) {
   const isUnderWay = row.state === 'frozen' || row.state === 'voting';
+  if (isForCouncil(row)) return undefined;
   const voters = mayCall || (isUnderWay && visit.actsAs('steward')) ? listNewVoters(visit, tables, row) : [];
   if (voters.length === 0) return undefined;
   const { newVoters: words } = visit.words.decisions.calling;

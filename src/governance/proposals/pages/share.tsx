@@ -12,6 +12,7 @@ import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
 import { lineAsText, type Line } from '../../sessions/paper/line.ts';
 import type { Paper } from '../../sessions/paper/paper.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { isForCouncil } from '#community';
 
 /** A page that shows a message must list these scripts. Without them, the reader selects the text. */
 export const SHARE_SCRIPTS = ['share', 'copy-text'];
@@ -32,7 +33,8 @@ export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: strin
   // A chat may have readers who are not members, so the title is the one that visitors see.
   const { title } = regenerateTitles(row, () => undefined, visit.say.language);
   const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
-  return { lines: [visit.words.sharing.vote({ title, until })], url: `${origin}/proposals/${row.key}` };
+  const say = isForCouncil(row) ? visit.words.council.share : visit.words.sharing.vote;
+  return { lines: [say({ title, until })], url: `${origin}/proposals/${row.key}` };
 }
 
 /** Undefined unless the poll is open, and the reader may share it. */

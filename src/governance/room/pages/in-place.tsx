@@ -7,7 +7,7 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import { itemIdOf } from '../../sessions/agenda.ts';
 import { sessionRejections } from '../../sessions/rejections.ts';
 import { ReviseAgenda } from '../../sessions/session.commands.ts';
-import { announceBy } from '../notice.ts';
+import { announceBy, checkBody } from '../notice.ts';
 import { findMeetingFor, listVotingMeetings } from '../room.queries.ts';
 import { readRoomTables, titleOfMotion } from './room.ts';
 
@@ -22,8 +22,10 @@ export interface ReplaceableItem {
 /** The plain items of the meetings for which a proposal can still be announced. None if it is on an agenda already. */
 export async function listReplaceableItems(visit: Visit, row: ProposalRow, log: LogReader): Promise<ReplaceableItem[]> {
   const tables = await readRoomTables(visit);
-  if (findMeetingFor(tables, row.key, visit.now)) return [];
-  const meetings = listVotingMeetings(tables, visit.now).filter((one) => visit.now < announceBy(one, tables.rules));
+  if (findMeetingFor(tables, row, visit.now)) return [];
+  const meetings = listVotingMeetings(tables, visit.now).filter(
+    (one) => !checkBody(row, one) && visit.now < announceBy(one, tables.rules),
+  );
   const [drafted] = log.readStream(proposalStream(row.key), { limit: 1 });
   const { forItem } = (drafted?.data ?? {}) as { readonly forItem?: string };
   return meetings.flatMap(({ key, title: meeting, beginsAt, agenda }) =>

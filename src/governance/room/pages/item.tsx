@@ -8,12 +8,13 @@ import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
-import { announceBy, whyMeetingCannotVote, whyNotForTheRoom } from '../notice.ts';
+import { announceBy, whyMeetingCannotVote, whyNotForTheRoom, checkBody } from '../notice.ts';
 import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
 import { describeMajorityOfAll, isSitting, titleOfMotion, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
 import { WithdrawalOffer } from './withdrawal.tsx';
+import { bodyOf, hasCouncil } from '#community';
 
 type Props = RoomProps & { readonly row: ProposalRow };
 
@@ -22,6 +23,8 @@ export function assessItem({ visit, tables, meeting, row }: Props): { isDecidabl
   const { item: words } = visit.words.room;
   const deadline = announceBy(meeting, tables.rules);
   const announcement = findAnnouncement(tables, meeting, row);
+  if (checkBody(row, meeting))
+    return { isDecidable: false, text: visit.words.council.meeting.forDiscussion[row.decidedBy] };
   if (expectedPrivacyOf(row, tables.rules) === 'sealed') return { isDecidable: false, text: words.sealed };
   if (announcement === 'announced') return { isDecidable: true, text: words.announced };
   if (visit.now < deadline)
@@ -65,7 +68,12 @@ function PlainItem({ visit, tables, meeting, item }: RoomProps & Pick<ItemProps,
   const { plain, plainNow } = visit.words.room.item;
   const deadline = announceBy(meeting, tables.rules);
   if (visit.now >= deadline) return <p class="soft no-print">{plainNow}</p>;
-  const query = new URLSearchParams({ kind: 'resolution', title: titleOfMotion(item.words ?? ''), forItem: item.id });
+  const query = new URLSearchParams({
+    kind: 'resolution',
+    title: titleOfMotion(item.words ?? ''),
+    forItem: item.id,
+    ...(hasCouncil(tables.rules) && { decidedBy: bodyOf(meeting) }),
+  });
   const link = linkTo(visit.viewer.member && !visit.isPast ? `/proposals/new?${String(query)}` : undefined);
   return (
     <p class="soft no-print">

@@ -1,6 +1,6 @@
 // What a meeting's page and Today lead with: the vote that is under way, or else the last result.
 import type { ComponentChildren } from 'preact';
-import { admissionsOf, ballotsFixedAtOf } from '#community';
+import { admissionsOf, ballotsFixedAtOf, isForCouncil } from '#community';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -18,6 +18,7 @@ import { describeRoomTerms, followsTurnout, isRoomLive, readRoomTables, type Roo
 import { RunoffOffer } from './runoff.tsx';
 import { Result, splitMotion, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
 import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
+import { hasRoomVotes } from '../notice.ts';
 
 /** The log position at which a vote ended. A withdrawal is its proposal's last change. */
 const endOf = ({ pollsClosedAt, since }: ProposalRow): number => pollsClosedAt ?? since;
@@ -83,7 +84,10 @@ async function renderProgress(props: VoteProps) {
 
 export function Stage({ visit, row }: VoteProps) {
   const { open, byHands } = visit.words.room;
-  if (isUnderWay(row)) return <p class="stage">{row.meeting === null ? open : byHands}</p>;
+  if (isUnderWay(row))
+    return (
+      <p class="stage">{isForCouncil(row) ? visit.words.council.isVoting : row.meeting === null ? open : byHands}</p>
+    );
   return <p class={row.outcome === 'passed' ? 'stage' : 'stage not-passed'}>{verdictOf(visit, row)}</p>;
 }
 
@@ -130,7 +134,7 @@ export interface RoomOnToday {
 }
 
 export async function renderRoomOnToday(visit: Visit): Promise<RoomOnToday> {
-  if (!visit.community?.rules.roomVotes) return { isLive: false, announced: [] };
+  if (!hasRoomVotes(visit.community?.rules)) return { isLive: false, announced: [] };
   const tables = await readRoomTables(visit);
   const coming = listVotingMeetings(tables, visit.now);
   // A vote outlasts its meeting's close.

@@ -4,7 +4,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { isOnAgenda } from '../../show-of-hands/pages/hands.ts';
-import { whyNotForTheRoom } from '../notice.ts';
+import { whyNotForTheRoom, checkBody, hasRoomVotes } from '../notice.ts';
 import { awaitsVote, findMeetingFor, findRoomVote, findSecondRound } from '../room.queries.ts';
 import { assessItem, VoteNowOffer } from './item.tsx';
 import { findMeetingToMoveAt, readRoomTables, type RoomProps } from './room.ts';
@@ -14,9 +14,9 @@ import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 
 /** Undefined unless the proposal waits for a meeting that can decide it. */
 export async function findAwaitedMeeting(visit: Visit, row: ProposalRow): Promise<RoomProps | undefined> {
-  if (!awaitsVote(row) || !visit.community?.rules.roomVotes) return undefined;
+  if (!awaitsVote(row) || !hasRoomVotes(visit.community?.rules)) return undefined;
   const tables = await readRoomTables(visit);
-  const meeting = findMeetingFor(tables, row.key, visit.now);
+  const meeting = findMeetingFor(tables, row, visit.now);
   return meeting && assessItem({ visit, tables, meeting, row }).isDecidable ? { visit, tables, meeting } : undefined;
 }
 
@@ -37,9 +37,10 @@ export async function renderAwaitedMeeting(visit: Visit, row: ProposalRow) {
 /** For a reader who is at a meeting that could decide the proposal as a motion from the floor. */
 export async function renderMotionOffer(visit: Visit, row: ProposalRow) {
   const isOwnDraft = row.state === 'draft' && row.proposer === visit.viewer.person;
-  if (!(isOwnDraft || awaitsVote(row)) || !visit.community?.rules.roomVotes) return undefined;
+  if (!(isOwnDraft || awaitsVote(row)) || !hasRoomVotes(visit.community?.rules)) return undefined;
   const meeting = findMeetingToMoveAt(visit, await readRoomTables(visit));
-  if (!meeting || whyNotForTheRoom(row.measure, 'floor') || isOnAgenda(meeting, row.key)) return undefined;
+  if (!meeting || checkBody(row, meeting) || whyNotForTheRoom(row.measure, 'floor') || isOnAgenda(meeting, row.key))
+    return undefined;
   const { motion: words } = visit.words.room;
   return (
     <section class="yours">

@@ -18,6 +18,7 @@ import { MoveMotion } from '../room.commands.ts';
 import { MotionPage } from './floor.tsx';
 import { isReaderPresent, readRoomTables, titleOfMotion, type RoomProps } from './room.ts';
 import { ScreenPage } from './screen.page.tsx';
+import { bodyOf, type Body } from '#community';
 
 /** Either a motion's words, or a proposal that has been written already. */
 class FilledMotion {
@@ -78,17 +79,22 @@ export class RoomPages {
     if (closed) throw closed;
     if (!isReaderPresent(room)) throw roomRejections.MoverNotPresent();
     const step = (name: string) => ({ ...acting, commandId: derivedId(acting.commandId, name) });
-    const proposal = written ?? (await this.draft(text, acting));
+    const proposal = written ?? (await this.draft(text, bodyOf(room.meeting), acting));
     if ((room.tables.governance.proposal.get(proposal)?.state ?? 'draft') === 'draft')
       await this.commands.run(Object.assign(new SubmitProposal(), { proposal }), step('submits it'));
     const motion = Object.assign(new MoveMotion(), { session, proposal });
     return this.forms.carryOut(motion, step('moves it'), `/sessions/${session}#item-${proposal}`);
   }
 
-  private async draft(text: string, acting: Acting): Promise<string> {
+  private async draft(text: string, decidedBy: Body, acting: Acting): Promise<string> {
     const prose = text.trim();
     const title = titleOfMotion(prose);
-    const command = await toValidatedCommand(DraftProposal, { title, prose, measure: { kind: 'resolution' } });
+    const command = await toValidatedCommand(DraftProposal, {
+      title,
+      prose,
+      decidedBy,
+      measure: { kind: 'resolution' },
+    });
     return (await this.commands.run(command, acting)).id as string;
   }
 }

@@ -52,8 +52,7 @@ async function loadItem(visit: Visit) {
   const tables = await readRoomTables(visit);
   // A meeting that cannot vote still says why not.
   const meeting =
-    findMeetingFor(tables, row.key, visit.now) ??
-    upcomingSessions(tables.sessions).find((one) => isOnAgenda(one, row.key));
+    findMeetingFor(tables, row, visit.now) ?? upcomingSessions(tables.sessions).find((one) => isOnAgenda(one, row.key));
   if (!meeting || !visit.viewer.member) return { ...subject, session: NO_SESSION };
   const props = { visit, tables, meeting, row };
   const privacy = expectedPrivacyOf(row, tables.rules) === 'open' ? 'open' : 'secret';

@@ -1,5 +1,14 @@
 // What the room's pages share: the views, who is present, and the sentences about a meeting's votes.
-import { ballotsNeededForQuorum, FOUNDING_RULES, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
+import {
+  ballotsNeededForQuorum,
+  FOUNDING_RULES,
+  votesNeededAgainstAllOthers,
+  type DecisionRule,
+  councilMajorityOf,
+  isForCouncil,
+  listCouncillors,
+  MIN_COUNCILLORS,
+} from '#community';
 import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -13,7 +22,7 @@ import { sessionsView } from '../../sessions/sessions.view.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { whyMeetingCannotVote, whyMeetingCannotVoteNow } from '../notice.ts';
 import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
-import { noticeOf } from '../../sessions/notice-period.ts';
+import { noticeOf, rulesOfMeeting } from '../../sessions/notice-period.ts';
 
 export interface RoomProps {
   readonly visit: Visit;
@@ -54,15 +63,33 @@ export const feedInRoom = (visit: Visit) => (followsTurnout(visit) ? undefined :
 export const countPresent = ({ sessions }: RoomTables, session: string): number =>
   sessions.attendance.get(session)?.present ?? 0;
 
-export const describeNotice = (visit: Visit) => ({
-  notice: formatDuration(visit, noticeOf(visit.community?.rules ?? FOUNDING_RULES)),
+export const describeNotice = (visit: Visit, meeting = { council: false }) => ({
+  notice: formatDuration(visit, noticeOf(rulesOfMeeting(meeting, visit.community?.rules ?? FOUNDING_RULES))),
 });
 
 const fewestVoters = ({ quorum, turnout = quorum, floor }: DecisionRule, roll: number): number =>
   Math.max(1, ...[quorum, turnout, floor].map((share) => ballotsNeededForQuorum({ quorum: share }, roll)));
 
+/** At a council's meeting, other members are guests. */
+export const countCouncillorsPresent = (
+  { position }: Visit,
+  { governance }: RoomTables,
+  session: string,
+  councillors: readonly string[],
+): number => councillors.filter((person) => wasAtSession(governance, session, person, position)).length;
+
+function describeCouncilAttendance({ visit, tables, meeting }: RoomProps): string {
+  const councillors = listCouncillors(visit.people, visit.now);
+  const size = councillors.length;
+  if (size < MIN_COUNCILLORS) return visit.words.refusals('CouncilTooSmall') ?? '';
+  const count = countCouncillorsPresent(visit, tables, meeting.key, councillors);
+  const needed = councilMajorityOf(size).floor.n;
+  return visit.words.council.meeting.present({ count, size, needed, isEnough: count >= needed });
+}
+
 /** How many are present, and what they can decide if they all vote. */
 export function describeAttendance({ visit, tables, meeting }: RoomProps): string {
+  if (meeting.council) return describeCouncilAttendance({ visit, tables, meeting });
   const { present, enough } = visit.words.room;
   const count = countPresent(tables, meeting.key);
   const members = Math.max(count, countMembers(visit.people));
@@ -73,7 +100,11 @@ export function describeAttendance({ visit, tables, meeting }: RoomProps): strin
 }
 
 /** Says how many yes votes are the majority of all members. Until the vote is called, that is by today's numbers. */
-export function describeMajorityOfAll({ community, people, words }: Visit, row: ProposalRow): string {
+export function describeMajorityOfAll({ community, people, words, now }: Visit, row: ProposalRow): string {
+  if (isForCouncil(row)) {
+    const size = row.rollSize ?? listCouncillors(people, now).length;
+    return words.council.needs({ needed: councilMajorityOf(size).floor.n, size });
+  }
   const rule = row.rule ?? decisionRuleFor(row.measure, community?.rules ?? FOUNDING_RULES);
   const roll = row.rollSize ?? countMembers(people);
   return words.room.ofAll({ needed: votesNeededAgainstAllOthers(rule, roll), roll });
@@ -81,7 +112,7 @@ export function describeMajorityOfAll({ community, people, words }: Visit, row: 
 
 /** What a voter must know of a vote in the room. Empty for any other vote. */
 export function describeRoomTerms(visit: Visit, row: ProposalRow): string {
-  const majority = row.rule?.ofAllMembers && describeMajorityOfAll(visit, row);
+  const majority = (row.rule?.ofAllMembers || isForCouncil(row)) && describeMajorityOfAll(visit, row);
   const closing = row.room !== null && row.meeting === null && visit.words.room.closesSooner;
   return [majority, closing].filter(Boolean).join(' ');
 }

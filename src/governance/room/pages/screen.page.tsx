@@ -7,6 +7,7 @@ import { isUnderWay } from '../room.queries.ts';
 import { chooseLeadingVote, Stage } from './lead.tsx';
 import { describeAttendance, describeMajorityOfAll, type RoomProps } from './room.ts';
 import { Result, splitMotion, Turnout, Wording, type VoteProps } from './vote.tsx';
+import { isForCouncil } from '#community';
 
 /** Above these many characters, a motion's type gets smaller, step by step. */
 const LONG = 120;
@@ -28,7 +29,7 @@ function VoteOnScreen(props: VoteProps) {
       </div>
       {length > VERY_LONG && <p>{visit.words.room.screen.readOn}</p>}
       {!isOpen && <Result {...props} />}
-      {isOpen && row.rule?.ofAllMembers && <p>{describeMajorityOfAll(visit, row)}</p>}
+      {isOpen && (row.rule?.ofAllMembers || isForCouncil(row)) && <p>{describeMajorityOfAll(visit, row)}</p>}
       {isVotingOpen(row) && <Turnout {...props} isFollowed={visit.viewer.member} />}
     </div>
   );

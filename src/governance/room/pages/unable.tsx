@@ -7,8 +7,10 @@ import { createRollTest } from '../../proposals/pages/new-voters.tsx';
 import { attendeesAt } from '../../voting/presence.rows.ts';
 import type { RoomProps } from './room.ts';
 import type { VoteProps } from './vote.tsx';
+import { isForCouncil } from '#community';
 
 export function UnableToVote({ visit, tables, meeting, row }: RoomProps & VoteProps) {
+  if (isForCouncil(row)) return null;
   const { unable } = visit.words.room;
   const { rules, governance } = tables;
   const isOnRoll = createRollTest(visit, { frozenAt: null, frozenTime: null, membershipBeforeFreeze: null });

@@ -15,7 +15,7 @@ import { countMissingBallots } from '../../voting/early-close.queries.ts';
 import type { RoomTables } from '../room.queries.ts';
 import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
 import { DECIDED_STATES } from '../../proposal-state/machine.ts';
-import { countPresent, describeMajorityOfAll, titleOfMotion } from './room.ts';
+import { countPresent, describeMajorityOfAll, titleOfMotion, countCouncillorsPresent } from './room.ts';
 
 export interface VoteProps {
   readonly visit: Visit;
@@ -66,9 +66,13 @@ export function Countdown({ visit, until }: { readonly visit: Visit; readonly un
 export function Turnout({ visit, tables, row, isFollowed }: VoteProps & { readonly isFollowed: boolean }) {
   const { turnout, timeLeft } = visit.words.room;
   const cast = (row.rollSize ?? 0) - countMissingBallots(tables.governance, row);
+  const session = row.room ?? '';
+  const present = row.councillors
+    ? countCouncillorsPresent(visit, tables, session, row.councillors)
+    : countPresent(tables, session);
   return (
     <p class="turnout">
-      {isFollowed && <span>{turnout({ cast, present: countPresent(tables, row.room ?? '') })} </span>}
+      {isFollowed && <span>{turnout({ cast, present })} </span>}
       <span>
         {timeLeft}: <Countdown visit={visit} until={row.closesAt ?? visit.now} />
       </span>

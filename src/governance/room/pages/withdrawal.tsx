@@ -5,11 +5,13 @@ import { findAnnouncement } from '../room.queries.ts';
 import { withdrawableUntil } from '../withdrawal.ts';
 import { isReaderPresent, isSitting } from './room.ts';
 import { Countdown, type VoteProps } from './vote.tsx';
+import { isForCouncil } from '#community';
 
 export function WithdrawalOffer({ visit, tables, row }: VoteProps) {
   const { mistyped, withdraw } = visit.words.room;
   const isOwnBallot = row.state === 'voting' && row.proposer === visit.viewer.person && !visit.isPast;
-  const meeting = isOwnBallot && row.rule?.ofAllMembers && tables.sessions.session.get(row.room ?? '');
+  const meeting =
+    isOwnBallot && (row.rule?.ofAllMembers || isForCouncil(row)) && tables.sessions.session.get(row.room ?? '');
   if (!meeting || row.opensAt === null || findAnnouncement(tables, meeting, row) !== 'floor') return null;
   const until = withdrawableUntil(row.opensAt);
   if (visit.now >= until) return null;

@@ -1,5 +1,5 @@
 // Queries for minutes and agreements.
-import type { CommunityTables } from '#community';
+import { type CommunityTables, listCouncillors } from '#community';
 import { instantOf, msOf, type Viewer } from '#kernel';
 import type { Read } from '#runtime';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
@@ -7,7 +7,7 @@ import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
 import type { minutesTables } from './minutes.rows.ts';
-import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp } from './text.ts';
+import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp, heldAtOf } from './text.ts';
 
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
@@ -19,6 +19,10 @@ const MAX_TO_APPROVE = 20;
 /** Those who may attend a meeting. */
 export const countMembers = ({ member }: CommunityTables): number =>
   member.count({ status: 'member' }) + member.count({ status: 'suspended' });
+
+/** Who a meeting was for, as of its beginning: how many members there were or, for the council's, who sat on it. */
+export const findInvited = (then: CommunityTables, text: MinutesText) =>
+  text.council ? { councillors: listCouncillors(then, instantOf(heldAtOf(text))) } : { members: countMembers(then) };
 
 export const textOf = ({ text, change }: SessionTables, session: string): MinutesText => ({
   ...text.require(session).text,
@@ -80,7 +84,9 @@ export function withStanding(tables: SessionTables, row: AgreementRow) {
 export function listItemsNotReached(tables: SessionTables, row: SessionRow): MinutesItem[] {
   const held = tables.session
     .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
-    .rows.filter(({ openedAt, beginsAt }) => openedAt !== null && beginsAt < row.beginsAt)
+    .rows.filter(
+      ({ openedAt, beginsAt, council }) => openedAt !== null && beginsAt < row.beginsAt && council === row.council,
+    )
     .toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt));
   const last = held.find(({ title }) => title === row.title) ?? held.find(({ series }) => series === null);
   if (!last) return [];
@@ -102,6 +108,6 @@ export function minutesBefore({ session, minutes }: SessionTables, later: Sessio
   return [{ approvedIn: later.key }, ...unapproved]
     .flatMap((where) => minutes.list({ where, order: 'newest', limit: MAX_TO_APPROVE }).rows)
     .map((one) => ({ row: session.require(one.key), minutes: one }))
-    .filter(({ row }) => row.beginsAt < later.beginsAt)
+    .filter(({ row }) => row.beginsAt < later.beginsAt && row.council === later.council)
     .toSorted((a, b) => b.row.kind.localeCompare(a.row.kind) || b.row.beginsAt.localeCompare(a.row.beginsAt));
 }

@@ -17,7 +17,7 @@ import {
   type Instant,
   type Rejection,
 } from '#kernel';
-import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
+import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership, bodyOf } from '#community';
 import { sessionRejections } from '../rejections.ts';
 import type { Session } from '../session.events.ts';
 import { isRejection, isSecretaryOf, mayChair } from '../session.ts';
@@ -44,7 +44,7 @@ export interface MinutesContext extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly session?:
-    | Pick<SessionRow, 'state' | 'kind' | 'title' | 'beginsAt' | 'series' | 'followedBy' | 'secretary'>
+    | Pick<SessionRow, 'state' | 'kind' | 'title' | 'beginsAt' | 'series' | 'followedBy' | 'secretary' | 'council'>
     | undefined;
   /** The agenda, and what was taken off it. */
   readonly items?: readonly MinutesItem[] | undefined;
@@ -61,7 +61,9 @@ export interface MinutesContext extends Act {
   /** The actor's objections to these minutes that still stand. */
   readonly ownObjections?: readonly { readonly key: string; readonly agreement: string | null }[];
   /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
-  readonly later?: (Pick<Session, 'kind' | 'beginsAt' | 'open'> & { readonly isPresent: boolean }) | undefined;
+  readonly later?:
+    | (Pick<Session, 'kind' | 'beginsAt' | 'open' | 'council'> & { readonly isPresent: boolean })
+    | undefined;
 }
 
 interface Editable {
@@ -212,6 +214,8 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
       if (minutes.state === 'open' || !later?.open || later.kind !== 'ordinary' || later.beginsAt <= session.beginsAt)
         return refuse(minutesRejections.NotALaterSession());
+      if (bodyOf(later) !== bodyOf(session) || (later.council && !holdsRole(membership, 'steward')))
+        return refuse(minutesRejections.OtherBodysMinutes());
       if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
         return refuse(minutesRejections.NotAtSession());
       if (minutes.writers.includes(actor)) return refuse(minutesRejections.WroteTheMinutes());

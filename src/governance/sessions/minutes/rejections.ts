@@ -34,6 +34,11 @@ export const minutesRejections = defineRejections({
   ],
   ObjectionStands: [409, 'you have already objected to this', 'To say something else, withdraw that objection first.'],
   NotYourObjection: [409, 'this objection was withdrawn, or is not yours', 'Only its author can withdraw it.'],
+  OtherBodysMinutes: [
+    409,
+    'the council and the members each approve their own minutes',
+    'Leave it to one of them, at their next meeting.',
+  ],
   NotAtSession: [403, 'only a member who is at the meeting can confirm this', 'Check in first.'],
   WroteTheMinutes: [403, 'you wrote part of these minutes', 'Ask another member who is at the meeting to confirm.'],
   MinutesChanged: [409, 'the minutes were corrected after you opened them', 'Read them again before you confirm.'],

@@ -5,6 +5,7 @@ import { itemIdOf, withId } from '../agenda.ts';
 import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
 import { announcedEndOf } from '../session.ts';
 import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+import type { ByCouncil } from '#community';
 
 /** A log position, and its time in milliseconds. */
 export interface Stamp {
@@ -46,7 +47,7 @@ export interface Change extends Signed {
   readonly isLate: boolean;
 }
 
-export interface MinutesText {
+export interface MinutesText extends ByCouncil {
   readonly session: string;
   readonly kind: SessionKind;
   readonly title: string;
@@ -206,9 +207,9 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
   const { position, time } = event;
   switch (event.type) {
     case 'SessionConvened': {
-      const { session, kind, title, place, reasons, beginsAt, agenda, follows } = event.data;
+      const { session, kind, title, place, reasons, beginsAt, agenda, follows, council } = event.data;
       const called = follows === undefined ? signed(event) : { position, time };
-      const details = { session, kind, title, place, ...defined({ reasons }), beginsAt, called };
+      const details = { session, kind, title, place, ...defined({ reasons, council }), beginsAt, called };
       return reviseAgenda(
         { ...text, ...details, hasAnnouncedEnd: announcedEndOf(event.data) !== undefined },
         event,

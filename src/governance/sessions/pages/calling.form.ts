@@ -7,6 +7,7 @@ import { parseLocalTime } from '#web/formats.ts';
 import { SESSION_KINDS, type SessionKind } from '../session.events.ts';
 import { RHYTHMS, type Rhythm } from '../series.ts';
 import { ConveneSession, MAX_ITEM_LENGTH, MAX_ITEMS, ReviseAgenda } from '../session.commands.ts';
+import { BODIES, type Body } from '#community';
 
 const LOCAL_TIME = /^[12]\d{3}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?$/;
 
@@ -66,6 +67,10 @@ export class FilledSession extends FilledItems {
   @IsIn(RHYTHMS)
   readonly repeats?: Rhythm;
 
+  @Optional()
+  @IsIn(BODIES)
+  readonly body?: Body;
+
   /** The poll that found the date. */
   @Optional()
   @IsUUID()
@@ -94,6 +99,7 @@ export function toConveneSession(filled: FilledSession, timeZone: string, now: n
     title,
     place,
     ...defined({ reasons, repeats }),
+    ...(filled.body === 'council' && { council: true }),
     ...(isNow ? {} : { beginsAt: instantOf(at) }),
     ...(end === undefined ? {} : { endsAt: instantOf(end) }),
     ...parseAgenda(filled),

@@ -1,10 +1,10 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { ComponentChildren } from 'preact';
-import type { EmergencyRule } from '#community';
+import { type EmergencyRule, BODIES, hasCouncil, isForCouncil } from '#community';
 import { msOfDuration } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
-import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm, Select, FieldGroup } from '#web/kit/form.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -16,6 +16,7 @@ import type { EmergencyObstacles } from '../possible.ts';
 import { RHYTHMS } from '../series.ts';
 import type { AgendaItem, SessionKind } from '../session.events.ts';
 import type { SessionRow } from '../sessions.queries.ts';
+import { RadioOption } from '../../proposals/pages/proposing/fields/values.tsx';
 
 interface CallSessionData {
   readonly kind: SessionKind;
@@ -98,7 +99,11 @@ function AgendaFields({
       : listed.has(key) || visit.query['proposal'] === key;
   const { roomVotes, showOfHands } = visit.community?.rules ?? {};
   const withoutRoomVotes = showOfHands ? words.handsHint : words.proposalsHint;
-  const usual = roomVotes ? visit.words.room.proposalsHint(describeNotice(visit)) : withoutRoomVotes;
+  const usual = roomVotes
+    ? visit.words.room.proposalsHint(describeNotice(visit))
+    : hasCouncil(visit.community?.rules)
+      ? visit.words.council.meeting.proposalsHint
+      : withoutRoomVotes;
   const [legend, hint] = kind === 'emergency' ? [words.urgent, words.urgentHint] : [words.proposals, usual];
   return (
     <>
@@ -107,12 +112,15 @@ function AgendaFields({
           <legend>{legend}</legend>
           <p class="hint">{hint}</p>
           <div class="ticks">
-            {proposals.map(({ key, title, state }) => (
+            {proposals.map(({ key, title, state, decidedBy }) => (
               <label class="tick-box">
                 <input type="checkbox" name={`proposals.${key}:boolean`} value="true" checked={isTicked(key)} />
                 <span>
                   {title}
-                  <span class="hint">{decisions.state[state]}</span>
+                  <span class="hint">
+                    {decisions.state[state]}
+                    {isForCouncil({ decidedBy }) && `. ${visit.words.council.decides}`}
+                  </span>
                 </span>
               </label>
             ))}
@@ -127,7 +135,10 @@ function AgendaFields({
 
 function SessionRules({ visit, calling: { kind, limits } }: Props) {
   const { calling: words } = visit.words.sessions;
-  const toVote = visit.community?.rules.roomVotes && visit.words.room.needsNotice(describeNotice(visit));
+  const { rules: ofCharter } = visit.community ?? {};
+  const toVote = ofCharter?.roomVotes
+    ? visit.words.room.needsNotice(describeNotice(visit))
+    : hasCouncil(ofCharter) && visit.words.council.meeting.needsNotice(describeNotice(visit, { council: true }));
   if (kind === 'ordinary')
     return (
       <p class="soft">
@@ -185,6 +196,21 @@ function StartTimeField({ visit, calling: { kind, limits, away } }: Props) {
   );
 }
 
+/** Nothing is preselected unless a proposal settles it, since the answer cannot be changed afterwards. */
+function WhoMeetsField({ visit, proposals }: Pick<ListedProps, 'visit' | 'proposals'>) {
+  if (!hasCouncil(visit.community?.rules)) return null;
+  const { who, bodies } = visit.words.council.meeting;
+  const chosen =
+    visit.submittedField('body') ?? proposals.find(({ key }) => key === visit.query['proposal'])?.decidedBy;
+  return (
+    <FieldGroup visit={visit} name="body" label={who}>
+      {BODIES.toReversed().map((body) => (
+        <RadioOption name="body" option={[body, ...bodies[body]]} checked={body === chosen} required />
+      ))}
+    </FieldGroup>
+  );
+}
+
 function CallSessionForm({ visit, calling }: Props) {
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
@@ -198,6 +224,7 @@ function CallSessionForm({ visit, calling }: Props) {
       <input type="hidden" name="kind" value={kind} />
       {poll && <input type="hidden" name="poll" value={poll} />}
       <PublicNote visit={visit} when="decision" />
+      {kind === 'ordinary' && <WhoMeetsField visit={visit} proposals={proposals} />}
       <Field visit={visit} name="title" label={words.title} value={title} required autocomplete="off" />
       <StartTimeField visit={visit} calling={calling} />
       {kind === 'ordinary' && <Select visit={visit} name="repeats" label={words.repeats} options={rhythms} />}

@@ -38,7 +38,11 @@ function SessionList({ visit, rows }: { readonly visit: Visit; readonly rows: re
   return (
     <List>
       {rows.map((row) => (
-        <ListItem title={row.title} href={visit.to(`/sessions/${row.key}`)} detail={describeSessionStatus(visit, row)}>
+        <ListItem
+          title={row.title}
+          href={visit.to(`/sessions/${row.key}`)}
+          detail={`${row.council ? `${visit.words.council.meeting.name}. ` : ''}${describeSessionStatus(visit, row)}`}
+        >
           {row.state === 'closed' && (
             <a href={visit.to(`/sessions/${row.key}/minutes`)}>
               {minutes.title}

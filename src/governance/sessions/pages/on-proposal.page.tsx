@@ -1,6 +1,6 @@
 // The section of a proposal's page for closing its vote early, or for deciding it at a meeting.
 import type { ComponentChildren } from 'preact';
-import type { Rules } from '#community';
+import { type Rules, bodyOf, rulesFor } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -26,16 +26,18 @@ interface Plan {
   readonly step?: Step | undefined;
 }
 
-async function planRoomVote(visit: Visit, rules: Rules): Promise<Plan> {
+async function planRoomVote(visit: Visit, { decidedBy }: ProposalRow, rules: Rules): Promise<Plan> {
   const earliest = earliestMeetingTime(rules, visit.now);
   const meetings = listVotingMeetings(await readRoomTables(visit), visit.now);
   const text = visit.words.room.canDecide({ when: visit.formatDayAndTime(earliest) });
-  return { text, meeting: meetings.find(({ beginsAt }) => beginsAt >= earliest) };
+  return { text, meeting: meetings.find((one) => one.beginsAt >= earliest && bodyOf(one) === decidedBy) };
 }
 
 async function planShowOfHands(visit: Visit, { key }: ProposalRow, rules: Rules): Promise<Plan> {
   const { canDecide, needsSession, call } = visit.words.sessions.hands;
-  const ahead = upcomingSessions(await visit.read(sessionsView)).filter((one) => hasEnoughNoticeForHands(visit, one));
+  const ahead = upcomingSessions(await visit.read(sessionsView)).filter(
+    (one) => !one.council && hasEnoughNoticeForHands(visit, one),
+  );
   const listing = ahead.find((one) => isOnAgenda(one, key));
   const meeting = listing ?? ahead[0];
   if (!meeting) return { text: needsSession({ when: visit.formatDayAndTime(earliestMeetingTime(rules, visit.now)) }) };
@@ -68,9 +70,9 @@ export async function renderWaysToDecide(
 ): Promise<ComponentChildren> {
   if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
   const mayCall = possible.freeze && visit.actsAs('steward');
-  const rules = visit.community?.rules;
+  const rules = visit.community && rulesFor(row, visit.community.rules);
   if (!mayCall || !rules) return renderEarlyCloseOffer(visit, row);
-  if (rules.roomVotes) return renderMeetingOffer(visit, row, await planRoomVote(visit, rules));
+  if (rules.roomVotes) return renderMeetingOffer(visit, row, await planRoomVote(visit, row, rules));
   if (canDecideByShowOfHands(visit, row))
     return renderMeetingOffer(visit, row, await planShowOfHands(visit, row, rules));
   return renderEarlyCloseOffer(visit, row);

@@ -156,7 +156,7 @@ function SessionHeader({ visit, seen }: Props) {
   return (
     <>
       <Headline
-        detail={`${sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
+        detail={`${row.council ? visit.words.council.meeting.name : sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
         actions={<HeaderButtons visit={visit} seen={seen} />}
       >
         <b>{row.title}</b>

@@ -86,7 +86,7 @@ export class SessionPages {
     };
     return this.pages.show(visit, {
       title: row.title,
-      scripts: [...SHARE_SCRIPTS, ...(rules.roomVotes ? ['time-left'] : [])],
+      scripts: [...SHARE_SCRIPTS, ...(rules.roomVotes || row.council ? ['time-left'] : [])],
       follows: isRoomLive(room, leading) ? feedInRoom(visit) : undefined,
       marks: timelineMarksOf(visit, row, this.log),
       main: SessionPage({ visit, seen }),

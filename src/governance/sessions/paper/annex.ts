@@ -1,5 +1,5 @@
 // Puts the annex into words: what each vote was on and how it was counted, and who came late or left early.
-import { votesNeededAgainstAllOthers } from '#community';
+import { votesNeededAgainstAllOthers, ballotsNeededForQuorum } from '#community';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Election } from '../../voting/election.ts';
@@ -46,7 +46,7 @@ function describeElection(voice: Voice, election: Election, labelOf: LabelOf): L
 }
 
 function describeProcedure(
-  { words: { annex } }: Voice,
+  { words: { annex, council } }: Voice,
   vote: MinutedVote,
   certificate: Certificate,
   terms?: VoteTerms,
@@ -54,9 +54,11 @@ function describeProcedure(
   const { rule, roll, hands, delegation } = certificate;
   const sentences = [
     annex.held[hands ? 'hands' : (vote.privacy ?? 'open')],
-    terms && annex.needed({ majority: terms.majority, isElection: 'election' in certificate }),
+    certificate.council
+      ? council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll })
+      : terms && annex.needed({ majority: terms.majority, isElection: 'election' in certificate }),
     rule.ofAllMembers && annex.ofAllMembers({ needed: votesNeededAgainstAllOthers(rule, roll), roll }),
-    annex.delegated({ count: delegation?.carried ?? 0 }),
+    !certificate.council && annex.delegated({ count: delegation?.carried ?? 0 }),
   ];
   return fact(sentences.filter(Boolean).join(' '));
 }

@@ -49,6 +49,8 @@ export interface Paper {
 export interface CountedMinutes extends Minutes {
   /** How many the community had when the meeting began. It is unknown for one held without the service. */
   readonly members?: number | undefined;
+  /** For a council's meeting, who sat on the council then. */
+  readonly councillors?: readonly string[] | undefined;
   readonly terms?: TermsOfVotes | undefined;
 }
 
@@ -72,6 +74,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
   const written = names(takers);
   const { course } = words;
   const lines = [
+    text.council && fact(words.council.met),
     called &&
       fact(
         course.called({
@@ -110,13 +113,24 @@ function describeAttendanceChanges(voice: Voice, { changes }: MinutesText, isLat
   );
 }
 
-function describeAttendance(voice: Voice, { text, present, excused, members }: CountedMinutes): Line[] {
+function describePresent({ words, names }: Voice, { present, members, councillors }: CountedMinutes): string[] {
+  const count = (people: readonly string[]) => ({ count: people.length, names: names(people) });
+  if (councillors) {
+    const { council = [], guests } = Object.groupBy(present, (one) =>
+      councillors.includes(one) ? 'council' : 'guests',
+    );
+    const sat = words.council.present({ ...count(council), size: councillors.length });
+    return guests ? [sat, words.council.guests(count(guests))] : [sat];
+  }
+  if (members === undefined) return present.length > 0 ? [words.present(count(present))] : [];
+  return [words.presentOf({ ...count(present), members: Math.max(members, present.length) })];
+}
+
+function describeAttendance(voice: Voice, minutes: CountedMinutes): Line[] {
   const { words, names } = voice;
-  const counted = { count: present.length, names: names(present) };
+  const { text, excused } = minutes;
   const lines = [
-    members === undefined
-      ? present.length > 0 && fact(words.present(counted))
-      : fact(words.presentOf({ ...counted, members: Math.max(members, present.length) })),
+    ...describePresent(voice, minutes).map((sentence) => fact(sentence)),
     excused.length > 0 && fact(words.excused({ count: excused.length, names: names(excused) })),
   ];
   return [...lines.filter((line) => line !== false), ...describeAttendanceChanges(voice, text, true)];

@@ -55,6 +55,19 @@ export const paperWordsIn = translatable('papers', {
   excused: message<{ count: number; names: string }>(
     '{count, plural, =1 {1 member} other {{count} members}} sent apologies{hasNames, select, true {: {names}} other {}}.',
   ),
+  council: {
+    session: 'Council meeting',
+    met: 'This was a meeting of the council.',
+    present: message<{ count: number; size: number; names: string }>(
+      '{count} of {size, plural, =1 {1 councillor} other {{size} councillors}} {count, plural, =1 {was} other {were}} present{hasNames, select, true {: {names}} other {}}.',
+    ),
+    guests: message<{ count: number; names: string }>(
+      '{count, plural, =1 {1 other member} other {{count} other members}} attended{hasNames, select, true {: {names}} other {}}.',
+    ),
+    majority: message<{ needed: number; roll: number }>(
+      'The council voted. {needed} of its {roll} councillors had to say yes.',
+    ),
+  },
   approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),
   other: 'Anything else',
   noOutcome: 'No outcome was noted.',

@@ -7,11 +7,15 @@ import type { Paper } from './paper.ts';
 
 type Called = Pick<
   SessionRow,
-  'kind' | 'title' | 'place' | 'reasons' | 'agenda' | 'beginsAt' | 'endsAt' | 'convenedAt' | 'convenedBy'
+  'kind' | 'council' | 'title' | 'place' | 'reasons' | 'agenda' | 'beginsAt' | 'endsAt' | 'convenedAt' | 'convenedBy'
 >;
 
-const renderHeader = ({ words }: Voice, community: string, { kind, place }: Pick<Called, 'kind' | 'place'>): string =>
-  `${kind === 'emergency' ? words.emergency : words.session} ${words.of} ${[community, place].filter(Boolean).map(escapeMarkdown).join(', ')}.`;
+const renderHeader = (
+  { words }: Voice,
+  community: string,
+  { kind, council, place }: Pick<Called, 'kind' | 'council' | 'place'>,
+): string =>
+  `${kind === 'emergency' ? words.emergency : council ? words.council.session : words.session} ${words.of} ${[community, place].filter(Boolean).map(escapeMarkdown).join(', ')}.`;
 
 /** @param titles those of the agenda's proposals that the reader may see, by the item's place on it */
 export function renderAgenda(
@@ -40,7 +44,12 @@ export function renderAgenda(
   ]);
 }
 
-export function renderMinutes(voice: Voice, community: string, kind: Called['kind'], paper: Paper): string {
+export function renderMinutes(
+  voice: Voice,
+  community: string,
+  called: Pick<Called, 'kind' | 'council'>,
+  paper: Paper,
+): string {
   const { words } = voice;
   function renderLine(line: Line): string {
     const { strong, position } = line;
@@ -53,7 +62,7 @@ export function renderMinutes(voice: Voice, community: string, kind: Called['kin
     lines.map(renderLine),
   ];
   return markdownDocument(`${words.minutes}: ${escapeMarkdown(paper.title)}`, [
-    [renderHeader(voice, community, { kind, place: paper.place })],
+    [renderHeader(voice, community, { ...called, place: paper.place })],
     [`${words.held}: ${paper.held}`],
     ...paper.parts.flatMap(({ heading, passages }) => [[`## ${heading}`], ...passages.flatMap(renderPassage)]),
   ]);

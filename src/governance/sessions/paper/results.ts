@@ -82,6 +82,9 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
   ];
 }
 
+const describeCouncilMajority = ({ words }: Voice, { rule, roll }: Certificate): Line =>
+  fact(words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }));
+
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
   const text = `${voice.when(time)} – ${describeEvent(voice, vote, what)}.`;
   return what.type === 'ProposalCertified'
@@ -123,7 +126,7 @@ export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [
       ...quoteText(voice, vote, heading, { isEarlier: position <= began, isOverride: what.data.override === true }),
-      ...describeQuorum(voice, what.data),
+      ...(what.data.council ? [describeCouncilMajority(voice, what.data)] : describeQuorum(voice, what.data)),
       describeEntry(voice, vote, entry),
       ...(tellers ? [fact(voice.words.tellers({ names: tellers }))] : []),
     ];

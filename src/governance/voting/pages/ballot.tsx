@@ -17,6 +17,7 @@ import {
 } from '../../protocol-status/protocol-status.queries.ts';
 import { describeRoomTerms } from '../../room/pages/room.ts';
 import { isOwnBallotFixed } from './fixed-ballot.ts';
+import { isForCouncil } from '#community';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 /** The code of the "no change" option in a ranking. */
@@ -147,7 +148,7 @@ export function BallotForm({ visit, row, possible }: Props) {
   if (isVotingOpen(row) && visit.viewer.person === undefined)
     return (
       <section>
-        <p>{decisions.whyNot['no-member']}</p>
+        <p>{decisions.whyNot[isForCouncil(row) ? 'not-on-council' : 'no-member']}</p>
         <div class="acts">
           <ButtonLink href={visit.signInPath}>{decisions.signInToVote}</ButtonLink>
         </div>
@@ -182,7 +183,9 @@ export function BallotForm({ visit, row, possible }: Props) {
     >
       {row.room !== null && <input type="hidden" name="room" value={row.room} />}
       <fieldset>
-        <legend>{hasVoted ? decisions.change : decisions.yourVote}</legend>
+        <legend>
+          {hasVoted ? decisions.change : isForCouncil(row) ? visit.words.council.yourVote : decisions.yourVote}
+        </legend>
         <BallotFields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} />
       </fieldset>
       <button class="btn wide tall" disabled={sealing !== undefined}>

@@ -12,7 +12,12 @@ export function tellMeeting({ summary, say, names }: Telling, minutes: Minutes):
   });
   const { held, place, parts } = composePaper(
     voice,
-    { ...minutes, members: summary.stated.members, terms: summary.wording?.votes },
+    {
+      ...minutes,
+      members: summary.stated.members,
+      councillors: summary.stated.councillors,
+      terms: summary.wording?.votes,
+    },
     { withWithdrawn: true },
   );
   return parts.flatMap(({ kind, heading, passages }) =>

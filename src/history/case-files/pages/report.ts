@@ -148,6 +148,7 @@ class CaseFileReportBuilder {
         counts,
         roll: formatCount(certificate.roll),
       }),
+      ...(certificate.council ? [this.all.council.voted] : []),
       ...(election?.elected === undefined ? [this.all.decisions.outcome[certificate.outcome]] : []),
       ...result.map(capitalise),
       ...(isAnnulled ? [words.outcome.annulled] : []),

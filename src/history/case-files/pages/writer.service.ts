@@ -15,7 +15,7 @@ import {
 import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { timingOf } from '#custody';
-import { countMembers } from '#governance';
+import { findInvited } from '#governance';
 import {
   compressFile,
   Inquiries,
@@ -73,9 +73,10 @@ export class CaseFileWriter {
   ): Promise<CompressedFile> {
     const { position, say, words } = reader;
     const { entries, hidden, findings } = selection;
-    const began = findings.meeting?.text.called && findings.meeting.text.began;
+    const minuted = findings.meeting?.text;
+    const began = minuted?.called && minuted.began;
     const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
-    const stated = { ...selection.stated, ...(then && { members: countMembers(then) }) };
+    const stated = { ...selection.stated, ...(then && minuted && findInvited(then, minuted)) };
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
     const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
     const names = collectNames(reader, await RecordNames.of(reader), findings);

@@ -33,6 +33,7 @@ import {
   MAX_NAMED,
   mayEnterBallots,
 } from './entering.ts';
+import { isForCouncil } from '#community';
 
 interface VoteProps {
   readonly visit: Visit;
@@ -51,7 +52,8 @@ function whyUnableToVote(visit: Visit, row: ProposalRow): string | undefined {
 }
 
 export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {
-  if (!visit.viewer.member || !['draft', 'submitted', 'deliberation'].includes(row.state)) return null;
+  if (!visit.viewer.member || isForCouncil(row) || !['draft', 'submitted', 'deliberation'].includes(row.state))
+    return null;
   const { rows } = visit.people.member.list({ where: WITHOUT_SIGN_IN, limit: MAX_NAMED + 1 });
   const people = rows.map(({ key }) => key);
   const why = people.length > 0 && whyUnableToVote(visit, row);

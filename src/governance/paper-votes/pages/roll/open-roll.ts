@@ -42,8 +42,8 @@ export const objectionFormPath = (proposal: string, person: string): string =>
   `/proposals/${proposal}/provisional-roll/${person}/objection`;
 
 /** Whether the proposal's roll must be opened for inspection before the vote can be called. */
-export const requiresRollInspection = ({ community }: Visit, { state }: ProposalRow): boolean =>
-  state === 'deliberation' && msOfDuration(community?.rules.objections ?? {}) > 0;
+export const requiresRollInspection = ({ community }: Visit, { state, decidedBy }: ProposalRow): boolean =>
+  state === 'deliberation' && decidedBy === 'members' && msOfDuration(community?.rules.objections ?? {}) > 0;
 
 export async function loadOpenRoll(visit: Visit, row: ProposalRow): Promise<OpenRoll> {
   const { viewer, now } = visit;

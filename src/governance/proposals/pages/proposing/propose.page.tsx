@@ -10,6 +10,7 @@ import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
 import { CannotProposeNotice, NewMeasureErrorSummary, ProposalForm } from './text.page.tsx';
 import { isUrgentSheet, skipsPreview } from './urgent.ts';
+import { hasCouncil } from '#community';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
@@ -24,6 +25,7 @@ export function StartingPointList({ sheet, starts, idea }: StartingPointListProp
   return (
     <ul class="news">
       {starts
+        .filter((start) => start !== (hasCouncil(sheet.visit.community?.rules) ? 'council' : 'no-council'))
         .filter((start) => !whyNothingToPropose(sheet, measureKindOfStart(start)))
         .map((start) => {
           const [name, hint] = sheet.words.starts[start];

@@ -9,12 +9,24 @@ import { EditButton } from './fields/groups.tsx';
 import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
+import { defined } from '#kernel';
 
-/** Every kind of measure is a starting point. `keep`, `ration`, `quota` and `election` are shortcuts for common cases. */
-export type StartingPoint = Measure['kind'] | 'keep' | 'ration' | 'quota' | 'election';
+/** Every kind of measure is a starting point. The others are shortcuts for common cases. */
+export type StartingPoint = Measure['kind'] | 'keep' | 'ration' | 'quota' | 'election' | 'council' | 'no-council';
 
 export const STARTING_POINTS = {
-  common: ['keep', 'ration', 'quota', 'grant-role', 'election', 'resolution', 'choose-one', 'change-rules'],
+  common: [
+    'keep',
+    'ration',
+    'quota',
+    'grant-role',
+    'election',
+    'resolution',
+    'choose-one',
+    'council',
+    'no-council',
+    'change-rules',
+  ],
   materials: ['adopt-protocol', 'repeal-protocol'],
   people: ['recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
@@ -28,16 +40,19 @@ export const STARTING_POINTS = {
   ],
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
-export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
-  start === 'keep' || start === 'ration' || start === 'quota'
-    ? 'adopt-protocol'
-    : start === 'election'
-      ? 'choose-one'
-      : start;
+export function measureKindOfStart(start: StartingPoint): Measure['kind'] {
+  if (start === 'keep' || start === 'ration' || start === 'quota') return 'adopt-protocol';
+  if (start === 'council' || start === 'no-council') return 'change-rules';
+  return start === 'election' ? 'choose-one' : start;
+}
 
 /** The form that a starting point prefills: for a new proposal, or for the idea with this id. */
 export function startingPointPath(start: StartingPoint, idea?: string): string {
   if (start === 'change-rules') return idea === undefined ? '/charter' : `/charter?idea=${idea}`;
+  if (start === 'council' || start === 'no-council') {
+    const query = String(new URLSearchParams({ ...defined({ idea }), ...(start === 'no-council' && { off: '1' }) }));
+    return `/charter/rules/council${query && `?${query}`}`;
+  }
   const form = idea === undefined ? '/proposals/new' : `/proposals/${idea}/measure`;
   return start === 'keep' ? `${form}?rule=untouchable` : `${form}?kind=${start}`;
 }

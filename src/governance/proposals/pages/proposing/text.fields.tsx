@@ -25,6 +25,7 @@ import { KindSwitcher } from './starts.tsx';
 import { MemberSearch } from './subjects.fields.tsx';
 import { isAboutPerson, hasGeneratedTitle, needsTitle, generateProposalTitle } from './titles.ts';
 import { isUrgentSheet, reasonsOf, statesItsReasons, URGENT } from './urgent.ts';
+import { BodyField, fillBody, readBody } from './council.fields.tsx';
 
 type Wording = Pick<ProposedText, 'title' | 'prose'>;
 
@@ -253,7 +254,7 @@ function votingSettingsInput(sheet: Sheet): Input<Pick<ProposedText, 'privacy' |
 }
 
 /** Builds the form for a proposal's text. `before` is the text being rewritten, if any. */
-export function proposalTextForm(standing: EditMode, before?: ProposedText) {
+export function proposalTextForm(standing: EditMode, before?: ProposedText, { isAdmitted = false } = {}) {
   const buildInputs = (sheet: Sheet) => ({
     main: measureWithWordingInput(sheet, anyMeasureInput(sheet, standing)),
     vote: votingSettingsInput(sheet),
@@ -262,15 +263,17 @@ export function proposalTextForm(standing: EditMode, before?: ProposedText) {
     /** Returns the sheet prefilled with the earlier text, and with any `changes` to it. */
     filled(sheet: Sheet, changes: readonly Entry[] = []): Sheet {
       const { main, vote } = buildInputs(sheet);
-      return before ? sheet.with([...main.fill(before, ''), ...vote.fill(before, ''), ...changes]) : sheet;
+      return before
+        ? sheet.with([...main.fill(before, ''), ...vote.fill(before, ''), fillBody(before), ...changes])
+        : sheet;
     },
     /** Parses the form into a proposal's text. @throws Rejection naming every invalid field */
     read(sheet: Sheet): ProposedText {
       const { main, vote } = buildInputs(sheet);
       const said = main.read('', before);
-      const text = vote.read('', { ...before, ...said });
+      const { decidedBy: _, ...text } = vote.read('', { ...before, ...said }) as ProposedText;
       sheet.assertValid();
-      return text as ProposedText;
+      return { ...text, ...readBody(sheet) };
     },
     show(sheet: Sheet) {
       const { main, vote } = buildInputs(sheet);
@@ -282,6 +285,11 @@ export function proposalTextForm(standing: EditMode, before?: ProposedText) {
         <>
           {listsMembers && kinds.some(isAboutPerson) && <MemberSearch sheet={sheet} />}
           {main.show('', before)}
+          <BodyField
+            sheet={sheet}
+            staysWithMembers={isAdmitted && !before?.decidedBy}
+            protocol={before && 'protocol' in before.measure ? before.measure.protocol : undefined}
+          />
           <details class="rare" open={['privacy', 'topic', 'requires'].some((name) => !sheet.isBlank(name))}>
             <summary>{sheet.words.voting.title}</summary>
             {vote.show('', before)}

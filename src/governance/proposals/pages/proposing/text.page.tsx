@@ -8,6 +8,7 @@ import { NameQuestion } from '#web/kit/name-question.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Problem, Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
+import { ToMembersButton } from './council.fields.tsx';
 
 export function ProposalErrorSummary({ visit }: { readonly visit: Visit }) {
   const problems = (visit.refused?.rejection.details['problems'] ?? []) as readonly Problem[];
@@ -45,6 +46,7 @@ export function ProposalForm({ sheet, form, action, isIdea, lead, children }: Pr
     <PostForm action={action} class="proposing writing">
       {/* The Enter key presses a form's first button. This hidden one makes Enter submit the form rather than trigger an edit button. */}
       <button class="unseen" tabindex={-1} aria-hidden="true" />
+      <ToMembersButton sheet={sheet} />
       <NameQuestion visit={sheet.visit} />
       {lead}
       {sheet.get('kind') === 'resolution' && !isIdea && <p class="unenforced">{sheet.words.unenforced}</p>}

@@ -60,6 +60,7 @@ function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pi
   const { viewer, isPast, say } = visit;
   const words = visit.words.minutes.approval;
   if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
+  if (row.council && !viewer.roles.includes('steward')) return null;
   const hint = (text: string) => <p class="soft no-print">{text}</p>;
   const { checkedIn } = tables.attendance.require(row.key);
   const lacks = listShortfalls(approvingOf(textOf(tables, key), textOf(tables, row.key), checkedIn), say.timeZone);

@@ -1,0 +1,179 @@
+// What the council may decide. The members come first: it never undoes or weakens what they decided.
+import {
+  findProtocolConflicts,
+  findProtocolInForce,
+  isForCouncil,
+  protocolBindingsAt,
+  type Binding,
+  type Body,
+  type CharterInForce,
+  type CouncilMatter,
+  type Decided,
+  type Rules,
+  MIN_COUNCILLORS,
+} from '#community';
+import { after, defineRejections, type Instant, type Rejection } from '#kernel';
+import { singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
+import type { Proposed } from './charter-changes.ts';
+
+export const councilRejections = defineRejections({
+  NotForCouncil: [
+    422,
+    'the charter does not let the council decide this',
+    'It decides only the resolutions, protocols or barriers that the members have handed to it. Put this to the members.',
+  ],
+  MembersComeFirst: [
+    422,
+    'the council can change or end only what it decided itself',
+    'It did not have the last word on this. Put it to the members.',
+  ],
+  BlocksMembersDecision: [
+    422,
+    'this would block what a protocol of the members expressly allows',
+    'Make the same exception here, or put it to the members.',
+  ],
+  CouncilBarrierTooLong: [
+    422,
+    'a council’s barrier can last at most 90 days',
+    'Choose an earlier last day, or put it to the members.',
+  ],
+  CouncilTooSmall: [
+    409,
+    'the council needs at least three stewards in office',
+    'Elect more stewards, or put this to the members.',
+  ],
+  ForTheOtherBody: [
+    422,
+    'the council and the members each vote only on their own proposals',
+    'The proposal’s page says who decides it. Use one of their meetings, or an ordinary vote.',
+  ],
+  NoCouncil: [
+    409,
+    'the charter gives the council nothing to decide',
+    'Call a meeting of all members, or propose letting the council decide.',
+  ],
+  StaysWithMembers: [
+    422,
+    'a proposal that was admitted for the members cannot be moved to the council',
+    'Leave it with the members, or start a new proposal.',
+  ],
+});
+
+/** The rejections of `whyCouncilCannotDecide`. The members could decide the same text. */
+export const BEYOND_THE_COUNCIL = [
+  'NotForCouncil',
+  'MembersComeFirst',
+  'BlocksMembersDecision',
+  'CouncilBarrierTooLong',
+] as const;
+
+const MAX_BARRIER = { days: 90 };
+
+/** Who decided what. Deciders ask the charter, and pages ask a view. */
+export interface CouncilRecord {
+  readonly rules: Rules;
+  /** Who voted on a protocol last. Undefined for a code that was never used. */
+  readonly lastDecidedBy: (protocol: string) => Body | undefined;
+  /** Whether the council enacted the text that is in force. */
+  readonly isCouncilProtocol: (protocol: string) => boolean;
+  /** Whether the council raised this barrier, or adopted this resolution. */
+  readonly isCouncilDecision: (id: string) => boolean;
+  readonly protocolsAt: (now: Instant) => readonly Binding[];
+}
+
+export const councilRecordOf = (charter: CharterInForce): CouncilRecord => ({
+  rules: charter.rules,
+  lastDecidedBy: (protocol) => charter.lastDecidedBy[`protocol ${protocol}`],
+  isCouncilProtocol: (protocol) => findProtocolInForce(charter, protocol)?.council === true,
+  isCouncilDecision: (id) => charter.barriers.some(({ barrier, council }) => barrier === id && council),
+  protocolsAt: (now) => protocolBindingsAt(charter, now),
+});
+
+const MATTER_OF_KIND: Readonly<Partial<Record<string, CouncilMatter>>> = {
+  resolution: 'resolutions',
+  'adopt-protocol': 'protocols',
+  'repeal-protocol': 'protocols',
+  'raise-barrier': 'barriers',
+  'lift-barrier': 'barriers',
+} satisfies Partial<Record<Measure['kind'], CouncilMatter>>;
+
+export const isHandedToCouncil = (kind: string, { council }: Rules): boolean =>
+  council?.decides.some((matter) => matter === MATTER_OF_KIND[kind]) ?? false;
+
+/** What a measure would change or end: a protocol by its code, or a barrier or resolution by its id. */
+interface Target {
+  readonly protocol?: string | undefined;
+  readonly decision?: string | undefined;
+}
+
+function targetOf(measure: Measure): Target {
+  if (measure.kind === 'lift-barrier') return { decision: measure.barrier };
+  return 'protocol' in measure ? { protocol: measure.protocol } : {};
+}
+
+/** Whether somebody other than the council had the last word. A guardian's order counts too. */
+export function isMembersDecision({ protocol, decision }: Target, record: CouncilRecord): boolean {
+  if (protocol !== undefined) return record.lastDecidedBy(protocol) === 'members';
+  return decision !== undefined && !record.isCouncilDecision(decision);
+}
+
+export interface CouncilSetting {
+  readonly now: Instant;
+  readonly isExternal: (party: string) => boolean;
+}
+
+function checkNothingBlocked(
+  { protocol, clauses }: Extract<Measure, { kind: 'adopt-protocol' }>,
+  { protocolsAt }: CouncilRecord,
+  { now, isExternal }: CouncilSetting,
+): Rejection | undefined {
+  const ofMembers = protocolsAt(now).filter(({ council }) => !council);
+  // It does no harm if the members' protocol bars somebody whom the council's would allow, since any refusal wins.
+  const blocked = findProtocolConflicts(
+    { protocol, title: '', clauses, council: true },
+    ofMembers,
+    isExternal,
+    now,
+  ).find(({ how }) => how !== 'denied-here');
+  return blocked && councilRejections.BlocksMembersDecision({ protocol: blocked.protocol, clause: blocked.against });
+}
+
+/** Undefined if it can, or if the text is for the members. Asked at the draft, the freeze and the enactment. */
+export function whyCouncilCannotDecide(
+  text: Proposed,
+  record: CouncilRecord,
+  setting: CouncilSetting,
+): Rejection | undefined {
+  if (!isForCouncil(text)) return undefined;
+  const { measure } = text;
+  if (!isHandedToCouncil(measure.kind, record.rules))
+    return councilRejections.NotForCouncil({ decides: record.rules.council?.decides ?? [] });
+  if (isMembersDecision(targetOf(measure), record)) return councilRejections.MembersComeFirst();
+  if (measure.kind === 'adopt-protocol') return checkNothingBlocked(measure, record, setting);
+  const latest = after(setting.now, MAX_BARRIER);
+  const isTooLong = measure.kind === 'raise-barrier' && measure.until > latest;
+  return isTooLong ? councilRejections.CouncilBarrierTooLong({ latest }) : undefined;
+}
+
+export const checkCouncilSize = (text: Decided, councillors: readonly string[]): Rejection | undefined =>
+  isForCouncil(text) && councillors.length < MIN_COUNCILLORS
+    ? councilRejections.CouncilTooSmall({ councillors: councillors.length })
+    : undefined;
+
+/** Refuses to take a text away from the members once it has been admitted. */
+export const checkStaysWithMembers = (before: Decided, text: Decided): Rejection | undefined =>
+  isForCouncil(text) && !isForCouncil(before) ? councilRejections.StaysWithMembers() : undefined;
+
+function undoesCouncil(measure: SingleMeasure, record: CouncilRecord): boolean {
+  if (measure.kind === 'change-rules') {
+    const kept = measure.rules.council?.decides;
+    return kept !== undefined && (record.rules.council?.decides ?? []).some((matter) => !kept.includes(matter));
+  }
+  const { protocol, decision } = targetOf(measure);
+  if (protocol !== undefined) return record.isCouncilProtocol(protocol);
+  return decision !== undefined && record.isCouncilDecision(decision);
+}
+
+/** Whether the members are asked to change or end a council's decision, or to take powers from it. */
+export const curbsCouncil = (text: Proposed, record: CouncilRecord): boolean =>
+  !isForCouncil(text) && singleMeasuresOf(text.measure).some((way) => undoesCouncil(way, record));

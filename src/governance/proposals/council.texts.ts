@@ -1,0 +1,62 @@
+// Texts about the council.
+import { message } from '#messages';
+import { told } from './writing.texts.ts';
+
+export const council = {
+  who: 'Who decides?',
+  bodies: {
+    council: told(
+      'The council',
+      'The stewards vote openly, and more than half must say yes. The members can end what they decide.',
+    ),
+    members: told('All members', 'Everybody votes. The council can never change what the members decided.'),
+  },
+  matters: {
+    resolutions: 'Resolutions, such as a fee or a purchase',
+    protocols: 'Protocols, such as keeping a material here',
+    barriers: 'Barriers, for up to 90 days',
+  },
+  notHandedOver: 'All members decide this, because the charter does not hand it to the council.',
+  membersOnly: 'All members decide this. The council can change or end only what it decided itself.',
+  toMembers: 'Put it to the members',
+  askMembers: 'Ask the members to end it',
+  lastWord: 'The members have the last word. Once your proposal is admitted, you can call their vote yourself.',
+  decides: 'The council decides.',
+  voted: 'Voted on by the council.',
+  isVoting: 'The council is voting',
+  yourVote: 'Your vote as a councillor',
+  notYet: 'Has not voted yet',
+  didNot: 'Did not vote',
+  needs: message<{ needed: number; size: number }>('{needed} of the {size} councillors must say yes.'),
+  onRoll: message<{ size: number }>(
+    'The council voted: the {size} stewards who were in office when the vote was called.',
+  ),
+  waits: 'A decision of the council waits, so that any member can dispute it.',
+  vetoed:
+    'It passed, but guardians stopped it. The council cannot override a veto, but anybody can propose it to the members.',
+  judges: 'No arbiter is available, so the judges are drawn at random from the members who are not on the council.',
+  share: message<{ title: string; until: string }>('The council votes on “{title}” until {until}.'),
+  meeting: {
+    name: 'Council meeting',
+    who: 'Who meets?',
+    bodies: {
+      council: told(
+        'The council',
+        'The stewards are invited, and vote on the council’s proposals. Any member can listen.',
+      ),
+      members: told('All members', 'Everybody is invited.'),
+    },
+    needsNotice: message<{ notice: string }>(
+      'The council can vote in the room only if its meeting is called, and last moved, at least {notice} before it begins.',
+    ),
+    proposalsHint: 'The council can decide its own proposals in the room.',
+    present: message<{ count: number; size: number; needed: number; isEnough: boolean }>(
+      '{count} of {size} councillors {count, plural, =1 {is} other {are}} present. {isEnough, select, true {A decision} other {That is too few: a decision}} takes {needed} yes votes.',
+    ),
+    forDiscussion: {
+      council: 'For discussion only: the council decides it.',
+      members: 'For discussion only: all members decide it.',
+    },
+    powerless: 'This meeting cannot vote, because the members have taken their decisions back from the council.',
+  },
+};
