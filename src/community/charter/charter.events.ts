@@ -6,6 +6,7 @@ import type { Clause } from './clause.ts';
 import { emergencyEvents, type EmergencyEvent, type Unratified } from './emergency.ts';
 import { holdEvents, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
+import { resolutionEvents, type ResolutionEvent } from './resolution.ts';
 import type { Rules } from './rules.ts';
 import { proposalReaders } from './publicity.ts';
 
@@ -70,6 +71,7 @@ export type CharterEvent =
   | BarrierEvent
   | EmergencyEvent
   | HoldEvent
+  | ResolutionEvent
   | Event<
       'CommunityFounded',
       {
@@ -169,7 +171,6 @@ export type CharterEvent =
     >
   /** A vote has changed the community's name. */
   | Event<'CommunityRenamed', { readonly proposal: string; readonly name: string; readonly charterRevision: number }>
-  | Event<'ResolutionAdopted', { readonly proposal: string; readonly title: string; readonly prose: string }>
   /**
    * A vote has decided something about a person or a party. The order is carried out later, on the stream of that
    * person or party. The charter does not change.
@@ -229,7 +230,7 @@ export const charterEvents = describeEvents<CharterEvent>({
   RulesChanged: { wire: 'community.rules-changed.v1', visibility: 'public' },
   CommunityRenamed: { wire: 'community.renamed.v1', visibility: 'public' },
   CharterTextChanged: { wire: 'community.charter-text-changed.v1', visibility: 'public' },
-  ResolutionAdopted: { wire: 'community.resolution-adopted.v1', visibility: proposalReaders },
+  ...resolutionEvents,
   MeasureOrdered: { wire: 'community.measure-ordered.v1', visibility: proposalReaders },
   ...barrierEvents,
   ...emergencyEvents,

@@ -25,6 +25,7 @@ import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from 
 import { applyHoldEvent, type Hold, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
+import { applyResolutionEvent, NO_RESOLUTIONS, type Resolutions } from './resolution.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
 
@@ -97,6 +98,7 @@ export type Charter =
       /** Suspensions of clauses in the protocols in force. */
       readonly suspensions: readonly Suspension[];
       readonly holds?: readonly Hold[];
+      readonly resolutions: Resolutions;
       /**
        * For each part of the charter, the revision at which it last changed. No entry if it is unchanged since the
        * founding.
@@ -245,6 +247,7 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
       founders: [],
       revision: 1,
       settled: emptyBuckets({}),
+      resolutions: NO_RESOLUTIONS,
       protocols: [],
       suspensions: [],
       barriers: [],
@@ -345,9 +348,16 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<Charte
     case 'SuspensionRatified':
     case 'SuspensionEnded':
       return applyProtocolEvent(state, event);
+    case 'ResolutionAdopted':
+      return settleProposal(
+        { ...state, resolutions: applyResolutionEvent(state.resolutions, event) },
+        event.data.proposal,
+      );
+    case 'ResolutionDone':
+    case 'ResolutionReopened':
+      return { ...state, resolutions: applyResolutionEvent(state.resolutions, event) };
     case 'MeasureRefused':
     case 'RallyMandated':
-    case 'ResolutionAdopted':
     case 'MeasureOrdered':
     case 'EnactmentRefused':
       return applyResultEvent(state, event);
@@ -412,7 +422,6 @@ function applyResultEvent(state: FoundedCharter, event: Recorded<CharterEvent>):
     case 'MeasureRefused':
       return settleProposal(state, event.data.proposal, { cause: event.data.cause });
     case 'RallyMandated':
-    case 'ResolutionAdopted':
       return settleProposal(state, event.data.proposal);
     case 'MeasureOrdered': {
       const { proposal, order, orders } = event.data;

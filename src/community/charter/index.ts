@@ -32,6 +32,7 @@ export * from './past-rules.ts';
 export * from './privacy.ts';
 export * from './publicity.ts';
 export * from './ratification.ts';
+export * from './resolution.ts';
 export * from './rule-changes.ts';
 export * from './rules.ts';
 export * from './stays.ts';

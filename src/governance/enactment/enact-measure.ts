@@ -36,6 +36,7 @@ import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
 import type { ElectionFailure, ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
 
@@ -194,8 +195,10 @@ function toCharterEvent(
     case 'ally-party':
     case 'expel-party':
       return { type: 'MeasureOrdered', data: { proposal, order: measure } };
-    case 'resolution':
-      return { type: 'ResolutionAdopted', data: { proposal, title, prose } };
+    case 'resolution': {
+      const { kind: _, ...terms } = measure;
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...terms } };
+    }
   }
 }
 
@@ -250,6 +253,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         return giveUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return giveUp('ClauseNotSuspended');
+      const cannotEnd = checkResolutionEnding(measure, state, 'passed');
+      if (cannotEnd) return giveUp(cannotEnd.name);
       // Two emergency sessions may have passed the same measure. The first to reach the charter wins.
       const fault = frozen.emergency && checkEmergencyMeasure(measure, state);
       if (fault) return giveUp(fault.name);

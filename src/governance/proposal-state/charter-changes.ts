@@ -11,7 +11,7 @@ import {
   type RulesChange,
   type TrackedPart,
 } from '#community';
-import { charterPartOf, singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
+import { charterPartOf, resolutionsEndedBy, singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
 
 export interface CharterChange {
   readonly touched: CharterPart;
@@ -72,6 +72,8 @@ function wouldOvertake(first: SingleMeasure, second: SingleMeasure, rules: Rules
       !fits(second.rules, applyRulesChange(rules, first.rules))
     );
   }
+  if (first.kind === 'resolution')
+    return resolutionsEndedBy(first).some((id) => resolutionsEndedBy(second).includes(id));
   // Extending a suspension leaves the protocol's text as it is.
   const changed = first.kind === 'ratify-suspension' ? undefined : charterPartOf(first);
   return changed !== undefined && changed === charterPartOf(second);

@@ -5,6 +5,7 @@ import {
   DECISION_CLASSES,
   materialsNamedIn,
   partiesNamedIn,
+  resolutionEndedBy,
   stricterDecisionRule,
   type BarrierScope,
   type Clause,
@@ -15,6 +16,7 @@ import {
   type OrderOnPerson,
   type Privacy,
   type ProtocolOrigin,
+  type ResolutionTerms,
   type Rules,
   type RulesChange,
   type CharterPart,
@@ -60,8 +62,8 @@ export type SingleMeasure =
   | { readonly kind: 'ratify-suspension'; readonly protocol: string; readonly clause: string; readonly until: Instant }
   /** Ratifies an emergency session's decision or a guardian's order. `decision` is the id of that proposal or order. */
   | { readonly kind: 'ratify-emergency'; readonly decision: string }
-  /** A statement, with nothing to enforce. */
-  | { readonly kind: 'resolution' };
+  /** A statement, with nothing to enforce. It may replace or end an earlier one. */
+  | ({ readonly kind: 'resolution' } & ResolutionTerms);
 
 export const ELECTION_METHODS = ['approval', 'ranked'] as const;
 export type ElectionMethod = (typeof ELECTION_METHODS)[number];
@@ -270,6 +272,11 @@ export const personsConcernedBy = (measure: Measure): readonly string[] => [
   ...new Set(singleMeasuresOf(measure).flatMap((way) => ('person' in way ? way.person : []))),
 ];
 
+/** The ids of the resolutions that a measure would end or replace, without duplicates. */
+export const resolutionsEndedBy = (measure: Measure): readonly string[] => [
+  ...new Set(singleMeasuresOf(measure).flatMap((way) => (way.kind === 'resolution' && resolutionEndedBy(way)) || [])),
+];
+
 /** Registered parties that a measure is about. */
 export const partiesConcernedBy = (measure: Measure): readonly string[] => [
   ...new Set(singleMeasuresOf(measure).flatMap((way) => ('party' in way ? way.party : []))),
@@ -307,8 +314,9 @@ const explicitEntriesOf = (some: readonly string[] | string): readonly string[] 
   typeof some === 'string' ? [] : some;
 
 /**
- * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an
- * election) the people and parties it is about. Removing a role's holders is another subject than adding some.
+ * A string that identifies a measure's subject: its kind, the charter parts, roles and resolutions it affects, and
+ * (except in an election) the people and parties it is about. Removing a role's holders is another subject than adding
+ * some.
  */
 export const measureSubjectOf = (measure: Measure): string =>
   [
@@ -319,6 +327,7 @@ export const measureSubjectOf = (measure: Measure): string =>
       ),
     ),
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
+    ...resolutionsEndedBy(measure),
     ...(replacedRoleOf(measure) ? ['replacing its holders'] : []),
     ...(runoffOf(measure) ? ['in a second round'] : []),
   ].join(', ');

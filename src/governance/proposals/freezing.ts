@@ -42,6 +42,7 @@ import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/
 import type { FrozenTerms, FrozenDelegation } from '../proposal-state/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
 import { charterChangeSince } from '../proposal-state/charter-changes.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import {
   decisionClassOf,
   decisionRuleFor,
@@ -240,6 +241,8 @@ export function decideFreeze(
     if (requirement) return refuse(requirement);
     const moved = charterChangeSince(charter, text.measure, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
+    const cannotEnd = checkResolutionEnding(text.measure, charter);
+    if (cannotEnd) return refuse(cannotEnd);
     // Only a steward with no stake in the proposal may choose longer periods than the charter's.
     const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles);
     const leeway = holdsRole(membership, 'steward') && !hasStake ? LEEWAY : {};

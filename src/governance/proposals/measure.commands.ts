@@ -1,5 +1,5 @@
 // Validation classes for measures (what a proposal would do), one for each kind.
-import { Equals, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
+import { Equals, IsBoolean, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '#community';
 import { StatedRules } from '#community/charter/rules.commands.ts';
 import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from './mandate-measure.commands.ts';
@@ -198,6 +198,21 @@ class Resolution {
   @Doc('Adopts a statement, with nothing for the service to enforce.')
   @Equals('resolution')
   readonly kind!: 'resolution';
+
+  @Doc('True for something to do once, which a steward can mark as done. By default it is a standing rule.')
+  @Optional()
+  @IsBoolean()
+  readonly once?: boolean;
+
+  @Doc('Id of a resolution in force, whose place this one takes.')
+  @Optional()
+  @IsUUID()
+  readonly replaces?: string;
+
+  @Doc('Id of a resolution in force, which ends with nothing in its place. Leave out `once` and `replaces`.')
+  @Optional()
+  @IsUUID()
+  readonly ends?: string;
 }
 
 /** The measures that can be proposed alone, or as one option in an election. */

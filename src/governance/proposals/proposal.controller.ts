@@ -90,7 +90,7 @@ export class ProposalController {
     'Submit your draft proposal',
     'Next, a steward admits it with `POST /proposals/{proposal}/admission`, or enough members sponsor it.',
   )
-  @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'MembersOnly')
+  @Rejects('NoSuchProposal', 'WrongPhase', 'NotTheProposer', 'MembersOnly', 'ResolutionNotInForce')
   submit(@Command(SubmitProposal) command: SubmitProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -133,6 +133,7 @@ export class ProposalController {
     'NeedsRebase',
     'CannotBeRequired',
     'SunsetTooEarly',
+    'ResolutionNotInForce',
     'ReadingTooShort',
     'VotingTooShort',
     'VotingTooFar',

@@ -1,5 +1,5 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
-import { accept, type Act, decider, type Decision, refuse, type Rejection } from '#kernel';
+import { accept, type Act, decider, type Decision, defined, refuse, type Rejection } from '#kernel';
 import { canonicalCharterText, communityRejections, holdsRole, isInForce, isMember } from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from '../proposal-state/charter-changes.ts';
@@ -26,6 +26,7 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { type ExistingProposal, type Proposal, proposalFold } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import { checkProposedText, type TextReferences } from './text-checks.ts';
 
 const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
@@ -63,6 +64,10 @@ function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'opti
     const text = canonicalCharterText(measure.text);
     const replaces = canonicalCharterText(measure.replaces);
     return { title, prose, measure: { kind: measure.kind, text, replaces } };
+  }
+  if (measure.kind === 'resolution') {
+    const { kind, once, replaces, ends } = measure;
+    return { title, prose, measure: { kind, ...(once && { once }), ...defined({ replaces, ends }) } };
   }
   // The JSON round trip drops undefined fields.
   const plain = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
@@ -141,10 +146,12 @@ export const proposalDecider = decider<ProposalEvent, Proposal>()({
     DraftProposal: decideDraft,
     RebaseProposal: decideRebase,
 
-    SubmitProposal(_: SubmitProposal, state, { membership, actor }: Context): Decision<ProposalEvent> {
-      return withProposalInPhase(state, 'draft', ({ proposal: id, proposer }) => {
+    SubmitProposal(_: SubmitProposal, state, { charter, membership, actor }: Context): Decision<ProposalEvent> {
+      return withProposalInPhase(state, 'draft', ({ proposal: id, proposer, text }) => {
         if (proposer !== actor) return refuse(proposalRejections.NotTheProposer());
         if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
+        const cannotEnd = isInForce(charter) && checkResolutionEnding(text.measure, charter);
+        if (cannotEnd) return refuse(cannotEnd);
         return accept({ type: 'ProposalSubmitted', data: { proposal: id } });
       });
     },

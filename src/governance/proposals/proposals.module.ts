@@ -13,6 +13,7 @@ import { ProposalController } from './proposal.controller.ts';
 import * as proposalHandlers from './proposal.handlers.ts';
 import { ProtocolController, RefusalCounts, ResolutionController } from './protocol.controller.ts';
 import * as renewalHandlers from './renewal.handlers.ts';
+import * as resolutionHandlers from './resolution.handlers.ts';
 import { finder } from './pages/finder.ts';
 import { ideaForms } from './pages/ideas/idea.forms.ts';
 import { IdeaPages } from './pages/ideas/ideas.controller.ts';
@@ -36,7 +37,7 @@ const createRefusalCounts = (views: Views): RefusalCounts => ({
   featureModule({
     imports: [DeliberationModule, DirectoryModule],
     registry: proposalsRegistry,
-    handlers: [renewalHandlers, proposalHandlers],
+    handlers: [renewalHandlers, resolutionHandlers, proposalHandlers],
     controllers: [ProposalController, ProtocolController, ResolutionController],
     pages: [
       ProposalPages,

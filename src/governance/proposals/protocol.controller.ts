@@ -31,6 +31,8 @@ import { CLAUSES } from '../proposal-state/clause.commands.ts';
 import { ENACTED_STATES } from '../protocol-status/courses.rows.ts';
 import { TEXT_REJECTIONS } from './text-checks.ts';
 import { RenewProtocol } from './proposal.commands.ts';
+import { MarkResolutionDone, ReopenResolution } from './resolution.commands.ts';
+import { RESOLUTION_STATES, type ResolutionState } from '../protocol-status/resolutions.rows.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import type { SuspendedClause } from '../protocol-status/protocol-status.tables.ts';
 import {
@@ -63,6 +65,13 @@ class ProtocolFilter extends Paging {
   @Optional()
   @IsIn(STATE_FILTERS)
   readonly state?: StateFilter;
+}
+
+class ResolutionFilter extends Paging {
+  @Doc('Only resolutions in this state. By default, all that were ever in force.')
+  @Optional()
+  @IsIn(RESOLUTION_STATES)
+  readonly state?: ResolutionState;
 }
 
 const { tables: shapes } = protocolStatusView;
@@ -118,6 +127,16 @@ const resolutionRow = rowOf(shapes.resolution, {
   key: { format: 'uuid', description: 'The proposal’s id.' },
   title: 'The resolution’s title.',
   adoptedAt: 'When the resolution was adopted.',
+  once: 'True for something to do once, and false for a standing rule.',
+  replaces: { format: 'uuid', description: 'Id of the resolution whose place it took, if any.' },
+  state: {
+    enum: RESOLUTION_STATES,
+    description: 'A vote makes it `replaced` or `ended`. A steward marks it as `done`, and can take that back.',
+  },
+  endedAt: 'When it was replaced, ended or marked as done. Null while it is in force.',
+  endedBy: { format: 'uuid', description: 'Id of the proposal that replaced or ended it, if any.' },
+  doneBy: { format: 'uuid', description: 'Id of the steward who marked it as done. Null unless it is `done`.' },
+  note: 'That steward’s note on what was done.',
 });
 
 @Controller('protocols')
@@ -173,14 +192,40 @@ export class ProtocolController {
 
 @Controller('resolutions')
 export class ResolutionController {
-  constructor(private readonly views: Views) {}
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+  ) {}
 
   @Get()
   @Public()
-  @Describes('List adopted resolutions')
+  @Describes(
+    'List adopted resolutions',
+    'Includes those that are no longer in force, but none that only ended another.',
+  )
   @Answers('AdoptedResolution', resolutionRow, 'page')
-  async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
+  async list(@Reading() at: Reading, @Listing(ResolutionFilter) filter: ResolutionFilter) {
     const { position, tables } = await this.views.read(protocolStatusView, at);
-    return answer(position, tables.resolution.list(toListOptions(paging)));
+    const { state } = filter;
+    return answer(position, tables.resolution.list({ ...toListOptions(filter), ...(state && { where: { state } }) }));
+  }
+
+  @Post(':proposal/completion')
+  @ForLinkedPersons()
+  @Describes(
+    'Mark a resolution as done',
+    'For stewards, and only if it is something to do once. It is then no longer in force.',
+  )
+  @Rejects('StewardRequired', 'NoSuchResolution', 'StandingResolution', 'ResolutionDoneAlready')
+  markDone(@Command(MarkResolutionDone) command: MarkResolutionDone, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':proposal/reopening')
+  @ForLinkedPersons()
+  @Describes('Mark a resolution as not done', 'For stewards. A resolution that was marked as done is in force again.')
+  @Rejects('StewardRequired', 'NoSuchResolution', 'ResolutionNotDone')
+  reopen(@Command(ReopenResolution) command: ReopenResolution, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
   }
 }

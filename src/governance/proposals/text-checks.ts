@@ -31,6 +31,7 @@ import {
   type SingleMeasure,
 } from '../proposal-state/measure.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
 import { privacyNotAllowedRejection, privacyOf } from '../proposal-state/privacy.ts';
 import { emergencyRejections } from '../enactment/emergency-limits.ts';
@@ -78,6 +79,8 @@ export const TEXT_REJECTIONS = [
   'PartyNotRegistered',
   'ProtocolNotInForce',
   'BarrierNotRaised',
+  'ResolutionNotInForce',
+  'OnlyEndsResolution',
   'NothingToRatify',
   'ClauseNotSuspended',
   'NoHolds',
@@ -182,8 +185,9 @@ function checkSingleMeasure(
       return checkRatifiable(measure, charter);
     case 'repeat-hold':
       return checkRepeatable(measure, charter);
-    case 'register-party':
     case 'resolution':
+      return checkResolutionEnding(measure, charter);
+    case 'register-party':
       return undefined;
   }
 }

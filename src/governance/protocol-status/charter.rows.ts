@@ -1,4 +1,4 @@
-// The part of the protocol status projection that follows the charter: protocols, barriers, rules and resolutions.
+// The part of the protocol status projection that follows the charter: protocols, barriers and rules.
 import { canonicalJson, instantOf, type Instant } from '#kernel';
 import type { CharterEvent } from '#community';
 import type { Projection, RowsOf } from '#runtime';
@@ -40,8 +40,6 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
     recordRulesChange(rows, data.rules, data.charterRevision, data.proposal, time),
   CommunityRenamed: ({ data }, rows) => recordCharterChange(rows, 'name', data.charterRevision, data.proposal),
   CharterTextChanged: ({ data }, rows) => recordCharterChange(rows, 'text', data.charterRevision, data.proposal),
-  ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>
-    rows.resolution.open(proposal, { title, prose, adoptedAt: instantOf(time) }),
 
   ProtocolEnacted(event, rows) {
     const { data, time } = event;

@@ -21,6 +21,7 @@ import { charterChangeTables } from './charter-changes.rows.ts';
 import { courseTables } from './courses.rows.ts';
 import { queueTables } from './queue.rows.ts';
 import type { Veto, Shown } from '../proposal-state/proposal.events.ts';
+import { resolutionTables } from './resolutions.rows.ts';
 import { runoffTables } from './runoffs.rows.ts';
 import { voteTables } from './votes.rows.ts';
 import { presenceTables } from '../voting/presence.rows.ts';
@@ -165,8 +166,7 @@ export const tables = {
   subject: facts({ subject: 'text', proposal: 'text' }, [['subject']]),
   /** When a steward ruled a proposal inadmissible. */
   declining: facts({ proposal: 'text', by: 'text', at: 'instant' }),
-  /** Adopted resolutions, by proposal id. */
-  resolution: temporal({ title: 'text', prose: 'text', adoptedAt: 'instant' }),
+  ...resolutionTables,
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */
   milestone: facts({ what: oneOf<Milestone>(), about: 'text', title: 'text', at: 'instant' }, [['what'], ['about']]),
   ...ballotTables,

@@ -26,6 +26,7 @@ import { presenceProjection } from '../voting/presence.rows.ts';
 import type { PresenceEvent } from '../voting/presence.ts';
 import type { AboutProposal } from '../proposal-state/proposal-id.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
+import { resolutionProjection } from './resolutions.rows.ts';
 import { runoffProjection } from './runoffs.rows.ts';
 import { recordVote } from './votes.rows.ts';
 import { addExtensionReason } from '../proposal-state/extensions.ts';
@@ -150,9 +151,9 @@ export const protocolStatusView = view<
   | RunoffEvent
 >()({
   name: 'protocol-status',
-  version: 36,
+  version: 37,
   tables,
-  parts: [charterProjection, ballotProjection, presenceProjection, runoffProjection],
+  parts: [charterProjection, resolutionProjection, ballotProjection, presenceProjection, runoffProjection],
   project: {
     ProposalDrafted({ data, time }, rows) {
       const { proposal, proposer, writtenAgainst, renews = null, corrects = null } = data;

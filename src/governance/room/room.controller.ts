@@ -13,6 +13,7 @@ const OF_A_FREEZE = [
   'NotSealedInRoom',
   'RegisterBeingEntered',
   'SunsetTooEarly',
+  'ResolutionNotInForce',
   'CannotBeRequired',
   'PrivacyNotAllowed',
   'RollNotLaidOpen',

@@ -30,6 +30,7 @@ export class MeetingController {
     'SessionTooSoon',
     'VotingTooFar',
     'SunsetTooEarly',
+    'ResolutionNotInForce',
     'CommunityNotInForce',
     'CannotBeRequired',
     'PrivacyNotAllowed',

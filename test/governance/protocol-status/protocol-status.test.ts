@@ -173,7 +173,18 @@ describe('other decisions', () => {
       type: 'ResolutionAdopted',
       data: { proposal: P, title: 'An anthem', prose: 'We have one.' },
     }).then('resolution', {
-      [P]: { title: 'An anthem', prose: 'We have one.', adoptedAt: NOON },
+      [P]: {
+        title: 'An anthem',
+        prose: 'We have one.',
+        adoptedAt: NOON,
+        once: false,
+        replaces: null,
+        state: 'in-force',
+        endedAt: null,
+        endedBy: null,
+        doneBy: null,
+        note: null,
+      },
     });
   });
 

@@ -45,6 +45,7 @@ const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
 const CONFIRMED = ['CorrectionMade', 'SaleRecorded', 'SaleCorrected', 'SaleCancelled', 'PriceSet', 'WeightStated'];
 const WITH_REASON = ['QuantityBooked', 'SaleCancelled'];
+const RESOLUTIONS = ['replaces', 'ends'];
 const LOTS = ['lot', 'part', 'into'];
 
 const valueAt = (data: Data, path: string): unknown =>
@@ -172,7 +173,7 @@ class SentenceBuilder {
     if (typeof value !== 'string' || value === '') return undefined;
     if (/returnBy$/i.test(name)) return say.end.date(value);
     if (name === 'heldOn') return say.full(say.noonOn(value));
-    if (name === 'text') return value;
+    if (name === 'text' || name === 'note') return value;
     const roles: Templates = words.clauses.roles;
     if (name === 'role') return roles[value];
     if (name === 'material') return this.lookups.names.material(value);
@@ -186,6 +187,7 @@ class SentenceBuilder {
     const { names, things } = this.lookups;
     if (LOTS.includes(name)) return names.lot(id);
     if (name === 'proposal') return names.proposalLink(id, this.event.position);
+    if (RESOLUTIONS.includes(name)) return names.proposalLink(id);
     if (name === 'decision') return names.proposalLink(id, this.event.position) ?? this.quote(things.barrier(id));
     if (name === 'case') return this.describeDisputed(id);
     if (name === 'page') return this.quote(things.gathering(id) ?? things.incident(id), `/live/${id}`);

@@ -1,0 +1,52 @@
+// Decides whether a proposal may end or replace a resolution.
+import { findResolution, resolutionEndedBy, type CharterInForce } from '#community';
+import { defineRejections, type Rejection } from '#kernel';
+import { singleMeasuresOf, type Measure } from './measure.ts';
+
+export const resolutionRejections = defineRejections({
+  ResolutionNotInForce: [
+    422,
+    'the resolution is not in force, so it cannot be ended or replaced',
+    'Check what is in force now, and start a new proposal from there.',
+  ],
+  OnlyEndsResolution: [
+    422,
+    'a proposal that ends a resolution cannot also adopt one',
+    'To put something new in its place, propose to replace it.',
+  ],
+  NoSuchResolution: [
+    404,
+    'this is not a resolution, or a vote has ended it',
+    'Open its page to see where things stand.',
+  ],
+  StandingResolution: [409, 'a standing rule cannot be marked as done', 'Only a vote can end it. Propose to end it.'],
+  ResolutionDoneAlready: [409, 'this resolution is already marked as done', 'Open its page to read the note.'],
+  ResolutionNotDone: [
+    409,
+    'this resolution is not marked as done',
+    'It is in force, so there is nothing to take back.',
+  ],
+});
+
+/**
+ * Why a measure, or one of its options, may not end or replace the resolution that it names; undefined if it may.
+ * Once its vote has passed, a resolution that is marked as done still ends. Otherwise one steward could defeat the
+ * vote by marking it, and then take the mark back.
+ */
+export function checkResolutionEnding(
+  measure: Measure,
+  { resolutions }: CharterInForce,
+  stage: 'proposed' | 'passed' = 'proposed',
+): Rejection | undefined {
+  for (const way of singleMeasuresOf(measure)) {
+    if (way.kind !== 'resolution') continue;
+    if (way.ends !== undefined && (way.replaces !== undefined || way.once))
+      return resolutionRejections.OnlyEndsResolution();
+    const id = resolutionEndedBy(way);
+    if (id === undefined) continue;
+    const resolution = findResolution(resolutions, id);
+    if (!resolution || (resolution.isDone && stage === 'proposed'))
+      return resolutionRejections.ResolutionNotInForce({ resolution: id });
+  }
+  return undefined;
+}
