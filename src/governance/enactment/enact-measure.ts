@@ -37,6 +37,7 @@ import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
 import type { ElectionFailure, ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
 import { councilRecordOf, whyCouncilCannotDecide, type CouncilSetting } from '../proposal-state/council.ts';
@@ -196,8 +197,10 @@ function toCharterEvent(
     case 'ally-party':
     case 'expel-party':
       return { type: 'MeasureOrdered', data: { proposal, order: measure } };
-    case 'resolution':
-      return { type: 'ResolutionAdopted', data: { proposal, title, prose } };
+    case 'resolution': {
+      const { kind: _, ...terms } = measure;
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...terms } };
+    }
   }
 }
 
@@ -257,6 +260,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         return giveUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return giveUp('ClauseNotSuspended');
+      const cannotEnd = checkResolutionEnding(measure, state, 'passed');
+      if (cannotEnd) return giveUp(cannotEnd.name);
       // Two emergency sessions may have passed the same measure. The members may have overtaken their council.
       const fault = frozen.emergency
         ? checkEmergencyMeasure(measure, state)

@@ -46,6 +46,7 @@ import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/
 import type { FrozenTerms, FrozenDelegation } from '../proposal-state/certificate.ts';
 import { earlyCloseTermsFor } from '../voting/early-close.ts';
 import { charterChangeSince, type Proposed } from '../proposal-state/charter-changes.ts';
+import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import {
   decisionClassOf,
   decisionRuleFor,
@@ -257,6 +258,8 @@ export function decideFreeze(
     if (requirement) return refuse(requirement);
     const moved = charterChangeSince(charter, text, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
+    const cannotEnd = checkResolutionEnding(text.measure, charter);
+    if (cannotEnd) return refuse(cannotEnd);
     // Only a steward with no stake in the proposal may choose longer periods than the charter's.
     const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles) || curbsCouncil(text, record);
     const leeway = holdsRole(membership, 'steward') && !hasStake ? LEEWAY : {};
