@@ -44,6 +44,7 @@ import { response } from '../defence/response/tour.ts';
 import { sabotage } from '../defence/sabotage/tour.ts';
 import { siphoning } from '../defence/siphoning/tour.ts';
 import { operations } from '../engine/http/tour.ts';
+import { council } from '../governance/council/tour.ts';
 import { delegation } from '../governance/delegation/tour.ts';
 import { deliberation } from '../governance/deliberation/tour.ts';
 import { polls } from '../governance/polls/tour.ts';
@@ -86,6 +87,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   sessions,
   showOfHands,
   room,
+  council,
   suspensions,
   departure,
   enactment,

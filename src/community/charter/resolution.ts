@@ -1,7 +1,8 @@
 // Resolutions: decisions that the service does not enforce. The charter tracks which are in force, so that only one
 // vote can end each. It keeps none of their words.
-import { bucketOf, emptyBuckets, ignoreUnknown, withBucket, type Buckets, type Event } from '#kernel';
+import { bucketOf, emptyBuckets, ignoreUnknown, withBucket, type Buckets, type Event, defined } from '#kernel';
 import { proposalReaders } from './publicity.ts';
+import type { ByCouncil } from './council.ts';
 
 export interface ResolutionTerms {
   /** True if it is something to do once. Otherwise it is a standing rule. */
@@ -16,7 +17,7 @@ export type ResolutionEvent =
   /** A vote has adopted a resolution. `proposal` serves as the resolution's id. */
   | Event<
       'ResolutionAdopted',
-      ResolutionTerms & { readonly proposal: string; readonly title: string; readonly prose: string }
+      ResolutionTerms & ByCouncil & { readonly proposal: string; readonly title: string; readonly prose: string }
     >
   /** A steward has marked a resolution as done, so it is no longer in force. */
   | Event<'ResolutionDone', { readonly proposal: string; readonly by: string; readonly note: string }>
@@ -30,23 +31,41 @@ export const resolutionEvents = {
 } as const;
 
 /** A resolution that no vote has ended or replaced. */
-export interface Resolution {
+export interface Resolution extends ByCouncil {
   readonly once: boolean;
   readonly isDone: boolean;
 }
 
+/** A resolution of the council that the council itself replaced, or ended. */
+interface Overtaken {
+  readonly successor: string | null;
+}
+
 /** Keyed by the id of the proposal that adopted each. */
-export type Resolutions = Buckets<Readonly<Record<string, Resolution>>>;
+export type Resolutions = Buckets<Readonly<Record<string, Resolution | Overtaken>>>;
 
 export const NO_RESOLUTIONS: Resolutions = emptyBuckets({});
 
-export const findResolution = (resolutions: Resolutions, id: string): Resolution | undefined =>
-  bucketOf(resolutions, id)[id];
+export function findResolution(resolutions: Resolutions, id: string): Resolution | undefined {
+  const entry = bucketOf(resolutions, id)[id];
+  return entry && 'successor' in entry ? undefined : entry;
+}
+
+/** The id of what the council has since put in a resolution's place, or else its own. Null if the council ended it. */
+export function followCouncilChanges(resolutions: Resolutions, id: string): string | null {
+  const entry = bucketOf(resolutions, id)[id];
+  if (!entry || !('successor' in entry)) return id;
+  return entry.successor === null ? null : followCouncilChanges(resolutions, entry.successor);
+}
 
 /** The id of the resolution that this one replaces or ends, if any. */
 export const resolutionEndedBy = ({ replaces, ends }: ResolutionTerms): string | undefined => replaces ?? ends;
 
-function withResolution(resolutions: Resolutions, id: string, resolution: Resolution | undefined): Resolutions {
+function withResolution(
+  resolutions: Resolutions,
+  id: string,
+  resolution: Resolution | Overtaken | undefined,
+): Resolutions {
   const { [id]: _, ...others } = bucketOf(resolutions, id);
   return withBucket(resolutions, id, resolution ? { ...others, [id]: resolution } : others);
 }
@@ -54,10 +73,13 @@ function withResolution(resolutions: Resolutions, id: string, resolution: Resolu
 export function applyResolutionEvent(resolutions: Resolutions, event: ResolutionEvent): Resolutions {
   switch (event.type) {
     case 'ResolutionAdopted': {
-      const { proposal, once = false, ends } = event.data;
+      const { proposal, once = false, ends, council } = event.data;
       const ended = resolutionEndedBy(event.data);
-      const others = ended === undefined ? resolutions : withResolution(resolutions, ended, undefined);
-      return ends === undefined ? withResolution(others, proposal, { once, isDone: false }) : others;
+      const overtaken = council && { successor: ends === undefined ? proposal : null };
+      const others = ended === undefined ? resolutions : withResolution(resolutions, ended, overtaken);
+      return ends === undefined
+        ? withResolution(others, proposal, { once, isDone: false, ...defined({ council }) })
+        : others;
     }
     case 'ResolutionDone':
     case 'ResolutionReopened': {

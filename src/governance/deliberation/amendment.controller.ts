@@ -77,6 +77,7 @@ export class AmendmentController {
     'AnotherMatter',
     'TextUnchanged',
     'TooManyAmendments',
+    'StaysWithMembers',
     ...TEXT_REJECTIONS,
   )
   propose(@Command(ProposeAmendment) command: ProposeAmendment, @Acting() acting: Acting) {
@@ -109,6 +110,7 @@ export class AmendmentController {
     'NeedsRebase',
     'AnotherMatter',
     'TextUnchanged',
+    'StaysWithMembers',
     ...TEXT_REJECTIONS,
   )
   accept(@Command(AcceptAmendment) command: AcceptAmendment, @Acting() acting: Acting) {

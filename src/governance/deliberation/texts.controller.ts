@@ -168,6 +168,7 @@ export class RevisionController {
     'NeedsRebase',
     'AnotherMatter',
     'TextUnchanged',
+    'StaysWithMembers',
     ...TEXT_REJECTIONS,
   )
   revise(@Command(ReviseProposal) command: ReviseProposal, @Acting() acting: Acting) {

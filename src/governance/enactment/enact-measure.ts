@@ -37,7 +37,7 @@ import type { ConcludeEnactment, EnactMeasure } from './enactment.commands.ts';
 import type { ElectionFailure, ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
-import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
+import { checkResolutionEnding, termsInEffect } from '../proposal-state/resolutions.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
 import { councilRecordOf, whyCouncilCannotDecide, type CouncilSetting } from '../proposal-state/council.ts';
@@ -122,12 +122,13 @@ function liftBarrier(
  * decision may stay in force without ratification.
  */
 function toCharterEvent(
-  { title, prose, measure }: ProposedText<SingleMeasure>,
+  text: ProposedText<SingleMeasure>,
   proposal: string,
   state: CharterInForce,
   { newId, now }: Act,
   effect: Duration | undefined,
 ): CharterEvent {
+  const { title, prose, measure } = text;
   const charterRevision = state.revision + 1;
   switch (measure.kind) {
     case 'adopt-protocol':
@@ -199,7 +200,7 @@ function toCharterEvent(
       return { type: 'MeasureOrdered', data: { proposal, order: measure } };
     case 'resolution': {
       const { kind: _, ...terms } = measure;
-      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...terms } };
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...termsInEffect(terms, text, state) } };
     }
   }
 }
@@ -260,7 +261,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         return giveUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return giveUp('ClauseNotSuspended');
-      const cannotEnd = checkResolutionEnding(measure, state, 'passed');
+      const cannotEnd = checkResolutionEnding(decided, state, 'passed');
       if (cannotEnd) return giveUp(cannotEnd.name);
       // Two emergency sessions may have passed the same measure. The members may have overtaken their council.
       const fault = frozen.emergency

@@ -11,6 +11,8 @@ import {
   type Decided,
   type Rules,
   MIN_COUNCILLORS,
+  findResolution,
+  resolutionEndedBy,
 } from '#community';
 import { after, defineRejections, type Instant, type Rejection } from '#kernel';
 import { singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
@@ -85,7 +87,9 @@ export const councilRecordOf = (charter: CharterInForce): CouncilRecord => ({
   rules: charter.rules,
   lastDecidedBy: (protocol) => charter.lastDecidedBy[`protocol ${protocol}`],
   isCouncilProtocol: (protocol) => findProtocolInForce(charter, protocol)?.council === true,
-  isCouncilDecision: (id) => charter.barriers.some(({ barrier, council }) => barrier === id && council),
+  isCouncilDecision: (id) =>
+    (charter.barriers.find(({ barrier }) => barrier === id) ?? findResolution(charter.resolutions, id))?.council ===
+    true,
   protocolsAt: (now) => protocolBindingsAt(charter, now),
 });
 
@@ -108,6 +112,7 @@ interface Target {
 
 function targetOf(measure: Measure): Target {
   if (measure.kind === 'lift-barrier') return { decision: measure.barrier };
+  if (measure.kind === 'resolution') return { decision: resolutionEndedBy(measure) };
   return 'protocol' in measure ? { protocol: measure.protocol } : {};
 }
 

@@ -1,7 +1,16 @@
 // Decides whether a proposal may end or replace a resolution.
-import { findResolution, resolutionEndedBy, type CharterInForce } from '#community';
+import {
+  findResolution,
+  resolutionEndedBy,
+  type CharterInForce,
+  followCouncilChanges,
+  isForCouncil,
+  type Decided,
+  type ResolutionTerms,
+} from '#community';
 import { defineRejections, type Rejection } from '#kernel';
-import { singleMeasuresOf, type Measure } from './measure.ts';
+import { singleMeasuresOf } from './measure.ts';
+import type { Proposed } from './charter-changes.ts';
 
 export const resolutionRejections = defineRejections({
   ResolutionNotInForce: [
@@ -28,24 +37,34 @@ export const resolutionRejections = defineRejections({
   ],
 });
 
+/** The council cannot escape the members' vote by changing its resolution first: the vote applies to the latest one. */
+export function termsInEffect(terms: ResolutionTerms, text: Decided, { resolutions }: CharterInForce): ResolutionTerms {
+  const { replaces, ends, ...others } = terms;
+  const id = replaces ?? ends;
+  if (id === undefined || isForCouncil(text)) return terms;
+  const latest = followCouncilChanges(resolutions, id);
+  if (ends !== undefined) return { ends: latest ?? ends };
+  return latest === null ? others : { ...others, replaces: latest };
+}
+
 /**
  * Why a measure, or one of its options, may not end or replace the resolution that it names; undefined if it may.
  * Once its vote has passed, a resolution that is marked as done still ends. Otherwise one steward could defeat the
  * vote by marking it, and then take the mark back.
  */
 export function checkResolutionEnding(
-  measure: Measure,
-  { resolutions }: CharterInForce,
-  stage: 'proposed' | 'passed' = 'proposed',
+  text: Proposed,
+  charter: CharterInForce,
+  stage: 'written' | 'proposed' | 'passed' = 'proposed',
 ): Rejection | undefined {
-  for (const way of singleMeasuresOf(measure)) {
+  for (const way of singleMeasuresOf(text.measure)) {
     if (way.kind !== 'resolution') continue;
     if (way.ends !== undefined && (way.replaces !== undefined || way.once))
       return resolutionRejections.OnlyEndsResolution();
-    const id = resolutionEndedBy(way);
+    const id = resolutionEndedBy(stage === 'written' ? way : termsInEffect(way, text, charter));
     if (id === undefined) continue;
-    const resolution = findResolution(resolutions, id);
-    if (!resolution || (resolution.isDone && stage === 'proposed'))
+    const resolution = findResolution(charter.resolutions, id);
+    if (!resolution || (resolution.isDone && stage !== 'passed'))
       return resolutionRejections.ResolutionNotInForce({ resolution: id });
   }
   return undefined;

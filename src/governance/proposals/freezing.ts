@@ -258,7 +258,7 @@ export function decideFreeze(
     if (requirement) return refuse(requirement);
     const moved = charterChangeSince(charter, text, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
-    const cannotEnd = checkResolutionEnding(text.measure, charter);
+    const cannotEnd = checkResolutionEnding(text, charter);
     if (cannotEnd) return refuse(cannotEnd);
     // Only a steward with no stake in the proposal may choose longer periods than the charter's.
     const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles) || curbsCouncil(text, record);

@@ -52,6 +52,7 @@ import {
   type ProposalShown,
 } from '../protocol-status/protocol-status.queries.ts';
 import { findRivals } from '../protocol-status/rivals.queries.ts';
+import { BEYOND_THE_COUNCIL } from '../proposal-state/council.ts';
 
 @Controller('proposals')
 export class ProposalController {
@@ -134,6 +135,8 @@ export class ProposalController {
     'CannotBeRequired',
     'SunsetTooEarly',
     'ResolutionNotInForce',
+    ...BEYOND_THE_COUNCIL,
+    'CouncilTooSmall',
     'ReadingTooShort',
     'VotingTooShort',
     'VotingTooFar',
@@ -162,6 +165,7 @@ export class ProposalController {
     'WrongPhase',
     'NoRebaseNeeded',
     'AnotherMatter',
+    'StaysWithMembers',
     'CharterRevisionRequired',
     'NoSuchCharterRevision',
     'NeedsRebase',

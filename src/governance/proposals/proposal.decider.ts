@@ -161,7 +161,7 @@ export const proposalDecider = decider<ProposalEvent, Proposal>()({
       return withProposalInPhase(state, 'draft', ({ proposal: id, proposer, text }) => {
         if (proposer !== actor) return refuse(proposalRejections.NotTheProposer());
         if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
-        const cannotEnd = isInForce(charter) && checkResolutionEnding(text.measure, charter);
+        const cannotEnd = isInForce(charter) && checkResolutionEnding(text, charter);
         if (cannotEnd) return refuse(cannotEnd);
         return accept({ type: 'ProposalSubmitted', data: { proposal: id } });
       });

@@ -129,6 +129,7 @@ const resolutionRow = rowOf(shapes.resolution, {
   title: 'The resolution’s title.',
   adoptedAt: 'When the resolution was adopted.',
   once: 'True for something to do once, and false for a standing rule.',
+  decidedBy: { enum: BODIES, description: 'Who voted on it.' },
   replaces: { format: 'uuid', description: 'Id of the resolution whose place it took, if any.' },
   state: {
     enum: RESOLUTION_STATES,

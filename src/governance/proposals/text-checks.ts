@@ -193,7 +193,7 @@ function checkSingleMeasure(
     case 'repeat-hold':
       return checkRepeatable(measure, charter);
     case 'resolution':
-      return checkResolutionEnding(measure, charter);
+      return checkResolutionEnding({ measure }, charter, 'written');
     case 'register-party':
       return undefined;
   }

@@ -1,5 +1,5 @@
 // The part of the protocol status projection that follows resolutions, from their adoption to their end.
-import { resolutionEndedBy, type ResolutionEvent } from '#community';
+import { resolutionEndedBy, type ResolutionEvent, bodyOf, type Body } from '#community';
 import { instantOf } from '#kernel';
 import { oneOf, temporal, type Projection, type Read } from '#runtime';
 
@@ -14,6 +14,7 @@ export const resolutionTables = {
       prose: 'text',
       adoptedAt: 'instant',
       once: 'boolean',
+      decidedBy: oneOf<Body>(),
       replaces: 'text?',
       state: oneOf<ResolutionState>(),
       endedAt: 'instant?',
@@ -39,7 +40,15 @@ export const resolutionProjection: Projection<ResolutionEvent, typeof resolution
     const state = ends === undefined ? 'replaced' : 'ended';
     if (ended !== undefined) rows.resolution.change(ended, { ...IN_FORCE, state, endedAt: now, endedBy: proposal });
     if (ends === undefined)
-      rows.resolution.open(proposal, { title, prose, adoptedAt: now, once, replaces, ...IN_FORCE });
+      rows.resolution.open(proposal, {
+        title,
+        prose,
+        adoptedAt: now,
+        once,
+        decidedBy: bodyOf(data),
+        replaces,
+        ...IN_FORCE,
+      });
   },
   ResolutionDone: ({ data: { proposal, by, note }, time }, rows) =>
     rows.resolution.change(proposal, { state: 'done', endedAt: instantOf(time), doneBy: by, note }),

@@ -2,8 +2,16 @@
 import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
 import { MoveMotion, RunAgain, VoteNow, WithdrawCandidacy, WithdrawMotion } from './room.commands.ts';
+import { BEYOND_THE_COUNCIL } from '../proposal-state/council.ts';
 
-const OF_THE_MEETING = ['NoSuchSession', 'NoRoomVotes', 'CalledTooLate', 'TimeToVoteOver', 'SessionNotOpen'] as const;
+const OF_THE_MEETING = [
+  'NoSuchSession',
+  'NoRoomVotes',
+  'NoCouncil',
+  'CalledTooLate',
+  'TimeToVoteOver',
+  'SessionNotOpen',
+] as const;
 
 const OF_A_FREEZE = [
   'NoSuchProposal',
@@ -14,6 +22,8 @@ const OF_A_FREEZE = [
   'RegisterBeingEntered',
   'SunsetTooEarly',
   'ResolutionNotInForce',
+  ...BEYOND_THE_COUNCIL,
+  'CouncilTooSmall',
   'CannotBeRequired',
   'PrivacyNotAllowed',
   'RollNotLaidOpen',
@@ -41,6 +51,7 @@ export class RoomController {
     'TextChanged',
     'NeedsRebase',
     'NotOnSessionAgenda',
+    'ForTheOtherBody',
     'NotFromTheFloor',
     'ChoicesChanged',
     'ProposerNotPresent',
@@ -62,6 +73,7 @@ export class RoomController {
     'CommunityNotInForce',
     'MembersOnly',
     'MoverNotPresent',
+    'ForTheOtherBody',
     'NoSuchProposal',
     'WrongPhase',
     'AlreadyOnAgenda',

@@ -31,6 +31,7 @@ export class MeetingController {
     'VotingTooFar',
     'SunsetTooEarly',
     'ResolutionNotInForce',
+    'ForTheOtherBody',
     'CommunityNotInForce',
     'CannotBeRequired',
     'PrivacyNotAllowed',

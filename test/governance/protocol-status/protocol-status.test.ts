@@ -178,6 +178,7 @@ describe('other decisions', () => {
         title: 'An anthem',
         prose: 'We have one.',
         adoptedAt: NOON,
+        decidedBy: 'members',
         once: false,
         replaces: null,
         state: 'in-force',

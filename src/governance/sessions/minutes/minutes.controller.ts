@@ -182,6 +182,7 @@ export class MinutesController {
     'NoSuchSession',
     'MinutesAreApproved',
     'NotALaterSession',
+    'OtherBodysMinutes',
     'NotAtSession',
     'WroteTheMinutes',
     'MinutesChanged',

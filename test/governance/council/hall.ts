@@ -1,0 +1,67 @@
+// A town of nine with a council of five, over HTTP. Every vote opens at once and lasts a day.
+import type { Townsperson } from '../../support/person.ts';
+import { openTownWithYard } from '../../support/town-builders.ts';
+
+export type Hall = Awaited<ReturnType<typeof openHall>>;
+
+export const EVERYTHING = ['resolutions', 'protocols', 'barriers'];
+export const RESOLUTION = { kind: 'resolution' };
+const PERIODS = { reading: { seconds: 0 }, voting: { days: 1 } };
+
+export const handsOver = (decides: readonly string[]) => ({
+  kind: 'change-rules',
+  rules: { council: { decides, ...PERIODS } },
+});
+
+export const keeps = (protocol: string, material: string, more: object = {}) => ({
+  kind: 'adopt-protocol',
+  protocol,
+  clauses: [{ kind: 'untouchable', id: 'stays', parties: 'all-external', materials: [material], ...more }],
+});
+
+export async function openHall(rules: object = {}) {
+  const council = { decides: EVERYTHING, ...PERIODS };
+  const town = await openTownWithYard({ rules: { ...PERIODS, token: { days: 365 }, council, ...rules } });
+  const { zara, oren, iva, kim, lee, mara, does, makes } = town;
+  const [noor, paz, rui] = [await town.member('Noor'), await town.member('Paz'), await town.member('Rui')];
+  const members = [zara, oren, iva, noor, paz, kim, lee, mara, rui];
+
+  async function text(decidedBy: string, measure: object) {
+    const { charterRevision: writtenAgainst } = await town.reads(zara, '/community');
+    return { title: 'As told', prose: 'As told.', measure, writtenAgainst, decidedBy };
+  }
+
+  /** Mara proposes, and Zara admits. */
+  async function admitted(decidedBy: string, measure: object = RESOLUTION) {
+    const proposal = await makes(mara, 'POST /proposals', await text(decidedBy, measure));
+    await does(mara, `POST /proposals/${proposal}/submission`);
+    await does(zara, `POST /proposals/${proposal}/admission`);
+    return proposal;
+  }
+
+  async function opens(proposal: string) {
+    await does(zara, `POST /proposals/${proposal}/freeze`);
+    await town.passes({});
+    return proposal;
+  }
+
+  const voting = async (...what: Parameters<typeof admitted>) => opens(await admitted(...what));
+
+  async function votes(proposal: string, voters: readonly Townsperson[], choice = 'yes') {
+    for (const voter of voters) await does(voter, `PUT /proposals/${proposal}/ballot`, { choice });
+  }
+
+  /** Everybody who can says yes, and the vote ends. */
+  async function carries(decidedBy: string, measure: object = RESOLUTION) {
+    const proposal = await voting(decidedBy, measure);
+    await votes(proposal, decidedBy === 'council' ? [zara, oren, iva] : members);
+    await town.passes({ days: 1 });
+    return proposal;
+  }
+
+  const shown = (proposal: string) => town.reads(zara, `/proposals/${proposal}`);
+
+  for (const { id } of [noor, paz]) await carries('members', { kind: 'grant-role', person: id, role: 'steward' });
+  await town.passes({ days: 3 });
+  return Object.assign(town, { noor, paz, rui, members, text, admitted, opens, voting, votes, carries, shown });
+}

@@ -1,0 +1,184 @@
+// Random decisions of the council and the members, whose votes overlap, while stewards and the setting change.
+import { expect, test } from '@jest/globals';
+import * as fc from 'fast-check';
+import { THOROUGH } from '../../support/thorough.ts';
+import { kg } from '../../support/town-builders.ts';
+import { EVERYTHING, handsOver, keeps, openHall, RESOLUTION, type Hall } from './hall.ts';
+
+const CODES = ['a', 'b', 'c'];
+const KINDS = [
+  'ban',
+  'mandate',
+  'open',
+  'kilos',
+  'pieces',
+  'repeal',
+  'raise',
+  'lift',
+  'resolve',
+  'end',
+  'replace',
+] as const;
+
+const step = fc.record({
+  kind: fc.oneof(
+    { weight: 5, arbitrary: fc.constantFrom(...KINDS) },
+    { weight: 1, arbitrary: fc.constantFrom('seat' as const, 'setting' as const) },
+  ),
+  decidedBy: fc.constantFrom('council', 'council', 'members'),
+  code: fc.constantFrom(...CODES),
+  /** Picks among codes, earlier decisions or people. */
+  n: fc.nat(11),
+  decides: fc.oneof(fc.constant(EVERYTHING), fc.subarray(EVERYTHING)),
+  /** Votes last a day, so the shorter waits leave them running. */
+  hours: fc.constantFrom(1, 12, 25),
+});
+type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
+
+interface Called extends Step {
+  readonly id: string;
+  /** The code or decision that it names. */
+  readonly target: string;
+}
+
+/** What the members decided, remembered without the service's help. */
+class MembersRules {
+  readonly protocols = new Map<string, Called>();
+  readonly barriers = new Set<string>();
+  readonly resolutions = new Set<string>();
+
+  apply(vote: Called): void {
+    const { kind, id, code, target } = vote;
+    if (['ban', 'mandate', 'open', 'kilos', 'pieces'].includes(kind)) this.protocols.set(code, vote);
+    if (kind === 'repeal') this.protocols.delete(code);
+    if (kind === 'raise') this.barriers.add(id);
+    if (kind === 'lift') this.barriers.delete(target);
+    if (kind === 'end' || kind === 'replace') this.resolutions.delete(target);
+    if (kind === 'resolve' || kind === 'replace') this.resolutions.add(id);
+  }
+
+  has = (wanted: string) => [...this.protocols.values()].some(({ kind }) => kind === wanted);
+
+  forbidsSale = () =>
+    this.barriers.size > 0 ||
+    this.has('ban') ||
+    [...this.protocols.values()].some(({ kind, target }) => kind === 'mandate' && !this.protocols.has(target));
+
+  /** A ration in kilograms refuses a lot that is counted in pieces, unless another ration counts pieces. */
+  forbidsPieces = () => this.has('kilos') && !this.has('pieces');
+}
+
+function measureOf(h: Hall, material: string, { kind, code, decides }: Step, target: string): object {
+  const rations = (quantity: object) => ({
+    kind: 'adopt-protocol',
+    protocol: code,
+    clauses: [{ kind: 'ration', id: 'each', materials: [material], quantity, window: { days: 1 } }],
+  });
+  const scope = { materials: [material], parties: 'all-external', exceptions: [] };
+  return {
+    ban: keeps(code, material),
+    mandate: keeps(code, material, { mandates: [{ party: h.meridian, protocol: target }] }),
+    open: keeps(code, material, { exceptions: [h.meridian] }),
+    kilos: rations(kg(1000)),
+    pieces: rations({ amount: '1000', unit: 'H87' }),
+    repeal: { kind: 'repeal-protocol', protocol: code },
+    raise: { kind: 'raise-barrier', scope, transit: 'return', reasons: 'So.', until: h.in({ days: 80 }) },
+    lift: { kind: 'lift-barrier', barrier: target },
+    resolve: RESOLUTION,
+    end: { ...RESOLUTION, ends: target },
+    replace: { ...RESOLUTION, replaces: target },
+    seat: { kind: decides.length % 2 ? 'grant-role' : 'revoke-role', person: target, role: 'steward' },
+    setting: handsOver(decides),
+  }[kind];
+}
+
+function targetOf(h: Hall, { kind, code, n }: Step, called: readonly Called[]): string {
+  const pick = (ids: readonly string[]) => ids[n % ids.length] ?? h.community;
+  const earlier = (...kinds: string[]) => pick(called.filter((one) => kinds.includes(one.kind)).map(({ id }) => id));
+  if (kind === 'seat') return pick([h.oren.id, h.iva.id, h.noor.id, h.paz.id, h.rui.id]);
+  if (kind === 'lift') return earlier('raise');
+  return kind === 'mandate' ? pick(CODES.filter((other) => other !== code)) : earlier('resolve', 'replace');
+}
+
+/** Takes a proposal as far as the service lets it, and everybody who has a vote says yes. */
+async function triesToCall(h: Hall, one: Step, measure: object, seen: Set<string>): Promise<string | undefined> {
+  const drafted = await h.tries(h.mara, 'POST /proposals', await h.text(one.decidedBy, measure));
+  expect(drafted.status).toBeLessThan(500);
+  if (drafted.status >= 400) return void seen.add(String(drafted.body['name']));
+  const id = drafted.body['id'] as string;
+  await h.does(h.mara, `POST /proposals/${id}/submission`);
+  await h.does(h.zara, `POST /proposals/${id}/admission`);
+  if ((await h.tries(h.zara, `POST /proposals/${id}/freeze`)).status >= 400) return undefined;
+  await h.passes({});
+  for (const voter of h.members) await h.tries(voter, `PUT /proposals/${id}/ballot`, { choice: 'yes' });
+  return id;
+}
+
+async function checkMembersRules(h: Hall, material: string, rules: MembersRules, seen: Set<string>): Promise<void> {
+  const keysOf = async (path: string) =>
+    (await h.reads<{ rows: { key: string }[] }>(h.zara, path)).rows.map(({ key }) => key);
+  for (const [code, { id }] of rules.protocols)
+    expect(await h.reads(h.zara, `/protocols/${code}`)).toMatchObject({ proposal: id });
+  expect(await keysOf('/barriers?state=raised')).toEqual(expect.arrayContaining([...rules.barriers]));
+  expect(await keysOf('/resolutions?state=in-force')).toEqual(expect.arrayContaining([...rules.resolutions]));
+  for (const [what, isForbidden, to] of [
+    ['sale', rules.forbidsSale(), h.meridian],
+    ['pieces', rules.forbidsPieces(), h.rui.id],
+  ] as const) {
+    const lot = await h.lot(material, 1, { quantity: { amount: '1', unit: 'H87' }, method: 'counted' });
+    const { status } = await h.tries(h.kim, `POST /lots/${lot}/offers`, { to, passes: 'ownership-and-custody' });
+    if (isForbidden) expect([what, status]).toEqual([what, 422]);
+    seen.add(`${what} ${isForbidden ? 'forbidden' : status < 300 ? 'allowed' : 'refused'}`);
+  }
+}
+
+async function play(steps: readonly Step[], seen: Set<string>): Promise<void> {
+  const h = await openHall();
+  try {
+    const material = await h.material();
+    const rules = new MembersRules();
+    const called: Called[] = [];
+    const enacted = new Set<string>();
+    for (const one of steps) {
+      const target = targetOf(h, one, called);
+      const id = await triesToCall(h, one, measureOf(h, material, one, target), seen);
+      if (id) called.push({ ...one, id, target });
+      await h.passes({ hours: one.hours });
+      // Every vote lasts as long, so they are enacted in the order in which they were called.
+      for (const vote of called.filter(({ id }) => !enacted.has(id))) {
+        if ((await h.shown(vote.id))['state'] !== 'enacted') continue;
+        enacted.add(vote.id);
+        seen.add(`${vote.decidedBy} ${vote.kind}`);
+        if (vote.decidedBy === 'members') rules.apply(vote);
+      }
+      await checkMembersRules(h, material, rules, seen);
+    }
+  } finally {
+    await h.close();
+  }
+}
+
+const does = (decidedBy: 'council' | 'members', kind: Step['kind'], code: string): Step => ({
+  decidedBy,
+  kind,
+  code,
+  n: 0,
+  decides: EVERYTHING,
+  hours: 25,
+});
+/** The council enacts the code that a mandate names, and adds a ration in another unit. */
+const EVASIONS = [does('members', 'mandate', 'a'), does('council', 'pieces', 'b'), does('members', 'kilos', 'c')];
+
+test('nothing that the members forbid is ever allowed, and nothing of theirs ends without their vote', async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 30 }), (steps) => play(steps, seen)),
+    { numRuns: THOROUGH ? 12 : 5, examples: [[EVASIONS]], endOnFailure: true },
+  );
+  expect([...seen]).toEqual(
+    expect.arrayContaining([
+      ...['sale forbidden', 'sale allowed', 'sale refused', 'pieces forbidden', 'pieces allowed'],
+      ...['MembersComeFirst', 'NotForCouncil', 'members seat', 'members setting', 'council repeal', 'council ban'],
+    ]),
+  );
+}, 300_000);
