@@ -83,6 +83,13 @@ export const clauses = {
     ratifyEmergency: message<{ title: string | undefined }>(
       'The emergency decision{hasTitle, select, true { “{title}”} other {}} stays in force.',
     ),
+    replacesResolution: message<{ title: string | undefined }>(
+      '{hasTitle, select, true {It replaces the resolution “{title}”.} other {It replaces an earlier resolution.}}',
+    ),
+    endsResolution: message<{ title: string | undefined }>(
+      '{hasTitle, select, true {It ends the resolution “{title}”.} other {It ends an earlier resolution.}}',
+    ),
+    once: 'It is something to do once.',
     ends: message<{ day: string }>('It ends by itself on {day}.'),
   },
 };

@@ -1,5 +1,5 @@
 // Texts for a proposal's state and timeline, bringing it to a vote, its roll, and the resulting protocols.
-import { message, pair, sentence, type Link } from '#messages';
+import { message, sentence, type Link } from '#messages';
 
 export const proposal = {
   /** What happened to a proposal after it was enacted. */
@@ -9,6 +9,7 @@ export const proposal = {
     replaced: 'Replaced by a newer text',
     repealed: 'Repealed',
     ended: 'No longer in force',
+    done: 'Done',
   },
   /** Explains why a proposal is in its current state. */
   why: {
@@ -204,10 +205,6 @@ export const proposal = {
 
   protocols: {
     title: 'Rules in force',
-    headline: pair<{ count: number }>(
-      '{count, plural, =0 {No protocol} =1 {One protocol} other {<capital><spelled>{count}</spelled></capital> protocols}}',
-      '{count, plural, =0 {is in force.} =1 {is in force.} other {are in force.}}',
-    ),
     about: 'A protocol is a rule that Biolithic enforces on every movement of material.',
     since: message<{ day: string }>('In force since {day}'),
     adopted: message<{ day: string }>('Adopted on {day}'),
@@ -231,7 +228,5 @@ export const proposal = {
     how: 'How the vote went',
     history: 'Earlier versions',
     former: 'No longer in force',
-    resolutions: 'Resolutions',
-    notEnforced: 'Members adopted these, but Biolithic does not enforce them.',
   },
 };

@@ -4,6 +4,7 @@ import { moderation, takingBack } from '../deliberation/texts.ts';
 import { elections } from './election.texts.ts';
 import { ideas } from './idea.texts.ts';
 import { proposal } from './proposal.texts.ts';
+import { resolutions, ruleBook } from './resolution.texts.ts';
 import { writing } from './writing.texts.ts';
 
 export { clauses } from '#community/charter/clause.texts.ts';
@@ -12,6 +13,8 @@ import { decisionsEvents } from './event.texts.ts';
 export const decisions = {
   ...writing,
   ...proposal,
+  resolutions,
+  ruleBook,
   takingBack,
   moderation,
   ideas,

@@ -71,16 +71,14 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
   decided: {
     section: 'decisions',
     path: '/proposals?show=decided',
-    covers: ['resolutions', 'agreements'],
+    covers: ['agreements'],
     isFor: readsSomeDecisions,
     content: [any(protocolStatusView, 'milestone', { what: 'vote-decided' }), any(sessionsView, 'agreement')],
   },
   rules: {
     section: 'decisions',
     path: '/protocols',
-    covers: ['rules', 'adoption'],
-    content: [protocols],
-    starters: ['member'],
+    covers: ['rules', 'adoption', 'resolutions'],
   },
   meetings: {
     section: 'decisions',

@@ -155,6 +155,13 @@ export const COMMUNITY_LISTS: ListSheets = {
   '/resolutions': {
     title: 'resolutions',
     order: (_, pages) => pages.reversed,
-    columns: ({ text, date }) => [text('title'), date('adoptedAt'), text('prose')],
+    columns: (make) => [
+      make.text('title'),
+      make.date('adoptedAt'),
+      make.text('prose'),
+      make.choice('state', { ...make.visit.words.decisions.fate, 'in-force': make.visit.words.decisions.fate.inForce }),
+      make.date('closedAt', ({ endedAt }) => endedAt),
+      make.text('remarks', ({ note }) => note),
+    ],
   },
 };

@@ -184,8 +184,8 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
 }
 
 /**
- * Describes what a measure would do, one sentence per effect. Empty for a statement or a change of rules.
- * @param titleOf finds the title of a protocol, a barrier or a decision
+ * Describes what a measure would do, one sentence per effect. Empty for a plain resolution or a change of rules.
+ * @param titleOf finds the title of a protocol, a barrier, a resolution or a decision
  */
 export function measureInWords(
   visit: Visit,
@@ -262,8 +262,13 @@ export function measureInWords(
       return [visit.words.holds.repeats];
     case 'ratify-emergency':
       return [words.ratifyEmergency({ title: titleOf(measure.decision) })];
-    case 'change-rules':
     case 'resolution':
+      return [
+        ...(measure.replaces ? [words.replacesResolution({ title: titleOf(measure.replaces) })] : []),
+        ...(measure.ends ? [words.endsResolution({ title: titleOf(measure.ends) })] : []),
+        ...(measure.once ? [words.once] : []),
+      ];
+    case 'change-rules':
       return [];
   }
 }

@@ -21,6 +21,8 @@ export const charter: CastTour = {
     CharterTextChanged: EVERYBODY,
     CommunityRenamed: EVERYBODY,
     ResolutionAdopted: DECISION_READERS,
+    ResolutionDone: DECISION_READERS,
+    ResolutionReopened: DECISION_READERS,
   },
 
   /** Two seats are not taken in time, and are offered again. */
@@ -78,14 +80,15 @@ export const charter: CastTour = {
   },
 
   async walk(town) {
-    const { anybody, mira, does, refuses, approves, readsAll } = town;
+    const { anybody, mira, zara, does, refuses, approves, readsAll } = town;
     const before = await town.head();
     const rewording = (replaces: string, text: string) => ({ kind: 'change-charter-text', replaces, text });
     const draft = (measure: object) => ({ title: 'Our words', prose: 'They are clearer.', measure });
     await refuses('CharterTextUnchanged', mira, 'POST /proposals', draft(rewording('Ours.', 'Ours.')));
     await refuses('CharterTextOutdated', mira, 'POST /proposals', draft(rewording('Theirs.', 'All ours.')));
-    const [resolution] = await approves(
+    const [resolution, task] = await approves(
       { kind: 'resolution' },
+      { kind: 'resolution', once: true },
       { kind: 'change-rules', rules: { token: { days: 60 } } },
       rewording('Ours.', 'All ours.'),
       { kind: 'rename-community', name: 'Rivermouth Commons' },
@@ -105,7 +108,16 @@ export const charter: CastTour = {
       ...['', '/history', '/file', '/diff?from=1&to=1'].map((part) => `/protocols/for-a-while${part}`),
     );
     await does(mira, 'POST /protocols/for-a-week/renewal');
-    await approves({ kind: 'repeal-protocol', protocol: 'for-a-while' });
+    await refuses('StandingResolution', zara, `POST /resolutions/${resolution}/completion`, { note: 'Bought.' });
+    await does(zara, `POST /resolutions/${task}/completion`, { note: 'Bought.' });
+    await does(zara, `POST /resolutions/${task}/reopening`);
+    await approves(
+      { kind: 'repeal-protocol', protocol: 'for-a-while' },
+      { kind: 'resolution', replaces: resolution },
+      { kind: 'resolution', ends: task },
+    );
+    await refuses('ResolutionNotInForce', mira, 'POST /proposals', draft({ kind: 'resolution', ends: task }));
+    await readsAll(anybody, '/resolutions?state=ended', `/proposals/${resolution}`);
     await town.passes({ days: 7 });
   },
 };

@@ -6,6 +6,7 @@ import {
   WithdrawProposal,
   WithdrawSponsorship,
 } from '../proposal.commands.ts';
+import { MarkResolutionDone, ReopenResolution } from '../resolution.commands.ts';
 import { WithdrawBallot } from '../../voting/ballot.commands.ts';
 import { instantOf, msOf } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -38,6 +39,17 @@ export const proposalForms = [
     path: 'proposals/:proposal/ballot/withdrawal',
     subject: loadProposalSubject,
     text: (words) => words.decisions.forms.unvote,
+  }),
+  commandForm(MarkResolutionDone, {
+    path: 'resolutions/:proposal/completion',
+    subject: loadProposalSubject,
+    text: (words) => words.decisions.resolutions.forms.done,
+    sample: () => ({ note: '-' }),
+  }),
+  commandForm(ReopenResolution, {
+    path: 'resolutions/:proposal/reopening',
+    subject: loadProposalSubject,
+    text: (words) => words.decisions.resolutions.forms.reopen,
   }),
   commandForm(RenewProtocol, {
     path: 'protocols/:protocol/renewal',

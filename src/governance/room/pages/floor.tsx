@@ -1,5 +1,5 @@
 // What a meeting's page says about the room as a whole, and the form for a motion from the floor.
-import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
+import { Checkbox, ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { whyMeetingCannotVote } from '../notice.ts';
 import { listOnlyInMinutes } from '../room.queries.ts';
@@ -38,12 +38,20 @@ export function RoomStatus(props: RoomProps) {
   );
 }
 
-function MotionForm({ visit, meeting, text }: RoomProps & { readonly text?: string | undefined }) {
+function MotionForm({ visit, meeting, again }: RoomProps & { readonly again?: ProposalRow | undefined }) {
+  const text = again && wordsOfMotion(again);
+  const isOnce = again?.measure.kind === 'resolution' && again.measure.once === true;
   const { motion: words } = visit.words.room;
   return (
     <PostForm action={`/sessions/${meeting.key}/motions`} class="motion">
       <h2>{words.title}</h2>
       <Field visit={visit} name="text" label={words.label} value={text} publicWhen="decision" rows={2} required />
+      <Checkbox
+        visit={visit}
+        name="once:boolean"
+        label={visit.words.decisions.resolutions.kind.once.label}
+        checked={isOnce}
+      />
       <div class="acts">
         <button class="btn line">{words.act}</button>
         <a href="/proposals/new">{words.kinds}</a>
@@ -71,7 +79,7 @@ export function MotionPage({ again, ...room }: RoomProps & { readonly again: Pro
         <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>
       </h1>
       <ErrorSummary visit={visit} labels={{ text: visit.words.room.motion.label }} />
-      <MotionForm {...room} text={again && wordsOfMotion(again)} />
+      <MotionForm {...room} again={again} />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // Serves the screen for a projector, and takes motions from the floor.
 import { Controller } from '@nestjs/common';
-import { IsUUID, ValidateIf } from 'class-validator';
+import { IsBoolean, IsUUID, ValidateIf } from 'class-validator';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Acting, Command, Commands, ForLinkedPersons, type Html, PublicUrl, SeeOther, toValidatedCommand } from '#http';
 import { derivedId } from '#kernel';
@@ -27,6 +27,10 @@ class FilledMotion {
   @ValidateIf(({ proposal }: FilledMotion) => proposal === undefined)
   @IsText(5_000)
   readonly text?: string;
+
+  @Optional()
+  @IsBoolean()
+  readonly once?: boolean;
 
   @Optional()
   @IsUUID()
@@ -68,7 +72,7 @@ export class RoomPages {
   @Form('motions', 'motion')
   @ForLinkedPersons()
   async move(
-    @Command(FilledMotion) { session, text = '', proposal: written }: FilledMotion,
+    @Command(FilledMotion) { session, text = '', once = false, proposal: written }: FilledMotion,
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
@@ -78,17 +82,17 @@ export class RoomPages {
     if (closed) throw closed;
     if (!isReaderPresent(room)) throw roomRejections.MoverNotPresent();
     const step = (name: string) => ({ ...acting, commandId: derivedId(acting.commandId, name) });
-    const proposal = written ?? (await this.draft(text, acting));
+    const proposal = written ?? (await this.draft(text, once, acting));
     if ((room.tables.governance.proposal.get(proposal)?.state ?? 'draft') === 'draft')
       await this.commands.run(Object.assign(new SubmitProposal(), { proposal }), step('submits it'));
     const motion = Object.assign(new MoveMotion(), { session, proposal });
     return this.forms.carryOut(motion, step('moves it'), `/sessions/${session}#item-${proposal}`);
   }
 
-  private async draft(text: string, acting: Acting): Promise<string> {
+  private async draft(text: string, once: boolean, acting: Acting): Promise<string> {
     const prose = text.trim();
     const title = titleOfMotion(prose);
-    const command = await toValidatedCommand(DraftProposal, { title, prose, measure: { kind: 'resolution' } });
+    const command = await toValidatedCommand(DraftProposal, { title, prose, measure: { kind: 'resolution', once } });
     return (await this.commands.run(command, acting)).id as string;
   }
 }

@@ -1,5 +1,6 @@
 // Offers to withdraw a mistyped motion, and to move a withdrawn one again.
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { resolutionsEndedBy } from '../../proposal-state/measure.ts';
 import { startingPointPath } from '../../proposals/pages/proposing/starts.tsx';
 import { findAnnouncement } from '../room.queries.ts';
 import { withdrawableUntil } from '../withdrawal.ts';
@@ -21,15 +22,19 @@ export function WithdrawalOffer({ visit, tables, row }: VoteProps) {
   );
 }
 
-/** A resolution starts from its words. Any other kind of proposal has its own form. */
+/** A resolution starts from its words, or from the page of the one that it ends. Any other kind has its own form. */
+function pathToMoveAgain(meeting: string, { key, kind, measure }: VoteProps['row']): string {
+  if (kind !== 'resolution') return startingPointPath(kind);
+  const [ended] = resolutionsEndedBy(measure);
+  return ended === undefined ? `/sessions/${meeting}/motions?again=${key}` : `/proposals/${ended}`;
+}
+
 export function MoveAgainOffer({ visit, tables, row }: VoteProps) {
   const meeting = row.state === 'withdrawn' && tables.sessions.session.get(row.room ?? '');
   if (!meeting || !isSitting({ visit, tables, meeting }) || !isReaderPresent({ visit, tables, meeting })) return null;
-  const href =
-    row.kind === 'resolution' ? `/sessions/${meeting.key}/motions?again=${row.key}` : startingPointPath(row.kind);
   return (
     <p class="no-print">
-      <ButtonLink variant="secondary" href={href}>
+      <ButtonLink variant="secondary" href={pathToMoveAgain(meeting.key, row)}>
         {visit.words.room.motion.again}
       </ButtonLink>
     </p>

@@ -436,7 +436,7 @@ describe('a protocol', () => {
     expect(list).toMatch(new RegExp(`${title} \\d+ March\\. Repealed\\. \\d yes`));
     expect(html.indexOf(`href="${repeal}"`)).toBeLessThan(html.indexOf(`href="${adoption}"`));
     expect((await visitor.open('/proposals')).html).not.toContain(`href="${adoption}"`);
-    expect((await visitor.open('/protocols')).text).toMatch(/No protocol is in force\..* Copper is ours Repealed on/);
+    expect((await visitor.open('/protocols')).text).toMatch(/No longer in force.* Copper is ours Repealed on/);
     expect((await visitor.open(PROTOCOL)).html).toContain(`href="${repeal}"`);
   });
 

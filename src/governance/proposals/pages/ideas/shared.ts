@@ -1,6 +1,7 @@
 // Tells the ideas that members share from the drafts that they only try out. Every preview is stored as a draft.
 import type { Viewer } from '#kernel';
 import { countStandingComments, type CommentTables } from '../../../deliberation/comments.queries.ts';
+import { resolutionsEndedBy } from '../../../proposal-state/measure.ts';
 import {
   newestVisibleProposals,
   type GovernanceTables,
@@ -11,7 +12,8 @@ import {
 const MAX_SEARCHED = 200;
 
 /** An idea is stored as a resolution until its author chooses what it should decide. */
-export const isOnlyWords = ({ kind }: ProposalRow): boolean => kind === 'resolution';
+export const isOnlyWords = ({ kind, measure }: ProposalRow): boolean =>
+  kind === 'resolution' && resolutionsEndedBy(measure).length === 0;
 
 /** The drafts that are only words or are being discussed, newest first. */
 export const listSharedIdeas = (tables: GovernanceTables, comments: CommentTables, viewer: Viewer): ProposalRow[] =>

@@ -6,6 +6,7 @@ import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/grou
 import { boundPartiesInput, materialsInput, outsidersInput, roleOptions } from './fields/named.tsx';
 import type { Input, Sheet } from './fields/sheet.ts';
 import { lastDayInput, selectInput, radioInput, textInput } from './fields/values.tsx';
+import { resolutionInput } from './resolution.fields.tsx';
 import { subjectInput, subjectChoicesFor, withSignInNote, type Subject } from './subjects.fields.tsx';
 
 /**
@@ -128,6 +129,6 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
     'ratify-emergency': inputWithSubject('ratify-emergency'),
     'ratify-suspension': inputWithSubject('ratify-suspension', { until }),
     'repeat-hold': inputWithSubject('repeat-hold'),
-    resolution: () => groupInput(sheet, {}),
+    resolution: () => resolutionInput(sheet, standing === 'option'),
   });
 }

@@ -5,6 +5,7 @@ import { MEASURE_KINDS } from '../../../proposal-state/measure.ts';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
+import { describeResolutionForm } from './resolution.fields.tsx';
 import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
@@ -88,14 +89,17 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
   const [name, hint] = start ? words.starts[start] : [words.question.join(' ')];
   // Keep showing a form that has been filled in, even if its subject no longer exists.
   const kind = MEASURE_KINDS.find((one) => one === sheet.get('kind'));
-  const lack = kind && sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, kind);
+  const onResolution = describeResolutionForm(sheet);
+  const lack =
+    onResolution?.lack || (kind && sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, kind));
+  const isIdea = start === 'resolution' && !onResolution;
   return (
     <>
       <p class="when">
         <a href="/proposals/new">{words.question.join(' ')}</a>
       </p>
       <Headline detail={start !== 'resolution' && !lack && hint}>
-        <b>{name}</b>
+        <b>{onResolution?.headline ?? name}</b>
       </Headline>
       {lack && <p class="big">{lack}</p>}
       {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && start !== 'ration' && hasNoProtocol(sheet) && (
@@ -109,9 +113,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
           <div class="acts">
             <button class="btn">{skipsPreview(sheet) ? words.urgent.act : words.act}</button>
           </div>
-          <p class="soft">
-            {isUrgentSheet(sheet) ? words.urgent.next : start === 'resolution' ? words.nextForResolution : words.next}
-          </p>
+          <p class="soft">{isUrgentSheet(sheet) ? words.urgent.next : isIdea ? words.nextForResolution : words.next}</p>
         </ProposalForm>
       )}
     </>

@@ -47,7 +47,9 @@ export function ProposalForm({ sheet, form, action, isIdea, lead, children }: Pr
       <button class="unseen" tabindex={-1} aria-hidden="true" />
       <NameQuestion visit={sheet.visit} />
       {lead}
-      {sheet.get('kind') === 'resolution' && !isIdea && <p class="unenforced">{sheet.words.unenforced}</p>}
+      {sheet.get('kind') === 'resolution' && sheet.isBlank('ends') && !isIdea && (
+        <p class="unenforced">{sheet.words.unenforced}</p>
+      )}
       {form.show(sheet)}
       {children}
     </PostForm>
