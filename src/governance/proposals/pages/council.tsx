@@ -63,6 +63,7 @@ export const AskMembersButton = ({
 async function findEnding(visit: Visit, tables: GovernanceTables, { key, protocol }: ProposalRow) {
   if (protocol !== null && tables.protocol.get(protocol)?.proposal === key)
     return { kind: 'repeal-protocol', protocol };
+  if (tables.resolution.get(key)?.state === 'in-force') return { kind: 'resolution', ends: key };
   const barrier = (await visit.read(mandatesView)).barrier.get(key);
   return barrier?.state === 'raised' ? { kind: 'lift-barrier', barrier: key } : undefined;
 }

@@ -49,7 +49,9 @@ export function ProposalForm({ sheet, form, action, isIdea, lead, children }: Pr
       <ToMembersButton sheet={sheet} />
       <NameQuestion visit={sheet.visit} />
       {lead}
-      {sheet.get('kind') === 'resolution' && !isIdea && <p class="unenforced">{sheet.words.unenforced}</p>}
+      {sheet.get('kind') === 'resolution' && sheet.isBlank('ends') && !isIdea && (
+        <p class="unenforced">{sheet.words.unenforced}</p>
+      )}
       {form.show(sheet)}
       {children}
     </PostForm>
