@@ -1,5 +1,5 @@
 // Spreadsheet columns for the lists of people and decisions.
-import type { Clause, RepresentativeShown } from '#community';
+import type { Clause, RepresentativeShown, Body } from '#community';
 import { findVisibleProposal, type DecidedVote, type ProposalRow } from '#governance';
 import { optionTitleLookup } from '#governance/counting/pages/count.ts';
 import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
@@ -52,6 +52,11 @@ const tickedAnswerColumn = (make: Columns): Column =>
     'ticked',
   );
 
+const bodyColumn = (make: Columns): Column => ({
+  ...make.text('decidedBy', ({ decidedBy }) => make.visit.words.council.bodies[decidedBy as Body][0]),
+  isNeededBy: ({ decidedBy }) => decidedBy === 'council',
+});
+
 const proposalColumns = (make: Columns): Column[] => [
   make.text('title'),
   make.text('state', (row) => describeProposalState(make.visit, row as ProposalRow, make.lookups.governance)),
@@ -62,10 +67,7 @@ const proposalColumns = (make: Columns): Column[] => [
   ...voteColumns(make),
   make.choice('outcome', make.visit.words.decisions.outcome),
   winnerColumn(make),
-  {
-    ...make.text('decidedBy', (row) => make.visit.words.council.bodies[(row as ProposalRow).decidedBy][0]),
-    isNeededBy: ({ decidedBy }) => decidedBy === 'council',
-  },
+  bodyColumn(make),
 ];
 
 const decidedVoteOf = (row: Row) => row['decidedVote'] as DecidedVote;
@@ -166,6 +168,7 @@ export const COMMUNITY_LISTS: ListSheets = {
       make.choice('state', { ...make.visit.words.decisions.fate, 'in-force': make.visit.words.decisions.fate.inForce }),
       make.date('closedAt', ({ endedAt }) => endedAt),
       make.text('remarks', ({ note }) => note),
+      bodyColumn(make),
     ],
   },
 };

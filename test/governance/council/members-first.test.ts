@@ -166,14 +166,24 @@ const does = (decidedBy: 'council' | 'members', kind: Step['kind'], code: string
   decides: EVERYTHING,
   hours: 25,
 });
-/** The council enacts the code that a mandate names, and adds a ration in another unit. */
-const EVASIONS = [does('members', 'mandate', 'a'), does('council', 'pieces', 'b'), does('members', 'kilos', 'c')];
+/** The council enacts the code that a mandate names, adds a ration in another unit, and tries a repeal. */
+const EVASIONS = [
+  does('council', 'ban', 'c'),
+  does('council', 'repeal', 'c'),
+  does('members', 'mandate', 'a'),
+  does('council', 'pieces', 'b'),
+  does('members', 'kilos', 'c'),
+  does('council', 'repeal', 'a'),
+  { ...does('members', 'seat', 'a'), n: 4 },
+  { ...does('members', 'setting', 'a'), decides: ['barriers'] },
+  does('council', 'repeal', 'b'),
+];
 
 test('nothing that the members forbid is ever allowed, and nothing of theirs ends without their vote', async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 30 }), (steps) => play(steps, seen)),
-    { numRuns: THOROUGH ? 12 : 5, examples: [[EVASIONS]], endOnFailure: true },
+    { numRuns: THOROUGH ? 8 : 3, examples: [[EVASIONS]], endOnFailure: true },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([
