@@ -7,14 +7,15 @@ export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
 export { countingRegistry } from './counting/index.ts';
 export { recountInquiry, type Recount, type RecountQuery } from './counting/recount.ts';
 export {
-  delegationsOf,
   delegatorsLeftWithout,
   ignoresDelegations,
+  listCurrentDelegations,
   listLostDelegations,
   type DelegationShown,
   type DelegationTables,
   type LostDelegation,
 } from './delegation/delegation.queries.ts';
+export { proxyScope } from './delegation/delegation.ts';
 export { delegationsView } from './delegation/delegation.view.ts';
 export { delegationRegistry } from './delegation/index.ts';
 export { summariseDelegatedVotes } from './delegation/loads.ts';

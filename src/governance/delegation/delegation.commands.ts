@@ -3,19 +3,24 @@ import { IsBoolean, IsUUID, Matches } from 'class-validator';
 import { Doc, Optional } from '#validation';
 import type { DelegationScope } from './delegation.ts';
 
-const SCOPE =
-  /^(?:all|topic\.[a-z0-9][a-z0-9-]{0,63}|proposal\.[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$/;
+const ID = '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}';
+const GIVEN_SCOPES = `all|topic\\.[a-z0-9][a-z0-9-]{0,63}|proposal\\.${ID}`;
+
+export const SCOPE_DESCRIPTION =
+  'What the delegation covers: `all`, `topic.<code>`, `session.<id>` or `proposal.<id>`.';
 
 export const IsScope = (): PropertyDecorator =>
-  Matches(SCOPE, { message: 'scope must be all, topic.<code> or proposal.<id>' });
+  Matches(new RegExp(`^(?:${GIVEN_SCOPES}|session\\.${ID})$`), {
+    message: 'scope must be all, topic.<code>, session.<id> or proposal.<id>',
+  });
 
-class OnScope {
+export class GiveDelegation {
   @Doc('What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.')
-  @IsScope()
+  @Matches(new RegExp(`^(?:${GIVEN_SCOPES})$`), {
+    message: 'scope must be all, topic.<code> or proposal.<id>; for a meeting, use PUT /sessions/{session}/proxy',
+  })
   readonly scope!: DelegationScope;
-}
 
-export class GiveDelegation extends OnScope {
   @Doc('The delegate’s id.')
   @IsUUID()
   readonly to!: string;
@@ -26,4 +31,8 @@ export class GiveDelegation extends OnScope {
   readonly named: boolean = false;
 }
 
-export class RevokeDelegation extends OnScope {}
+export class RevokeDelegation {
+  @Doc(SCOPE_DESCRIPTION)
+  @IsScope()
+  readonly scope!: DelegationScope;
+}

@@ -1,5 +1,5 @@
-// A person's delegations: who votes for them if they cast no ballot, on everything, a topic or one proposal.
-// Delegations are resolved when the vote closes.
+// A person's delegations: who votes for them if they cast no ballot, on everything, a topic, one meeting or one
+// proposal. Delegations are resolved when the vote closes.
 import {
   accept,
   decider,
@@ -21,23 +21,30 @@ import {
   type Membership,
 } from '#community';
 import type { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
+import type { FrozenDelegation } from '../proposal-state/certificate.ts';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 
 export const delegationStream = (person: string): string => `delegation-${person}`;
 
-/** What a delegation covers. The most specific one applies: proposal, then topic, then all. */
-export type DelegationScope = 'all' | `topic.${string}` | `proposal.${string}`;
+/** What a delegation covers. The most specific one applies: proposal, then session, then topic, then all. */
+export type DelegationScope = 'all' | `topic.${string}` | `session.${string}` | `proposal.${string}`;
 
 const TOPIC_SCOPE = /^topic\.([a-z0-9][a-z0-9-]{0,63})$/;
+const SESSION_SCOPE = /^session\.(.{36})$/;
 const PROPOSAL_SCOPE = /^proposal\.(.{36})$/;
 
 export const topicOfScope = (scope: string): string | undefined => TOPIC_SCOPE.exec(scope)?.[1];
+export const sessionOfScope = (scope: string): string | undefined => SESSION_SCOPE.exec(scope)?.[1];
 export const proposalOfScope = (scope: string): string | undefined => PROPOSAL_SCOPE.exec(scope)?.[1];
 
+/** The scope of a proxy: a delegation for the votes in one meeting's room. */
+export const proxyScope = (session: string): DelegationScope => `session.${session}`;
+
 /** The scopes that cover a proposal, most specific first. */
-export const scopesCoveringProposal = (proposal: string, topic: string | undefined): DelegationScope[] => [
+export const scopesCoveringProposal = (proposal: string, { session, topic }: FrozenDelegation): DelegationScope[] => [
   `proposal.${proposal}`,
+  ...(session === undefined ? [] : [proxyScope(session)]),
   ...(topic === undefined ? [] : [`topic.${topic}` as const]),
   'all',
 ];

@@ -1,13 +1,20 @@
 // The view of current delegations, with each delegate's number of direct delegations.
 import { instantOf } from '#kernel';
 import { temporal, view, oneOf, type RowsOf } from '#runtime';
-import type { DelegationEvent, DelegationScope } from './delegation.ts';
+import { sessionOfScope, type DelegationEvent, type DelegationScope } from './delegation.ts';
 
 const tables = {
-  /** Keyed by `delegationKey`. */
+  /** Keyed by `delegationKey`. `session` is set for a proxy. */
   delegation: temporal(
-    { person: 'text', to: 'text', scope: oneOf<DelegationScope>(), named: 'boolean', givenAt: 'instant' },
-    [['person'], ['to'], ['named']],
+    {
+      person: 'text',
+      to: 'text',
+      scope: oneOf<DelegationScope>(),
+      session: 'text?',
+      named: 'boolean',
+      givenAt: 'instant',
+    },
+    [['person'], ['to'], ['named'], ['session']],
   ),
   /** Delegations that have ended but still apply to votes frozen before `endedAt`. Keyed by `delegationKey`. */
   kept: temporal(
@@ -15,11 +22,12 @@ const tables = {
       person: 'text',
       to: 'text',
       scope: oneOf<DelegationScope>(),
+      session: 'text?',
       named: 'boolean',
       endedAt: 'integer',
       endedOn: 'instant',
     },
-    [['person'], ['to']],
+    [['person'], ['to'], ['session']],
   ),
   /**
    * Each delegate's number of direct delegations, and whether it is high enough to publish. Keyed by the delegate's
@@ -51,22 +59,25 @@ function adjustDirectCount(rows: Rows, person: string, scope: DelegationScope, b
 
 export const delegationsView = view<DelegationEvent>()({
   name: 'delegations',
-  version: 3,
+  version: 4,
   tables,
   project: {
     DelegationGiven({ data: { person, to, scope, named }, time }, rows) {
       const key = delegationKey(person, scope);
+      const session = sessionOfScope(scope) ?? null;
       const before = rows.delegation.current(key);
       if (rows.kept.current(key)) rows.kept.close(key);
-      rows.delegation.put(key, { person, to, scope, named, givenAt: instantOf(time) });
+      rows.delegation.put(key, { person, to, scope, session, named, givenAt: instantOf(time) });
       if (before?.to === to) return;
       if (before) adjustDirectCount(rows, before.to, scope, -1);
       adjustDirectCount(rows, to, scope, 1);
     },
     DelegationRevoked({ data: { person, to, scope, named, keeps }, position, time }, rows) {
       const key = delegationKey(person, scope);
+      const session = sessionOfScope(scope) ?? null;
       rows.delegation.close(key);
-      if (keeps) rows.kept.open(key, { person, to, scope, named, endedAt: position, endedOn: instantOf(time) });
+      if (keeps)
+        rows.kept.open(key, { person, to, scope, session, named, endedAt: position, endedOn: instantOf(time) });
       adjustDirectCount(rows, to, scope, -1);
     },
   },

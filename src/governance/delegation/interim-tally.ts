@@ -28,19 +28,26 @@ interface Given {
   readonly endedAt?: number;
 }
 
-/** All delegations on record. */
+/** The delegations that can apply to some votes. */
 export interface DelegationSnapshot {
   readonly given: readonly Given[];
   /** A fingerprint that changes whenever any delegation changes. */
   readonly mark: string;
 }
 
-/** Reads all delegations, or returns undefined if there are too many. */
-export function snapshotDelegations({ delegation, kept }: DelegationTables): DelegationSnapshot | undefined {
-  const present = delegation.list({ limit: MAX_DELEGATIONS });
-  const ended = kept.list({ limit: MAX_DELEGATIONS });
-  if (present.next !== undefined || ended.next !== undefined) return undefined;
-  const given = [...present.rows, ...ended.rows];
+/**
+ * Reads the delegations, or returns undefined if there are too many. Proxies add up over the years, so it reads only
+ * those for the meetings that hold `votes`.
+ */
+export function snapshotDelegations(
+  { delegation, kept }: DelegationTables,
+  votes: readonly ProposalRow[] = [],
+): DelegationSnapshot | undefined {
+  const sessions = new Set([null, ...votes.map((vote) => vote.delegation?.session ?? null)]);
+  const queries = [...sessions].map((session) => ({ where: { session }, limit: MAX_DELEGATIONS }));
+  const pages = queries.flatMap((query) => [delegation.list(query), kept.list(query)]);
+  if (pages.some(({ next }) => next !== undefined)) return undefined;
+  const given = pages.flatMap<Given & { readonly since: number }>(({ rows }) => rows);
   return { given, mark: `${given.length} ${Math.max(0, ...given.map(({ since }) => since))}` };
 }
 
@@ -54,7 +61,7 @@ function delegateByPerson(
   { given }: DelegationSnapshot,
   { key, delegation, frozenAt }: ProposalRow,
 ): ReadonlyMap<string, string> {
-  const scopes: readonly string[] = scopesCoveringProposal(key, delegation?.topic);
+  const scopes: readonly string[] = scopesCoveringProposal(key, delegation ?? {});
   const held = given.filter(
     ({ scope, endedAt }) => scopes.includes(scope) && (endedAt === undefined || endedAt > (frozenAt ?? 0)),
   );

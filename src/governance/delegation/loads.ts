@@ -32,11 +32,11 @@ interface VoteAtPosition {
  */
 export function uncappedVotesByDelegate(
   proposal: string,
-  { topic }: FrozenDelegation,
+  delegation: FrozenDelegation,
   { cast, ballots, upTo, beforeFreeze }: VoteAtPosition,
   log: WholeLog,
 ): ReadonlyMap<string, number> {
-  const scopes: readonly string[] = scopesCoveringProposal(proposal, topic);
+  const scopes: readonly string[] = scopesCoveringProposal(proposal, delegation);
   const given = scopes.map(() => new Map<string, string>());
   const frozenAt = cast.frozen.at.position;
   const closes = msOf(cast.frozen.closesAt);

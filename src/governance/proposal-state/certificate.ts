@@ -98,8 +98,16 @@ export type Extended = Extension | 'Both';
 
 /** The delegation rules that apply to a vote. */
 export interface FrozenDelegation {
+  /** The session whose proxies apply. Set for a vote in its room. */
+  readonly session?: string;
   readonly topic?: string;
   readonly cap?: number;
+}
+
+/** A proxy ends with its meeting, so it has no say in overriding a veto. */
+export function withoutProxies(delegation: FrozenDelegation): FrozenDelegation {
+  const { session: _, ...terms } = delegation;
+  return terms;
 }
 
 /** A vote's result, with enough detail to check it against the log. All positions are log positions. */

@@ -5,7 +5,7 @@ import { nextStatesFor, type ProposalState } from './machine.ts';
 import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
 import type { RollCorrections } from './on-roll.ts';
 import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
-import type { Certificate, Extended, FrozenTerms } from './certificate.ts';
+import { withoutProxies, type Certificate, type Extended, type FrozenTerms } from './certificate.ts';
 import { shiftLateSwing, addExtensionReason } from './extensions.ts';
 import { winnersOf } from './seats.ts';
 
@@ -163,7 +163,7 @@ type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['da
 /** A veto is always overridden by an ordinary ballot, even if a meeting decided the proposal. */
 function withoutMeeting(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
   const { meeting: _, room: __, ...terms } = frozen;
-  return terms;
+  return terms.delegation ? { ...terms, delegation: withoutProxies(terms.delegation) } : terms;
 }
 
 function applyOverrideVote(

@@ -208,6 +208,7 @@ export const proposalPage = rowOf(
       ...objectOf<FrozenDelegation, keyof FrozenDelegation>(
         {},
         {
+          session: { type: 'string', description: 'Id of the session whose proxies apply, for a vote in its room.' },
           topic: { type: 'string' },
           cap: count('The most votes a delegate can carry besides their own. No limit if absent.'),
         },

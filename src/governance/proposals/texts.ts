@@ -78,6 +78,7 @@ export const decisions = {
     choose: 'Choose a member',
     about: 'On what?',
     onProposal: message<{ title: string }>('Only on “{title}”'),
+    atMeeting: message<{ title: string; day: string }>('Only at “{title}”, {day}'),
     onAll: 'On everything except secret votes',
     onTopic: message<{ topic: string }>('On everything about {topic}'),
     act: 'Let them vote for me',

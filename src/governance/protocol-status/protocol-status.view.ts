@@ -28,6 +28,7 @@ import type { AboutProposal } from '../proposal-state/proposal-id.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { runoffProjection } from './runoffs.rows.ts';
 import { recordVote } from './votes.rows.ts';
+import { withoutProxies } from '../proposal-state/certificate.ts';
 import { addExtensionReason } from '../proposal-state/extensions.ts';
 
 type Rows = RowsOf<typeof tables>;
@@ -301,11 +302,12 @@ export const protocolStatusView = view<
     },
     ProposalVetoed: setState('vetoed'),
     OverrideVotingOpened({ data: { proposal, round, rule, closesAt, sealing = null }, time }, rows) {
-      const { certificate, vetoedCertificate } = rows.proposal.require(proposal);
+      const { certificate, vetoedCertificate, delegation } = rows.proposal.require(proposal);
       rows.proposal.change(proposal, {
         state: 'override-voting',
         meeting: null,
         room: null,
+        delegation: delegation && withoutProxies(delegation),
         opensAt: instantOf(time),
         contestableUntil: null,
         timelockedUntil: null,

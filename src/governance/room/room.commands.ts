@@ -32,6 +32,12 @@ export class MoveMotion extends OnSession {
   readonly proposal!: string;
 }
 
+export class NameProxy extends OnSession {
+  @Doc('Id of the member who is to vote for you.')
+  @IsUUID()
+  readonly to!: string;
+}
+
 export class WithdrawMotion extends OnProposal {}
 
 export class RunAgain extends OnProposal {

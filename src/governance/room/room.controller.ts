@@ -1,9 +1,10 @@
 // Routes for deciding in the room.
-import { Controller, Post } from '@nestjs/common';
+import { Controller, Post, Put } from '@nestjs/common';
 import { Acting, Command, Commands, Creates, Describes, ForLinkedPersons, Rejects } from '#http';
-import { MoveMotion, RunAgain, VoteNow, WithdrawCandidacy, WithdrawMotion } from './room.commands.ts';
+import { MoveMotion, NameProxy, RunAgain, VoteNow, WithdrawCandidacy, WithdrawMotion } from './room.commands.ts';
 
-const OF_THE_MEETING = ['NoSuchSession', 'NoRoomVotes', 'CalledTooLate', 'TimeToVoteOver', 'SessionNotOpen'] as const;
+const CANNOT_VOTE = ['NoSuchSession', 'NoRoomVotes', 'CalledTooLate', 'TimeToVoteOver'] as const;
+const OF_THE_MEETING = [...CANNOT_VOTE, 'SessionNotOpen'] as const;
 
 const OF_A_FREEZE = [
   'NoSuchProposal',
@@ -68,6 +69,18 @@ export class RoomController {
     'NotFromTheFloor',
   )
   move(@Command(MoveMotion) command: MoveMotion, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Put('sessions/:session/proxy')
+  @ForLinkedPersons()
+  @Describes(
+    'Name a proxy for one session',
+    'Gives a disclosed delegation with the scope `session.<id>`, for the votes in that session’s room. It ranks ' +
+      'between a proposal’s and a topic’s. Revoke it like any delegation.',
+  )
+  @Rejects(...CANNOT_VOTE, 'DelegationOff', 'MembersOnly', 'OwnDelegate', 'DelegateNoMember', 'SameDelegation')
+  nameProxy(@Command(NameProxy) command: NameProxy, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

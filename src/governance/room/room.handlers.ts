@@ -1,17 +1,20 @@
 // Command handlers for deciding in the room.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadCharterAndMembership } from '#community';
+import { loadCharterAndMembership, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles } from '#runtime';
+import { delegationStream } from '../delegation/delegation.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { runoffStream } from '../proposal-state/runoff.events.ts';
 import { loadFreezeContext } from '../proposals/proposal.context.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
 import { roomClosingDecider } from './closing.ts';
 import { motionDecider } from './motion.ts';
+import { proxyDecider } from './proxy.ts';
 import {
   CloseOnceAllVoted,
   MoveMotion,
+  NameProxy,
   RunAgain,
   VoteNow,
   WithdrawCandidacy,
@@ -42,6 +45,17 @@ export class MoveMotionHandler extends DeciderHandler(motionDecider, MoveMotion,
     meeting: await loadMeeting(session, load),
     motion: load(proposalFold, proposalStream(proposal)),
     isPresent: loadIsPresent(session, act.actor, load),
+  }),
+}) {}
+
+@CommandHandler(NameProxy)
+export class NameProxyHandler extends DeciderHandler(proxyDecider, NameProxy, {
+  stream: (_, { actor }) => delegationStream(actor),
+  context: async ({ session, to }, load, act) => ({
+    ...loadCharterAndMembership(load, act),
+    delegate: load(membership, memberStream(to)),
+    proposal: proposalFold.initial,
+    meeting: await loadMeeting(session, load),
   }),
 }) {}
 

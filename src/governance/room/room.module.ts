@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { roomRegistry } from './index.ts';
+import { proxyForm } from './pages/proxy.tsx';
 import { roomForms } from './pages/room.forms.tsx';
 import { RoomPages } from './pages/room.controller.ts';
 import { RoomController } from './room.controller.ts';
@@ -11,7 +12,7 @@ import * as handlers from './room.handlers.ts';
     registry: roomRegistry,
     handlers: [handlers],
     controllers: [RoomController],
-    pages: [RoomPages, ...roomForms],
+    pages: [RoomPages, proxyForm, ...roomForms],
   }),
 )
 export class RoomModule {}

@@ -1,6 +1,7 @@
 // What a meeting can decide in the room, and the votes that it has held there.
 import type { Rules } from '#community';
 import type { Instant } from '#kernel';
+import type { DelegationTables } from '../delegation/delegation.queries.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { listCertifiedRounds } from '../protocol-status/votes.queries.ts';
@@ -10,6 +11,7 @@ import { announceBy, announcementOf, findListingTime, whyMeetingCannotVote, type
 export interface RoomTables {
   readonly sessions: SessionTables;
   readonly governance: GovernanceTables;
+  readonly delegations: DelegationTables;
   readonly rules: Rules;
 }
 

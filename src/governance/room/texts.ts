@@ -32,6 +32,29 @@ export const room = {
       'That is too few: an ordinary vote takes {ordinary}, and a change of the charter {charter}.',
     ),
   },
+  proxy: {
+    form: {
+      title: 'Name a proxy',
+      fields: { to: { label: 'Who votes for you at this meeting?', hint: 'Ask them first whether they will come.' } },
+      consequence:
+        'Members see whom you named, and that you cannot come. If you vote yourself, your own vote counts. It ends with the meeting, and you can take it back before.',
+      submit: 'Let them vote for me',
+    },
+    limits: 'Proxies do not count in a secret vote or a show of hands, or on a text that was not announced.',
+    yours: message<{ name: string }>('Your proxy is {name}. If you vote yourself, your own vote counts.'),
+    change: 'Change your proxy',
+    takeBack: 'Take back the proxy',
+    held: message<{ names: string }>('Your ballot also counts for {names}, unless they vote themselves.'),
+    holds: message<{ name: string; names: string }>('{name} is the proxy for {names}.'),
+    absent: message<{ name: string }>('{name} is not present.'),
+    overCap: message<{ cap: number }>(
+      'The charter’s limit is {cap} for each holder, so the other votes would be lost.',
+    ),
+    represented: message<{ count: number }>('{count} more {count, plural, =1 {is} other {are}} represented by proxy.'),
+    othersCount: message<{ represented: number }>(
+      'But {represented, plural, =0 {delegated votes} other {other delegated votes}} count too, and may make up the difference.',
+    ),
+  },
   item: {
     announced: 'This meeting can decide it.',
     admitBy: message<{ when: string }>('To count as announced, it must be admitted by {when}.'),

@@ -36,7 +36,9 @@ export function roomBallotTerms(
   minutes = USUAL_MINUTES,
 ): VotingTerms | Rejection {
   if (asked.privacy === 'sealed') return roomRejections.NotSealedInRoom();
-  return { opensAt: now, closesAt: after(now, { minutes }), room, ...ballotSettingsFor(asked) };
+  const settings = ballotSettingsFor(asked);
+  const withProxies = settings.delegation && { delegation: { ...settings.delegation, session: room } };
+  return { opensAt: now, closesAt: after(now, { minutes }), room, ...settings, ...withProxies };
 }
 
 function roomHandsTerms({ present, rules }: TermsInput, { key, endsAt }: Meeting, now: Instant) {

@@ -21,7 +21,7 @@ export interface AwaitedSession {
 
 const AHEAD: readonly SessionState[] = ['open', 'convened'];
 
-const isAhead = ({ state }: SessionRow): boolean => AHEAD.includes(state);
+export const isAhead = ({ state }: SessionRow): boolean => AHEAD.includes(state);
 
 /** Open and upcoming sessions, soonest first. */
 export const upcomingSessions = ({ session }: SessionTables): readonly SessionRow[] =>

@@ -1,10 +1,11 @@
 // The entries of a meeting's file, and the people in it.
 import { subjectsMentionedIn } from '../record/index.ts';
-import { createSourceReader, type Minutes, type SourceEvent } from '#governance';
+import { createSourceReader, proxyScope, type Minutes, type SourceEvent } from '#governance';
 import type { WholeLog } from '#runtime';
 import type { ChosenEntries, SelectionContext } from './subject.ts';
 
-const isOf = (session: string, { data }: SourceEvent): boolean => 'session' in data && data.session === session;
+const isOf = (session: string, { data }: SourceEvent): boolean =>
+  'scope' in data ? data.scope === proxyScope(session) : 'session' in data && data.session === session;
 
 /** Only members get one: without attendance and objections, it would say less than the public minutes do. */
 export function chooseMeetingEntries(session: string, { whole, view }: SelectionContext): ChosenEntries {

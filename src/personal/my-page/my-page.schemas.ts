@@ -300,7 +300,7 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
       delegations: {
         ...listOf(
           objectOf<LostDelegation>({
-            scope: text('What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.'),
+            scope: text('What the delegation covers: `all`, `topic.<code>`, `session.<id>` or `proposal.<id>`.'),
             to: text('The delegate’s id.'),
             endedOn: instant('When the delegation ended.'),
           }),

@@ -324,7 +324,7 @@ export function listAwaitingAttention(
     imports: listImportsAwaiting(tables.community, viewer, MAX_ROWS),
     claims: listClaimsToRuleOn(tables.polling, tables.governance, viewer, MAX_ROWS),
     objections: listObjectionsToRuleOn(tables.polling, tables.governance, viewer, MAX_ROWS),
-    delegations: viewer.member ? listLostDelegations(tables.delegations, person, now, MAX_ROWS) : [],
+    delegations: viewer.member ? listLostDelegations(tables, person, now, MAX_ROWS) : [],
     stations: listStationsToConfirm(tables.polling, tables.governance, viewer, MAX_ROWS),
     batches: listBatchesToCount(tables.polling, tables.governance, viewer, MAX_ROWS),
     orphans: viewer.member

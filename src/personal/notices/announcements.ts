@@ -7,10 +7,10 @@ import type { PendingNotice } from './notice.ts';
 type Tables = Omit<RoomTables, 'rules'> & { readonly community: CommunityTables };
 
 /** The meetings that can vote, each with the proposals that are announced for it. */
-function listAnnouncements({ community, governance, sessions }: Tables, now: Instant) {
+function listAnnouncements({ community, governance, sessions, delegations }: Tables, now: Instant) {
   const rules = readCommunity(community)?.rules;
   if (!rules) return [];
-  const room = { governance, sessions, rules };
+  const room = { governance, sessions, delegations, rules };
   return listVotingMeetings(room, now).map((meeting) => ({ meeting, rows: listAnnounced(room, meeting) }));
 }
 

@@ -95,6 +95,8 @@ interface FormSpec<C, P extends string, S, H> {
    * fields.
    */
   readonly sends?: (filled: C, subject: S) => object;
+  /** A second command that saves the user a step. The form succeeds even if that one is refused. */
+  readonly sequel?: (filled: C) => object;
   /** A check that only the page makes, such as whether a name is free. It refuses by throwing a rejection. */
   readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
@@ -204,12 +206,12 @@ export function commandForm<
       if (typed.has(PREVIEW_BUTTON) || isUnconfirmed)
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);
-      const redirectTargetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
+      const targetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
       const saved = spec.saved?.(subject);
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);
-      return saved
-        ? this.forms.edit(sends(filled, subject), acting, redirectTargetFor, { visit, saved })
-        : this.forms.carryOut(sends(filled, subject), acting, redirectTargetFor);
+      if (saved) return this.forms.edit(sends(filled, subject), acting, targetFor, { visit, saved });
+      if (spec.sequel) return this.forms.carryOutWith(sends(filled, subject), spec.sequel(filled), acting, targetFor);
+      return this.forms.carryOut(sends(filled, subject), acting, targetFor);
     }
   }
   return Object.defineProperty(FormController, 'name', { value: `${command.name}Form` });

@@ -23,6 +23,15 @@ export const delegation: CastTour = {
     await readsAll(iva, '/delegations', '/delegations/named', '/delegates', '/delegates?scope=all');
     await refuses('MembersOnly', merle, 'GET /delegations/named');
 
+    const session = await makes(zara, 'POST /sessions', {
+      title: 'Autumn',
+      place: 'The shed',
+      beginsAt: town.in({ hours: 73 }),
+    });
+    await does(iva, `PUT /sessions/${session}/proxy`, { to: zara.id });
+    await does(iva, `DELETE /delegations/session.${session}`);
+    await does(zara, `POST /sessions/${session}/cancellation`, { reason: 'Rain.' });
+
     const draft = { title: 'Trade', prose: 'As told.', measure: { kind: 'resolution' }, topic: 'trade' };
     const proposal = await makes(mira, 'POST /proposals', draft);
     const path = `/proposals/${proposal}`;

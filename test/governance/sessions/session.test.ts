@@ -608,6 +608,7 @@ describe('a session’s papers', () => {
       titles: {},
       present: [NOOR],
       excused: [],
+      proxies: [],
       approvedHere: [],
       votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, span: [5], entries, later: [] }],
       objections: [],

@@ -6,11 +6,12 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { delegationsOf } from '../delegation.queries.ts';
+import { listCurrentDelegations } from '../delegation.queries.ts';
 import { proposalOfScope } from '../delegation.ts';
 import { delegationsView } from '../delegation.view.ts';
 import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { sessionsView } from '../../sessions/sessions.view.ts';
 import { GiveDelegation, RevokeDelegation } from '../delegation.commands.ts';
 import { DelegationPage } from './delegation.page.tsx';
 
@@ -24,7 +25,8 @@ export class DelegationPages {
   @Page('')
   async own(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, refused } = visit;
-    const tables = await visit.read(delegationsView);
+    const delegations = await visit.read(delegationsView);
+    const sessions = await visit.read(sessionsView);
     const governance = await visit.read(protocolStatusView);
     const titleOf = (id: string): string | undefined => findVisibleProposal(governance, viewer, id)?.title;
     const asked = query['proposal'] ?? proposalOfScope(refused?.typed.get('scope') ?? '');
@@ -34,8 +36,9 @@ export class DelegationPages {
     const seen = {
       visit,
       titleOf,
+      sessions,
       areMany,
-      rows: viewer.person === undefined ? [] : delegationsOf(tables, viewer.person, { limit: 100 }).rows,
+      rows: viewer.person === undefined ? [] : listCurrentDelegations({ delegations, sessions }, viewer.person),
       proposal: asked !== undefined && titleOf(asked) !== undefined ? asked : undefined,
       members: members.filter(({ id }) => id !== viewer.person),
     };

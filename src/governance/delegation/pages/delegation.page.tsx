@@ -7,12 +7,14 @@ import { describeDelegationScope } from './scope.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { WithoutSignIn } from '#web/kit/without-sign-in.tsx';
+import type { SessionTables } from '../../sessions/sessions.queries.ts';
 import type { DelegationShown } from '../delegation.queries.ts';
 
 export interface DelegationPageProps {
   readonly visit: Visit;
   readonly rows: readonly DelegationShown[];
   readonly titleOf: (proposal: string) => string | undefined;
+  readonly sessions: SessionTables;
   /** The proposal whose page the reader came from. */
   readonly proposal: string | undefined;
   readonly members: readonly Named[];
@@ -20,8 +22,8 @@ export interface DelegationPageProps {
   readonly areMany: boolean;
 }
 
-const describeScope = ({ visit, titleOf }: Pick<DelegationPageProps, 'visit' | 'titleOf'>, scope: string): string =>
-  describeDelegationScope(visit, scope, titleOf);
+const describeScope = ({ visit, titleOf, sessions }: DelegationPageProps, scope: string): string =>
+  describeDelegationScope(visit, scope, titleOf, sessions);
 
 function DelegationList(seen: DelegationPageProps) {
   const { visit, rows } = seen;

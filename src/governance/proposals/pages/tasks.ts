@@ -4,6 +4,7 @@ import type { Task } from '#web/task.ts';
 import { createTaskListMapper } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { findChosenDelegate, ignoresDelegations } from '../../delegation/delegation.queries.ts';
+import { sessionOfScope } from '../../delegation/delegation.ts';
 import { delegationsView } from '../../delegation/delegation.view.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
@@ -85,8 +86,8 @@ export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Ta
       title: waits.appeals.title,
     })),
     ...(await listTermTasks(visit)),
-    ...from('delegations', 'low', ({ to }) => ({
-      href: '/delegations',
+    ...from('delegations', 'low', ({ to, scope }) => ({
+      href: sessionOfScope(scope) ? `/sessions/${sessionOfScope(scope)}/proxy` : '/delegations',
       title: waits.delegations.title({ name: visit.name(to) }),
     })),
     ...from('sunsets', 'low', ({ protocol, title, until }) => ({

@@ -4,6 +4,7 @@ import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
+import { delegationsView } from '../../delegation/delegation.view.ts';
 import { decisionRuleFor } from '../../proposal-state/measure.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -12,6 +13,7 @@ import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { whyMeetingCannotVote, whyMeetingCannotVoteNow } from '../notice.ts';
+import { countRepresented, listProxyHolders } from '../proxy.queries.ts';
 import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
 import { noticeOf } from '../../sessions/notice-period.ts';
 
@@ -24,6 +26,7 @@ export interface RoomProps {
 export const readRoomTables = async (visit: Visit): Promise<RoomTables> => ({
   sessions: await visit.read(sessionsView),
   governance: await visit.read(protocolStatusView),
+  delegations: await visit.read(delegationsView),
   rules: visit.community?.rules ?? FOUNDING_RULES,
 });
 
@@ -63,13 +66,22 @@ const fewestVoters = ({ quorum, turnout = quorum, floor }: DecisionRule, roll: n
 
 /** How many are present, and what they can decide if they all vote. */
 export function describeAttendance({ visit, tables, meeting }: RoomProps): string {
-  const { present, enough } = visit.words.room;
+  const { present, enough, proxy } = visit.words.room;
+  const represented = countRepresented(listProxyHolders(tables, meeting.key), tables.rules);
   const count = countPresent(tables, meeting.key);
   const members = Math.max(count, countMembers(visit.people));
   const ordinary = fewestVoters(tables.rules.decision.ordinary, members);
   const charter = Math.max(ordinary, fewestVoters(tables.rules.decision.charter, members));
-  const lacking = count >= ordinary ? enough.ordinary({ charter }) : enough.neither({ ordinary, charter });
-  return `${present({ count, members })} ${count >= charter ? enough.both : lacking}`;
+  const votes = count + represented;
+  const lacking = votes >= ordinary ? enough.ordinary({ charter }) : enough.neither({ ordinary, charter });
+  const sentences = [
+    present({ count, members }),
+    represented > 0 && proxy.represented({ count: represented }),
+    votes >= charter ? enough.both : lacking,
+    // Counting other delegations here would expose the hidden ones.
+    votes < ordinary && tables.rules.delegation?.allowed && proxy.othersCount({ represented }),
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 /** Says how many yes votes are the majority of all members. Until the vote is called, that is by today's numbers. */

@@ -1,5 +1,6 @@
 // Builds a session's minutes from its events. Every copy of them is a rendering of this one value.
 import { defined, type Recorded } from '#kernel';
+import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { personsConcernedBy } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import {
@@ -34,7 +35,9 @@ import {
 import { listTurns, type Turn } from './turns.ts';
 import { listResults, listVotes, wasPublic, wordingAt, type MinutedVote, type Wording } from './votes.ts';
 
-export type SourceEvent = Recorded<TextEvent | AttendeeEvent | ProposalEvent | MinutedDisputeEvent | NameEvent>;
+export type SourceEvent = Recorded<
+  TextEvent | AttendeeEvent | ProposalEvent | MinutedDisputeEvent | NameEvent | DelegationEvent
+>;
 
 export interface Objection extends Signed {
   readonly objection: string;
@@ -63,6 +66,8 @@ export interface Minutes {
   readonly titles: Readonly<Record<string, ProposalTitle>>;
   readonly present: readonly string[];
   readonly excused: readonly string[];
+  /** The absent members whose proxy, `to`, was present. */
+  readonly proxies: readonly { readonly person: string; readonly to: string }[];
   /** The earlier minutes that this session approved. */
   readonly approvedHere: readonly Approval[];
   readonly approval?: Approval & Signed;
@@ -96,6 +101,17 @@ function listAttendees(events: readonly SourceEvent[], { session, opened }: Minu
     attendees.set(person, evolveAttendee(attendees.get(person) ?? INITIAL_ATTENDEE, event, wasOpened));
   }
   return [...attendees].map(([person, attendee]) => ({ person, ...attendee }));
+}
+
+/** The proxies as they stood when the session ended. */
+function listProxies(events: readonly SourceEvent[], session: string, present: readonly string[]): Minutes['proxies'] {
+  const holders = new Map<string, string>();
+  for (const { type, data } of events) {
+    if (type === 'DelegationGiven' && data.scope === proxyScope(session)) holders.set(data.person, data.to);
+    if (type === 'DelegationRevoked' && data.scope === proxyScope(session)) holders.delete(data.person);
+  }
+  const isThere = new Set(present);
+  return [...holders].flatMap(([person, to]) => (isThere.has(to) && !isThere.has(person) ? { person, to } : []));
 }
 
 function describeApproving(events: readonly SourceEvent[], earlier: MinutesText, later: MinutesText): Approving {
@@ -192,6 +208,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     excused: attendees
       .filter(({ isListed, apologisedFor }) => apologisedFor === text.beginsAt && !isListed)
       .map(({ person }) => person),
+    proxies: listProxies(events, session, present),
     approvedHere,
     ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
     titles,
@@ -205,7 +222,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
 }
 
 /** The people whose names the minutes show to a member. */
-export function listPeopleNamed({ text, present, excused, titles, votes, objections }: Minutes): Set<string> {
+export function listPeopleNamed({ text, present, excused, proxies, titles, votes, objections }: Minutes): Set<string> {
   const { called, opened, closed, entered, approved, writers, agreements, changes } = text;
   const signed = [called, opened, closed, entered, approved, ...objections.filter(({ withdrawn }) => !withdrawn)];
   const terms = [...agreements.map((one) => one.terms), ...changes.flatMap(({ before, after }) => [before, after])];
@@ -213,6 +230,7 @@ export function listPeopleNamed({ text, present, excused, titles, votes, objecti
   return new Set([
     ...present,
     ...excused,
+    ...proxies.map(({ person }) => person),
     ...writers,
     ...signed.flatMap((one) => one?.by ?? []),
     ...terms.flatMap((one) => one?.who ?? []),

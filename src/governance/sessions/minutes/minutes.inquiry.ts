@@ -1,6 +1,7 @@
 // Reads from the log the events that a session's minutes are built from.
 import type { Event, Recorded } from '#kernel';
 import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
+import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { disputesStream } from '../../disputes/dispute.events.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import { proposalStream } from '../../proposal-state/proposal.ts';
@@ -44,6 +45,12 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
 
   const readAttendance = (types: readonly AttendeeEvent['type'][], { session, called }: MinutesText, upTo: number) =>
     called ? between<AttendeeEvent>(types, called.position, upTo).filter(({ data }) => data.session === session) : [];
+
+  function readProxies({ session, called, closed }: MinutesText): SourceEvent[] {
+    const [from, to] = [called?.position ?? 0, closed?.position ?? Infinity];
+    const changes = called ? between<DelegationEvent>(['DelegationGiven', 'DelegationRevoked'], from, to) : [];
+    return changes.filter(({ data }) => data.scope === proxyScope(session));
+  }
 
   function readApproving({ approved }: MinutesText): SourceEvent[] {
     if (!approved) return [];
@@ -104,6 +111,7 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     const sources = inLogOrder([
       ...own,
       ...readAttendance([...PRESENCE_EVENTS, ...APOLOGY_EVENTS], text, text.closed?.position ?? Infinity),
+      ...readProxies(text),
       ...readApproving(text),
       ...readApprovedHere(text),
       ...readProposals(text),

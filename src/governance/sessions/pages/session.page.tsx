@@ -8,6 +8,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import { MotionOffer, RoomStatus } from '../../room/pages/floor.tsx';
+import { Proxies, ProxyOffer } from '../../room/pages/proxy.tsx';
 import { isRoomLive, isSitting } from '../../room/pages/room.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { textOf } from '../minutes/minutes.queries.ts';
@@ -122,6 +123,7 @@ function HeaderButtons({ visit, seen }: Props) {
           {sessions.apology.send}
         </ActionButton>
       )}
+      <ProxyOffer {...seen.room} />
       {move && (
         <ButtonLink variant="secondary" href={`${at}/move`}>
           {sessions.move.form.title}
@@ -186,6 +188,9 @@ function SessionHeader({ visit, seen }: Props) {
         <p>{minutes.secretary.is({ name: visit.nameNotingIfLeft(row.secretary) })}</p>
       )}
       <Apologies visit={visit} seen={seen} />
+      <div data-live={liveMarkOf(visit, seen)}>
+        <Proxies {...seen.room} />
+      </div>
       <WhatFollows visit={visit} tables={seen.tables} row={row} />
       {row.reasons !== null && <UserText>{row.reasons}</UserText>}
     </>

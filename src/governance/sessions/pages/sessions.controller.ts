@@ -7,9 +7,11 @@ import { Pages } from '#web/pages.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { RevokeDelegation } from '../../delegation/delegation.commands.ts';
+import { proxyScope } from '../../delegation/delegation.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { chooseLeadingVote, renderLeadingVote } from '../../room/pages/lead.tsx';
-import { feedInRoom, isRoomLive } from '../../room/pages/room.ts';
+import { feedInRoom, isRoomLive, readRoomTables } from '../../room/pages/room.ts';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
 import { upcomingSessions, pastSessions } from '../sessions.queries.ts';
@@ -18,6 +20,7 @@ import {
   CallOffSession,
   CheckIn,
   CheckOut,
+  OnSession,
   OpenSession,
   PutToVote,
   AddAgendaItem,
@@ -33,6 +36,8 @@ import { requireSession, timelineMarksOf } from './subject.ts';
 
 /** When no session is planned, the page names stewards who can call one. This is the most it names. */
 const MAX_STEWARDS_NAMED = 5;
+
+const toProxyRevocation = (session: string) => Object.assign(new RevokeDelegation(), { scope: proxyScope(session) });
 
 @Controller('sessions')
 export class SessionPages {
@@ -69,7 +74,7 @@ export class SessionPages {
     if (row.enteredAt !== null) return new SeeOther(visit.to(`/sessions/${row.key}/minutes`));
     const { rules } = community ?? notFound('community', 'self');
     const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
-    const room = { visit, tables: { sessions, governance, rules }, meeting: row };
+    const room = { visit, tables: await readRoomTables(visit), meeting: row };
     const leading = chooseLeadingVote(room, viewer.person);
     const seen = {
       row,
@@ -127,7 +132,14 @@ export class SessionPages {
   @Form(':session/apology/withdrawal', 'session')
   @ForLinkedPersons()
   withdrawApology(@Command(WithdrawApology) command: WithdrawApology, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.runAndReturnToSession(command, acting);
+    const { session } = command;
+    return this.forms.carryOutWith(command, toProxyRevocation(session), acting, `/sessions/${session}`);
+  }
+
+  @Form(':session/proxy/revocation', 'session')
+  @ForLinkedPersons()
+  revokeProxy(@Command(OnSession) { session }: OnSession, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(toProxyRevocation(session), acting, `/sessions/${session}`);
   }
 
   @Form(':session/notes', 'session')

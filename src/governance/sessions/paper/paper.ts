@@ -110,14 +110,18 @@ function describeAttendanceChanges(voice: Voice, { changes }: MinutesText, isLat
   );
 }
 
-function describeAttendance(voice: Voice, { text, present, excused, members }: CountedMinutes): Line[] {
+function describeAttendance(voice: Voice, { text, present, excused, proxies, members }: CountedMinutes): Line[] {
   const { words, names } = voice;
+  const held = [...Map.groupBy(proxies, ({ to }) => to)].map(([to, some]) =>
+    words.proxyFor({ name: voice.name(to), names: names(some.map(({ person }) => person)) }),
+  );
   const counted = { count: present.length, names: names(present) };
   const lines = [
     members === undefined
       ? present.length > 0 && fact(words.present(counted))
       : fact(words.presentOf({ ...counted, members: Math.max(members, present.length) })),
     excused.length > 0 && fact(words.excused({ count: excused.length, names: names(excused) })),
+    proxies.length > 0 && fact(words.proxies({ count: proxies.length, names: voice.isMember ? held.join('; ') : '' })),
   ];
   return [...lines.filter((line) => line !== false), ...describeAttendanceChanges(voice, text, true)];
 }
@@ -208,8 +212,8 @@ function describeOtherObjections(voice: Voice, { text, objections }: Minutes): P
 }
 
 /** Pages have told namesakes apart already, but the names in an older case file have no marks. */
-function tellingNamesakesApart(voice: Voice, { text, present, excused }: Minutes): Voice {
-  const people = new Set([...present, ...excused, ...text.writers]);
+function tellingNamesakesApart(voice: Voice, { text, present, excused, proxies }: Minutes): Voice {
+  const people = new Set([...present, ...excused, ...proxies.map(({ person }) => person), ...text.writers]);
   const byName = Map.groupBy(people, (person) => voice.nameOf(person));
   function nameOf(person: string): string | undefined {
     const name = voice.nameOf(person);

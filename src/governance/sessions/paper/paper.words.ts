@@ -55,6 +55,10 @@ export const paperWordsIn = translatable('papers', {
   excused: message<{ count: number; names: string }>(
     '{count, plural, =1 {1 member} other {{count} members}} sent apologies{hasNames, select, true {: {names}} other {}}.',
   ),
+  proxies: message<{ count: number; names: string }>(
+    '{count, plural, =1 {1 absent member} other {{count} absent members}} had named a proxy who was present{hasNames, select, true {: {names}} other {}}.',
+  ),
+  proxyFor: message<{ name: string; names: string }>('{name} for {names}'),
   approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),
   other: 'Anything else',
   noOutcome: 'No outcome was noted.',

@@ -34,7 +34,7 @@ export class Lookups {
     delegations: DelegationTables,
     present: CommunityTables,
   ): Promise<(row: ProposalRow) => InterimTally | undefined> {
-    const all = rows.some((row) => row.delegation !== null) && snapshotDelegations(delegations);
+    const all = rows.some((row) => row.delegation !== null) && snapshotDelegations(delegations, rows);
     const counts = await Promise.all(
       rows.map(async (row): Promise<readonly [string, InterimTally | undefined]> => {
         const vote = currentVoteKey(row);

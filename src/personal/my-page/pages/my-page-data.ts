@@ -12,7 +12,7 @@ import {
   type OwnSuspension,
   type Somebody,
 } from '#community';
-import { delegationsOf, type DelegationShown, type DelegationTables } from '#governance';
+import { listCurrentDelegations, type DelegationShown, type DelegationTables, type SessionTables } from '#governance';
 import { listRepresentedParties, type MyParty } from '../index.ts';
 
 /** How many recent actions My page shows. The rest are on a separate page. */
@@ -30,6 +30,7 @@ export interface MyPageDataTables {
   readonly community: CommunityTables;
   readonly acts: ActsTables;
   readonly delegations: DelegationTables;
+  readonly sessions: SessionTables;
 }
 
 /**
@@ -47,7 +48,7 @@ export function loadMyPageData(
     member: readMember(tables.community, viewer, open, person),
     suspension: readOwnSuspension(tables.community, person),
     parties: listRepresentedParties(tables, viewer),
-    delegations: delegationsOf(tables.delegations, person, { limit: 100 }).rows,
+    delegations: listCurrentDelegations(tables, person),
     acts: listActsOfPerson(tables.acts, person, { limit: 10 * RECENT_ACTS_SHOWN })
       .rows.filter(({ what }) => hasWords(what))
       .slice(0, RECENT_ACTS_SHOWN),

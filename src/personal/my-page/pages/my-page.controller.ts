@@ -8,7 +8,7 @@ import { AppealDecision, StopStriking } from '#community/membership/standing.com
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
 import { SignOut } from '#community/people/sign-in.commands.ts';
 import { StopRelinking } from '#community/people/relinking.commands.ts';
-import { delegationsView, protocolStatusView } from '#governance';
+import { delegationsView, protocolStatusView, sessionsView } from '#governance';
 import {
   Acting,
   callerOf,
@@ -68,15 +68,16 @@ export class MyPages {
   async mine(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (!isKnownReader(visit)) return new SeeOther(redirectPathForUnknownReader(visit));
     const { viewer, people, words, open } = visit;
-    const [acts, delegations, notices, status, alerts] = await Promise.all([
+    const [acts, delegations, sessions, notices, status, alerts] = await Promise.all([
       visit.read(actsView),
       visit.read(delegationsView),
+      visit.read(sessionsView),
       visit.read(noticesView),
       visit.read(protocolStatusView),
       visit.read(alertsView),
     ]);
     const mine = loadMyPageData(
-      { community: people, acts, delegations },
+      { community: people, acts, delegations, sessions },
       viewer,
       open,
       (what) => actName(words, what) !== undefined,
@@ -93,6 +94,7 @@ export class MyPages {
         mine,
         isPosted,
         status,
+        sessions,
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
         contact,
         brought: await renderOwnLoads(visit, viewer.person),

@@ -1,7 +1,7 @@
 // My page: the reader's membership, contact details and signed-in browsers, and the actions taken in their name.
 import type { VNode } from 'preact';
 import type { MemberShown } from '#community';
-import { findVisibleProposal, type GovernanceTables } from '#governance';
+import { findVisibleProposal, type GovernanceTables, type SessionTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
 import { AlertDevicesSection, type PushFacts } from '../../alerts/pages/devices.tsx';
 import { renderOwnRelinking } from '#community/people/pages/announcement.page.tsx';
@@ -38,6 +38,7 @@ interface MyPageProps extends DevicesProps {
   readonly steps: readonly Step[];
   /** Used to look up the titles of proposals. */
   readonly status: GovernanceTables;
+  readonly sessions: SessionTables;
 }
 
 /** The page's heading, such as `You are a member and a steward.` */
@@ -202,7 +203,8 @@ function DelegationsSection({
   visit,
   delegations,
   status,
-}: Pick<MyPageProps, 'visit' | 'status'> & { readonly delegations: MyPageData['delegations'] }) {
+  sessions,
+}: Pick<MyPageProps, 'visit' | 'status' | 'sessions'> & { readonly delegations: MyPageData['delegations'] }) {
   const proposalTitleOf = (proposal: string): string =>
     findVisibleProposal(status, visit.viewer, proposal)?.title ?? '';
   const { mine } = visit.words.joining;
@@ -212,7 +214,7 @@ function DelegationsSection({
         {delegations.map(({ to, scope, givenAt }) => (
           <ListItem
             title={visit.name(to)}
-            detail={`${describeDelegationScope(visit, scope, proposalTitleOf)} · ${mine.givenOn({ day: visit.say.day(givenAt) })}`}
+            detail={`${describeDelegationScope(visit, scope, proposalTitleOf, sessions)} · ${mine.givenOn({ day: visit.say.day(givenAt) })}`}
           />
         ))}
       </List>
@@ -242,6 +244,7 @@ function AccountLinks({ visit, member }: { readonly visit: Visit; readonly membe
 export function MyPage({
   visit,
   mine,
+  sessions,
   contact,
   devices,
   push,
@@ -296,7 +299,7 @@ export function MyPage({
           {!visit.isPast && <SignedInDevicesSection visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
           {parties.length > 0 && <RepresentedPartiesSection visit={visit} parties={parties} />}
           {mine.delegations.length > 0 && (
-            <DelegationsSection visit={visit} delegations={mine.delegations} status={status} />
+            <DelegationsSection visit={visit} delegations={mine.delegations} status={status} sessions={sessions} />
           )}
           {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
         </div>

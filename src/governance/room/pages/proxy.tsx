@@ -1,0 +1,77 @@
+// Proxies on a meeting's page, and the form that names one.
+import { commandForm } from '#web/command-form/command-form.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { formatNames, searchMembersWithSignIn } from '#web/kit/members.ts';
+import { proxyScope } from '../../delegation/delegation.ts';
+import { delegationKey } from '../../delegation/delegation.view.ts';
+import { loadSession } from '../../sessions/pages/subject.ts';
+import { SendApology } from '../../sessions/session.commands.ts';
+import { isAhead } from '../../sessions/sessions.queries.ts';
+import { whyMeetingCannotVote } from '../notice.ts';
+import { listProxyHolders } from '../proxy.queries.ts';
+import { NameProxy } from '../room.commands.ts';
+import { isReaderPresent, type RoomProps } from './room.ts';
+
+/** With more holders than this, the page names only those who concern the reader. */
+const MAX_HOLDERS_NAMED = 50;
+
+const findOwnProxy = ({ visit, tables, meeting }: RoomProps): string | undefined =>
+  tables.delegations.delegation.get(delegationKey(visit.viewer.person ?? '', proxyScope(meeting.key)))?.to;
+
+const showsProxies = ({ visit, tables, meeting }: RoomProps): boolean =>
+  visit.viewer.member && !visit.isPast && isAhead(meeting) && tables.rules.delegation?.allowed === true;
+
+/** Somebody who has left early is offered one too. */
+export function ProxyOffer(room: RoomProps) {
+  const { visit, tables, meeting } = room;
+  const { form, change } = visit.words.room.proxy;
+  if (!showsProxies(room) || isReaderPresent(room) || whyMeetingCannotVote(meeting, tables.rules, visit.now))
+    return null;
+  return (
+    <ButtonLink variant="secondary" href={`/sessions/${meeting.key}/proxy`}>
+      {findOwnProxy(room) ? change : form.title}
+    </ButtonLink>
+  );
+}
+
+/** Tells members who votes for whom, until the meeting is over and its minutes say so. */
+export function Proxies(room: RoomProps) {
+  if (!showsProxies(room)) return null;
+  const { visit, tables, meeting } = room;
+  const { proxy: words } = visit.words.room;
+  const own = findOwnProxy(room);
+  const cap = tables.rules.delegation?.cap ?? Infinity;
+  const holders = listProxyHolders(tables, meeting.key);
+  const held = holders.find(({ holder }) => holder === visit.viewer.person);
+  const named = holders.filter((one) => holders.length <= MAX_HOLDERS_NAMED || one === held || one.holder === own);
+  const sentences = named.flatMap(({ holder, isPresent, givers }) => [
+    words.holds({ name: visit.capitalisedName(holder), names: formatNames(visit, givers) }),
+    meeting.state === 'open' && !isPresent && words.absent({ name: visit.capitalisedName(holder) }),
+    givers.length > cap && words.overCap({ cap }),
+  ]);
+  return (
+    <div class="proxies no-print">
+      {own && <p>{words.yours({ name: visit.name(own) })}</p>}
+      {own && (
+        <ActionButton action={`/sessions/${meeting.key}/proxy/revocation`} variant="link">
+          {words.takeBack}
+        </ActionButton>
+      )}
+      {held && <p>{words.held({ names: formatNames(visit, held.givers) })}</p>}
+      {holders.length > 0 && <p class="soft">{[...sentences.filter(Boolean), words.limits].join(' ')}</p>}
+    </div>
+  );
+}
+
+export const proxyForm = commandForm(NameProxy, {
+  path: 'sessions/:session/proxy',
+  subject: async (visit) => ({ ...(await loadSession(visit)), details: <p>{visit.words.room.proxy.limits}</p> }),
+  text: (words) => words.room.proxy.form,
+  pickers: {
+    to: async (visit, search) =>
+      (await searchMembersWithSignIn(visit, search)).filter(({ id }) => id !== visit.viewer.person),
+  },
+  needsSignIn: 'delegate',
+  sequel: ({ session }) => Object.assign(new SendApology(), { session }),
+});
