@@ -10,6 +10,7 @@ export interface Motion {
   readonly title: string;
   readonly prose: string;
   readonly topic?: string;
+  readonly decidedBy?: 'council';
   readonly measure: Json;
   readonly proposer: string;
   /** Stewards, neither of them the proposer. */
@@ -30,13 +31,13 @@ export const ELECTORATE = [...FOUNDERS, ...MEMBERS].map(({ name }) => name);
 /** Drafted by who has read the charter, submitted, admitted and frozen. */
 export function propose(
   s: Script,
-  { name, title, prose, topic, measure, proposer, admittedBy, opensAt, closesAt }: Motion,
+  { name, title, prose, measure, proposer, admittedBy, opensAt, closesAt, ...optional }: Motion,
 ): void {
   s.send(proposer, 'GET /community', undefined, { save: { charter: 'charterRevision' } });
   s.send(
     proposer,
     'POST /proposals',
-    { title, prose, ...(topic === undefined ? {} : { topic }), measure, writtenAgainst: '{charter}' },
+    { title, prose, ...optional, measure, writtenAgainst: '{charter}' },
     { save: { [name]: 'id' } },
   );
   s.send(proposer, `POST /proposals/{${name}}/submission`);

@@ -43,6 +43,7 @@ export function founding(s: Script): void {
     roomVotes: true,
     showOfHands: true,
     holds: true,
+    council: { decides: ['resolutions'], reading: { hours: 6 }, voting: { hours: 24 } },
     publicity: { totals: true, outflows: true, names: true, pictures: true },
     // The river rises faster than people read.
     emergency: {

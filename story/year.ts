@@ -12,6 +12,7 @@ import { Script } from './script.ts';
 import { firstRefusals, sovereigntyVote, summer } from './spring.ts';
 import { chronicle } from './stories.ts';
 import { founding, lateWinter, members } from './winter.ts';
+import { planCouncil } from './council.ts';
 
 export function year(): string {
   const s = new Script('2147-01-01T00:00:00Z', { timed: true, seed: 2147 });
@@ -21,6 +22,7 @@ export function year(): string {
   lateWinter(s);
   sovereigntyVote(s);
   firstRefusals(s);
+  planCouncil(s);
   summer(s);
   filterHall(s);
   sabotage(s);

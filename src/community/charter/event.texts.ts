@@ -19,6 +19,7 @@ export const charterEvents = {
     ProtocolEnacted: 'The protocol {protocol} came into force.',
     'ProtocolEnacted proposal': 'The protocol {protocol} came into force, as decided in {proposal}.',
     'ProtocolEnacted + council': 'The council decided it.',
+    'ResolutionAdopted + council': 'The council decided it.',
     'ProtocolRepealed + council': 'The council decided it.',
     ProtocolRepealed: 'The protocol {protocol} was repealed.',
     EnactmentRefused: '{proposal} could not take effect, because another decision had changed the same rules.',

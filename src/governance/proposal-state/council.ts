@@ -54,6 +54,11 @@ export const councilRejections = defineRejections({
     'the charter gives the council nothing to decide',
     'Call a meeting of all members, or propose letting the council decide.',
   ],
+  NoProxyInCouncil: [
+    409,
+    'councillors vote in person, so a council’s meeting takes no proxies',
+    'Say that you cannot come instead.',
+  ],
   StaysWithMembers: [
     422,
     'a proposal that was admitted for the members cannot be moved to the council',

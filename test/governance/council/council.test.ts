@@ -130,6 +130,7 @@ describe('a council', () => {
     const [own, theirs] = [await h.admitted('council'), await h.admitted('members')];
     const meeting = { title: 'Council', place: 'The shed', beginsAt: h.in({ hours: 73 }), proposals: [own, theirs] };
     const session = await h.makes(h.zara, 'POST /sessions', { ...meeting, council: true });
+    await h.refuses('NoProxyInCouncil', h.paz, `PUT /sessions/${session}/proxy`, { to: h.zara.id });
     await h.passes({ hours: 73 });
     await h.does(h.zara, `POST /sessions/${session}/opening`);
     for (const one of [...h.founders, h.rui]) await h.does(one, `PUT /sessions/${session}/presence`);
@@ -181,9 +182,12 @@ describe('a council’s result', () => {
     const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
     const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
     await h.passes({});
-    const { panel } = await h.reads<{ panel: string[] }>(h.rui, `/proposals/${proposal}/disputes/${dispute}`);
-    expect(panel.length).toBeGreaterThan(0);
-    expect([h.kim, h.lee].map(({ id }) => id)).toEqual(expect.arrayContaining(panel));
+    const { draw } = await h.reads<{ draw: { arbiters: string[] } }>(
+      h.rui,
+      `/proposals/${proposal}/disputes/${dispute}`,
+    );
+    expect(draw.arbiters.length).toBeGreaterThan(0);
+    expect([h.kim, h.lee].map(({ id }) => id)).toEqual(expect.arrayContaining(draw.arbiters));
   });
 
   test('is stopped for good by a guardian’s veto', async () => {

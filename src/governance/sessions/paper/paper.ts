@@ -128,10 +128,14 @@ function describePresent({ words, names }: Voice, { present, members, councillor
 
 function describeAttendance(voice: Voice, minutes: CountedMinutes): Line[] {
   const { words, names } = voice;
-  const { text, excused } = minutes;
+  const { text, excused, proxies } = minutes;
+  const held = [...Map.groupBy(proxies, ({ to }) => to)].map(([to, some]) =>
+    words.proxyFor({ name: voice.name(to), names: names(some.map(({ person }) => person)) }),
+  );
   const lines = [
     ...describePresent(voice, minutes).map((sentence) => fact(sentence)),
     excused.length > 0 && fact(words.excused({ count: excused.length, names: names(excused) })),
+    proxies.length > 0 && fact(words.proxies({ count: proxies.length, names: voice.isMember ? held.join('; ') : '' })),
   ];
   return [...lines.filter((line) => line !== false), ...describeAttendanceChanges(voice, text, true)];
 }
@@ -222,8 +226,8 @@ function describeOtherObjections(voice: Voice, { text, objections }: Minutes): P
 }
 
 /** Pages have told namesakes apart already, but the names in an older case file have no marks. */
-function tellingNamesakesApart(voice: Voice, { text, present, excused }: Minutes): Voice {
-  const people = new Set([...present, ...excused, ...text.writers]);
+function tellingNamesakesApart(voice: Voice, { text, present, excused, proxies }: Minutes): Voice {
+  const people = new Set([...present, ...excused, ...proxies.map(({ person }) => person), ...text.writers]);
   const byName = Map.groupBy(people, (person) => voice.nameOf(person));
   function nameOf(person: string): string | undefined {
     const name = voice.nameOf(person);
