@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { inBrowser } from '../support/browser.ts';
-import { browserOf } from '../support/plain-browser.ts';
+import { Person, type Townsperson } from '../support/person.ts';
+import { join } from '../support/town.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, vote } from './founders.ts';
 import { inspect } from './shared-phone.ts';
@@ -46,39 +47,28 @@ inBrowser('a town with a council', (browser) => {
       await admit(browser, zara, 'Bea'),
       await admit(browser, zara, 'Mara'),
     ];
-    const names = Array.from({ length: 24 }, (_, n) => `Neighbour ${String.fromCodePoint(65 + n)}`);
-    await turnTo(zara, 'People');
-    await follow(zara, 'Add by name');
-    await zara.getByLabel('Their names').fill(names.join('\n'));
-    await submit(zara, 'Ask the other stewards to confirm');
-    for (const steward of [oren, iva]) {
-      await home(steward);
-      await steward.locator('main a[href$="/persons"][href*="/imports/"]').first().click();
-      await sees(steward, 'Confirm only if you know');
-      await steward.waitForLoadState();
-      await submit(steward, 'Confirm');
+    await home(zara);
+    await follow(zara, 'Take in a load');
+    await takeIn(zara, 'Copper', 40);
+    const person = await zara.getAttribute('body', 'data-reader');
+    const steward = new Person(here.url, (await (await clock.operator()).posts('/tokens', { person })).body);
+    const neighbours: Townsperson[] = [];
+    for (let n = 1; n <= 24; n += 1) {
+      const neighbour = await join(here.url, (await steward.posts('/invitations')).body, `Neighbour ${n}`);
+      await steward.posts(`/members/${neighbour.id}/admission`, {});
+      neighbours.push(neighbour);
     }
-    await clock.passes({ days: 8 });
-    const { rows } = await (await zara.request.get(`${here.url}/members`)).json();
-    expect(rows).toHaveLength(30);
-    const neighbours = await Promise.all(
-      (rows as { key: string; name: string }[])
-        .filter(({ name }) => names.includes(name))
-        .map(({ key }) => browserOf(here, key)),
-    );
 
-    /** The neighbours send the ballot's form without a browser each. The vote ends, and so does any wait. */
-    async function neighboursVote(proposal: string, choices: readonly string[]) {
-      for (const neighbour of neighbours) {
-        const fields = choices.map((choice): [string, string] => ['choice', choice]);
-        expect((await neighbour.send(`/proposals/${proposal}/ballot`, fields)).status).toBe(303);
-      }
+    /** The other 24 members need no browser each. The vote ends, and so does any wait. */
+    async function neighboursVote(proposal: string, choice: string) {
+      for (const neighbour of neighbours)
+        expect((await neighbour.puts(`/proposals/${proposal}/ballot`, { choice })).status).toBe(200);
       for (const days of [3, 7]) await clock.passes({ days });
     }
-    async function opensVote(steward: Page) {
-      await home(steward);
-      await follow(steward, 'Review');
-      await submit(steward, 'Admit and open the vote');
+    async function opensVote(page: Page) {
+      await home(page);
+      await follow(page, 'Review');
+      await submit(page, 'Admit and open the vote');
       await clock.passes({});
     }
 
@@ -92,10 +82,7 @@ inBrowser('a town with a council', (browser) => {
     const election = await propose(mara);
     await opensVote(oren);
     const { measure } = await (await zara.request.get(`${here.url}/proposals/${election}`)).json();
-    await neighboursVote(
-      election,
-      measure.options.map(({ option }: { option: string }) => option),
-    );
+    await neighboursVote(election, measure.options.map(({ option }: { option: string }) => option).join(','));
 
     await turnTo(mara, 'Decisions');
     await follow(mara, 'Make a proposal');
@@ -104,13 +91,13 @@ inBrowser('a town with a council', (browser) => {
     await inspect(mara, 'council-handover');
     const handover = await propose(mara);
     await opensVote(rosa);
-    await neighboursVote(handover, ['yes']);
+    await neighboursVote(handover, 'yes');
     expect(await readRuleBook(mara, 'empty')).not.toContain(TITLE);
 
     await turnTo(mara, 'Decisions');
     await follow(mara, 'Make a proposal');
     await follow(mara, /^Keep a material/);
-    await mara.getByLabel('New material').fill('Copper');
+    await mara.getByRole('checkbox', { name: 'Copper' }).check();
     await mara.getByLabel('Title').fill(TITLE);
     await mara.getByLabel('What and why?').fill('We need it for our own wiring.');
     await mara.getByRole('radio', { name: /^The council/ }).check();
@@ -157,9 +144,6 @@ inBrowser('a town with a council', (browser) => {
     await clock.passes({ days: 3 });
     expect(await readRuleBook(mara, 'copper')).toMatch(/Copper stays here[^]*Decided by the council on/);
 
-    await home(zara);
-    await follow(zara, 'Take in a load');
-    await takeIn(zara, 'Copper', 40);
     await sell(zara);
     await sees(zara, `Protocol: ${TITLE}`);
 
@@ -174,7 +158,7 @@ inBrowser('a town with a council', (browser) => {
     await opensVote(oren);
     await vote([mara], title);
     expect(await readRuleBook(mara, 'challenged')).toContain('Decided by the council on');
-    await neighboursVote(ending, ['yes']);
+    await neighboursVote(ending, 'yes');
     const book = await readRuleBook(mara, 'ended');
     expect(book).toMatch(/No longer in force\s+Copper stays here/);
     expect(book).not.toContain('Decided by the council');

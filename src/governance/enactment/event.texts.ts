@@ -25,6 +25,8 @@ export const guardiansEvents = {
     ClauseSuspended: '{by} suspended a clause of {protocol} until {until}.',
     BarrierEnded: 'The barrier {barrier} expired.',
     BarrierLifted: 'A vote lifted the barrier {barrier}.',
+    'BarrierRaised + council': 'The council decided it.',
+    'BarrierLifted + council': 'The council decided it.',
     BarrierRestored: 'The barrier {barrier} came back into force.',
     'EmergencyAnnulled proposal': 'The emergency decision {proposal} was annulled.',
     EmergencyAnnulled: 'An emergency decision was annulled.',

@@ -182,12 +182,9 @@ describe('a council’s result', () => {
     const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
     const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
     await h.passes({});
-    const { draw } = await h.reads<{ draw: { arbiters: string[] } }>(
-      h.rui,
-      `/proposals/${proposal}/disputes/${dispute}`,
-    );
-    expect(draw.arbiters.length).toBeGreaterThan(0);
-    expect([h.kim, h.lee].map(({ id }) => id)).toEqual(expect.arrayContaining(draw.arbiters));
+    const { lot } = await h.reads<{ lot: { arbiters: string[] } }>(h.rui, `/proposals/${proposal}/disputes/${dispute}`);
+    expect(lot.arbiters.length).toBeGreaterThan(0);
+    expect([h.kim, h.lee].map(({ id }) => id)).toEqual(expect.arrayContaining(lot.arbiters));
   });
 
   test('is stopped for good by a guardian’s veto', async () => {
