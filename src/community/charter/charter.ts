@@ -25,7 +25,7 @@ import { applyClauseSuspensionEvent, isSuspensionActive, type Suspension } from 
 import { applyHoldEvent, type Hold, type HoldEvent } from './hold.ts';
 import type { Order, OrderOnRole } from './order.ts';
 import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
-import { applyResolutionEvent, NO_RESOLUTIONS, type Resolutions } from './resolution.ts';
+import { applyResolutionEvent, NO_RESOLUTIONS, type ResolutionEvent, type Resolutions } from './resolution.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
 
@@ -262,6 +262,10 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
     if (event.type !== 'HoldRepeated') return held;
     return settleProposal(held, event.data.proposal);
   }
+  if (event.type === 'ResolutionAdopted' || event.type === 'ResolutionDone' || event.type === 'ResolutionReopened') {
+    const resolved = { ...state, resolutions: applyResolutionEvent(state.resolutions, event) };
+    return event.type === 'ResolutionAdopted' ? settleProposal(resolved, event.data.proposal) : resolved;
+  }
   const decided = emergencyDecisionOf(event, state);
   const changed = applyCharterEvent(
     decided ? { ...state, emergencies: [...state.emergencies, decided] } : state,
@@ -283,7 +287,10 @@ const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: Char
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
-function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<CharterEvent, HoldEvent>>): FoundedCharter {
+function applyCharterEvent(
+  state: FoundedCharter,
+  event: Recorded<Exclude<CharterEvent, HoldEvent | ResolutionEvent>>,
+): FoundedCharter {
   switch (event.type) {
     case 'FounderInvitationReplaced': {
       const { replaces, ...seat } = event.data;
@@ -348,14 +355,6 @@ function applyCharterEvent(state: FoundedCharter, event: Recorded<Exclude<Charte
     case 'SuspensionRatified':
     case 'SuspensionEnded':
       return applyProtocolEvent(state, event);
-    case 'ResolutionAdopted':
-      return settleProposal(
-        { ...state, resolutions: applyResolutionEvent(state.resolutions, event) },
-        event.data.proposal,
-      );
-    case 'ResolutionDone':
-    case 'ResolutionReopened':
-      return { ...state, resolutions: applyResolutionEvent(state.resolutions, event) };
     case 'MeasureRefused':
     case 'RallyMandated':
     case 'MeasureOrdered':

@@ -1,6 +1,6 @@
 // Resolutions: decisions that the service does not enforce. The charter tracks which are in force, so that only one
 // vote can end each. It keeps none of their words.
-import { bucketOf, emptyBuckets, ignoreUnknown, withBucket, type Buckets, type Event } from '#kernel';
+import { bucketOf, defined, emptyBuckets, ignoreUnknown, withBucket, type Buckets, type Event } from '#kernel';
 import { proposalReaders } from './publicity.ts';
 
 export interface ResolutionTerms {
@@ -42,6 +42,12 @@ export const NO_RESOLUTIONS: Resolutions = emptyBuckets({});
 
 export const findResolution = (resolutions: Resolutions, id: string): Resolution | undefined =>
   bucketOf(resolutions, id)[id];
+
+/** Picks just the terms out of a larger object. What is absent or false is left out, so that no hash changes. */
+export const resolutionTermsOf = ({ once, replaces, ends }: ResolutionTerms): ResolutionTerms => ({
+  ...(once && { once }),
+  ...defined({ replaces, ends }),
+});
 
 /** The id of the resolution that this one replaces or ends, if any. */
 export const resolutionEndedBy = ({ replaces, ends }: ResolutionTerms): string | undefined => replaces ?? ends;

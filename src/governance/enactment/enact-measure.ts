@@ -21,6 +21,7 @@ import {
   isBarrierLiftable,
   MAX_HOLD_HOURS,
   findRemainingEffect,
+  resolutionTermsOf,
   suspensionOf,
   findEnactmentResult,
   type Charter,
@@ -195,10 +196,8 @@ function toCharterEvent(
     case 'ally-party':
     case 'expel-party':
       return { type: 'MeasureOrdered', data: { proposal, order: measure } };
-    case 'resolution': {
-      const { kind: _, ...terms } = measure;
-      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...terms } };
-    }
+    case 'resolution':
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose, ...resolutionTermsOf(measure) } };
   }
 }
 

@@ -1,6 +1,13 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
-import { accept, type Act, decider, type Decision, defined, refuse, type Rejection } from '#kernel';
-import { canonicalCharterText, communityRejections, holdsRole, isInForce, isMember } from '#community';
+import { accept, type Act, decider, type Decision, refuse, type Rejection } from '#kernel';
+import {
+  canonicalCharterText,
+  communityRejections,
+  holdsRole,
+  isInForce,
+  isMember,
+  resolutionTermsOf,
+} from '#community';
 import { checkBaseRevision, requireBaseRevision } from './basis.ts';
 import { charterChangeSince } from '../proposal-state/charter-changes.ts';
 import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
@@ -65,10 +72,8 @@ function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'opti
     const replaces = canonicalCharterText(measure.replaces);
     return { title, prose, measure: { kind: measure.kind, text, replaces } };
   }
-  if (measure.kind === 'resolution') {
-    const { kind, once, replaces, ends } = measure;
-    return { title, prose, measure: { kind, ...(once && { once }), ...defined({ replaces, ends }) } };
-  }
+  if (measure.kind === 'resolution')
+    return { title, prose, measure: { kind: measure.kind, ...resolutionTermsOf(measure) } };
   // The JSON round trip drops undefined fields.
   const plain = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
   return {

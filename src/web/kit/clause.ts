@@ -1,5 +1,13 @@
 // Describes clauses and measures in the reader's language, with parties and materials by name.
-import { freesProducts, coversMaterial, soleQuotaOf, type Clause, type Quota, type Untouchable } from '#community';
+import {
+  freesProducts,
+  coversMaterial,
+  soleQuotaOf,
+  type Clause,
+  type Quota,
+  type ResolutionTerms,
+  type Untouchable,
+} from '#community';
 import { generateTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration } from '#kernel';
 import type { Visit } from '../visit.ts';
@@ -183,6 +191,16 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
   }
 }
 
+const resolutionInWords = (
+  { words: { clauses } }: Visit,
+  { replaces, ends, once }: ResolutionTerms,
+  titleOf: (id: string) => string | undefined,
+): string[] => [
+  ...(replaces ? [clauses.measure.replacesResolution({ title: titleOf(replaces) })] : []),
+  ...(ends ? [clauses.measure.endsResolution({ title: titleOf(ends) })] : []),
+  ...(once ? [clauses.measure.once] : []),
+];
+
 /**
  * Describes what a measure would do, one sentence per effect. Empty for a plain resolution or a change of rules.
  * @param titleOf finds the title of a protocol, a barrier, a resolution or a decision
@@ -193,12 +211,8 @@ export function measureInWords(
   inForce?: { readonly clauses: readonly Clause[] },
   titleOf: (id: string) => string | undefined = () => undefined,
 ): readonly string[] {
-  const {
-    words: {
-      clauses: { measure: words },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const words = visit.words.clauses.measure;
   switch (measure.kind) {
     case 'adopt-protocol':
       return [
@@ -263,11 +277,7 @@ export function measureInWords(
     case 'ratify-emergency':
       return [words.ratifyEmergency({ title: titleOf(measure.decision) })];
     case 'resolution':
-      return [
-        ...(measure.replaces ? [words.replacesResolution({ title: titleOf(measure.replaces) })] : []),
-        ...(measure.ends ? [words.endsResolution({ title: titleOf(measure.ends) })] : []),
-        ...(measure.once ? [words.once] : []),
-      ];
+      return resolutionInWords(visit, measure, titleOf);
     case 'change-rules':
       return [];
   }

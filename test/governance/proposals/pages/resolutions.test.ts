@@ -139,6 +139,23 @@ test('a resolution outlasts a failed vote to end it, and the vote that ends it i
   ]);
 });
 
+test('a suggested change keeps the kind of resolution and what it replaces', async () => {
+  const fields = { title: 'Buy two scales', prose: 'One is too few.', once: 'true', replaces: idOf(scale) };
+  const at = await writes(fields);
+  await group.submit(at);
+  await group.town.does(group.town.zara, `POST ${at}/admission`);
+  const { html } = await group.iva.open(`${at}/amendments`);
+  expect(html).toContain(`name="replaces" value="${idOf(scale)}"`);
+  expect(html).toMatch(/name="once" value="true" checked/);
+  const changed = { ...fields, kind: 'resolution', prose: 'One is not enough.', textRevision: '1' };
+  const { location } = await group.iva.send(`${at}/amendments`, changed);
+  await group.town.does(group.town.oren, `POST ${location?.replace(/\?.*/, '')}/acceptance`);
+  expect(await group.town.reads(group.town.iva, at)).toMatchObject({
+    prose: 'One is not enough.',
+    measure: { kind: 'resolution', once: true, replaces: idOf(scale) },
+  });
+});
+
 test('a steward marks one as done with a note, and another takes that back', async () => {
   const at = `/resolutions/${idOf(scale)}`;
   await group.zara.send(`${at}/completion`, { note: 'It stands in the shed.' });
