@@ -151,7 +151,7 @@ inBrowser('a town with a council', (browser) => {
     expect(await plain(mara)).toMatch(/Bea\s+Yes\s+Iva\s+Did not vote\s+Oren\s+Did not vote\s+Rosa\s+Yes\s+Zara\s+Yes/);
     await inspect(mara, 'council-decision');
     await follow(mara, 'Ask the members to end it');
-    await mara.getByLabel('What and why?').fill('We need the money for the roof.');
+    await mara.locator('textarea[name=prose]').fill('We need the money for the roof.');
     await inspect(mara, 'council-ending');
     const ending = await propose(mara);
     const title = (await (await mara.request.get(`${here.url}/proposals/${ending}`)).json()).title;
