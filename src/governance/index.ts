@@ -202,7 +202,7 @@ export { sessionsRegistry } from './sessions/index.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { buildMinutes, type Minutes, type SourceEvent } from './sessions/minutes/document.ts';
 export { createSourceReader } from './sessions/minutes/minutes.inquiry.ts';
-export { countMembers, findInvited, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
+export { findInvited, listAgendaTitles } from './sessions/minutes/minutes.queries.ts';
 export type { TermsOfVotes } from './sessions/paper/annex.ts';
 export { createVoice, lineAsText } from './sessions/paper/line.ts';
 export { composePaper, titleOfPassage, type CountedMinutes } from './sessions/paper/paper.ts';

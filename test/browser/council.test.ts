@@ -41,7 +41,7 @@ inBrowser('a town with a council', (browser) => {
 
   test('elects five, hands over, and ends what they decided', async () => {
     const here = clock.service;
-    const [zara, oren, iva] = await found(browser, here);
+    const [zara, oren] = await found(browser, here);
     const [rosa, bea, mara] = [
       await admit(browser, zara, 'Rosa'),
       await admit(browser, zara, 'Bea'),

@@ -89,6 +89,17 @@ function ratifyEmergency(id: string, proposal: string, state: CharterInForce, no
   return { type: 'EmergencyRatified', data: { proposal, decision: id, ...(stands ? { stands } : {}) } };
 }
 
+function ratifySuspension(
+  { kind: _kind, until: _asked, ...suspended }: Extract<SingleMeasure, { kind: 'ratify-suspension' }>,
+  proposal: string,
+  state: CharterInForce,
+  until: Instant,
+): CharterEvent {
+  // A suspension applies to one revision of the protocol: the one now in force.
+  const { charterRevision } = findProtocolInForce(state, suspended.protocol) as ProtocolInForce;
+  return { type: 'SuspensionRatified', data: { proposal, ...suspended, charterRevision, until } };
+}
+
 function repeatHold(id: string, proposal: string, state: CharterInForce, now: string): CharterEvent {
   const found = findHoldToRepeat(state, id);
   if (found instanceof Rejection) return { type: 'MeasureRefused', data: { proposal, cause: found.name } };
@@ -175,20 +186,8 @@ function toCharterEvent(
     }
     case 'ratify-emergency':
       return ratifyEmergency(measure.decision, proposal, state, now);
-    case 'ratify-suspension': {
-      const { kind: _, until, ...suspended } = measure;
-      // A suspension applies to one revision of the protocol: the one now in force.
-      const { charterRevision: textFrom } = findProtocolInForce(state, measure.protocol) as ProtocolInForce;
-      return {
-        type: 'SuspensionRatified',
-        data: {
-          proposal,
-          ...suspended,
-          charterRevision: textFrom,
-          until: capByEmergencyLimit(until, now, effect).until,
-        },
-      };
-    }
+    case 'ratify-suspension':
+      return ratifySuspension(measure, proposal, state, capByEmergencyLimit(measure.until, now, effect).until);
     case 'repeat-hold':
       return repeatHold(measure.hold, proposal, state, now);
     case 'register-party':

@@ -185,10 +185,7 @@ test('nothing that the members forbid is ever allowed, and nothing of theirs end
     fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 30 }), (steps) => play(steps, seen)),
     { numRuns: THOROUGH ? 8 : 3, examples: [[EVASIONS]], endOnFailure: true },
   );
-  expect([...seen]).toEqual(
-    expect.arrayContaining([
-      ...['sale forbidden', 'sale allowed', 'sale refused', 'pieces forbidden', 'pieces allowed'],
-      ...['MembersComeFirst', 'NotForCouncil', 'members seat', 'members setting', 'council repeal', 'council ban'],
-    ]),
-  );
+  const sales = ['sale forbidden', 'sale allowed', 'sale refused', 'pieces forbidden', 'pieces allowed'];
+  const decisions = ['members seat', 'members setting', 'council repeal', 'council ban'];
+  expect([...seen]).toEqual(expect.arrayContaining([...sales, ...decisions, 'MembersComeFirst', 'NotForCouncil']));
 }, 300_000);

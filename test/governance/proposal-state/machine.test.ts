@@ -42,6 +42,8 @@ const URGENT = {
   attachments: ['map'],
   measure: { kind: 'mandate-rally', purpose: 'Soup', place: 'The gate', until: after(NOON, { days: 3_000 }) },
 } as const;
+const FOR_COUNCIL = { ...text, decidedBy: 'council', measure: { kind: 'resolution' } } as const;
+const COUNCIL = { decides: ['resolutions'], reading: {}, voting: { days: 2 } } as const;
 const EMERGENCY: EmergencyRule = {
   conveners: ['guardian'],
   notice: {},
@@ -79,7 +81,7 @@ const CHARTERS = [
     type: 'RulesChanged',
     data: {
       proposal: 'r',
-      rules: { ...FOUNDING_RULES, sponsors: 1, emergency: EMERGENCY, showOfHands: true, ...rules },
+      rules: { ...FOUNDING_RULES, sponsors: 1, emergency: EMERGENCY, showOfHands: true, council: COUNCIL, ...rules },
       charterRevision: 1,
     },
   }),
@@ -194,6 +196,7 @@ function foundBy(chance: number, state: Proposal, actor: string, now: string) {
     isCounted: chance % 2 === 0,
     objections: OBJECTED,
     representatives: [],
+    councillors: [ZARA, ILMARI, NOOR],
     sponsors: { textRevision, persons: [NOOR], reached: 1 },
     disputes: chance % 5 === 0 ? [dispute('upheld', state)] : [],
     amendment: { status: 'open', amendment: 'a', proposal: P, author: NOOR, against: textRevision, text: other },
@@ -296,6 +299,7 @@ const placeOf = (state: Proposal): string =>
           state.again,
           state.frozen?.privacy,
           state.frozen?.meeting,
+          state.frozen?.council,
           Object.keys(state.frozen?.aftermath ?? {}),
         ],
   );
@@ -304,9 +308,11 @@ const placeOf = (state: Proposal): string =>
 function movesMade(): Set<string> {
   const made = new Set<string>();
   const seen = new Set<string>();
-  const open: { readonly state: Proposal; readonly now: string }[] = [drafted(), drafted(ILMARI, 1, URGENT)].map(
-    (event) => ({ state: folded(proposalFold, event), now: NOON }),
-  );
+  const open: { readonly state: Proposal; readonly now: string }[] = [
+    drafted(),
+    drafted(ILMARI, 1, URGENT),
+    drafted(ILMARI, 1, FOR_COUNCIL),
+  ].map((event) => ({ state: folded(proposalFold, event), now: NOON }));
   for (let from = open.pop(); from; from = open.pop()) {
     for (const [, decide] of COMMANDS) {
       for (let turn = 0; turn < 24; turn += 1) {
