@@ -11,12 +11,15 @@ const record = objectOf<ProtocolRecord>({
   until: orNull(instant(), 'The protocol’s expiry date, if it has one.'),
   endedAt: orNull(instant(), 'When it ceased to apply; null while it is in force.'),
   vote: orNull(
-    objectOf<NonNullable<ProtocolRecord['vote']>>({
-      yes: count('Votes for it.'),
-      no: count('Votes against it.'),
-      abstain: count('Abstentions.'),
-      roll: count('How many people could vote.'),
-    }),
+    objectOf<NonNullable<ProtocolRecord['vote']>, 'council'>(
+      {
+        yes: count('Votes for it.'),
+        no: count('Votes against it.'),
+        abstain: count('Abstentions.'),
+        roll: count('How many people could vote.'),
+      },
+      { council: { type: 'boolean', enum: [true], description: 'Present if the council voted, and not the members.' } },
+    ),
     'The vote that enacted this text; null if it was chosen from several options, or if decisions are visible ' +
       'only to members.',
   ),

@@ -417,7 +417,8 @@ function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>
       return applyVoteOnProtocol(state, event.data);
     case 'ProtocolEnded': {
       const { protocol, charterRevision } = event.data;
-      return markPartChanged(removeProtocol(state, protocol), `protocol ${protocol}`, charterRevision);
+      const part = trackedPartOf(`protocol ${protocol}`, findProtocolInForce(state, protocol) ?? {});
+      return markPartChanged(removeProtocol(state, protocol), part, charterRevision);
     }
     case 'ClauseSuspended':
       return { ...state, suspensions: applyClauseSuspensionEvent(state.suspensions, event) };
@@ -438,8 +439,10 @@ function applyProtocolEvent(state: FoundedCharter, event: Recorded<CharterEvent>
 /** Applies the events that settle a proposal without changing the charter. */
 function applyResultEvent(state: FoundedCharter, event: Recorded<CharterEvent>): FoundedCharter {
   switch (event.type) {
-    case 'MeasureRefused':
-      return settleProposal(state, event.data.proposal, { cause: event.data.cause });
+    case 'MeasureRefused': {
+      const { proposal, cause, closes } = event.data;
+      return settleProposal(closes ? recordWhoDecided(state, { protocol: closes }) : state, proposal, { cause });
+    }
     case 'RallyMandated':
       return settleProposal(state, event.data.proposal);
     case 'MeasureOrdered': {

@@ -202,7 +202,15 @@ export type EmergencyEvent =
       }
     >
   /** A passed measure cannot be carried out. `cause` names the rejection that it would get if it were proposed now. */
-  | Event<'MeasureRefused', { readonly proposal: string; readonly cause: string }>;
+  | Event<
+      'MeasureRefused',
+      {
+        readonly proposal: string;
+        readonly cause: string;
+        /** The code of a council's protocol that had ended before the members' repeal. The council cannot bring it back. */
+        readonly closes?: string;
+      }
+    >;
 
 export const emergencyEvents = {
   RallyMandated: { wire: 'community.rally-mandated.v1', visibility: proposalReaders },

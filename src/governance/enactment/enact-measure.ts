@@ -10,6 +10,7 @@ import {
   type Decision,
   type Duration,
   type Instant,
+  defined,
 } from '#kernel';
 import {
   applyRulesChange,
@@ -30,6 +31,7 @@ import {
   type ProtocolInForce,
   type CharterPart,
   councilFlagOf,
+  isForCouncil,
 } from '#community';
 import { seatOrdersOf, type OrderOutcome } from './orders.ts';
 import { decidedTextOf, expiresBy, type ProposedText, type SingleMeasure } from '../proposal-state/measure.ts';
@@ -232,7 +234,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
       if (before && (before.refused === undefined || before.frozenAt === frozen.charterRevision))
         return refuse(enactmentRejections.AlreadyConcluded());
       const { now } = act;
-      const giveUp = (cause: string) => accept<CharterEvent>({ type: 'MeasureRefused', data: { proposal: id, cause } });
+      const giveUp = (cause: string, closes?: string) =>
+        accept<CharterEvent>({ type: 'MeasureRefused', data: { proposal: id, cause, ...defined({ closes }) } });
       const others = requirementStatusOf(proposal.text, required, now);
       if (others === 'failed') return giveUp('CannotBeRequired');
       if (others === 'pending') {
@@ -256,13 +259,15 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
       }
       if (expiresBy(measure, now)) return giveUp('SunsetTooEarly');
       // An emergency protocol expires without changing the charter's revision, so the conflict check above misses it.
-      if (measure.kind === 'repeal-protocol' && !findProtocolInForce(state, measure.protocol))
-        return giveUp('ProtocolNotInForce');
+      if (measure.kind === 'repeal-protocol' && !findProtocolInForce(state, measure.protocol)) {
+        const wasOfCouncil = councilRecordOf(state).lastDecidedBy(measure.protocol) === 'council';
+        return giveUp('ProtocolNotInForce', wasOfCouncil && !isForCouncil(decided) ? measure.protocol : undefined);
+      }
       if (measure.kind === 'lift-barrier' && !isBarrierLiftable(state, measure.barrier, now))
         return giveUp('BarrierNotRaised');
       if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
         return giveUp('ClauseNotSuspended');
-      const cannotEnd = checkResolutionEnding(decided, state, 'passed');
+      const cannotEnd = checkResolutionEnding(decided, state);
       if (cannotEnd) return giveUp(cannotEnd.name);
       // Two emergency sessions may have passed the same measure. The members may have overtaken their council.
       const fault = frozen.emergency

@@ -13,6 +13,7 @@ import {
   MIN_COUNCILLORS,
   findResolution,
   resolutionEndedBy,
+  followCouncilChanges,
 } from '#community';
 import { after, defineRejections, type Instant, type Rejection } from '#kernel';
 import { singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
@@ -93,8 +94,9 @@ export const councilRecordOf = (charter: CharterInForce): CouncilRecord => ({
   lastDecidedBy: (protocol) => charter.lastDecidedBy[`protocol ${protocol}`],
   isCouncilProtocol: (protocol) => findProtocolInForce(charter, protocol)?.council === true,
   isCouncilDecision: (id) =>
+    followCouncilChanges(charter.resolutions, id) !== id ||
     (charter.barriers.find(({ barrier }) => barrier === id) ?? findResolution(charter.resolutions, id))?.council ===
-    true,
+      true,
   protocolsAt: (now) => protocolBindingsAt(charter, now),
 });
 
@@ -138,9 +140,11 @@ function checkNothingBlocked(
   { now, isExternal }: CouncilSetting,
 ): Rejection | undefined {
   const ofMembers = protocolsAt(now).filter(({ council }) => !council);
+  // A tiny quota, or a mandate that never starts, would block a party as well as a ban does.
+  const bans = clauses.map((one) => (one.kind === 'untouchable' ? { ...one, quotas: [], mandates: [] } : one));
   // It does no harm if the members' protocol bars somebody whom the council's would allow, since any refusal wins.
   const blocked = findProtocolConflicts(
-    { protocol, title: '', clauses, council: true },
+    { protocol, title: '', clauses: bans, council: true },
     ofMembers,
     isExternal,
     now,
@@ -158,7 +162,12 @@ export function whyCouncilCannotDecide(
   const { measure } = text;
   if (!isHandedToCouncil(measure.kind, record.rules))
     return councilRejections.NotForCouncil({ decides: record.rules.council?.decides ?? [] });
-  if (isMembersDecision(targetOf(measure), record)) return councilRejections.MembersComeFirst();
+  const target = targetOf(measure);
+  // A new text would end a guardian's suspension, which is for the members to ratify.
+  const isSuspended = record
+    .protocolsAt(setting.now)
+    .some((one) => one.protocol === target.protocol && one.suspended?.length);
+  if (isSuspended || isMembersDecision(target, record)) return councilRejections.MembersComeFirst();
   if (measure.kind === 'adopt-protocol') return checkNothingBlocked(measure, record, setting);
   const latest = after(setting.now, MAX_BARRIER);
   const isTooLong = measure.kind === 'raise-barrier' && measure.until > latest;

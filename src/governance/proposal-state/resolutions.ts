@@ -49,22 +49,22 @@ export function termsInEffect(terms: ResolutionTerms, text: Decided, { resolutio
 
 /**
  * Why a measure, or one of its options, may not end or replace the resolution that it names; undefined if it may.
- * Once its vote has passed, a resolution that is marked as done still ends. Otherwise one steward could defeat the
- * vote by marking it, and then take the mark back.
+ * Marking a resolution as done stops no proposal that is written already. Otherwise one steward could defeat the
+ * proposal by marking it, and then take the mark back.
  */
 export function checkResolutionEnding(
   text: Proposed,
   charter: CharterInForce,
-  stage: 'written' | 'proposed' | 'passed' = 'proposed',
+  { isBeingWritten = false } = {},
 ): Rejection | undefined {
   for (const way of singleMeasuresOf(text.measure)) {
     if (way.kind !== 'resolution') continue;
     if (way.ends !== undefined && (way.replaces !== undefined || way.once))
       return resolutionRejections.OnlyEndsResolution();
-    const id = resolutionEndedBy(stage === 'written' ? way : termsInEffect(way, text, charter));
+    const id = resolutionEndedBy(isBeingWritten ? way : termsInEffect(way, text, charter));
     if (id === undefined) continue;
     const resolution = findResolution(charter.resolutions, id);
-    if (!resolution || (resolution.isDone && stage !== 'passed'))
+    if (!resolution || (resolution.isDone && isBeingWritten))
       return resolutionRejections.ResolutionNotInForce({ resolution: id });
   }
   return undefined;

@@ -28,6 +28,7 @@ export const council = {
   notYet: 'Has not voted yet',
   didNot: 'Did not vote',
   needs: message<{ needed: number; size: number }>('{needed} of the {size} councillors must say yes.'),
+  needed: message<{ needed: number; size: number }>('{needed} of the {size} councillors had to say yes.'),
   onRoll: message<{ size: number }>(
     'The council voted: the {size} stewards who were in office when the vote was called.',
   ),

@@ -193,7 +193,7 @@ function checkSingleMeasure(
     case 'repeat-hold':
       return checkRepeatable(measure, charter);
     case 'resolution':
-      return checkResolutionEnding({ measure }, charter, 'written');
+      return checkResolutionEnding({ measure }, charter, { isBeingWritten: true });
     case 'register-party':
       return undefined;
   }

@@ -55,8 +55,8 @@ export function recordRulesChange(rows: Rows, rules: Rules, movedTo: number, by:
  */
 export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: number, proposal: string): void {
   const parts = [touched, trackedPartOf(touched, { council: true })];
-  if (parts.some((part) => rows.movedPart.current(part)?.by === proposal))
-    recordCharterChange(rows, touched, movedTo, null);
+  const part = parts.find((one) => rows.movedPart.current(one)?.by === proposal);
+  if (part) recordCharterChange(rows, part, movedTo, null);
 }
 
 /** Whether a vote since this text was written has made a change that stands in its way. */

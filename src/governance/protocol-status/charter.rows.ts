@@ -78,6 +78,7 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
     recordCharterChange(rows, trackedPartOf(`protocol ${data.protocol}`, data), data.charterRevision, data.proposal);
     rows.lastVote.put(data.protocol, { decidedBy: bodyOf(data) });
   },
+  MeasureRefused: ({ data: { closes } }, rows) => closes && rows.lastVote.put(closes, { decidedBy: 'members' }),
   ProtocolEnded(event, rows) {
     const { protocol, charterRevision, proposal } = event.data;
     addMilestone(rows, 'protocol-ended', protocol, rows.protocol.require(protocol).title, event);

@@ -29,7 +29,10 @@ function findLastVoteBefore({ vote }: GovernanceTables, day: Day, timeZone: stri
   return found;
 }
 
-/** The votes of one body, oldest first, since their turnouts do not add up. Reads no vote outside the period, except to find where it starts and ends. */
+/**
+ * The votes of one body, oldest first. The two bodies' turnouts do not add up. Reads no vote outside the period, except
+ * to find where it starts and ends.
+ */
 export function findVotesDecidedIn(
   governance: GovernanceTables,
   { from, to }: Period,

@@ -11,7 +11,7 @@ import {
   type Act,
   type Decision,
 } from '#kernel';
-import { communityRejections, isInForce, type Charter } from '#community';
+import { communityRejections, isInForce, type Charter, hasCouncil } from '#community';
 import { commandToRun, process } from '#runtime';
 import { sessionRejections } from './rejections.ts';
 import { followingSession, moveSeries } from './series.ts';
@@ -87,7 +87,8 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
       const { kind, by, title, open, wasCalledOff, regularSecretary: secretary, council } = last;
       // Calling a session off, as over the holidays, shows that somebody still looks after the series.
       const missed = open || wasAttended || wasCalledOff ? 0 : (last.missed ?? 0) + 1;
-      if (missed >= MAX_MISSED) return accept({ type: 'RepeatingStopped', data: { session: follows } });
+      if (missed >= MAX_MISSED || (council && !hasCouncil(charter.rules)))
+        return accept({ type: 'RepeatingStopped', data: { session: follows } });
       return accept({
         type: 'SessionConvened',
         data: {

@@ -22,6 +22,7 @@ export interface Facts {
     | 'winnerLeft'
     | 'councilVotes'
     | 'councilDecided'
+    | 'councilVoted'
     | 'councilMeets'
     | undefined;
   /** Set for a veto that no vote can override. */

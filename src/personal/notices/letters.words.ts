@@ -157,6 +157,7 @@ export const letterWordsIn = translatable('letters', {
       'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
     councilVotes: 'The council decides this, and you are on it.',
     councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
+    councilVoted: 'This was a vote of the council.',
     councilMeets: 'It is a meeting of the council.',
     noWinner: 'No option had enough support. It can be proposed again.',
     winnerLeft: 'Somebody who won a seat has left the community, and cannot take it.',

@@ -45,6 +45,7 @@ describe('a council', () => {
     await h.votes(proposal, [h.iva, h.noor], 'abstain');
     await h.passes({ days: 1 });
     expect(await stateOf(proposal)).toBe('failed');
+    expect((await pageOf(h.mara, `/proposals/${proposal}`)).text).toContain('3 of the 5 councillors had to say yes.');
   });
 
   test('never decides the charter, a role, or a barrier of more than 90 days', async () => {
@@ -74,6 +75,27 @@ describe('a council', () => {
     const tin = await h.material();
     await h.carries('members', keeps('tin', tin, { exceptions: [h.meridian] }));
     await refusesCouncil('BlocksMembersDecision', keeps('no-tin', tin));
+    const quotas = [{ party: h.meridian, quantity: { amount: '1', unit: 'KGM' }, window: { days: 365 } }];
+    await refusesCouncil('BlocksMembersDecision', keeps('no-tin', tin, { quotas }));
+  });
+
+  test('cannot bring a protocol back after repealing it just ahead of the members', async () => {
+    const iron = await h.material();
+    const repeal = { kind: 'repeal-protocol', protocol: 'iron' };
+    await h.carries('council', keeps('iron', iron));
+    await h.votes(await h.voting('council', repeal), h.founders);
+    await h.passes({ hours: 1 });
+    await h.carries('members', repeal);
+    await refusesCouncil('MembersComeFirst', keeps('iron', iron));
+  });
+
+  test('sends no proposal of the members back by letting its protocol expire', async () => {
+    const brass = await h.material();
+    await h.carries('council', { ...keeps('brass', brass), until: h.in({ days: 3 }) });
+    const theirs = await h.admitted('members', keeps('brass', brass, { id: 'for-good' }));
+    await h.passes({ days: 3 });
+    await h.opens(theirs);
+    expect(await stateOf(theirs)).toBe('voting');
   });
 
   test('loses a code to the members, even in the middle of its own vote', async () => {
@@ -96,7 +118,9 @@ describe('a council', () => {
     const ending = await h.admitted('members', { ...RESOLUTION, ends: first });
     await h.carries('council', keeps('zinc', zinc, { id: 'again' }));
     const second = await h.carries('council', { ...RESOLUTION, replaces: first });
-    for (const proposal of [repeal, ending]) await h.votes(await h.opens(proposal), h.members);
+    for (const proposal of [repeal, ending]) await h.does(h.mara, `POST /proposals/${proposal}/freeze`);
+    await h.passes({});
+    for (const proposal of [repeal, ending]) await h.votes(proposal, h.members);
     await h.passes({ days: 1 });
     expect([await stateOf(repeal), await stateOf(ending)]).toEqual(['enacted', 'enacted']);
     const { rows } = await h.reads<{ rows: object[] }>(h.zara, '/resolutions?state=ended');
@@ -104,11 +128,12 @@ describe('a council', () => {
   });
 
   test('cannot stall a member who asks the members to end its decision', async () => {
-    const decision = await h.carries('council');
+    const decision = await h.carries('council', { ...RESOLUTION, once: true });
     const [ending, other] = [
       await h.admitted('members', { ...RESOLUTION, ends: decision }),
       await h.admitted('members'),
     ];
+    await h.does(h.zara, `POST /resolutions/${decision}/completion`, { note: 'So.' });
     await h.refuses('StewardRequired', h.mara, `POST /proposals/${other}/freeze`);
     await h.refuses('VotingTooFar', h.zara, `POST /proposals/${ending}/freeze`, { closesAt: h.in({ days: 60 }) });
     await h.does(h.mara, `POST /proposals/${ending}/freeze`);
@@ -185,6 +210,15 @@ describe('a council’s result', () => {
     const { lot } = await h.reads<{ lot: { arbiters: string[] } }>(h.rui, `/proposals/${proposal}/disputes/${dispute}`);
     expect(lot.arbiters.length).toBeGreaterThan(0);
     expect([h.kim, h.lee].map(({ id }) => id)).toEqual(expect.arrayContaining(lot.arbiters));
+  });
+
+  test('cannot be replaced by the council while a guardian has suspended it', async () => {
+    const tin = await h.material();
+    await h.carries('council', keeps('tin', tin));
+    await h.passes({ days: 2 });
+    await h.passes({ days: 1 });
+    await h.does(h.lee, 'POST /protocols/tin/clauses/stays/suspension', { ground: 'endangers-people' });
+    await refusesCouncil('MembersComeFirst', keeps('tin', tin, { id: 'again' }));
   });
 
   test('is stopped for good by a guardian’s veto', async () => {

@@ -87,7 +87,7 @@ function measureOf(h: Hall, material: string, { kind, code, decides }: Step, tar
     resolve: RESOLUTION,
     end: { ...RESOLUTION, ends: target },
     replace: { ...RESOLUTION, replaces: target },
-    seat: { kind: decides.length % 2 ? 'grant-role' : 'revoke-role', person: target, role: 'steward' },
+    seat: { kind: decides.length % 2 ? 'grant-role' : 'recall-role', person: target, role: 'steward' },
     setting: handsOver(decides),
   }[kind];
 }
@@ -103,7 +103,7 @@ function targetOf(h: Hall, { kind, code, n }: Step, called: readonly Called[]): 
 /** Takes a proposal as far as the service lets it, and everybody who has a vote says yes. */
 async function triesToCall(h: Hall, one: Step, measure: object, seen: Set<string>): Promise<string | undefined> {
   const drafted = await h.tries(h.mara, 'POST /proposals', await h.text(one.decidedBy, measure));
-  expect(drafted.status).toBeLessThan(500);
+  expect([200, 201, 409, 422]).toContain(drafted.status);
   if (drafted.status >= 400) return void seen.add(String(drafted.body['name']));
   const id = drafted.body['id'] as string;
   await h.does(h.mara, `POST /proposals/${id}/submission`);
@@ -148,7 +148,8 @@ async function play(steps: readonly Step[], seen: Set<string>): Promise<void> {
       for (const vote of called.filter(({ id }) => !enacted.has(id))) {
         if ((await h.shown(vote.id))['state'] !== 'enacted') continue;
         enacted.add(vote.id);
-        seen.add(`${vote.decidedBy} ${vote.kind}`);
+        const isRecall = vote.kind === 'seat' && vote.decides.length % 2 === 0;
+        seen.add(`${vote.decidedBy} ${isRecall ? 'recall' : vote.kind}`);
         if (vote.decidedBy === 'members') rules.apply(vote);
       }
       await checkMembersRules(h, material, rules, seen);
@@ -175,6 +176,7 @@ const EVASIONS = [
   does('members', 'kilos', 'c'),
   does('council', 'repeal', 'a'),
   { ...does('members', 'seat', 'a'), n: 4 },
+  { ...does('members', 'seat', 'a'), n: 3, decides: [] },
   { ...does('members', 'setting', 'a'), decides: ['barriers'] },
   does('council', 'repeal', 'b'),
 ];
@@ -186,6 +188,6 @@ test('nothing that the members forbid is ever allowed, and nothing of theirs end
     { numRuns: THOROUGH ? 8 : 3, examples: [[EVASIONS]], endOnFailure: true },
   );
   const sales = ['sale forbidden', 'sale allowed', 'sale refused', 'pieces forbidden', 'pieces allowed'];
-  const decisions = ['members seat', 'members setting', 'council repeal', 'council ban'];
+  const decisions = ['members seat', 'members recall', 'members setting', 'council repeal', 'council ban'];
   expect([...seen]).toEqual(expect.arrayContaining([...sales, ...decisions, 'MembersComeFirst', 'NotForCouncil']));
 }, 300_000);

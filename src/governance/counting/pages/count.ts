@@ -146,7 +146,9 @@ export function explainCount(
       ? [
           {
             title: words.takes,
-            sentences: [...describeRequirements(visit, certificate.rule, vote.roll, found), ...ofAll],
+            sentences: certificate.council
+              ? [visit.words.council.needed({ needed: certificate.rule.floor.n, size: vote.roll })]
+              : [...describeRequirements(visit, certificate.rule, vote.roll, found), ...ofAll],
           },
         ]
       : []),

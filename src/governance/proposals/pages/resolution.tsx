@@ -53,7 +53,8 @@ function renderTargets({ visit, tables, row }: Props) {
     const target = findVisibleProposal(tables, visit.viewer, id) && tables.resolution.get(id);
     if (!target) return null;
     const { title, state } = target;
-    const isOvertaken = !isForCouncil(row) && isForCouncil(tables.proposal.get(target.endedBy ?? '') ?? {});
+    const isMoot = state === 'ended' && 'ends' in row.measure;
+    const isOvertaken = !isMoot && !isForCouncil(row) && isForCouncil(tables.proposal.get(target.endedBy ?? '') ?? {});
     const warn = state === 'done' ? words.doneMeanwhile : isOvertaken ? words.overtaken : words.gone;
     const warning = isAhead && state !== 'in-force' && warn({ title });
     return (
