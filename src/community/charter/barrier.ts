@@ -3,7 +3,7 @@
 import { ignoreUnknown, type Event, type Instant, type Recorded, defined } from '#kernel';
 import { coversMaterial } from './clauses/terms.ts';
 import type { Unratified } from './emergency.ts';
-import type { ByCouncil } from './council.ts';
+import type { ByCouncil } from './body.ts';
 
 /** Which materials a barrier covers, and which parties may not receive them. */
 export interface BarrierScope {

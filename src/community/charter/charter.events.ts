@@ -9,7 +9,7 @@ import type { Order, OrderOnRole } from './order.ts';
 import { resolutionEvents, type ResolutionEvent } from './resolution.ts';
 import type { Rules } from './rules.ts';
 import { proposalReaders } from './publicity.ts';
-import type { ByCouncil } from './council.ts';
+import type { ByCouncil } from './body.ts';
 
 /** An invitation to become one of the community's founders. */
 export interface FounderInvitation {

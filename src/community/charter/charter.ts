@@ -35,7 +35,7 @@ import { emergencyDecisionOf, applyRatification, type EmergencyState } from './r
 import { applyResolutionEvent, NO_RESOLUTIONS, type ResolutionEvent, type Resolutions } from './resolution.ts';
 import { settingsChangedBy } from './rule-changes.ts';
 import type { Rules } from './rules.ts';
-import { bodyOf, type Body, type ByCouncil } from './council.ts';
+import { bodyOf, type Body, type ByCouncil } from './body.ts';
 
 export const CHARTER_STREAM = 'charter-self';
 

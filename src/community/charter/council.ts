@@ -2,6 +2,7 @@
 import { msOfDuration, type Duration } from '#kernel';
 import type { DecisionRule } from './decision-rule.ts';
 import type { Rules } from './rules.ts';
+import { isForCouncil, type Decided } from './body.ts';
 
 export const COUNCIL_MATTERS = ['resolutions', 'protocols', 'barriers'] as const;
 export type CouncilMatter = (typeof COUNCIL_MATTERS)[number];
@@ -17,26 +18,6 @@ export interface CouncilRule {
 }
 
 export const USUAL_COUNCIL: CouncilRule = { decides: COUNCIL_MATTERS, reading: { days: 1 }, voting: { days: 3 } };
-
-export const BODIES = ['members', 'council'] as const;
-/** Who decides a proposal. */
-export type Body = (typeof BODIES)[number];
-
-export interface ByCouncil {
-  /** Set if the council decided it, and not the members. */
-  readonly council?: true;
-}
-
-/** A text, or a row. */
-export interface Decided {
-  readonly decidedBy?: Body;
-}
-
-export const isForCouncil = ({ decidedBy }: Decided): boolean => decidedBy === 'council';
-
-export const bodyOf = ({ council }: { readonly council?: boolean }): Body => (council ? 'council' : 'members');
-
-export const councilFlagOf = (decided: Decided): ByCouncil => (isForCouncil(decided) ? { council: true } : {});
 
 export const MIN_COUNCILLORS = 3;
 

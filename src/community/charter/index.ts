@@ -3,6 +3,7 @@ import { materialEvents } from './catalogue.ts';
 import { charterEvents } from './charter.events.ts';
 
 export * from './barrier.ts';
+export * from './body.ts';
 export * from './catalogue.ts';
 export * from './charter-text.ts';
 export * from './charter.events.ts';

@@ -2,7 +2,7 @@
 // vote can end each. It keeps none of their words.
 import { bucketOf, defined, emptyBuckets, ignoreUnknown, withBucket, type Buckets, type Event } from '#kernel';
 import { proposalReaders } from './publicity.ts';
-import type { ByCouncil } from './council.ts';
+import type { ByCouncil } from './body.ts';
 
 export interface ResolutionTerms {
   /** True if it is something to do once. Otherwise it is a standing rule. */

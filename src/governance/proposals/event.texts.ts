@@ -104,7 +104,7 @@ export const decisionsEvents = {
     ProposalReturned: '{proposal} went back to discussion.',
     ProposalSuperseded: '{proposal} was overtaken by another decision.',
     ProposalTakenOver: '{proposer} took over {proposal} from {before}.',
-    CouncilListed: 'The {councillors_length} stewards in office were listed as the council for {proposal}.',
+    CouncilListed: 'The stewards in office were listed as the council for {proposal}.',
     RollCorrected: 'The roll for {proposal} was corrected.',
     SponsorsReached: '{proposal} now had enough support.',
     SponsorshipWithdrawn: '{sponsor} withdrew their support for {proposal}.',

@@ -53,7 +53,7 @@ export const proposal = {
   effect: {
     waiting: 'What will change',
     done: 'What it changes',
-    over: 'What it said',
+    over: 'What it did',
     dropped: 'What it would have changed',
   },
   ruleNow: 'Now:',

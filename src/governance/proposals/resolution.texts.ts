@@ -11,6 +11,9 @@ export const resolutions = {
   ending: { headline: 'End a resolution' },
   standing: 'It is a standing rule, and lasts until a vote ends it.',
   read: sentence<{ link: Link; title: string }>('Read <link>“{title}”</link>.'),
+  pending: sentence<{ link: Link; title: string }>(
+    'A proposal under way would end or replace it: <link>{title}</link>.',
+  ),
   gone: message<{ title: string }>('“{title}” is no longer in force, so this proposal cannot end or replace it.'),
   overtaken: message<{ title: string }>(
     'The council has since changed “{title}”. This vote still counts, and applies to anything that the council put in its place.',

@@ -6,7 +6,7 @@ import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts
 import { isForCouncil } from '#community';
 
 /** The states between the freeze and the enactment. */
-const UNDER_WAY: readonly ProposalState[] = [
+export const UNDER_WAY: readonly ProposalState[] = [
   'frozen',
   'voting',
   'polls-closed',

@@ -79,7 +79,7 @@ export const room = {
     title: 'Vote now',
     fields: { byHands: { label: 'How do people vote?' }, minutes: { label: 'How many minutes at most?' } },
     consequence:
-      'The vote opens at once, for every member on the roll. Nobody can then change the text, or lengthen or shorten the vote.',
+      'The vote opens at once, for everybody on its roll. Nobody can then change the text, or lengthen or shorten the vote.',
     submit: 'Open the vote',
   },
   anotherIsOpen: message<{ title: string }>(

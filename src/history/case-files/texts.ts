@@ -192,6 +192,7 @@ export const caseFiles = {
     ),
   },
   word: {
+    councillors: 'That those who are listed as the council were the stewards in office.',
     disclosed:
       'People’s names, and the words of the complaint and the answers. The entries hold these only in encrypted form.',
     objections: 'People’s names, and the words of objections. The entries hold these only in encrypted form.',

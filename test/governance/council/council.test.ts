@@ -133,6 +133,9 @@ describe('a council', () => {
       await h.admitted('members', { ...RESOLUTION, ends: decision }),
       await h.admitted('members'),
     ];
+    const { text } = await pageOf(h.rui, `/proposals/${decision}`);
+    expect(text).toMatch(/A proposal under way would end or replace it: As told.*Ask the members to end it/);
+    expect((await pageOf(h.rui, '/protocols')).text).toMatch(/The stewards are the council.*the members’ apply/);
     await h.does(h.zara, `POST /resolutions/${decision}/completion`, { note: 'So.' });
     await h.refuses('StewardRequired', h.mara, `POST /proposals/${other}/freeze`);
     await h.refuses('VotingTooFar', h.zara, `POST /proposals/${ending}/freeze`, { closesAt: h.in({ days: 60 }) });

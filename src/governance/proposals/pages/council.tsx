@@ -25,7 +25,7 @@ export function WhoDecides({ visit, row }: { readonly visit: Visit; readonly row
 }
 
 /** For members, since ballots are theirs to read. */
-function renderCouncilVotes(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
+export function renderCouncilVotes(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
   if (!row.councillors || !visit.viewer.member) return undefined;
   const { notYet, didNot } = visit.words.council;
   const votes = row.councillors.map((person) => {
@@ -59,11 +59,10 @@ export const AskMembersButton = ({
   </ButtonLink>
 );
 
-/** Undefined unless what the proposal enacted is still in force. */
+/** Undefined unless the proposal's protocol or barrier is still in force. A resolution has its own buttons. */
 async function findEnding(visit: Visit, tables: GovernanceTables, { key, protocol }: ProposalRow) {
   if (protocol !== null && tables.protocol.get(protocol)?.proposal === key)
     return { kind: 'repeal-protocol', protocol };
-  if (tables.resolution.get(key)?.state === 'in-force') return { kind: 'resolution', ends: key };
   const barrier = (await visit.read(mandatesView)).barrier.get(key);
   return barrier?.state === 'raised' ? { kind: 'lift-barrier', barrier: key } : undefined;
 }

@@ -13,6 +13,8 @@ import type { ResolutionRow } from '../../protocol-status/resolutions.rows.ts';
 import { mayPropose, newProposalPath } from './proposing/links.ts';
 import { proposalStageOf } from './state.ts';
 import { isForCouncil } from '#community';
+import { AskMembersButton } from './council.tsx';
+import { UNDER_WAY } from '../../protocol-status/rivals.queries.ts';
 
 /** Says which vote ended a resolution, or who marked it as done. Undefined while it is in force. */
 export function describeResolutionEnd(
@@ -66,7 +68,24 @@ function renderTargets({ visit, tables, row }: Props) {
   });
 }
 
-function renderButtons(visit: Visit, { key, state, once }: ResolutionRow) {
+/** The proposals under way that would end or replace a resolution, so that nobody starts a second one unawares. */
+function renderPending({ visit, tables, row }: Props) {
+  return ['submitted' as const, 'deliberation' as const, ...UNDER_WAY]
+    .flatMap((state) => [...tables.proposal.scan({ state })])
+    .filter(
+      ({ key, measure }) =>
+        resolutionsEndedBy(measure).includes(row.key) && findVisibleProposal(tables, visit.viewer, key),
+    )
+    .map(({ key, title }) => (
+      <p>
+        <Phrase
+          of={visit.words.decisions.resolutions.pending({ title, link: linkTo(visit.to(`/proposals/${key}`)) })}
+        />
+      </p>
+    ));
+}
+
+function renderButtons(visit: Visit, { key, state, once, decidedBy }: ResolutionRow) {
   const { resolutions: words, changing } = visit.words.decisions;
   const isSteward = visit.viewer.roles.includes('steward');
   const links: readonly (readonly [isOffered: boolean, href: string, label: string])[] = [
@@ -84,6 +103,9 @@ function renderButtons(visit: Visit, { key, state, once }: ResolutionRow) {
           {label}
         </ButtonLink>
       ))}
+      {state === 'in-force' && decidedBy === 'council' && (
+        <AskMembersButton visit={visit} ending={{ kind: 'resolution', ends: key }} />
+      )}
     </div>
   );
 }
@@ -102,6 +124,7 @@ export function ResolutionStatus(props: Props) {
       )}
       {own?.state === 'in-force' && !own.once && <p class="soft">{visit.words.decisions.resolutions.standing}</p>}
       {renderTargets(props)}
+      {own?.state === 'in-force' && renderPending(props)}
       {own && renderButtons(visit, own)}
     </div>
   );

@@ -61,9 +61,14 @@ function OpenVote(props: VoteProps) {
         <p>
           <b>{words.room.voted}</b> {possible.vote && <a href={`/proposals/${row.key}`}>{words.decisions.change}</a>}
         </p>
+      ) : possible.ballot?.standing === 'not-on-council' ? (
+        <p>
+          {words.council.decides} <a href={`/proposals/${row.key}`}>{words.council.watch}</a>
+        </p>
       ) : (
         !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
       )}
+
       <Turnout {...props} isFollowed={isSteward} />
       <div>{isConcerned && <EnteredBallotsSection visit={visit} tables={tables.governance} row={row} />}</div>
     </>

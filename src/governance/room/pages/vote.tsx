@@ -16,6 +16,7 @@ import type { RoomTables } from '../room.queries.ts';
 import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
 import { DECIDED_STATES } from '../../proposal-state/machine.ts';
 import { countPresent, describeMajorityOfAll, titleOfMotion, countCouncillorsPresent } from './room.ts';
+import { renderCouncilVotes } from '../../proposals/pages/council.tsx';
 
 export interface VoteProps {
   readonly visit: Visit;
@@ -113,6 +114,7 @@ export function Result({ visit, tables, row }: VoteProps) {
   return (
     <>
       {standing && <VoteFigures visit={visit} standing={isPlain ? { ...standing, sentences: [] } : standing} />}
+      {renderCouncilVotes(visit, tables.governance, row)}
       {consequence && <p>{consequence}</p>}
     </>
   );

@@ -161,6 +161,7 @@ class CaseFileReportBuilder {
         checked !== 'ballots' && words.word[checked]({ day: say.full(time) }),
         hasBallots && Boolean(certificate.delegation?.carried) && words.word.loads,
         hasBallots && Boolean(certificate.spoiled) && words.word.spoiled,
+        certificate.council && words.word.councillors,
       ],
     };
   }
