@@ -339,6 +339,7 @@ inBrowser('the example', (browser) => {
     await steward.goto(`${url}/proposals`);
     await steward.getByRole('link', { name: 'Meetings' }).click();
     await steward.getByRole('link', { name: 'Call a meeting' }).click();
+    await steward.getByLabel('All members').check();
     await steward.getByLabel('What is it called?').fill('On the quay');
     await steward.getByLabel('When does it begin?').fill(now);
     await steward.getByLabel('Where?').fill('Pier 4');

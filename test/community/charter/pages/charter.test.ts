@@ -16,7 +16,7 @@ import { fieldsOn } from '../../../web/form-fields.ts';
 import { reader } from '../../../web/reader.ts';
 
 const RULES = Object.keys(wordsIn('en').charter.rules);
-const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum', 'recovery'];
+const UNSET_BY_DEFAULT = ['council', 'emergency', 'veto', 'delegation', 'roleMinimum', 'recovery'];
 
 let town: TestTown;
 let iva: Browser;
