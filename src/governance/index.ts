@@ -197,7 +197,13 @@ export {
 } from './protocol-status/protocol-status.queries.ts';
 export type { Milestone } from './protocol-status/protocol-status.tables.ts';
 export { protocolStatusView } from './protocol-status/protocol-status.view.ts';
-export { countVotes, findTitleVotedOn, listCertifiedRounds, type VoteCount } from './protocol-status/votes.queries.ts';
+export {
+  findResultTime,
+  countVotes,
+  findTitleVotedOn,
+  listCertifiedRounds,
+  type VoteCount,
+} from './protocol-status/votes.queries.ts';
 export { sessionsRegistry } from './sessions/index.ts';
 export { sessionKindsCallableBy } from './sessions/possible.ts';
 export { buildMinutes, type Minutes, type SourceEvent } from './sessions/minutes/document.ts';

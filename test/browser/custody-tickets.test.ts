@@ -5,6 +5,7 @@ import { journey } from '../support/journey.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { hideRows, workbook } from '../support/workbook.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { inspect } from './shared-phone.ts';
 
 journey();
 
@@ -104,6 +105,43 @@ inBrowser('a file of tickets', (browser) => {
     await press('Record 1 load');
     await page.getByRole('heading', { name: '1 load is on record' }).waitFor();
     expect(await town.reads(kim, `/lots?material=${glass}`)).toMatchObject({ rows: [{ amount: '2500' }] });
+  });
+
+  test('names a protected material that went out, however the file says so, and leads to Sell', async () => {
+    const tin = await town.material('Tin');
+    await town.enacts('tin-stays', [{ kind: 'untouchable', id: 'tin', parties: 'all-external', materials: [tin] }]);
+    const page = await browser.page(PHONE);
+    await signIn(page, town.service, town.kim.id);
+    const files = [
+      [
+        'Ticket;Date;Source;Material;Net kg;Direction',
+        '71;2024-05-01;Ott;Tin;5;In',
+        '72;2024-05-01;Ott;TIN;100,5;Out',
+        '73;2024-05-02;Ott;tin;20;Out',
+        '74;2024-05-02;Ott;Gravel;9;Out',
+      ],
+      [
+        'Ticket,Date,Source,Material,Gross kg,Tare kg',
+        '81,2024-05-01,Ott,Gravel,900,1000',
+        '82,2024-05-01,Ott,Tin,900,1000.5',
+        '83,2024-05-01,Ott,Tin,900,920',
+      ],
+    ];
+    for (const [at, lines] of files.entries()) {
+      await page.goto(`${town.service.url}/ticket-files`);
+      await page
+        .getByLabel('File of tickets')
+        .setInputFiles({ name: 'gate.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+      await page.getByRole('button', { name: 'Check the file' }).click();
+      const warning = await page.locator('.wrong').innerText();
+      expect(warning.replaceAll(/[\u2066-\u2069]/g, '')).toMatch(
+        /3.4: 120.5\skg of tin went out. It is protected by “tin-stays”/,
+      );
+      expect(warning).not.toMatch(/gravel/i);
+      await inspect(page, `outgoing-${at}`);
+    }
+    await page.getByRole('link', { name: 'Go to Sell' }).click();
+    await page.getByRole('heading', { name: 'Sell or give away' }).waitFor();
   });
 
   test('in a workbook with unknown headings is read as the keeper says, and overrides no count', async () => {

@@ -4,6 +4,8 @@ import { maySee, seesAllDecisions, type Viewer } from '#kernel';
 export interface Clearance {
   /** Every figure, also by party. Members, auditors and access keys have it. */
   readonly everything: boolean;
+  /** Who holds or owns something. Members and auditors have it, but access keys do not. */
+  readonly names: boolean;
   /** The public measures and the refusals, but never by party. */
   readonly totals: boolean;
   /** Every measure of material, and the shares and CO₂e that follow from them. */
@@ -13,9 +15,11 @@ export interface Clearance {
 }
 
 export function clearanceOf(viewer: Viewer): Clearance {
-  const everything = maySee(viewer, ['community']) || viewer.accessKey !== undefined;
+  const names = maySee(viewer, ['community']);
+  const everything = names || viewer.accessKey !== undefined;
   return {
     everything,
+    names,
     totals: everything || viewer.totalsArePublic === true,
     outflows: everything || viewer.outflowsArePublic === true,
     decisions: everything || seesAllDecisions(viewer),

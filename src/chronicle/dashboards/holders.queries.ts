@@ -1,10 +1,11 @@
-// Who holds each material now, and how much of it is lent.
+// Who holds each material now, how much of it is lent, and what former members own.
 import { communityView, readCommunity } from '#community';
 import { loansView, materialCustodyView, materialKey, type MaterialFigures } from '#custody';
 import { addAmounts, inBaseUnit, quantityOf, subtractAmounts } from '#kernel';
 import type { ReadView } from '#runtime';
 import type { MaterialShown } from './dashboard.ts';
 import { total } from './shares.ts';
+import type { NamedPart } from './since-the-vote.ts';
 
 export async function readHolders(
   read: ReadView,
@@ -34,4 +35,30 @@ export async function readHolders(
     };
     return { holders, lent: lent.get(key) ?? '0' };
   };
+}
+
+/** What each facility holds, and what each former member owns. It costs by the number of those, and of their lots. */
+export async function readNamedParts(
+  read: ReadView,
+): Promise<(NamedPart & Pick<MaterialFigures, 'material' | 'unit'>)[]> {
+  const [custody, { party, member }] = await Promise.all([read(materialCustodyView), read(communityView)]);
+  const held = [...custody.holding.scan()]
+    .filter(({ custodian }) => party.get(custodian)?.kind === 'facility')
+    .map(({ custodian: id, material, amount, unit }) => ({
+      partOf: 'withFacilities' as const,
+      id,
+      material,
+      amount,
+      unit,
+    }));
+  const owned = (['left', 'expelled'] as const)
+    .flatMap((status) => [...member.scan({ status })])
+    .flatMap(({ key }) => [...custody.lot.scan({ owner: key })])
+    .map((lot) => ({
+      partOf: 'ofFormerMembers' as const,
+      id: lot.owner,
+      material: lot.material,
+      ...inBaseUnit(quantityOf(lot)),
+    }));
+  return [...held, ...owned];
 }

@@ -1,5 +1,5 @@
 // Reads a protocol's or a barrier's figures from the same sums as the dashboard.
-import { communityView, coversMaterial, readCommunity, rulesOf } from '#community';
+import { communityView, coversMaterial, readCommunity } from '#community';
 import {
   ledgerView,
   materialCustodyView,
@@ -11,20 +11,9 @@ import {
   listRejects,
   type BreachAmount,
   type CustodyTables,
+  sumMeasure,
 } from '#custody';
-import {
-  courseKey,
-  listInForce,
-  materialsCoveredBy,
-  protocolStatusView,
-  protocolTextKey,
-  textsView,
-  type CourseRef,
-  type GovernanceTables,
-  type Materials,
-  type ProtocolTextRow,
-  type TextTables,
-} from '#governance';
+import { findResultTime, protocolStatusView, textsView, type CourseRef } from '#governance';
 import {
   dayOf,
   isInPeriod,
@@ -33,64 +22,29 @@ import {
   UNITS,
   inBaseUnit,
   quantityOf,
-  type Instant,
+  addDays,
+  type Day,
   type Quantity,
   type Unit,
   type Period,
 } from '#kernel';
 import type { ReadView } from '#runtime';
-import { latestProtocolText } from '../adoption/index.ts';
+import type { Clearance } from './clearance.ts';
+import { groupByTimeCovered, listBarrierCovers, listProtocolCovers, type Cover } from './covers.ts';
 import { sumStock, type StockInUnit, type StockShown } from './custody.queries.ts';
 import type { DashboardQuery } from './dashboard.ts';
 import { showsLosses, splitThefts, sumOtherChanges, total } from './shares.ts';
-import { SOURCES, type MaterialAmounts, type SinceTheVote } from './since-the-vote.ts';
-import { readHolders } from './holders.queries.ts';
+import {
+  SOURCES,
+  type MaterialAmounts,
+  type SinceTheVote,
+  type CoveredGroup,
+  type NamedPart,
+  type Whereabouts,
+} from './since-the-vote.ts';
+import { readHolders, readNamedParts } from './holders.queries.ts';
 
 const MAX_NOT_COVERED = 5;
-
-/** The present list of materials, and when it applied. */
-interface Cover {
-  readonly materials: Materials;
-  /** The proposal or order that brought in this list. */
-  readonly proposal: string;
-  readonly start: Instant;
-  readonly end: Instant | null;
-}
-
-const listKeptMaterials = ({ clauses }: ProtocolTextRow): Materials =>
-  materialsCoveredBy(clauses.filter((one) => rulesOf(one).keepsMaterialIn));
-
-const isSameList = (a: Materials, b: Materials): boolean =>
-  a === 'all' || b === 'all' ? a === b : a.length === b.length && a.every((code) => b.includes(code));
-
-/** A renewal, or an amendment that keeps the materials, does not begin the count again. */
-function findFirstText(texts: TextTables, text: ProtocolTextRow): ProtocolTextRow {
-  const before = texts.protocolText.get(protocolTextKey(text.protocol, text.revision - 1));
-  const isContinued =
-    before?.endedAt === text.enactedAt && isSameList(listKeptMaterials(before), listKeptMaterials(text));
-  return isContinued ? findFirstText(texts, before) : text;
-}
-
-function findProtocolCover(texts: TextTables, code: string): Cover | undefined {
-  const text = latestProtocolText(texts, code);
-  if (!text) return undefined;
-  const { proposal, enactedAt: start } = findFirstText(texts, text);
-  return { materials: listKeptMaterials(text), proposal, start, end: text.endedAt };
-}
-
-function findBarrierCover(governance: GovernanceTables, ref: CourseRef): Cover | undefined {
-  const course = governance.course.get(courseKey(ref));
-  if (!course) return undefined;
-  const phases = listInForce(course);
-  return (
-    phases[0] && {
-      materials: course.materials,
-      proposal: course.proposal,
-      start: phases[0].start,
-      end: phases.at(-1)?.end ?? null,
-    }
-  );
-}
 
 /** A reader who may not see the outflows gets them as one figure, which follows from those that are public. */
 function splitOtherChanges(row: StockInUnit) {
@@ -133,20 +87,101 @@ async function readOpenMatters(read: ReadView): Promise<BreachAmount[]> {
     .map((row) => ({ material: row.material, ...inBaseUnit(quantityOf(row)) }));
 }
 
-/** A material that was added during the vote could not be named either, so it counts too. */
-async function readNotCovered(read: ReadView, cover: Cover, period: Period): Promise<MaterialAmounts[]> {
-  const [ledger, custody, { admission }] = await Promise.all([
+type Counted = Cover & Period & { readonly isDropped?: boolean };
+
+const isCountedIn = (group: Counted, material: string, day: Day): boolean =>
+  coversMaterial(group, material) && isInPeriod(day, group);
+
+/** Reads what all groups share, once. */
+async function loadSources(read: ReadView, { rule }: CourseRef, clearance: Clearance, isInForce: boolean) {
+  const [ledger, custody, governance, breaches] = await Promise.all([
     read(ledgerView),
     read(materialCustodyView),
     read(protocolStatusView),
+    readBreachAmounts(read),
   ]);
-  const since = admission.get(cover.proposal)?.admittedAt ?? cover.start;
-  const added = [...custody.addition.scan()].filter(({ key, at }) => at > since && !coversMaterial(cover, key));
-  if (added.length === 0 || cover.materials.length === 0) return [];
-  const passedOn = sumMaterials(ledger, [period], toFigureFilter(added.map(({ key }) => key)))
+  return {
+    ledger,
+    custody,
+    governance,
+    clearance,
+    booked: breaches.listBooked(rule),
+    waiting: [...breaches.listWaiting(rule), ...(isInForce ? await readOpenMatters(read) : [])],
+    now:
+      clearance.everything && isInForce
+        ? { holdersOf: await readHolders(read), named: await readNamedParts(read) }
+        : null,
+  };
+}
+
+type Sources = Awaited<ReturnType<typeof loadSources>>;
+
+/** Who has it now. That is unknown for a group that is no longer covered, since its figures end earlier. */
+function sumHeld({ now, clearance }: Sources, group: Counted, stock: StockShown, unit: Unit) {
+  if (!now || group.isDropped)
+    return { withMembers: null, withOutsiders: null, withFacilities: null, ofFormerMembers: null, byName: null };
+  const held = stock.materials.filter((one) => one.unit === unit).map((one) => now.holdersOf(one).holders);
+  const named = now.named.filter((one) => one.unit === unit && coversMaterial(group, one.material));
+  const byName = [...Map.groupBy(named, ({ id }) => id).values()]
+    .flatMap((own) => (own[0] ? { partOf: own[0].partOf, id: own[0].id, amount: sumIn(unit, own) } : []))
+    .toSorted((a, b) => Number(b.amount) - Number(a.amount) || a.id.localeCompare(b.id));
+  const sumOf = (figure: NamedPart['partOf']) => total(byName.map((one) => (one.partOf === figure ? one.amount : '0')));
+  return {
+    withMembers: total(held.map((one) => one?.members ?? '0')),
+    withOutsiders: total(held.map((one) => one?.outsiders ?? '0')),
+    withFacilities: sumOf('withFacilities'),
+    ofFormerMembers: sumOf('ofFormerMembers'),
+    byName: clearance.names ? byName : null,
+  };
+}
+
+/** A run's rejects go to the first group that has one of its inputs. Those that are covered themselves are `disposed`. */
+const listRejectsOf = ({ ledger }: Sources, group: Counted, all: readonly Counted[]) =>
+  listRejects(ledger, group).filter(
+    ({ material, inputs, day }) =>
+      !all.some((one) => isCountedIn(one, material, day)) &&
+      all.find((one) => inputs.some((input) => isCountedIn(one, input, day))) === group,
+  );
+
+function sumGroup(sources: Sources, group: Counted, all: readonly Counted[]): Whereabouts[] {
+  const { ledger, clearance, booked, waiting } = sources;
+  const { from, to, materials, isDropped } = group;
+  const stock = sumStock(ledger, { period: { from, to }, clearance, ...toFigureFilter(materials) });
+  const rejects = listRejectsOf(sources, group, all);
+  const against = booked.filter(({ material, day }) => isCountedIn(group, material, day));
+  const reported = waiting.filter(({ material }) => !isDropped && coversMaterial(group, material));
+  return stock.totals.map((row) => ({
+    ...toEquation(row, stock),
+    rejects: clearance.outflows ? sumIn(row.unit, rejects) : null,
+    leftAgainst: clearance.everything ? sumIn(row.unit, against) : null,
+    reported: clearance.everything ? sumIn(row.unit, reported) : null,
+    ...sumHeld(sources, group, stock, row.unit),
+  }));
+}
+
+/** What the groups' figures leave out. A material that was added during the vote could not be named, so it counts too. */
+function listOutside(sources: Sources, whole: Counted, groups: readonly Counted[]) {
+  const { ledger, custody, governance, clearance, booked } = sources;
+  const breaches = booked.filter(({ material, day }) => !groups.some((one) => isCountedIn(one, material, day)));
+  const since = governance.admission.get(whole.proposal)?.admittedAt ?? whole.start;
+  const added = [...custody.addition.scan()]
+    .filter(({ key, at }) => at > since && !groups.some((one) => coversMaterial(one, key)))
+    .map(({ key }) => key);
+  const isAsked = added.length > 0 && groups.some(({ materials }) => materials.length > 0);
+  const passedOn = (isAsked ? sumMaterials(ledger, [whole], toFigureFilter(added)) : [])
     .flat()
     .map(({ material, unit, passedOn: amount }) => ({ material, unit, amount }));
-  return sumByMaterial(custody, passedOn).slice(0, MAX_NOT_COVERED);
+  return {
+    otherBreaches: clearance.everything ? sumByMaterial(custody, breaches) : null,
+    notCovered: sumByMaterial(custody, passedOn).slice(0, MAX_NOT_COVERED),
+  };
+}
+
+function sumWait({ ledger, governance }: Sources, group: Counted, timeZone: string): CoveredGroup['wait'] {
+  const from = dayOf(msOf(findResultTime(governance, group.proposal) ?? group.start), timeZone);
+  if (from >= group.from) return null;
+  const days = { from, to: addDays(group.from, -1) };
+  return { ...days, passedOn: sumMeasure(ledger, 'passedOn', [days], toFigureFilter(group.materials)).flat() };
 }
 
 /** Undefined if no such protocol or barrier has been in force. */
@@ -155,51 +190,43 @@ export async function readSinceTheVote(
   ref: CourseRef,
   { today, clearance }: Pick<DashboardQuery, 'today' | 'clearance'>,
 ): Promise<SinceTheVote | undefined> {
-  const cover =
+  const covers =
     ref.kind === 'protocol'
-      ? findProtocolCover(await read(textsView), ref.rule)
-      : findBarrierCover(await read(protocolStatusView), ref);
-  if (!cover) return undefined;
-  const { materials, start, end } = cover;
+      ? listProtocolCovers(await read(textsView), ref.rule)
+      : listBarrierCovers(await read(protocolStatusView), ref);
+  const [first] = covers;
+  const last = covers.at(-1);
+  if (!first || !last) return undefined;
   const timeZone = readCommunity(await read(communityView))?.timeZone ?? 'UTC';
-  const period = { from: dayOf(msOf(start), timeZone), to: end === null ? today : dayOf(msOf(end), timeZone) };
-  const about = { ...period, hasEnded: end !== null, materials };
-  if (!clearance.totals) return { ...about, totals: null, otherBreaches: null, notCovered: null };
+  const withDays = <T extends Cover>(cover: T) => ({
+    ...cover,
+    from: dayOf(msOf(cover.start), timeZone),
+    to: cover.end === null ? today : dayOf(msOf(cover.end), timeZone),
+  });
+  const present = withDays(last);
+  const about = { from: present.from, to: present.to, hasEnded: last.end !== null, materials: last.materials };
+  if (!clearance.totals)
+    return { ...about, totals: null, otherBreaches: null, notCovered: null, sinceFirstCovered: null };
 
-  const [ledger, custody, breaches] = await Promise.all([
-    read(ledgerView),
-    read(materialCustodyView),
-    readBreachAmounts(read),
-  ]);
-  const isCovered = ({ material }: BreachAmount): boolean => coversMaterial(cover, material);
-  const { inside = [], outside = [] } = Object.groupBy(breaches.listBooked(ref.rule), (line) =>
-    isCovered(line) && isInPeriod(line.day, period) ? 'inside' : 'outside',
-  );
-  const waiting = [...breaches.listWaiting(ref.rule), ...(end === null ? await readOpenMatters(read) : [])].filter(
-    isCovered,
-  );
-  // Rejects that are covered themselves are in `disposed` already.
-  const rejects = listRejects(ledger, period).filter(
-    (one) => !isCovered(one) && one.inputs.some((input) => coversMaterial(cover, input)),
-  );
-
-  const stock = sumStock(ledger, { period, clearance, ...toFigureFilter(materials) });
-  const holdersOf = clearance.everything && end === null ? await readHolders(read) : null;
-  const sumHeld = (by: 'members' | 'outsiders', unit: Unit): string | null =>
-    holdersOf &&
-    total(stock.materials.filter((one) => one.unit === unit).map((one) => holdersOf(one).holders?.[by] ?? '0'));
-  const totals = stock.totals.map((row) => ({
-    ...toEquation(row, stock),
-    rejects: clearance.outflows ? sumIn(row.unit, rejects) : null,
-    leftAgainst: clearance.everything ? sumIn(row.unit, inside) : null,
-    reported: clearance.everything ? sumIn(row.unit, waiting) : null,
-    withMembers: sumHeld('members', row.unit),
-    withOutsiders: sumHeld('outsiders', row.unit),
-  }));
-  return {
-    ...about,
-    totals,
-    otherBreaches: clearance.everything ? sumByMaterial(custody, outside) : null,
-    notCovered: await readNotCovered(read, cover, period),
-  };
+  const sources = await loadSources(read, ref, clearance, last.end === null);
+  const whole = withDays({ ...first, end: last.end });
+  const catalogue = covers.length > 1 ? [...sources.custody.material.scan()].map(({ key }) => key) : [];
+  const counted = groupByTimeCovered(covers, catalogue).map(withDays);
+  const groups = counted.map((group) => {
+    const { from, to, materials, isDropped } = group;
+    return {
+      from,
+      to,
+      materials,
+      isDropped,
+      totals: sumGroup(sources, group, counted),
+      wait: sumWait(sources, group, timeZone),
+    };
+  });
+  const outside = listOutside(sources, whole, counted);
+  const ofPresentList =
+    covers.length === 1
+      ? { totals: groups[0]?.totals ?? [], ...outside }
+      : { totals: sumGroup(sources, present, [present]), ...listOutside(sources, present, [present]) };
+  return { ...about, ...ofPresentList, sinceFirstCovered: { from: whole.from, to: whole.to, groups, ...outside } };
 }

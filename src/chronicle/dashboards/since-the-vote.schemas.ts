@@ -2,7 +2,14 @@
 import { flag, listOf, objectOf, orNull, quantity, text, textOrNull } from '#http';
 import { UNITS } from '#kernel';
 import { amounts, materialCodes, period } from './dashboards.schemas.ts';
-import type { MaterialAmounts, SinceTheVote, Whereabouts } from './since-the-vote.ts';
+import type {
+  CoveredGroup,
+  MaterialAmounts,
+  NamedPart,
+  SinceFirstCovered,
+  SinceTheVote,
+  Whereabouts,
+} from './since-the-vote.ts';
 
 const whereabouts = objectOf<Whereabouts>({
   unit: { enum: UNITS, description: 'Kilograms, litres or pieces.' },
@@ -26,6 +33,18 @@ const whereabouts = objectOf<Whereabouts>({
   rejects: textOrNull('What the runs that used it disposed of, also from their other inputs. Null if withheld.'),
   withMembers: textOrNull('What members hold now. Null for visitors, and once it has ended.'),
   withOutsiders: textOrNull('What outsiders hold now without owning it. Null like `withMembers`.'),
+  withFacilities: textOrNull('What our facilities hold now. Null like `withMembers`.'),
+  ofFormerMembers: textOrNull('What former members own now. It still counts as `inStock`. Null like `withMembers`.'),
+  byName: orNull(
+    listOf(
+      objectOf<NamedPart>({
+        partOf: { enum: ['withFacilities', 'ofFormerMembers'], description: 'The figure that it is a part of.' },
+        id: text('The id of the facility or the person.'),
+        amount: text('What it holds, or they own.'),
+      }),
+    ),
+    'Those two figures in detail. Null like `withMembers`, and also for access keys.',
+  ),
   leftAgainst: textOrNull('The part of `passedOn` that broke this protocol or barrier. Null for visitors.'),
   reported: textOrNull(
     'What has left according to reports that wait and to open matters. It still counts as `inStock`. Null for visitors.',
@@ -40,6 +59,30 @@ const byMaterial = listOf(
   }),
 );
 
+const group = objectOf<CoveredGroup>({
+  ...period,
+  materials: materialCodes('The materials that were covered from the same vote on, and for equally long.'),
+  isDropped: flag('Whether an amendment dropped them. The period then ends on that day.'),
+  totals: listOf(whereabouts, 'One row for each unit that has any figure.'),
+  wait: orNull(
+    objectOf<NonNullable<CoveredGroup['wait']>>({
+      ...period,
+      passedOn: listOf(quantity(), 'What went to outsiders. It is no breach.'),
+    }),
+    'From the day of the vote’s result to the day before `from`. Null if it took effect on the same day.',
+  ),
+});
+
+const sinceFirstCovered = objectOf<SinceFirstCovered>({
+  ...period,
+  groups: listOf(group, 'The materials that it still covers come first.'),
+  otherBreaches: orNull(byMaterial, 'What left against it but is in no group. Null for visitors.'),
+  notCovered: {
+    ...byMaterial,
+    description: 'Like the outer `notCovered`, for this period and the materials in no group.',
+  },
+});
+
 export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   ...period,
   hasEnded: flag('Whether it is no longer in force. The period then ends on its last day.'),
@@ -52,5 +95,9 @@ export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   notCovered: orNull(
     byMaterial,
     'The five materials added since that list was proposed of which most went to outsiders, with those amounts. Null if withheld.',
+  ),
+  sinceFirstCovered: orNull(
+    sinceFirstCovered,
+    'The figures of its page, which no amendment restarts. Each material counts from when it was first covered without a gap. Null if withheld.',
   ),
 });

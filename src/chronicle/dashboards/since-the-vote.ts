@@ -19,12 +19,41 @@ export interface Whereabouts extends Readonly<Record<Term, string | null>> {
   /** Who holds it now, as on the dashboard. Null once the rule has ended. */
   readonly withMembers: string | null;
   readonly withOutsiders: string | null;
+  readonly withFacilities: string | null;
+  /** What people own who have left. It still counts as `inStock`. */
+  readonly ofFormerMembers: string | null;
+  /** The last two, by facility and by person. Only for members and auditors. */
+  readonly byName: readonly NamedPart[] | null;
+}
+
+export interface NamedPart {
+  readonly partOf: 'withFacilities' | 'ofFormerMembers';
+  readonly id: string;
+  readonly amount: string;
 }
 
 export interface MaterialAmounts {
   readonly material: string;
   readonly name: string;
   readonly amounts: readonly Quantity[];
+}
+
+/** The materials that were covered from the same vote on, and for equally long. */
+export interface CoveredGroup extends Period {
+  readonly materials: Materials;
+  /** Whether an amendment dropped them, on the last day. */
+  readonly isDropped: boolean;
+  readonly totals: readonly Whereabouts[];
+  /** The days from the vote's result until it took effect, and what went to outsiders in them. Null if there were none. */
+  readonly wait: (Period & { readonly passedOn: readonly Quantity[] }) | null;
+}
+
+/** The figures across amendments. `from` is the day on which the rule last came into force. */
+export interface SinceFirstCovered extends Period {
+  readonly groups: readonly CoveredGroup[];
+  /** What left against it but is in no group. */
+  readonly otherBreaches: readonly MaterialAmounts[] | null;
+  readonly notCovered: readonly MaterialAmounts[];
 }
 
 export interface SinceTheVote extends Period {
@@ -36,4 +65,5 @@ export interface SinceTheVote extends Period {
   readonly otherBreaches: readonly MaterialAmounts[] | null;
   /** The materials added since that list was proposed of which most went to outsiders. */
   readonly notCovered: readonly MaterialAmounts[] | null;
+  readonly sinceFirstCovered: SinceFirstCovered | null;
 }

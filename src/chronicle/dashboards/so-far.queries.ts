@@ -8,7 +8,7 @@ import { sumStock } from './custody.queries.ts';
 import { countAll, countKept, readRefusals } from './refusals.queries.ts';
 import { readBeginning } from './scope.ts';
 
-const TOTALS_ONLY: Clearance = { everything: false, totals: true, outflows: false, decisions: false };
+const TOTALS_ONLY: Clearance = { everything: false, names: false, totals: true, outflows: false, decisions: false };
 
 export type FiguresSoFar = Awaited<ReturnType<typeof readFiguresSoFar>>;
 

@@ -181,6 +181,22 @@ const since = {
   rest: message<{ amount: string; isFurther: boolean }>(
     '{isFurther, select, true {Another {amount} went in other ways} other {{amount} went in the ways below}}.',
   ),
+  ofFormerMembers: message<{ amount: string }>('People who have left own {amount} of what is here.'),
+  waited: message<{ amount: string }>('Before the vote took effect, another {amount} went to outsiders.'),
+  wentUncovered: message<{ goods: string }>('Outsiders also got {goods}, which it does not cover.'),
+  later: message<{ materials: string; from: string }>('It has covered {materials} only since {from}.'),
+  dropped: message<{ materials: string }>('It no longer covers {materials}.'),
+  group: message<{ materials: string; from: string; to: string | undefined }>(
+    '{hasTo, select, true {No longer covered: {materials}, from {from} to {to}} other {Since {from}: {materials}}}',
+  ),
+  none: 'We had none in that time.',
+  wait: sentence<{ link: Link; amount: string; from: string; start: string }>(
+    'It passed on {from}, and took effect on {start}. In between, <link>{amount}</link> went to outsiders. That is no breach, and is not in the figures below.',
+  ),
+  named: {
+    withFacilities: message<{ name: string }>('of which {name} holds'),
+    ofFormerMembers: message<{ name: string }>('of which {name}, who has left, owns'),
+  },
   used: 'Used, sorted or processed',
   rejects: 'rejects from that work, disposed of',
   ofWhichWithMembers: 'of which members hold',
@@ -191,7 +207,7 @@ const since = {
   ofWhichAllowed: 'of which not against it',
   whole: 'All that we had',
   method:
-    'This counts whole days since its present list of materials took effect, and includes what our members and facilities own.',
+    'This counts whole days since each material was first covered. It includes what our members, former members and facilities own.',
   notCovered: 'Not covered',
   aboutNotCovered: message<{ kind: Kind }>(
     'This {kind, select, barrier {barrier} other {protocol}} does not name these materials, which were added later. They are not in the figures above.',

@@ -132,11 +132,11 @@ export interface Crossing {
 export const describeBarrier = ({ scope: { materials, parties }, title, until }: Barrier): string =>
   `${materials === 'all' ? 'No material' : `Nothing of ${materials.join(', ')}`} leaves the community’s hands for ${parties === 'all-external' ? 'parties outside' : 'the parties it lists'} until ${until} (barrier “${title}”).`;
 
+export const barrierBars = ({ parties, exceptions }: BarrierScope, outsider: string): boolean =>
+  (parties === 'all-external' || parties.includes(outsider)) && !exceptions.includes(outsider);
+
 export const barrierBlocks = (
   { scope, transit, since }: Barrier,
   { material, party, inTransitSince = Infinity }: Crossing,
 ): boolean =>
-  coversMaterial(scope, material) &&
-  (scope.parties === 'all-external' || scope.parties.includes(party)) &&
-  !scope.exceptions.includes(party) &&
-  !(transit === 'finish' && inTransitSince < since);
+  coversMaterial(scope, material) && barrierBars(scope, party) && !(transit === 'finish' && inTransitSince < since);

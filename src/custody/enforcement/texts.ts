@@ -55,7 +55,10 @@ export const refused = {
     'wait-for-barrier': 'Wait until the barrier ends.',
   },
   carried: message<{ title: string; materials: string; when: string | undefined }>(
-    'The members have voted for “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}.',
+    'A vote has passed “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}.',
+  ),
+  soldInWait: message<{ title: string; when: string }>(
+    'This left after a vote had passed “{title}”, but before that took effect on {when}. It is no breach.',
   ),
   proposeChange: 'If you think the protocol is wrong, any member can propose a change.',
   proposeLifting: 'Any member can propose lifting the barrier.',

@@ -37,6 +37,6 @@ export function addToRejects({ reject, rejected }: Rows, lot: string, day: Day, 
 export const listRejects = ({ rejected }: ReaderOf<typeof rejectTables>, period: Period) =>
   [...rejected.scan()].flatMap(({ material, unit, inputs, amounts }) =>
     Object.entries(amounts).flatMap(([day, amount]) =>
-      isInPeriod(day, period) ? { material, unit, inputs, amount } : [],
+      isInPeriod(day, period) ? { material, unit, inputs, day, amount } : [],
     ),
   );

@@ -10,6 +10,9 @@ export const rations = {
   quotaUse: message<{ party: string; taken: string; quota: string; window: string; isOver: boolean; rest: string }>(
     '{party} has used {taken} of its quota of {quota} in {window}. That {isOver, select, true {is {rest} too much} other {leaves {rest} for now}}.',
   ),
+  quotaBlocked: message<{ party: string; quota: string; isExpelled: boolean; rules: string }>(
+    '{party} cannot use its quota of {quota}, because {isExpelled, select, true {it has been expelled} other {of {rules}}}.',
+  ),
   usedUp: message<{ name: string; isYou: boolean }>(
     '{isYou, select, true {You have used up your} other {{name} has used up their}} ration.',
   ),

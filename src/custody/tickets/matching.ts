@@ -29,7 +29,8 @@ export function splitAnswer(answer: string): readonly [written: string, means: s
   ];
 }
 
-export const materialAndCodeText = ({ material, wasteCode }: Entry): string => `${material} ${wasteCode}`.trim();
+export const materialAndCodeText = ({ material, wasteCode }: Pick<Entry, 'material' | 'wasteCode'>): string =>
+  `${material} ${wasteCode}`.trim();
 
 /** Normalises a waste code to six digits. Spreadsheets drop the leading zero, and files often omit the asterisk. */
 const normaliseWasteCode = (code: string): string => code.replace(/[ .*-]/g, '').padStart(6, '0');
@@ -75,6 +76,13 @@ export class Matching {
 
   matchMaterial(entry: Entry): string | undefined {
     return this.matchName('material', materialAndCodeText(entry), () => findInCatalogue(this.catalogue, entry));
+  }
+
+  /** Like `matchMaterial`, for a line that is not recorded. It neither lists nor learns the name. */
+  findMaterial(entry: Pick<Entry, 'material' | 'wasteCode'>): string | undefined {
+    const key = matchKey('material', materialAndCodeText(entry));
+    const told = [this.answers.get(key), this.remembered.get(key)?.means];
+    return told.find((one) => one && one !== LEFT_OUT) ?? findInCatalogue(this.catalogue, entry);
   }
 
   /** Whether a name is in the catalogue, or was matched before. */

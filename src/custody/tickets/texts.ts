@@ -137,6 +137,14 @@ export const tickets = {
   },
   next: 'More loads',
   skipped: 'Skipped lines',
+  outgoing: {
+    title: 'Protected material went out',
+    went: message<{ lines: string; amount: string | undefined; isPart: boolean; material: string; rules: string }>(
+      '{lines}: {hasAmount, select, true {{isPart, select, true {at least } other {}}{amount} of } other {}}{material} went out. It is protected by {rules}.',
+    ),
+    how: 'This file records only what came in. If these loads are not on record yet, enter them as sales. If a vote forbids one, you can report there that it has already left.',
+    sell: 'Go to Sell',
+  },
   reasons: {
     changed: 'On record with another amount or material. If this file is right, correct the lot.',
     'cancelled-since': 'Cancelled here, but already on record. Strike out the lot.',

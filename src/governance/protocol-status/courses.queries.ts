@@ -64,7 +64,7 @@ const UNDER_WAY: readonly (readonly [ProtocolState, readonly ProposalState[]])[]
 ];
 
 /** The protocols that a proposal would enact. Until an election is decided, those are all its options. */
-function listProposedProtocols({ title, measure, elected }: ProposalRow) {
+export function listProposedProtocols({ title, measure, elected }: ProposalRow) {
   const texts = isElection(measure)
     ? measure.options.filter(({ option }) => elected === null || option === elected)
     : [{ title, measure }];

@@ -1,5 +1,5 @@
 // The votes that were decided in a period, and their turnout. Does no access control.
-import { dayOf, msOf, type Day, type Period } from '#kernel';
+import { dayOf, msOf, type Day, type Period, type Instant } from '#kernel';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 import { bodyOf, type Body } from '#community';
 
@@ -79,3 +79,7 @@ export function countVotes(governance: GovernanceTables, steps: readonly Period[
     return addUpVotes(votes.slice(start, end));
   });
 }
+
+/** When a proposal's latest vote was certified. Undefined for a guardian's order. */
+export const findResultTime = ({ milestone }: GovernanceTables, proposal: string): Instant | undefined =>
+  [...milestone.scan({ about: proposal })].findLast(({ what }) => what === 'vote-decided')?.at;

@@ -53,7 +53,7 @@ const waits = {
     title: message<{ name: string }>('Nobody votes for you any more: {name} has left'),
     act: 'Choose',
   },
-  sunsets: { title: message<{ title: string }>('“{title}” ends unless a vote renews it'), act: 'Read it' },
+  sunsets: { title: message<{ title: string }>('“{title}” ends unless a vote renews it'), act: 'Propose to renew it' },
   orphans: { title: message<{ title: string }>('“{title}” has lost its proposer'), act: 'Take it over' },
 };
 

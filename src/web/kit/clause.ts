@@ -208,7 +208,6 @@ const resolutionInWords = (
 export function measureInWords(
   visit: Visit,
   measure: SingleMeasure,
-  inForce?: { readonly clauses: readonly Clause[] },
   titleOf: (id: string) => string | undefined = () => undefined,
 ): readonly string[] {
   const { say } = visit;
@@ -216,13 +215,7 @@ export function measureInWords(
   switch (measure.kind) {
     case 'adopt-protocol':
       return [
-        ...measure.clauses.map((clause) =>
-          clauseInWords(
-            visit,
-            clause,
-            inForce?.clauses.find(({ id, kind }) => id === clause.id && kind === clause.kind),
-          ),
-        ),
+        ...measure.clauses.map((clause) => clauseInWords(visit, clause)),
         ...(measure.until === undefined ? [] : [words.ends({ day: say.end.day(measure.until) })]),
       ];
     case 'repeal-protocol':

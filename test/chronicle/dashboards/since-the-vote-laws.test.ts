@@ -1,10 +1,11 @@
-// A protocol's figures in a random history with every way in which stock comes and goes.
+// A protocol's figures in a random history with every way in which stock comes and goes, with waits, amendments and
+// members who leave.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { PARTS, SOURCES, type Dashboard, type SinceTheVote } from '#chronicle/dashboards';
 import { STOCK_CHANGES, type HeldLot } from '#custody';
-import type { Recorded } from '#kernel';
+import { dayOf, inBaseUnit, isInPeriod, msOf, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import {
@@ -15,7 +16,7 @@ import {
   total,
 } from '../../custody/ledger/figures-model.ts';
 import { foldInto, randomActs } from '../../custody/random-acts.ts';
-import { cancel, correct, OWN } from '../../custody/trade/selling.ts';
+import { cancel, correct, OWN, sell } from '../../custody/trade/selling.ts';
 import { SEED } from '../../support/seed.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 
@@ -25,6 +26,12 @@ const PATH = '/protocols/no-crooks/since-the-vote';
 let town: TownWithYard & { dealer: string };
 let crook = '';
 let silk = '';
+let glass = '';
+/** Each text's materials, the day of its result and its first day. */
+const texts: { materials: string[]; passed: string; from: string }[] = [];
+/** Those who had left, and the lots, when each answer was given. */
+const situations = new Map<number, { gone: string[]; lots: HeldLot[] }>();
+const gone: string[] = [];
 const history: Recorded[] = [];
 const lots = new Map<string, HeldLot>();
 /** What was answered at the time, by log position. */
@@ -64,6 +71,28 @@ async function playEveryWay(round: number, amount: number) {
   if (round === 2) await cancel(town, sale);
 }
 
+const today = () => dayOf(msOf(town.in({})), 'Europe/Lisbon');
+
+/** Some of each material is sold on both days of the wait. */
+async function amend(materials: string[], amount: number) {
+  const clauses = [{ kind: 'untouchable', id: 'silk', materials, parties: [crook] }];
+  await town.decides({ kind: 'adopt-protocol', protocol: 'no-crooks', clauses });
+  const passed = today();
+  for (const day of [1, 2]) {
+    for (const material of [silk, glass])
+      await sell(town, town.dealer, { lot: await town.lot(material, day * amount) });
+    await town.passes({ days: 1 });
+  }
+  texts.push({ materials, passed, from: today() });
+}
+
+async function joinAndLeave(amount: number) {
+  const member = await town.member(`Ned ${gone.length}`);
+  for (const material of [silk, glass]) await town.lot(material, amount, { owner: member.id });
+  await town.does(member, 'POST /membership/resignation');
+  gone.push(member.id);
+}
+
 beforeAll(async () => {
   const opened = await openTownWithYard();
   town = Object.assign(opened, { dealer: await opened.party('external', 'Dealer') });
@@ -71,15 +100,18 @@ beforeAll(async () => {
     Object.assign(person, await town.service.service.issuer?.mint(person.id, randomUUID(), town.in({ days: 365 })));
   crook = await town.party('external', 'Crook');
   silk = await town.material('Silk');
-  const materials = [silk, await town.material('Glass')];
+  glass = await town.material('Glass');
+  const materials = [silk, glass];
+  await town.decides({ kind: 'change-rules', rules: { timelock: { ordinary: { days: 2 } } } });
+  const lists: Record<number, string[]> = { 80: [silk], 150: materials, 230: [silk], 270: [silk], 340: materials };
   await town.lot(silk, 1000, { custodian: town.loom });
   const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
     seed: SEED,
     numRuns: 401,
   });
   for (const [turn, [first = 0, second = 0, ...dice]] of throws.entries()) {
-    if (turn === 80)
-      await town.enacts('no-crooks', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: [crook] }]);
+    if (lists[turn]) await amend(lists[turn], 1 + (second % 50));
+    if (turn % 100 === 90) await joinAndLeave(1 + (second % 50));
     if (turn % 20 === 0) await town.passes({ hours: 1 + (second % 40) });
     follow();
     const acts = Object.values(
@@ -97,6 +129,8 @@ beforeAll(async () => {
     await playEveryWay(answers.size, 20 + (second % 100));
     const position = await town.passes({});
     answers.set(position, await town.reads<SinceTheVote>(town.mara, PATH));
+    follow();
+    situations.set(position, { gone: [...gone], lots: [...lots.values()] });
   }
   follow();
 });
@@ -108,9 +142,7 @@ const effectsUpTo = (position: number) =>
     history.filter((event) => event.position <= position),
     [town.meridian, town.dealer, crook],
     'Europe/Lisbon',
-  )
-    .filter(({ row }) => row.startsWith(`${silk} `))
-    .map((one) => (one.party === crook ? { ...one, measure: 'passedOn' as const } : one));
+  ).map((one) => (one.party === crook ? { ...one, measure: 'passedOn' as const } : one));
 
 test('the history has every change of stock since the vote, and breaches in every unit', () => {
   const measures = [...answers].flatMap(([position, { from }]) =>
@@ -125,16 +157,44 @@ test('the history has every change of stock since the vote, and breaches in ever
   expect(new Set(broken.map(({ unit }) => unit)).size).toBe(3);
 });
 
+/** The present list's figures, and each group's. */
+const listCounts = () =>
+  [...answers].flatMap(([position, answer]) =>
+    [answer, ...answer.sinceFirstCovered!.groups].map(({ from, to, materials, totals }) => ({
+      position,
+      from,
+      to,
+      materials: materials as string[],
+      totals: totals!,
+    })),
+  );
+
+const effectsOn = (materials: readonly string[], position: number) =>
+  effectsUpTo(position).filter(({ row }) => materials.includes(row.split(' ')[0]!));
+
 test('what we had, and where it went, each add up to the whole', () => {
-  for (const row of [...answers.values()].flatMap(({ totals }) => totals!))
+  for (const row of listCounts().flatMap(({ totals }) => totals))
     for (const terms of [SOURCES, PARTS])
       expect(total(terms.map((term) => toBillionths(row[term] ?? '0')))).toBe(toBillionths(row.whole));
 });
 
+test('each material counts from when it was first covered without a gap, and a dropped one until then', () => {
+  const [first, added, dropped, , again] = texts;
+  const last = [...answers.values()].at(-1)!;
+  expect(last.from).toBe(again!.from);
+  expect(last.sinceFirstCovered!.groups).toMatchObject([
+    { materials: [silk], from: first!.from, to: last.to, isDropped: false, wait: { from: first!.passed } },
+    { materials: [glass], from: again!.from, to: last.to, isDropped: false, wait: { from: again!.passed } },
+    { materials: [glass], from: added!.from, to: dropped!.from, isDropped: true, wait: { from: added!.passed } },
+  ]);
+});
+
+const withoutMaterial = (name: string) => name.slice(name.indexOf(' ') + 1);
+
 test('every figure equals a count from the lots themselves', () => {
-  for (const [position, answer] of answers) {
-    const effects = effectsUpTo(position);
-    const counted = Object.entries(expectedFigures(effects, answer))
+  for (const { position, materials, totals, ...period } of listCounts()) {
+    const effects = effectsOn(materials, position);
+    const counted = Object.entries(expectedFigures(effects, period))
       .filter(([name]) => [...SOURCES, ...PARTS].some((term) => name.endsWith(` ${term}`)))
       .map(([name, amount]) =>
         name.endsWith(' stolen') && amount < 0n
@@ -142,22 +202,52 @@ test('every figure equals a count from the lots themselves', () => {
           : ([name, amount] as const),
       );
     const toCrook = effects
-      .filter(({ party }) => party === crook)
+      .filter(({ party, day }) => party === crook && isInPeriod(day, period))
       .map(({ row, change }) => [`${row} leftAgainst`, -change] as const);
-    const shown = answer.totals!.flatMap((row) =>
+    const shown = totals.flatMap((row) =>
       [...SOURCES, ...PARTS, 'leftAgainst' as const].map(
-        (term) => [`${silk} ${row.unit} ${term}`, toBillionths(row[term] ?? '0')] as const,
+        (term) => [`${row.unit} ${term}`, toBillionths(row[term] ?? '0')] as const,
       ),
     );
-    expect(sumByName(shown)).toEqual(sumByName([...counted, ...toCrook]));
+    expect(sumByName(shown)).toEqual(
+      sumByName([...counted, ...toCrook].map(([name, amount]) => [withoutMaterial(name), amount])),
+    );
   }
+});
+
+test('so does what went to outsiders in each wait', () => {
+  for (const [position, answer] of answers)
+    for (const { materials, wait } of answer.sinceFirstCovered!.groups) {
+      const counted = Object.entries(expectedFigures(effectsOn(materials as string[], position), wait!));
+      const passedOn = counted.filter(([name]) => name.endsWith(' passedOn'));
+      expect(passedOn).not.toEqual([]);
+      expect(sumByName(wait!.passedOn.map(({ unit, amount }) => [`${unit} passedOn`, toBillionths(amount)]))).toEqual(
+        sumByName(passedOn.map(([name, amount]) => [withoutMaterial(name), amount])),
+      );
+    }
+});
+
+test('so does what each former member owns', () => {
+  for (const [position, answer] of answers)
+    for (const { materials, totals } of answer.sinceFirstCovered!.groups.filter(({ isDropped }) => !isDropped)) {
+      const then = situations.get(position)!;
+      const owned = then.lots
+        .filter(({ owner, material }) => then.gone.includes(owner) && materials.includes(material))
+        .map(({ owner, quantity }) => [owner, toBillionths(inBaseUnit(quantity).amount)] as const);
+      const named = totals.flatMap(({ byName }) => byName!).filter(({ partOf }) => partOf === 'ofFormerMembers');
+      expect(sumByName(named.map(({ id, amount }) => [id, toBillionths(amount)]))).toEqual(sumByName(owned));
+      expect(total(totals.map((row) => toBillionths(row.ofFormerMembers!)))).toBe(
+        total(owned.map(([, amount]) => amount)),
+      );
+    }
+  expect([...answers.values()].at(-1)!.totals![0]!.ofFormerMembers).not.toBe('0');
 });
 
 test('the dashboard has the same breaches', async () => {
   const { protocols } = await town.reads<Dashboard>(town.mara, '/dashboard');
-  const { totals } = [...answers.values()].at(-1)!;
+  const { totals } = [...answers.values()].at(-1)!.sinceFirstCovered!.groups[0]!;
   expect(protocols[0]!.leftAgainst).toEqual(
-    totals!.map(({ unit, leftAgainst }) => ({ unit, amount: leftAgainst })).filter(({ amount }) => amount !== '0'),
+    totals.map(({ unit, leftAgainst }) => ({ unit, amount: leftAgainst })).filter(({ amount }) => amount !== '0'),
   );
 });
 

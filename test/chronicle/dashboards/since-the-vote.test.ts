@@ -82,10 +82,14 @@ test('a quota says how much is used, there and in its refusal, but not to anothe
 
 test('a read key gets every amount, and a visitor only what the dashboard publishes', async () => {
   const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Grafana' })).body;
-  expect((await call(town.service.url, 'GET', API, { token: secret as string })).body).toEqual(await figures());
+  const withoutNames = JSON.stringify(await figures(), (key, value) => (key === 'byName' ? null : value));
+  expect((await call(town.service.url, 'GET', API, { token: secret as string })).body).toEqual(
+    JSON.parse(withoutNames),
+  );
   expect((await call(town.service.url, 'GET', API)).body).toMatchObject({
     totals: [{ whole: '600', inStock: '360', passedOn: '160', otherLosses: '80', stolen: null, leftAgainst: null }],
     otherBreaches: null,
+    sinceFirstCovered: { groups: [{ totals: [{ leftAgainst: null, ofFormerMembers: null, byName: null }] }] },
   });
   expect(await textOf(PAGE, town.rana)).toContain(
     'Went to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
@@ -137,7 +141,7 @@ test('a product that left against it stands outside the sum', async () => {
   );
 });
 
-test('the count begins again only when an amendment changes the materials', async () => {
+test('`totals` begins again only when an amendment changes the materials, and the page’s count never does', async () => {
   const { from } = await figures();
   await town.enacts('copper-stays', [{ ...town.clause, quotas: [] }]);
   expect(await figures()).toMatchObject({ from, totals: [{ leftAgainst: '120' }] });
@@ -147,6 +151,7 @@ test('the count begins again only when an amendment changes the materials', asyn
     otherBreaches: [{ amounts: [kg(120)] }, { amounts: [kg(10)] }],
     notCovered: [],
   });
+  expect(await textOf(PAGE)).toMatch(/Went to outsiders 160 kg of which against this protocol 120 kg/);
   const [, earlier] = /Earlier versions.*?href="([^"]+)"/s.exec((await open(PAGE)).html)!;
   expect(await textOf(earlier!)).toContain('Went to outsiders 160 kg');
 });
@@ -155,7 +160,7 @@ test('the figures of a repealed protocol stop on its last day', async () => {
   await town.decides({ kind: 'repeal-protocol', protocol: 'copper-stays' });
   await town.passes({ days: 2 });
   await town.lot(town.copper, 7);
-  expect(await textOf(PAGE)).toContain('we had 360 kg of copper and iron. 360 kg stayed here.');
+  expect(await textOf(PAGE)).toContain('we had 610 kg of copper and iron. 360 kg stayed here');
 });
 
 test('a barrier’s page leads in the same way', async () => {

@@ -8,7 +8,8 @@ import type { Visit } from '#web/visit.ts';
 import { clearanceOf, readSinceTheVote } from '../index.ts';
 import { renderBeforeAndAfter } from './before-and-after.tsx';
 import { queryOf } from './load.ts';
-import { NotCovered, SinceTheVoteLead, WhereItsMaterialWent } from './since-the-vote.tsx';
+import { SinceTheVoteLead } from './since-the-vote-lead.tsx';
+import { NotCovered, WhereItsMaterialWent } from './since-the-vote.tsx';
 import { describeLeftAgainst } from './wording.ts';
 
 async function renderQuotas(visit: Visit, protocol: string) {
@@ -26,11 +27,12 @@ async function renderQuotas(visit: Visit, protocol: string) {
 
 /** The sentence that the page leads with, and the sections that follow. */
 export async function renderResults(visit: Visit, ref: CourseRef) {
-  const shown = await readSinceTheVote((view) => visit.read(view), ref, queryOf(visit));
-  const props = shown?.totals && shown.materials.length > 0 ? { visit, shown, ...ref } : undefined;
+  const found = await readSinceTheVote((view) => visit.read(view), ref, queryOf(visit));
+  const { sinceFirstCovered: shown, materials = [], hasEnded = false } = found ?? {};
+  const props = shown ? { visit, shown, hasEnded, ...ref } : undefined;
   const isProtocol = ref.kind === 'protocol';
   return {
-    lead: props && <SinceTheVoteLead {...props} />,
+    lead: props && materials.length > 0 ? <SinceTheVoteLead {...props} materials={materials} /> : undefined,
     results: (
       <>
         {props && <WhereItsMaterialWent {...props} />}

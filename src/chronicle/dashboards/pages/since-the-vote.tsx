@@ -1,82 +1,57 @@
-// What a protocol's or a barrier's page says about its material: a sentence, a bar with its table, and what it misses.
-import { sumByUnit } from '#custody';
+// What a protocol's or a barrier's page shows of its material: bars with their tables, and what it misses.
 import type { CourseRef } from '#governance';
-import { addDays, subtractAmounts, isPositive, negated, type Quantity } from '#kernel';
-import { describeExactAmount } from '#web/kit/amount.tsx';
-import { materialInWords } from '#web/kit/clause.ts';
-import { Phrase } from '#web/kit/phrase.tsx';
+import { addDays, subtractAmounts, isPositive } from '#kernel';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { PARTS, SOURCES, showsLosses, type SinceTheVote, type Term, type Whereabouts } from '../index.ts';
+import {
+  PARTS,
+  SOURCES,
+  showsLosses,
+  type CoveredGroup,
+  type SinceFirstCovered,
+  type Term,
+  type Whereabouts,
+} from '../index.ts';
 import { Linked, linkEntries, StackedBar } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { formatDay } from './time-axis.tsx';
 import { formatExactAmounts, nameMaterials } from './wording.ts';
 
-interface Props extends CourseRef {
+export interface Props extends CourseRef {
   readonly visit: Visit;
-  readonly shown: SinceTheVote;
+  readonly hasEnded: boolean;
+  readonly shown: SinceFirstCovered;
 }
 
-type UnitProps = Props & { readonly row: Whereabouts };
+type UnitProps = Props & { readonly group: CoveredGroup; readonly row: Whereabouts };
 
 const isZero = (amount: string | null): boolean => Number(amount) === 0;
 
-export function SinceTheVoteLead({ visit, kind, shown }: Props) {
-  const { since } = visit.words.dashboards;
-  const { totals, materials, hasEnded, otherBreaches } = shown;
-  const sum = (name: Exclude<keyof Whereabouts, 'unit'>): Quantity[] =>
-    sumByUnit((totals ?? []).map((row) => ({ amount: row[name] ?? '0', unit: row.unit }))).filter(isPositive);
-  const format = (amounts: readonly Quantity[]) =>
-    visit.say.list(amounts.map((one) => visit.formatWeighed(one).replaceAll(' ', '\u00A0'))) || undefined;
-  const whole = format(sum('whole'));
-  const reported = format(sum('reported'));
-  const others = (otherBreaches ?? []).flatMap(({ material, amounts }) =>
-    amounts.map((amount) => describeExactAmount(visit, amount, materialInWords(visit, material))),
-  );
-  const had = since.had({
-    from: formatDay(visit, shown.from),
-    to: hasEnded ? formatDay(visit, shown.to) : undefined,
-    whole,
-    materials: materials === 'all' ? since.anyMaterial : nameMaterials(visit, materials),
-  });
-  const here = sum('inStock');
-  const isOne = here.length === 1 && here[0]?.amount === '1';
-  const against = sum('leftAgainst');
-  const rest = format(sumByUnit([...sum('whole'), ...[...here, ...against].map(negated)]).filter(isPositive));
-  const outcome = since.outcome({ kind, hasEnded, isOne, here: format(here), against: format(against) });
-  return (
-    <p class="big since-the-vote">
-      <Phrase of={had} /> {whole && <Phrase of={outcome} />}
-      {rest && ` ${since.rest({ amount: rest, isFurther: against.length > 0 })}`}
-      {reported && ` ${since.reported({ amount: reported })}`}
-      {others.length > 0 && ` ${since.otherBreaches({ kind, goods: visit.say.list(others) })}`}
-    </p>
-  );
-}
+const materialFilterOf = ({ materials }: CoveredGroup) => (materials === 'all' ? undefined : materials.join());
 
-function linkTerm({ visit, shown, row }: UnitProps, term: Term): string | undefined {
+function linkTerm({ visit, group, row }: UnitProps, term: Term): string | undefined {
   if (term === 'otherGains' || term === 'otherLosses' || isZero(row[term])) return undefined;
-  const of = { materials: shown.materials === 'all' ? undefined : shown.materials.join(), unit: row.unit };
-  const dayBefore = addDays(shown.from, -1);
+  const of = { materials: materialFilterOf(group), unit: row.unit };
+  const dayBefore = addDays(group.from, -1);
   const path =
     term === 'stockAtStart'
       ? entryLinks.movements({ from: dayBefore, to: dayBefore }, 'inStock', of)
-      : entryLinks.movements(shown, term === 'cameBack' ? 'stolen' : term, of);
+      : entryLinks.movements(group, term === 'cameBack' ? 'stolen' : term, of);
   return linkEntries({ visit }, path);
 }
 
 function UnitTable(props: UnitProps) {
-  const { visit, kind, shown, row } = props;
+  const { visit, kind, hasEnded, group, row } = props;
   const { since, measures, custody } = visit.words.dashboards;
-  const { unit, ...figures } = row;
+  const { unit, byName, withFacilities: _facilities, ofFormerMembers: _former, ...figures } = row;
   const amounts = { ...figures, allowed: subtractAmounts(row.passedOn ?? '0', row.leftAgainst ?? '0') };
   const bar = PARTS.flatMap((term) => (term === 'passedOn' ? (['leftAgainst', 'allowed'] as const) : term))
     .map((paint) => ({ paint, amount: amounts[paint] ?? '0' }))
     .filter(({ amount }) => Number(amount) > 0);
   const names = {
     ...measures,
-    inStock: shown.hasEnded ? custody.stockAtEnd : since.stillHere,
+    inStock: hasEnded || group.isDropped ? custody.stockAtEnd : since.stillHere,
     used: since.used,
     rejects: since.rejects,
     withMembers: since.ofWhichWithMembers,
@@ -110,6 +85,12 @@ function UnitTable(props: UnitProps) {
               renderPart('reported', linkEntries({ visit }, '/open-matters')),
               renderPart('withOutsiders'),
               renderPart('withMembers'),
+              byName?.map(({ partOf, id, amount }) => (
+                <tr class="named">
+                  <th scope="row">{since.named[partOf]({ name: visit.name(id) })}</th>
+                  <td class="n">{formatExactAmounts(visit, [{ amount, unit }])}</td>
+                </tr>
+              )),
             ],
             term === 'passedOn' &&
               !isZero(row.leftAgainst) && [renderPart('leftAgainst', '#breaches'), renderPart('allowed')],
@@ -130,26 +111,51 @@ function UnitTable(props: UnitProps) {
   );
 }
 
-export function WhereItsMaterialWent(props: Props) {
-  const { since, method, outflow } = props.visit.words.dashboards;
-  const { totals } = props.shown;
-  if (!totals?.[0]) return null;
+function Wait({ visit, group }: Pick<UnitProps, 'visit' | 'group'>) {
+  if (!group.wait?.passedOn.some(isPositive)) return null;
+  const { from, to, passedOn } = group.wait;
+  const link = linkTo(
+    linkEntries({ visit }, entryLinks.movements({ from, to }, 'passedOn', { materials: materialFilterOf(group) })),
+  );
+  const days = { from: formatDay(visit, from), start: formatDay(visit, group.from) };
   return (
-    <Section id="since-the-vote" title={props.kind === 'protocol' ? since.title : outflow.title}>
-      {totals.map((row) => (
-        <UnitTable {...props} row={row} />
-      ))}
+    <p>
+      <Phrase of={visit.words.dashboards.since.wait({ ...days, link, amount: formatExactAmounts(visit, passedOn) })} />
+    </p>
+  );
+}
+
+/** A group has a heading only if there are several, or if it was dropped. */
+export function WhereItsMaterialWent(props: Props) {
+  const { visit, kind, shown } = props;
+  const { since, method, outflow } = visit.words.dashboards;
+  const [first] = shown.groups.flatMap(({ totals }) => totals);
+  if (!first && !shown.groups.some(({ wait }) => wait?.passedOn.some(isPositive))) return null;
+  const describe = ({ materials, from, to, isDropped }: CoveredGroup): string =>
+    since.group({
+      materials: nameMaterials(visit, materials),
+      from: formatDay(visit, from),
+      to: isDropped ? formatDay(visit, to) : undefined,
+    });
+  return (
+    <Section id="since-the-vote" title={kind === 'protocol' ? since.title : outflow.title}>
+      {shown.groups.map((group) => [
+        (shown.groups.length > 1 || group.isDropped) && <h3>{describe(group)}</h3>,
+        <Wait visit={visit} group={group} />,
+        group.totals.length === 0 && <p class="soft">{since.none}</p>,
+        group.totals.map((row) => <UnitTable {...props} group={group} row={row} />),
+      ])}
       <p class="soft small">
-        {since.method} {!showsLosses(totals[0]) && method.withheld}
+        {since.method} {first && !showsLosses(first) && method.withheld}
       </p>
     </Section>
   );
 }
 
-export function NotCovered({ visit, kind, rule, shown }: Props) {
+export function NotCovered({ visit, kind, rule, hasEnded, shown }: Props) {
   const { dashboards, decisions } = visit.words;
-  const { notCovered, hasEnded } = shown;
-  if (!notCovered?.length) return null;
+  const { notCovered } = shown;
+  if (notCovered.length === 0) return null;
   const canPropose = kind === 'protocol' && !hasEnded && visit.viewer.member && !visit.isPast;
   return (
     <Section id="not-covered" title={dashboards.since.notCovered}>

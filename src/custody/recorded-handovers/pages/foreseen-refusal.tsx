@@ -1,7 +1,7 @@
 // Names the rules that would refuse a handover, while its form is being filled in. The `handover` script asks for the
 // form's page again, with the fields in the query.
 import type { VNode } from 'preact';
-import { ANY_OUTSIDER, custodyRejections, type LotRow } from '#custody';
+import { ANY_OUTSIDER, custodyRejections, type LotRow, materialCustodyView } from '#custody';
 import { defined, isUuid, quantity, UNITS, instantOf } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
@@ -59,6 +59,13 @@ async function explainForeseenRefusal(
   return (await Promise.all(refusals.map((refusal) => loadRuleRefusal(visit, refusal, to)))).find(Boolean);
 }
 
+/** Until a lot is chosen, it could be any that we have. */
+async function listMaterialsAtStake(visit: Visit, lines: readonly PlannedLine[]): Promise<string[]> {
+  if (lines.length > 0) return lines.map(({ row }) => row.material);
+  const { stock } = await visit.read(materialCustodyView);
+  return [...stock.scan()].flatMap(({ material, lots }) => (lots > 0 ? material : []));
+}
+
 /** The element is always there, so that the script can fill it and a screen reader announces the change. */
 export async function renderForeseenRefusal(
   visit: Visit,
@@ -76,12 +83,7 @@ export async function renderForeseenRefusal(
     lines.every(({ row }) => isCommunityOrFacility(visit, row.owner));
   const mayGoOutside =
     visit.viewer.member && !refusal && (to === undefined || to === ANY_OUTSIDER || isOutsider(visit, to));
-  const carried = mayGoOutside
-    ? await describeCarriedProtocols(
-        visit,
-        lines.map(({ row }) => row.material),
-      )
-    : [];
+  const carried = mayGoOutside ? await describeCarriedProtocols(visit, await listMaterialsAtStake(visit, lines)) : [];
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">

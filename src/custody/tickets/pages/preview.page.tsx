@@ -20,6 +20,7 @@ import {
   type Step,
 } from './step.tsx';
 import { sourceFieldName } from './upload.form.ts';
+import { ProtectedOutgoing } from './outgoing.tsx';
 
 const LOADS_SHOWN = 10;
 const HEAPS_SHOWN = 20;
@@ -140,6 +141,7 @@ export function PreviewPage(step: Step) {
       </h1>
       <ErrorSummary visit={visit} labels={Object.fromEntries(sources)} />
       <WrongSumsWarning {...step} />
+      <ProtectedOutgoing {...step} />
       {unnumbered.length > 0 && (
         <p>
           {words.unnumbered({ lines: words.lines({ numbers: formatRanges(unnumbered), count: unnumbered.length }) })}
@@ -199,6 +201,7 @@ export function NothingNewPage(step: Step) {
         <b>{words.nothingNew}</b>
       </h1>
       <p class="big">{words.nothingRecorded}</p>
+      <ProtectedOutgoing {...step} />
       <SkippedLines visit={visit} skipped={groupByReason(checked.findings.skipped)} />
       <StepForm step={step} to="check">
         <TicketColumnSummary {...step} />

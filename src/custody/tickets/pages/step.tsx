@@ -15,6 +15,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { newMaterialFieldPrefix, NEW_MATERIAL } from './upload.form.ts';
+import { type KeepingRules } from '../../enforcement/pages/warnings.ts';
 
 export interface TicketPageProps {
   readonly visit: Visit;
@@ -27,6 +28,7 @@ export interface Step extends TicketPageProps {
   readonly kept: string;
   /** Warns a keeper who adds a material that existing protocols will not cover it. */
   readonly protectedHint: string | undefined;
+  readonly keepingRules: KeepingRules;
 }
 
 export const materialName = ({ custody }: TicketPageProps, code: string): string =>

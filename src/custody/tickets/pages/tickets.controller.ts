@@ -35,6 +35,7 @@ import { ProgressPage } from './progress.page.tsx';
 import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
 import { FilledUpload, checkSourceNames, toUpload } from './upload.form.ts';
+import { loadKeepingRules } from '../../enforcement/pages/warnings.ts';
 
 /** If recording a file takes longer than this, a progress page is shown. */
 const RECORDING_WAIT_MS = 2_000;
@@ -133,6 +134,7 @@ export class TicketFilePages {
       checked,
       kept: await encodeCarriedFile(bytes),
       protectedHint: await loadProtectedMaterialsHint(visit),
+      keepingRules: await loadKeepingRules(visit),
     };
     const [first] = questions;
     if (first?.sheets) return this.showImportPage(visit, TicketSheetPage(step, first.sheets));

@@ -2,7 +2,7 @@
 import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '#kernel';
 import { MAX_LINES } from '../rejections.ts';
 import { toStoredQuantity, parseAmountCell } from './amounts.ts';
-import type { Findings, Notation, Question } from './findings.ts';
+import { Findings, type Notation, type OutgoingLoad, type Question } from './findings.ts';
 import { MEASURES, type Measure, type Row } from './rows.ts';
 import { normaliseTicketNumber, parseUnitWord } from './vocabulary.ts';
 
@@ -48,6 +48,13 @@ const DAMAGED = /^.{201}|[\p{Cc}\ufffd]|Ã[\u00a1-\u00bf]|^\d[.,]\d+E\+\d+$/u;
 /** "12,5,0" and "l20" are mistyped amounts, which must be corrected. "Scale 2 broken" is a remark, whose line can be skipped. */
 const mayBeAmount = (text: string): boolean => parseAmountCell(text) !== undefined || /^\p{L}?\P{L}*\p{N}/u.test(text);
 
+const toOutgoingLoad = ({ line, cell }: Omit<Row, 'date'>, net: Quantity | undefined): OutgoingLoad => ({
+  lines: [line],
+  material: cell('material'),
+  wasteCode: cell('wasteCode'),
+  quantity: net,
+});
+
 export class EntryReader {
   private readonly notation: Notation;
   private readonly findings: Findings;
@@ -70,6 +77,7 @@ export class EntryReader {
   /** Reads one row. If it returns undefined, the reason has been added to the findings. */
   read(row: Row): Entry | undefined {
     const { line, cell, date, state } = row;
+    if (state === 'outgoing') return this.findings.skipOutgoing(toOutgoingLoad(row, this.readOutgoingQuantity(row)));
     if (state !== 'incoming' && state !== 'cancelled') return this.findings.skipLines(state, line);
     // "0" and "n/a" mean that there is no ticket number.
     const ticket = this.notation.numbers !== 'rows' && /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';
@@ -105,6 +113,12 @@ export class EntryReader {
     };
   }
 
+  /** Asks nothing and finds no fault, because the line is not recorded. */
+  private readOutgoingQuantity(row: Row): Quantity | undefined {
+    const aside = new Findings();
+    return new EntryReader([], this.notation, aside).readNetQuantity(row) ?? aside.outgoing[0]?.quantity;
+  }
+
   readNetQuantity(row: Omit<Row, 'date'>): Quantity | undefined {
     const { line, cell } = row;
     const stated: Partial<Record<Measure, Quantity>> = {};
@@ -123,7 +137,9 @@ export class EntryReader {
       return this.findings.addFault('unit', line, text);
     const difference = subtract(gross, tare);
     if (isNegative(difference) && (!net || compare(subtract(tare, gross), net) === 0))
-      return this.findings.skipLines('outgoing', line);
+      return row.state === 'cancelled'
+        ? this.findings.skipLines('outgoing', line)
+        : this.findings.skipOutgoing(toOutgoingLoad(row, subtract(tare, gross)));
     return net && compare(difference, net) !== 0 ? this.findings.addFault('net', line, text) : (net ?? difference);
   }
 

@@ -143,6 +143,14 @@ export interface WrongSum {
   readonly added: Quantity;
 }
 
+/** A load that went out. Its amount is undefined if the file does not state it clearly. */
+export interface OutgoingLoad {
+  readonly lines: readonly number[];
+  readonly material: string;
+  readonly wasteCode: string;
+  quantity: Quantity | undefined;
+}
+
 /** The most faults, and the most questions, in one response. */
 export const MAX_LISTED = 100;
 
@@ -151,6 +159,7 @@ export class Findings {
   readonly faults: Fault[] = [];
   readonly questions: (Question & { readonly message: string })[] = [];
   readonly wrongSums: WrongSum[] = [];
+  readonly outgoing: OutgoingLoad[] = [];
   /** The lines whose ticket cell has a placeholder, such as "000" or "n/a". They are recorded without a number. */
   readonly unnumbered = new Set<number>();
   /** How the columns were interpreted. Set once the file's table has been found. */
@@ -165,6 +174,11 @@ export class Findings {
 
   skipLines(reason: SkipReason, ...lines: readonly number[]): undefined {
     this.skipped.push({ reason, lines });
+  }
+
+  skipOutgoing(load: OutgoingLoad): undefined {
+    this.outgoing.push(load);
+    this.skipLines('outgoing', ...load.lines);
   }
 
   addFault(fault: FaultKind, line: number, text = '', isRemark?: true): undefined {

@@ -87,8 +87,10 @@ function combineWeighings(weighings: readonly Entry[], findings: Findings): Entr
   }
   const lines = [...first.lines, ...second.lines] as const;
   const order = compare(first.quantity, second.quantity);
-  if (order <= 0) return findings.skipLines(order === 0 ? 'zero' : 'outgoing', ...lines);
+  if (order === 0) return findings.skipLines('zero', ...lines);
   const { material, wasteCode } = materialKeyOf(first) ? first : second;
+  if (order < 0)
+    return findings.skipOutgoing({ lines, material, wasteCode, quantity: subtract(second.quantity, first.quantity) });
   const quantity = subtract(first.quantity, second.quantity);
   const isEstimate = first.isEstimate || second.isEstimate;
   return { ...first, lines, material, wasteCode, source: first.source || second.source, quantity, isEstimate };
@@ -145,6 +147,8 @@ export function* readTickets(
   const groups = [...Map.groupBy(incoming, (entry) => normaliseTicketNumber(entry.ticket) || entry).values()];
   const weights = notation.weights ?? inferWeightKind(rows[0], groups, findings);
   if (!weights) return [];
+  // A single weighing includes the vehicle, so it says nothing about the load.
+  if (weights !== 'net') for (const load of findings.outgoing) load.quantity = undefined;
   const loads =
     weights === 'net' ? incoming : groups.flatMap((weighings) => combineWeighings(weighings, findings) ?? []);
   findConflicts(loads, findings);

@@ -33,11 +33,25 @@ import { SalePage } from './sale.page.tsx';
 import { loadSale, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
 import { formatSaleName, nameLine } from './wording.ts';
+import { describeWaitsAt } from '../../enforcement/pages/warnings.ts';
+import { isOutsider } from '../../lots/pages/community-stock.ts';
 
 const tabOf = ({ visit, lines }: SaleProps): Tab =>
   visit.viewer.member && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')
     ? 'sales'
     : 'handovers';
+
+/** Tells members if it went to an outsider while a vote on its material waited to take effect. */
+function describeWaits({ visit, custody, to, lines }: SaleProps) {
+  const left = lines.filter((line) => isSold(line) || isOnOffer(line));
+  const transfer = left[0] && custody.transfer.get(left[0].key);
+  if (!transfer || !visit.viewer.member || !isOutsider(visit, to)) return [];
+  return describeWaitsAt(
+    visit,
+    left.map(({ material }) => material),
+    transfer.sentAt ?? transfer.settledAt ?? visit.now,
+  );
+}
 
 @Controller('sales/:sale')
 export class TradePages {
@@ -63,7 +77,13 @@ export class TradePages {
       title: formatSaleName(visit, seen.sale),
       tab: tabOf(seen),
       scripts: visit.actsAs('keeper') ? ['prices'] : [],
-      main: SalePage({ ...seen, refusal, parts, laterCounts: await findLaterCounts(seen) }),
+      main: SalePage({
+        ...seen,
+        refusal,
+        parts,
+        waits: await describeWaits(seen),
+        laterCounts: await findLaterCounts(seen),
+      }),
     });
   }
 

@@ -112,9 +112,10 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
 interface Props extends SaleProps, WithLaterCounts {
   readonly refusal: RefusalExplained | undefined;
   readonly parts: readonly VNode[];
+  readonly waits: readonly string[];
 }
 
-export function SalePage({ refusal, parts, ...props }: Props) {
+export function SalePage({ refusal, parts, waits, ...props }: Props) {
   const { visit, sale, to, lines, cancellation } = props;
   const buyer = visit.people.party.get(to);
   return (
@@ -123,6 +124,9 @@ export function SalePage({ refusal, parts, ...props }: Props) {
       <SaleHeadline {...props} />
       <LinesRefusal visit={visit} refusal={refusal} lines={lines} />
       <BreachMark {...props} />
+      {waits.map((text) => (
+        <p class="yours">{text}</p>
+      ))}
       <WaitingCorrection {...props} />
       <Cancellation {...props} />
       <Lines {...props} />

@@ -10,6 +10,7 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
 import { listTermTasks } from './term-tasks.ts';
+import { findRenewal } from './renewal.ts';
 
 /** Leaves out what a meeting is to decide, because an ordinary vote would take it from the meeting. */
 async function withoutMeetingBusiness<Row extends { readonly proposal: string }>(visit: Visit, rows: readonly Row[]) {
@@ -40,6 +41,7 @@ async function withDelegationWarnings(visit: Visit, ballots: Waiting['ballots'])
 
 export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
+  const governance = await visit.read(protocolStatusView);
   const from = createTaskListMapper(visit, {
     ...waiting,
     ballots: await withDelegationWarnings(visit, waiting.ballots),
@@ -91,7 +93,7 @@ export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Ta
       title: waits.delegations.title({ name: visit.name(to) }),
     })),
     ...from('sunsets', 'low', ({ protocol, title, until }) => ({
-      href: `/protocols/${protocol}`,
+      ...findRenewal(visit, governance, protocol),
       title: waits.sunsets.title({ title }),
       deadline: until,
     })),

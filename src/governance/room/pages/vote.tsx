@@ -17,6 +17,8 @@ import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
 import { DECIDED_STATES } from '../../proposal-state/machine.ts';
 import { countPresent, describeMajorityOfAll, titleOfMotion, countCouncillorsPresent } from './room.ts';
 import { renderCouncilVotes } from '../../proposals/pages/council.tsx';
+import { compareWithProtocol, ProtocolChangeList } from '../../proposals/pages/protocol-changes.tsx';
+import { ProposalConflicts } from '../../proposals/pages/conflicts.tsx';
 
 export interface VoteProps {
   readonly visit: Visit;
@@ -41,7 +43,8 @@ export function Wording({
   prose = writtenProseOf(visit, row),
 }: VoteProps & { readonly prose?: string | undefined }) {
   const { measure } = row;
-  const effects = describeMeasureEffects(visit, measure, tables.governance, row);
+  const changes = compareWithProtocol(visit, tables.governance, row);
+  const effects = changes ? [] : describeMeasureEffects(visit, measure, tables.governance, row);
   return (
     <div class="wording">
       {prose && <UserText>{prose}</UserText>}
@@ -50,6 +53,8 @@ export function Wording({
       ) : (
         effects.length > 0 && <p>{effects.join(' ')}</p>
       )}
+      {changes && <ProtocolChangeList visit={visit} changes={changes} />}
+      <ProposalConflicts visit={visit} tables={tables.governance} row={row} />
     </div>
   );
 }

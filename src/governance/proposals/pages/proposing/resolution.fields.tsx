@@ -23,7 +23,7 @@ const targetInput = (sheet: Sheet, how: 'replaces' | 'ends'): Input<string> => (
     return (
       <>
         <input type="hidden" name={at} value={id} />
-        <p class="big">{measureInWords(sheet.visit, { kind: 'resolution', [how]: id }, undefined, titleOf)}</p>
+        <p class="big">{measureInWords(sheet.visit, { kind: 'resolution', [how]: id }, titleOf)}</p>
       </>
     );
   },

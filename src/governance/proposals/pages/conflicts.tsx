@@ -1,0 +1,92 @@
+// Says where a protocol, or a proposal for one, contradicts another that is in force or under way.
+import { findProtocolConflicts, isForCouncil, type Binding, type Conflict } from '#community';
+import { isOutsider } from '#custody/lots/pages/community-stock.ts';
+import { isUuid } from '#kernel';
+import { humaniseCode } from '#web/kit/clause.ts';
+import type { Visit } from '#web/visit.ts';
+import { listProtocolBindings } from '../../protocol-status/council.queries.ts';
+import { listCoursesUnderWay, listProposedProtocols } from '../../protocol-status/courses.queries.ts';
+import {
+  findVisibleProposal,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
+import { proposalStageOf } from './state.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly tables: GovernanceTables;
+}
+
+/** `proposal` is set while it is only proposed. */
+type Text = Binding & { readonly proposal?: string };
+
+const listProposedTexts = (row: ProposalRow): Text[] =>
+  listProposedProtocols(row).map(({ protocol, title, clauses }) => ({
+    protocol,
+    title,
+    clauses,
+    council: isForCouncil(row),
+    proposal: row.key,
+  }));
+
+function listTexts({ visit, tables }: Props): Text[] {
+  const underWay = new Set([...listCoursesUnderWay(tables)].map(({ proposal }) => proposal));
+  const visible = [...underWay].flatMap((id) => findVisibleProposal(tables, visit.viewer, id) ?? []);
+  // The charter records an enactment a moment before the proposal does.
+  const proposed = visible
+    .flatMap(listProposedTexts)
+    .filter(({ protocol, proposal }) => tables.protocol.get(protocol)?.proposal !== proposal);
+  return [...listProtocolBindings(tables, visit.now), ...proposed];
+}
+
+function describeConflict(visit: Visit, own: string, other: string, { how, hits }: Conflict): string {
+  const words = visit.words.decisions.conflicts;
+  const names = visit.say.list(hits.map((id) => (isUuid(id) ? visit.name(id) : humaniseCode(id))));
+  if (how === 'denied-here') return words.bars({ barring: other, allowing: own, names });
+  if (how === 'denied-there') return words.bars({ barring: own, allowing: other, names });
+  return how === 'no-share' ? words.noShare({ own, other, names }) : words.otherHands({ own, other });
+}
+
+function renderConflicts(props: Props, subjects: readonly Text[]) {
+  const { visit } = props;
+  const words = visit.words.decisions.conflicts;
+  // The options of one vote exclude each other.
+  const others = listTexts(props).filter(({ proposal }) => !proposal || proposal !== subjects[0]?.proposal);
+  const found = others.flatMap((other) => {
+    const sentences = subjects.flatMap((own) =>
+      findProtocolConflicts(own, [other], (id) => isOutsider(visit, id), visit.now).map((one) =>
+        describeConflict(visit, own.title, other.title, one),
+      ),
+    );
+    return sentences.length > 0 ? { ...other, text: [...new Set(sentences)].join(' ') } : [];
+  });
+  if (found.length === 0) return null;
+  return (
+    <div class="conflicts wrong">
+      <p>
+        <b>{words.title}</b>
+      </p>
+      {found.map(({ protocol, title, proposal, text }) => (
+        <p>
+          {text}{' '}
+          <a href={visit.to(proposal ? `/proposals/${proposal}` : `/protocols/${protocol}`)}>
+            {(proposal ? words.proposed : words.inForce)({ title })}
+          </a>
+        </p>
+      ))}
+      <p>{words.refusalWins}</p>
+    </div>
+  );
+}
+
+export function ProtocolConflicts({ code, ...props }: Props & { readonly code: string }) {
+  const own = listProtocolBindings(props.tables, props.visit.now).filter(({ protocol }) => protocol === code);
+  return own.length > 0 ? renderConflicts(props, own) : null;
+}
+
+/** Null once the proposal has taken effect, or no longer can. */
+export function ProposalConflicts({ row, ...props }: Props & { readonly row: ProposalRow }) {
+  const own = ['undecided', 'waiting'].includes(proposalStageOf(props.tables, row)) ? listProposedTexts(row) : [];
+  return own.length > 0 ? renderConflicts(props, own) : null;
+}

@@ -1,0 +1,157 @@
+// A protocol's page as things change later: a wait, amendments, a member who leaves, a rival protocol, its end.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { sell } from '../../custody/trade/selling.ts';
+import { journey } from '../../support/journey.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+
+journey();
+
+const PAGE = '/protocols/stays';
+
+let town: TownWithYard;
+let copper = '';
+let wire = '';
+let heap = '';
+let alder = '';
+beforeAll(async () => {
+  town = await openTownWithYard({ rules: { token: { days: 365 } } });
+  copper = await town.material('Copper');
+  heap = await town.lot(copper, 500);
+  alder = await town.party('external', 'Alder');
+  await town.decides({ kind: 'change-rules', rules: { timelock: { ordinary: { days: 2 } } } });
+  await town.passes({ days: 2 });
+});
+afterAll(() => town.close());
+
+const open = async (path: string, who = town.mara) => (await browserOf(town.service, who.id)).open(path);
+const textOf = async (path: string, who = town.mara) =>
+  (await open(path, who)).text.replace(/\s+/g, ' ').replace(/ ([.,])/g, '$1');
+const keeps = (materials: string[], more = {}) => ({
+  kind: 'untouchable',
+  id: 'kept',
+  parties: 'all-external',
+  materials,
+  ...more,
+});
+async function adopts(protocol: string, clauses: object[], more = {}) {
+  await town.decides({ kind: 'adopt-protocol', protocol, clauses, ...more });
+  await town.passes({ days: 2 });
+}
+
+test('Sell warns of the wait from the start, and the sale and the page remember it', async () => {
+  const before = await sell(town, alder, { lot: heap, quantity: kg(1) });
+  await town.decides({ kind: 'adopt-protocol', protocol: 'stays', clauses: [keeps([copper])] });
+  const warning = 'A vote has passed “As told”, which covers copper.';
+  expect(await textOf('/sales/new', town.kim)).toContain(warning);
+  const sale = await sell(town, alder, { lot: heap, quantity: kg(399) });
+  expect(await textOf(sale, town.kim)).toContain(warning);
+  expect(await textOf(before, town.kim)).not.toContain('As told');
+
+  await town.passes({ days: 2 });
+  expect(await textOf(sale)).toMatch(/This left after a vote had passed “As told”, but before that took effect/);
+  expect(await textOf(before)).not.toContain('As told');
+  const text = await textOf(PAGE);
+  expect(text).toContain('100 kg are still here. Before the vote took effect, another 399 kg went to outsiders.');
+  expect(text).toContain('In between, 399 kg went to outsiders. That is no breach');
+});
+
+test('the rule comes before its figures, and the lead names what went out uncovered', async () => {
+  wire = await town.material('Wire');
+  await sell(town, alder, { lot: await town.lot(await town.material('Red metal'), 12) });
+  await town.does(town.kim, `POST /lots/${heap}/write-offs`, { cause: 'lost', quantity: kg(9), reason: 'Gone' });
+  expect(await textOf(PAGE)).toMatch(
+    /Nobody from outside may take copper.*we have had 100 kg.*Outsiders also got 12 kg of red metal, which it does not cover\./,
+  );
+});
+
+test('members see by name what a facility holds and what a former member owns, and visitors do not', async () => {
+  const ned = await town.member('Ned');
+  await town.lot(copper, 18, { owner: ned.id });
+  await town.lot(copper, 30, { custodian: town.loom });
+  expect(await textOf(PAGE)).not.toContain('Ned');
+  await town.does(ned, 'POST /membership/resignation');
+  const text = await textOf(PAGE);
+  expect(text).toContain('People who have left own 18 kg of what is here.');
+  expect(text).toMatch(/Still here 139 kg of which [\w ]+ holds 30 kg of which Ned, who has left, owns 18 kg/);
+  expect(await textOf(PAGE, town.rana)).not.toMatch(/Ned|holds 30|18 kg/);
+});
+
+test('voters see what an amendment adds and drops, above the ballot', async () => {
+  const twoPeople = { kind: 'two-person', id: 'two', materials: [copper], second: 'keeper' };
+  const ballotOn = async (clauses: object[]) => {
+    const proposal = await town.proposal('stays', clauses);
+    await town.passes({ days: 3 });
+    return textOf(`/proposals/${proposal}`);
+  };
+  expect(await ballotOn([keeps([wire])])).toMatch(
+    /Now: Nobody from outside may take copper.*If this passes: Nobody from outside may take wire.*Your vote/,
+  );
+  expect(await ballotOn([twoPeople])).toMatch(
+    /New: Nobody hands over copper alone.*Now: Nobody from outside may take copper.*This clause is dropped\..*Your vote/,
+  );
+  expect(await ballotOn([keeps([copper]), twoPeople])).toMatch(
+    /Unchanged: Nobody from outside may take copper.*Your vote/,
+  );
+  await town.passes({ days: 7 });
+});
+
+test('an amendment wipes nothing, whether it adds a material or drops one', async () => {
+  await town.lot(wire, 11);
+  await adopts('stays', [keeps([copper, wire])]);
+  const added = await textOf(PAGE);
+  expect(added).toMatch(/we have had 159 kg of copper and wire\..*It has covered wire only since/);
+  expect(added).toMatch(/: copper .*Lost 9 kg.*: wire Still here 11 kg.*Not covered.*Red metal 12 kg/);
+
+  await adopts('stays', [keeps([wire])]);
+  await sell(town, alder, { lot: await town.lot(copper, 5) });
+  await town.passes({ days: 1 });
+  await sell(town, alder, { lot: heap, quantity: kg(50) });
+  const dropped = await textOf(PAGE);
+  expect(dropped).toMatch(/we have had 11 kg of wire\..*It no longer covers copper\./);
+  expect(dropped).toMatch(/No longer covered: copper, from .* Went to outsiders 5 kg Lost 9 kg/);
+});
+
+test('a quota that another protocol blocks says so, to its voters and on both pages', async () => {
+  const quota = keeps([wire], {
+    parties: [alder],
+    quotas: [{ party: alder, quantity: kg(200), window: { days: 30 } }],
+  });
+  const proposal = await town.proposal('alder', [quota], undefined, 'Alder may buy');
+  await town.passes({ days: 3 });
+  const conflict = '“Alder may buy” lets Alder have what “As told” forbids.';
+  expect(await textOf(`/proposals/${proposal}`)).toMatch(
+    new RegExp(`${conflict} “As told” is in force\\. Any refusal wins.*Your vote`),
+  );
+  expect(await textOf(PAGE)).toContain(`${conflict} “Alder may buy” is proposed`);
+
+  for (const founder of town.founders) await town.does(founder, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
+  await town.passes({ days: 7 });
+  await town.passes({ days: 2 });
+  expect(await textOf(PAGE)).toContain(`${conflict} “Alder may buy” is in force.`);
+  const text = await textOf('/protocols/alder');
+  expect(text).toContain(conflict);
+  expect(text).toContain('Alder cannot use its quota of 200 kg, because of “As told”.');
+  expect(text).not.toContain('That leaves');
+
+  await adopts('stays', [keeps([wire], { exceptions: [alder] })], { until: town.in({ days: 60 }) });
+  const freed = await textOf('/protocols/alder');
+  expect(freed).toContain('That leaves 200 kg for now.');
+  expect(freed).not.toContain('contradicts');
+});
+
+test('near its end, Today and a button lead to renewing it, or to the proposal that would', async () => {
+  const button = (href: string) =>
+    new RegExp(`<a [^>]*class="btn[^>]*href="${href}"|<a [^>]*href="${href}"[^>]*class="btn`);
+  expect((await open(PAGE)).html).not.toMatch(button(`${PAGE}/renewal`));
+  await town.passes({ days: 45 });
+  expect((await open(PAGE)).html).toMatch(button(`${PAGE}/renewal`));
+  expect((await open('/')).html).toContain(`href="${PAGE}/renewal"`);
+
+  const proposal = await town.proposal('stays', [keeps([wire], { exceptions: [alder] })]);
+  expect((await open(PAGE)).html).toMatch(button(`/proposals/${proposal}`));
+  expect((await open('/')).html).not.toContain(`href="${PAGE}/renewal"`);
+  expect(await textOf(`/proposals/${proposal}`)).toMatch(
+    /Now: It ends by itself on .* If this passes: It has no last day\./,
+  );
+});
