@@ -3,7 +3,7 @@ export { toCalendarEntries, type Deadline } from './calendar/deadline.words.ts';
 export { holdersPathOf, listTermEnds, termDeadlines } from './calendar/terms.ts';
 export { decryptBallotBox, readBallotBox, tallyBallotBox, type BallotBox } from './counting/counting.ts';
 export { drawSecretOf } from './counting/draw-secrets.ts';
-export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
+export { closeResultContestPeriodOf, findEarliestStart } from './counting/enactment-delays.ts';
 export { countingRegistry } from './counting/index.ts';
 export { recountInquiry, type Recount, type RecountQuery } from './counting/recount.ts';
 export {
@@ -170,6 +170,7 @@ export {
   findTimeInForce,
   listCoursesUnderWay,
   listInForce,
+  listProposedProtocols,
   listProtocolCourses,
   listProtocolPhases,
   listRunsInForce,
@@ -180,6 +181,7 @@ export {
 export {
   courseKey,
   materialsCoveredBy,
+  materialsKeptBy,
   type CourseRef,
   type Materials,
   type Phase,

@@ -119,6 +119,9 @@ inBrowser('a file of tickets', (browser) => {
         '72;2024-05-01;Ott;TIN;100,5;Out',
         '73;2024-05-02;Ott;tin;20;Out',
         '74;2024-05-02;Ott;Gravel;9;Out',
+        '73;2024-05-02;Ott;tin;20;Out',
+        '75;2024-05-02;Ott;Tin;400;Out',
+        '75;2024-05-02;Ott;Tin;-400;Out',
       ],
       [
         'Ticket,Date,Source,Material,Gross kg,Tare kg',

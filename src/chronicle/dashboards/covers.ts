@@ -1,9 +1,9 @@
 // Which materials a protocol or a barrier has kept here, and from when to when.
-import { coversMaterial, rulesOf } from '#community';
+import { coversMaterial } from '#community';
 import {
   courseKey,
   listInForce,
-  materialsCoveredBy,
+  materialsKeptBy,
   protocolTextKey,
   type CourseRef,
   type GovernanceTables,
@@ -24,7 +24,7 @@ export interface Cover {
 }
 
 const toCover = ({ clauses, proposal, enactedAt, endedAt }: ProtocolTextRow): Cover => ({
-  materials: materialsCoveredBy(clauses.filter((one) => rulesOf(one).keepsMaterialIn)),
+  materials: materialsKeptBy(clauses),
   proposal,
   start: enactedAt,
   end: endedAt,
@@ -63,12 +63,20 @@ export function listBarrierCovers(governance: GovernanceTables, ref: CourseRef):
  */
 export function groupByTimeCovered(
   covers: readonly Cover[],
-  catalogue: readonly string[],
+  addedAt: ReadonlyMap<string, Instant>,
 ): (Cover & { readonly isDropped: boolean })[] {
   if (covers.length === 1)
     return covers.flatMap((one) => (one.materials.length > 0 ? { ...one, isDropped: false } : []));
-  const codes = new Set(covers.flatMap(({ materials }) => (materials === 'all' ? catalogue : materials)));
-  const isIn = (at: number, code: string): boolean => coversMaterial(covers[at] ?? { materials: [] }, code);
+  const codes = new Set(covers.flatMap(({ materials }) => (materials === 'all' ? [...addedAt.keys()] : materials)));
+  function isIn(at: number, code: string): boolean {
+    const cover = covers[at];
+    // A list of all materials never covered one that was added after it ended.
+    return (
+      cover !== undefined &&
+      coversMaterial(cover, code) &&
+      (cover.end === null || (addedAt.get(code) ?? '') <= cover.end)
+    );
+  }
   const groups = covers.flatMap((first, from) => {
     const added = [...codes].filter((code) => isIn(from, code) && !isIn(from - 1, code));
     const byLastList = Map.groupBy(added, (code) => covers.find((_, at) => at >= from && !isIn(at + 1, code)));

@@ -41,6 +41,7 @@ import {
   type CoveredGroup,
   type NamedPart,
   type Whereabouts,
+  findLastDayUncovered,
 } from './since-the-vote.ts';
 import { readHolders, readNamedParts } from './holders.queries.ts';
 
@@ -87,7 +88,7 @@ async function readOpenMatters(read: ReadView): Promise<BreachAmount[]> {
     .map((row) => ({ material: row.material, ...inBaseUnit(quantityOf(row)) }));
 }
 
-type Counted = Cover & Period & { readonly isDropped?: boolean };
+type Counted = Cover & Pick<CoveredGroup, 'from' | 'to' | 'isDropped' | 'wait'>;
 
 const isCountedIn = (group: Counted, material: string, day: Day): boolean =>
   coversMaterial(group, material) && isInPeriod(day, group);
@@ -105,6 +106,7 @@ async function loadSources(read: ReadView, { rule }: CourseRef, clearance: Clear
     custody,
     governance,
     clearance,
+    addedAt: new Map([...custody.addition.scan()].map(({ key, at }) => [key, at])),
     booked: breaches.listBooked(rule),
     waiting: [...breaches.listWaiting(rule), ...(isInForce ? await readOpenMatters(read) : [])],
     now:
@@ -160,16 +162,15 @@ function sumGroup(sources: Sources, group: Counted, all: readonly Counted[]): Wh
 }
 
 /** What the groups' figures leave out. A material that was added during the vote could not be named, so it counts too. */
-function listOutside(sources: Sources, whole: Counted, groups: readonly Counted[]) {
-  const { ledger, custody, governance, clearance, booked } = sources;
+function listOutside(sources: Sources, whole: Cover & Period, groups: readonly Counted[]) {
+  const { ledger, custody, governance, clearance, booked, addedAt } = sources;
   const breaches = booked.filter(({ material, day }) => !groups.some((one) => isCountedIn(one, material, day)));
   const since = governance.admission.get(whole.proposal)?.admittedAt ?? whole.start;
-  const added = [...custody.addition.scan()]
-    .filter(({ key, at }) => at > since && !groups.some((one) => coversMaterial(one, key)))
-    .map(({ key }) => key);
-  const isAsked = added.length > 0 && groups.some(({ materials }) => materials.length > 0);
-  const passedOn = (isAsked ? sumMaterials(ledger, [whole], toFigureFilter(added)) : [])
-    .flat()
+  const keepsAny = groups.some(({ materials }) => materials.length > 0);
+  const added = [...addedAt].flatMap(([code, at]) => (keepsAny && at > since ? code : []));
+  const passedOn = [...Map.groupBy(added, (code) => findLastDayUncovered(groups, code) ?? whole.to)]
+    .filter(([to]) => to >= whole.from)
+    .flatMap(([to, codes]) => sumMaterials(ledger, [{ from: whole.from, to }], toFigureFilter(codes)).flat())
     .map(({ material, unit, passedOn: amount }) => ({ material, unit, amount }));
   return {
     otherBreaches: clearance.everything ? sumByMaterial(custody, breaches) : null,
@@ -177,7 +178,7 @@ function listOutside(sources: Sources, whole: Counted, groups: readonly Counted[
   };
 }
 
-function sumWait({ ledger, governance }: Sources, group: Counted, timeZone: string): CoveredGroup['wait'] {
+function sumWait({ ledger, governance }: Sources, group: Cover & Period, timeZone: string): CoveredGroup['wait'] {
   const from = dayOf(msOf(findResultTime(governance, group.proposal) ?? group.start), timeZone);
   if (from >= group.from) return null;
   const days = { from, to: addDays(group.from, -1) };
@@ -203,25 +204,19 @@ export async function readSinceTheVote(
     from: dayOf(msOf(cover.start), timeZone),
     to: cover.end === null ? today : dayOf(msOf(cover.end), timeZone),
   });
-  const present = withDays(last);
+  const present = { ...withDays(last), isDropped: false, wait: null };
   const about = { from: present.from, to: present.to, hasEnded: last.end !== null, materials: last.materials };
   if (!clearance.totals)
     return { ...about, totals: null, otherBreaches: null, notCovered: null, sinceFirstCovered: null };
 
   const sources = await loadSources(read, ref, clearance, last.end === null);
   const whole = withDays({ ...first, end: last.end });
-  const catalogue = covers.length > 1 ? [...sources.custody.material.scan()].map(({ key }) => key) : [];
-  const counted = groupByTimeCovered(covers, catalogue).map(withDays);
+  const counted = groupByTimeCovered(covers, sources.addedAt)
+    .map(withDays)
+    .map((group) => ({ ...group, wait: sumWait(sources, group, timeZone) }));
   const groups = counted.map((group) => {
-    const { from, to, materials, isDropped } = group;
-    return {
-      from,
-      to,
-      materials,
-      isDropped,
-      totals: sumGroup(sources, group, counted),
-      wait: sumWait(sources, group, timeZone),
-    };
+    const { from, to, materials, isDropped, wait } = group;
+    return { from, to, materials, isDropped, totals: sumGroup(sources, group, counted), wait };
   });
   const outside = listOutside(sources, whole, counted);
   const ofPresentList =

@@ -33,7 +33,7 @@ const whereabouts = objectOf<Whereabouts>({
   rejects: textOrNull('What the runs that used it disposed of, also from their other inputs. Null if withheld.'),
   withMembers: textOrNull('What members hold now. Null for visitors, and once it has ended.'),
   withOutsiders: textOrNull('What outsiders hold now without owning it. Null like `withMembers`.'),
-  withFacilities: textOrNull('What our facilities hold now. Null like `withMembers`.'),
+  withFacilities: textOrNull('What our facilities hold now, including any lots of outsiders. Null like `withMembers`.'),
   ofFormerMembers: textOrNull('What former members own now. It still counts as `inStock`. Null like `withMembers`.'),
   byName: orNull(
     listOf(
@@ -67,7 +67,7 @@ const group = objectOf<CoveredGroup>({
   wait: orNull(
     objectOf<NonNullable<CoveredGroup['wait']>>({
       ...period,
-      passedOn: listOf(quantity(), 'What went to outsiders. It is no breach.'),
+      passedOn: listOf(quantity(), 'What went to outsiders. It is no breach of this vote.'),
     }),
     'From the day of the vote’s result to the day before `from`. Null if it took effect on the same day.',
   ),
@@ -79,7 +79,7 @@ const sinceFirstCovered = objectOf<SinceFirstCovered>({
   otherBreaches: orNull(byMaterial, 'What left against it but is in no group. Null for visitors.'),
   notCovered: {
     ...byMaterial,
-    description: 'Like the outer `notCovered`, for this period and the materials in no group.',
+    description: 'Like the outer `notCovered`, for this period. A material counts until a vote first covered it.',
   },
 });
 

@@ -1,6 +1,7 @@
 // Where the material of a protocol or a barrier went since it took effect. What the reader may not see is null.
 import type { Materials } from '#governance';
-import type { Period, Quantity, Unit } from '#kernel';
+import { addDays, type Day, type Period, type Quantity, type Unit } from '#kernel';
+import { coversMaterial } from '#community';
 
 export const SOURCES = ['stockAtStart', 'takenIn', 'received', 'made', 'found', 'cameBack', 'otherGains'] as const;
 export const PARTS = ['inStock', 'passedOn', 'disposed', 'used', 'lost', 'stolen', 'otherLosses'] as const;
@@ -54,6 +55,16 @@ export interface SinceFirstCovered extends Period {
   /** What left against it but is in no group. */
   readonly otherBreaches: readonly MaterialAmounts[] | null;
   readonly notCovered: readonly MaterialAmounts[];
+}
+
+/** The day before a vote first covered a material. Undefined if none has. */
+export function findLastDayUncovered(
+  groups: readonly Pick<CoveredGroup, 'materials' | 'from' | 'wait'>[],
+  material: string,
+): Day | undefined {
+  const starts = groups.filter((one) => coversMaterial(one, material)).map(({ from, wait }) => wait?.from ?? from);
+  const [first] = starts.toSorted();
+  return first && addDays(first, -1);
 }
 
 export interface SinceTheVote extends Period {

@@ -182,19 +182,21 @@ const since = {
     '{isFurther, select, true {Another {amount} went in other ways} other {{amount} went in the ways below}}.',
   ),
   ofFormerMembers: message<{ amount: string }>('People who have left own {amount} of what is here.'),
-  waited: message<{ amount: string }>('Before the vote took effect, another {amount} went to outsiders.'),
-  wentUncovered: message<{ goods: string }>('Outsiders also got {goods}, which it does not cover.'),
+  waited: message<{ amount: string; materials: string }>(
+    'While the vote on {materials} waited to take effect, another {amount} went to outsiders.',
+  ),
+  wentUncovered: message<{ goods: string }>('Outsiders also got {goods}, which it did not cover.'),
   later: message<{ materials: string; from: string }>('It has covered {materials} only since {from}.'),
   dropped: message<{ materials: string }>('It no longer covers {materials}.'),
   group: message<{ materials: string; from: string; to: string | undefined }>(
-    '{hasTo, select, true {No longer covered: {materials}, from {from} to {to}} other {Since {from}: {materials}}}',
+    '{hasTo, select, true {Covered from {from} to {to}, then dropped: {materials}} other {Since {from}: {materials}}}',
   ),
   none: 'We had none in that time.',
   wait: sentence<{ link: Link; amount: string; from: string; start: string }>(
-    'It passed on {from}, and took effect on {start}. In between, <link>{amount}</link> went to outsiders. That is no breach, and is not in the figures below.',
+    'The vote ended on {from}, and took effect on {start}. In between, <link>{amount}</link> went to outsiders. That is no breach of this decision, and is not in the figures below.',
   ),
   named: {
-    withFacilities: message<{ name: string }>('of which {name} holds'),
+    withFacilities: message<{ name: string }>('held by {name}, for us or for others'),
     ofFormerMembers: message<{ name: string }>('of which {name}, who has left, owns'),
   },
   used: 'Used, sorted or processed',
@@ -207,10 +209,10 @@ const since = {
   ofWhichAllowed: 'of which not against it',
   whole: 'All that we had',
   method:
-    'This counts whole days since each material was first covered. It includes what our members, former members and facilities own.',
+    'This counts each material for the whole of every day on which it was covered, even the first and the last. It includes what our members, former members and facilities own.',
   notCovered: 'Not covered',
   aboutNotCovered: message<{ kind: Kind }>(
-    'This {kind, select, barrier {barrier} other {protocol}} does not name these materials, which were added later. They are not in the figures above.',
+    'These materials were added later, and this {kind, select, barrier {barrier} other {protocol}} did not name them when they went out. These amounts are not in the figures above.',
   ),
 };
 

@@ -55,10 +55,10 @@ export const refused = {
     'wait-for-barrier': 'Wait until the barrier ends.',
   },
   carried: message<{ title: string; materials: string; when: string | undefined }>(
-    'A vote has passed “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}.',
+    'A vote has passed “{title}”, which covers {materials}. It {hasWhen, select, true {takes effect on {when} at the earliest} other {is not in force yet}}. Until then, it refuses nothing new.',
   ),
   soldInWait: message<{ title: string; when: string }>(
-    'This left after a vote had passed “{title}”, but before that took effect on {when}. It is no breach.',
+    'This left after a vote had passed “{title}”, but before that took effect on {when}. It is no breach of that protocol.',
   ),
   proposeChange: 'If you think the protocol is wrong, any member can propose a change.',
   proposeLifting: 'Any member can propose lifting the barrier.',

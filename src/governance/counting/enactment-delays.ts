@@ -153,3 +153,15 @@ export const openOverrideVote = (
       ]
     : [];
 };
+
+interface Waiting {
+  readonly aftermath: EnactmentDelays | null;
+  readonly contestableUntil: Instant | null;
+  readonly timelockedUntil: Instant | null;
+}
+
+/** When a decision that has passed can take effect. Null if it has not begun to wait. */
+export function findEarliestStart({ aftermath, contestableUntil, timelockedUntil }: Waiting): Instant | null {
+  const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
+  return timelockedUntil ?? (contestableUntil && earliestEnactment(contestableUntil, afterDisputes));
+}

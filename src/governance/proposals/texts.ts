@@ -226,6 +226,10 @@ export const decisions = {
     dropped: 'This clause is dropped.',
     kept: 'Unchanged:',
     noEnd: 'It has no last day.',
+    releases: message<{ materials: string }>('It would no longer keep {materials} here.'),
+    gap: message<{ day: string }>(
+      'The present text ends on {day}, before this can take effect. In between, it refuses nothing, and its figures then start again.',
+    ),
     seeRenewal: 'See the proposal to renew it',
   },
   conflicts: {
@@ -240,7 +244,7 @@ export const decisions = {
       'Only one of “{own}” and “{other}” has a share for {names}.',
     ),
     inForce: message<{ title: string }>('“{title}” is in force.'),
-    proposed: message<{ title: string }>('“{title}” is proposed, and not in force yet.'),
+    proposed: message<{ title: string }>('This text of “{title}” is not in force yet.'),
     refusalWins: 'Any refusal wins: what one protocol forbids is refused, even if another allows it.',
   },
   ifPasses: 'If this passes,',

@@ -1,6 +1,6 @@
 // The course of each protocol and barrier that has ever been in force: when it was proposed, applied and ended.
 import { instantOf, type Instant } from '#kernel';
-import type { CharterPart, Clause } from '#community';
+import { rulesOf, type CharterPart, type Clause } from '#community';
 import { temporal, json, nullable, oneOf, type RowsOf, type Row } from '#runtime';
 import type { protocolColumns } from './protocol-status.tables.ts';
 
@@ -55,6 +55,9 @@ export interface CourseRef {
 }
 
 export const courseKey = ({ kind, rule }: CourseRef): CharterPart => `${kind} ${rule}`;
+
+export const materialsKeptBy = (clauses: readonly Clause[]): Materials =>
+  materialsCoveredBy(clauses.filter((one) => rulesOf(one).keepsMaterialIn));
 
 export const materialsCoveredBy = (clauses: readonly Clause[]): Materials =>
   clauses.some(({ materials }) => materials === 'all')

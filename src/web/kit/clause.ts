@@ -70,7 +70,7 @@ function describeUntouchableClause(visit: Visit, clause: Untouchable, materials:
   const describeQuota = ({ party, quantity, window }: Quota): string =>
     clauses.quota({
       party: visit.name(party),
-      amount: visit.formatQuantity(quantity),
+      amount: formatExactQuantity(visit, quantity),
       materials,
       time: formatDuration(visit, window),
     });

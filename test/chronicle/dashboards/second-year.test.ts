@@ -52,7 +52,9 @@ test('Sell warns of the wait from the start, and the sale and the page remember 
   expect(await textOf(sale)).toMatch(/This left after a vote had passed “As told”, but before that took effect/);
   expect(await textOf(before)).not.toContain('As told');
   const text = await textOf(PAGE);
-  expect(text).toContain('100 kg are still here. Before the vote took effect, another 399 kg went to outsiders.');
+  expect(text).toContain(
+    '100 kg are still here. While the vote on copper waited to take effect, another 399 kg went to outsiders.',
+  );
   expect(text).toContain('In between, 399 kg went to outsiders. That is no breach');
 });
 
@@ -61,7 +63,7 @@ test('the rule comes before its figures, and the lead names what went out uncove
   await sell(town, alder, { lot: await town.lot(await town.material('Red metal'), 12) });
   await town.does(town.kim, `POST /lots/${heap}/write-offs`, { cause: 'lost', quantity: kg(9), reason: 'Gone' });
   expect(await textOf(PAGE)).toMatch(
-    /Nobody from outside may take copper.*we have had 100 kg.*Outsiders also got 12 kg of red metal, which it does not cover\./,
+    /Nobody from outside may take copper.*we have had 100 kg.*Outsiders also got 12 kg of red metal, which it did not cover\./,
   );
 });
 
@@ -73,8 +75,10 @@ test('members see by name what a facility holds and what a former member owns, a
   await town.does(ned, 'POST /membership/resignation');
   const text = await textOf(PAGE);
   expect(text).toContain('People who have left own 18 kg of what is here.');
-  expect(text).toMatch(/Still here 139 kg of which [\w ]+ holds 30 kg of which Ned, who has left, owns 18 kg/);
-  expect(await textOf(PAGE, town.rana)).not.toMatch(/Ned|holds 30|18 kg/);
+  expect(text).toMatch(
+    /Still here 139 kg held by Loom, for us or for others 30 kg of which Ned, who has left, owns 18 kg/,
+  );
+  expect(await textOf(PAGE, town.rana)).not.toMatch(/Ned|Loom|18 kg/);
 });
 
 test('voters see what an amendment adds and drops, above the ballot', async () => {
@@ -85,8 +89,9 @@ test('voters see what an amendment adds and drops, above the ballot', async () =
     return textOf(`/proposals/${proposal}`);
   };
   expect(await ballotOn([keeps([wire])])).toMatch(
-    /Now: Nobody from outside may take copper.*If this passes: Nobody from outside may take wire.*Your vote/,
+    /It would no longer keep copper here.*Now: Nobody from outside may take copper.*If this passes: Nobody from outside may take wire.*Your vote/,
   );
+  expect(await ballotOn([keeps([wire])])).not.toMatch(/nobody from outside gets|before this can take effect/);
   expect(await ballotOn([twoPeople])).toMatch(
     /New: Nobody hands over copper alone.*Now: Nobody from outside may take copper.*This clause is dropped\..*Your vote/,
   );
@@ -98,10 +103,11 @@ test('voters see what an amendment adds and drops, above the ballot', async () =
 
 test('an amendment wipes nothing, whether it adds a material or drops one', async () => {
   await town.lot(wire, 11);
+  await sell(town, alder, { lot: await town.lot(wire, 7) });
   await adopts('stays', [keeps([copper, wire])]);
   const added = await textOf(PAGE);
   expect(added).toMatch(/we have had 159 kg of copper and wire\..*It has covered wire only since/);
-  expect(added).toMatch(/: copper .*Lost 9 kg.*: wire Still here 11 kg.*Not covered.*Red metal 12 kg/);
+  expect(added).toMatch(/: copper .*Lost 9 kg.*: wire Still here 11 kg.*Not covered.*Red metal 12 kg Wire 7 kg/);
 
   await adopts('stays', [keeps([wire])]);
   await sell(town, alder, { lot: await town.lot(copper, 5) });
@@ -109,7 +115,7 @@ test('an amendment wipes nothing, whether it adds a material or drops one', asyn
   await sell(town, alder, { lot: heap, quantity: kg(50) });
   const dropped = await textOf(PAGE);
   expect(dropped).toMatch(/we have had 11 kg of wire\..*It no longer covers copper\./);
-  expect(dropped).toMatch(/No longer covered: copper, from .* Went to outsiders 5 kg Lost 9 kg/);
+  expect(dropped).toMatch(/then dropped: copper .* Went to outsiders 5 kg Lost 9 kg/);
 });
 
 test('a quota that another protocol blocks says so, to its voters and on both pages', async () => {
@@ -123,7 +129,7 @@ test('a quota that another protocol blocks says so, to its voters and on both pa
   expect(await textOf(`/proposals/${proposal}`)).toMatch(
     new RegExp(`${conflict} “As told” is in force\\. Any refusal wins.*Your vote`),
   );
-  expect(await textOf(PAGE)).toContain(`${conflict} “Alder may buy” is proposed`);
+  expect(await textOf(PAGE)).toContain(`${conflict} This text of “Alder may buy” is not in force yet`);
 
   for (const founder of town.founders) await town.does(founder, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
   await town.passes({ days: 7 });
@@ -151,7 +157,38 @@ test('near its end, Today and a button lead to renewing it, or to the proposal t
   const proposal = await town.proposal('stays', [keeps([wire], { exceptions: [alder] })]);
   expect((await open(PAGE)).html).toMatch(button(`/proposals/${proposal}`));
   expect((await open('/')).html).not.toContain(`href="${PAGE}/renewal"`);
+  expect(await textOf(`/proposals/${proposal}`)).toContain('before this can take effect');
   expect(await textOf(`/proposals/${proposal}`)).toMatch(
     /Now: It ends by itself on .* If this passes: It has no last day\./,
   );
+});
+
+test('a ban that an amendment adds is announced, and blocks a quota in the same protocol', async () => {
+  const tin = await town.material('Tin');
+  await town.lot(tin, 5);
+  const quota = (amount: number) =>
+    keeps([tin], {
+      id: 'quota',
+      parties: [alder],
+      quotas: [{ party: alder, quantity: kg(amount), window: { days: 30 } }],
+    });
+  await adopts('tin', [{ kind: 'two-person', id: 'two', materials: [tin], second: 'keeper' }]);
+  await town.decides({ kind: 'adopt-protocol', protocol: 'tin', clauses: [keeps([tin]), quota(20_000)] });
+  expect(await textOf('/sales/new', town.kim)).toContain('which covers tin');
+  await town.passes({ days: 2 });
+  expect(await textOf('/protocols/tin')).toContain('Alder cannot use its quota');
+  const raised = await town.proposal('tin', [keeps([tin], { id: 'renamed', carriers: [] }), quota(20_040)]);
+  expect(await textOf(`/proposals/${raised}`)).toMatch(
+    /If this passes: .*20,040 kg.*Unchanged: Nobody from outside may take tin/,
+  );
+});
+
+test('a list of all materials never covered one that was added after it', async () => {
+  await adopts('most', [keeps([], { materials: 'all' })]);
+  await adopts('most', [keeps([copper])]);
+  await town.passes({ days: 1 });
+  await sell(town, alder, { lot: await town.lot(await town.material('Bronze'), 3) });
+  const text = await textOf('/protocols/most');
+  expect(text).toContain('Outsiders also got 3 kg of bronze, which it did not cover.');
+  expect(text).toContain('It no longer covers wire, red metal and tin.');
 });

@@ -163,6 +163,15 @@ test('the figures of a repealed protocol stop on its last day', async () => {
   expect(await textOf(PAGE)).toContain('we had 610 kg of copper and iron. 360 kg stayed here');
 });
 
+test('a breach stays in the lead when an amendment drops its material', async () => {
+  await town.enacts('copper-stays', [town.clause]);
+  const lot = await town.lot(town.copper, 8);
+  await town.confirm(await town.report(lot, 8));
+  await town.enacts('copper-stays', [{ ...town.clause, materials: [town.iron] }]);
+  expect(await textOf(PAGE)).toMatch(/Earlier, or as a product, 8 kg of copper.* left against this protocol/);
+  await town.decides({ kind: 'repeal-protocol', protocol: 'copper-stays' });
+});
+
 test('a barrier’s page leads in the same way', async () => {
   const scope = { materials: 'all', parties: 'all-external' };
   await town.decides({ kind: 'raise-barrier', scope, reasons: 'Thefts.', until: town.in({ days: 30 }) });

@@ -270,6 +270,7 @@ describe('which lines count', () => {
 
   test('is answered value by value, and skipped lines are listed', async () => {
     expect(await read(file('Buy', 'Sale', 'void', 'BUY'), answers)).toMatchObject({
+      outgoing: [{ lines: [3], quantity: { amount: '2' } }],
       loads: ['Reed 1 KGM', 'Reed 4 KGM'],
       tickets: { length: 3 },
       skipped: { filtered: [3] },

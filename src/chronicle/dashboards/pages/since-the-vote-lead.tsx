@@ -13,12 +13,16 @@ import { nameMaterials } from './wording.ts';
 const format = (visit: Visit, amounts: readonly Quantity[]): string | undefined =>
   visit.say.list(amounts.map((one) => visit.formatWeighed(one).replaceAll(' ', '\u00A0'))) || undefined;
 
-const listGoods = (visit: Visit, goods: readonly MaterialAmounts[] | null): string =>
-  visit.say.list(
-    (goods ?? []).flatMap(({ material, amounts }) =>
-      amounts.map((amount) => describeExactAmount(visit, amount, materialInWords(visit, material))),
-    ),
+const listGoods = (visit: Visit, goods: readonly MaterialAmounts[] | null): string[] =>
+  (goods ?? []).flatMap(({ material, amounts }) =>
+    amounts.map((amount) => describeExactAmount(visit, amount, materialInWords(visit, material))),
   );
+
+const listBreachesBeforeDrop = (visit: Visit, { isDropped, materials, totals }: CoveredGroup): string[] =>
+  (isDropped ? totals : [])
+    .map(({ leftAgainst, unit }) => ({ amount: leftAgainst ?? '0', unit }))
+    .filter(isPositive)
+    .map((amount) => describeExactAmount(visit, amount, nameMaterials(visit, materials)));
 
 const listMaterials = (groups: readonly CoveredGroup[]): string[] => [
   ...new Set(groups.flatMap(({ materials }) => (materials === 'all' ? [] : materials))),
@@ -27,12 +31,16 @@ const listMaterials = (groups: readonly CoveredGroup[]): string[] => [
 /** What went to outsiders without being in the sum, and the materials that count from another day or no longer. */
 function describeLeftOut({ visit, kind, shown }: Props, kept: readonly CoveredGroup[]) {
   const { since } = visit.words.dashboards;
-  const waited = format(visit, sumByUnit(kept.flatMap(({ wait }) => wait?.passedOn ?? [])).filter(isPositive));
+  const waited = kept.map(({ wait, materials }) => {
+    const amount = format(visit, wait?.passedOn.filter(isPositive) ?? []);
+    return amount && since.waited({ amount, materials: nameMaterials(visit, materials) });
+  });
   const dropped = listMaterials(shown.groups).filter((code) => !listMaterials(kept).includes(code));
-  const breaches = listGoods(visit, shown.otherBreaches);
-  const notCovered = listGoods(visit, shown.notCovered);
+  const earlier = shown.groups.flatMap((group) => listBreachesBeforeDrop(visit, group));
+  const breaches = visit.say.list([...earlier, ...listGoods(visit, shown.otherBreaches)]);
+  const notCovered = visit.say.list(listGoods(visit, shown.notCovered));
   return [
-    waited && since.waited({ amount: waited }),
+    ...waited,
     breaches && since.otherBreaches({ kind, goods: breaches }),
     notCovered && since.wentUncovered({ goods: notCovered }),
     ...kept

@@ -12,6 +12,7 @@ import {
   type SinceFirstCovered,
   type Term,
   type Whereabouts,
+  findLastDayUncovered,
 } from '../index.ts';
 import { Linked, linkEntries, StackedBar } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
@@ -156,6 +157,10 @@ export function NotCovered({ visit, kind, rule, hasEnded, shown }: Props) {
   const { dashboards, decisions } = visit.words;
   const { notCovered } = shown;
   if (notCovered.length === 0) return null;
+  const daysUncovered = (material: string) => ({
+    from: shown.from,
+    to: findLastDayUncovered(shown.groups, material) ?? shown.to,
+  });
   const canPropose = kind === 'protocol' && !hasEnded && visit.viewer.member && !visit.isPast;
   return (
     <Section id="not-covered" title={dashboards.since.notCovered}>
@@ -175,7 +180,9 @@ export function NotCovered({ visit, kind, rule, hasEnded, shown }: Props) {
               <tr>
                 <th scope="row">{name}</th>
                 <td class="n">
-                  <Linked to={linkEntries({ visit }, entryLinks.movements(shown, 'passedOn', { material }))}>
+                  <Linked
+                    to={linkEntries({ visit }, entryLinks.movements(daysUncovered(material), 'passedOn', { material }))}
+                  >
                     {formatExactAmounts(visit, amounts)}
                   </Linked>
                 </td>

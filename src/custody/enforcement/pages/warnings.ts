@@ -1,16 +1,19 @@
 // Names the votes that an act touches, although it breaks none of them.
-import { coversMaterial, rulesOf } from '#community';
+import { coversMaterial, rulesOf, type Clause } from '#community';
 import {
   barriersCovering,
   listCoursesUnderWay,
   mandatesView,
   protocolsCovering,
   protocolStatusView,
-  materialsCoveredBy,
+  listProposedProtocols,
   findResultTime,
   listInForce,
   type GovernanceTables,
   type Phase,
+  findEarliestStart,
+  materialsCoveredBy,
+  materialsKeptBy,
 } from '#governance';
 import type { Instant } from '#kernel';
 import { materialInWords } from '#web/kit/clause.ts';
@@ -47,6 +50,19 @@ export function quoteTitles(
 const hasResultBy = (governance: GovernanceTables, proposal: string, at: Instant): boolean =>
   (findResultTime(governance, proposal) ?? at) <= at;
 
+function readClauses({ proposal }: GovernanceTables, id: string | undefined, code: string): readonly Clause[] {
+  const row = proposal.get(id ?? '');
+  return (row && listProposedProtocols(row).find(({ protocol }) => protocol === code)?.clauses) ?? [];
+}
+
+/** The materials that a new text is the first to name, or the first to keep here. */
+function listNewlyBound(materials: readonly string[], before: readonly Clause[], after: readonly Clause[]): string[] {
+  const lists = [materialsCoveredBy, materialsKeptBy].map((list) => ({ old: list(before), next: list(after) }));
+  return [...new Set(materials)].filter((one) =>
+    lists.some(({ old, next }) => coversMaterial({ materials: next }, one) && !coversMaterial({ materials: old }, one)),
+  );
+}
+
 /** A sentence for each protocol that was carried, but does not apply to these materials yet. */
 export async function describeCarriedProtocols(
   visit: Visit,
@@ -54,17 +70,14 @@ export async function describeCarriedProtocols(
   at?: Instant,
 ): Promise<string[]> {
   const governance = await visit.read(protocolStatusView);
-  return [...listCoursesUnderWay(governance)].flatMap((course) => {
-    const inForce = { materials: materialsCoveredBy(governance.protocol.get(course.key)?.clauses ?? []) };
-    const covered = [...new Set(materials)].filter(
-      (one) => coversMaterial(course, one) && !coversMaterial(inForce, one),
-    );
-    if (course.state !== 'passed' || covered.length === 0 || (at && !hasResultBy(governance, course.proposal, at)))
-      return [];
-    const { timelockedUntil, contestableUntil } = governance.proposal.require(course.proposal);
-    const start = timelockedUntil ?? contestableUntil;
+  return [...listCoursesUnderWay(governance)].flatMap(({ key, title, state, proposal }) => {
+    if (state !== 'passed' || (at && !hasResultBy(governance, proposal, at))) return [];
+    const inForce = governance.protocol.get(key)?.clauses ?? [];
+    const covered = listNewlyBound(materials, inForce, readClauses(governance, proposal, key));
+    if (covered.length === 0) return [];
+    const start = findEarliestStart(governance.proposal.require(proposal));
     return visit.words.materials.refused.carried({
-      title: course.title,
+      title,
       materials: visit.say.list(covered.map((material) => materialInWords(visit, material))),
       when: start !== null && start > visit.now ? visit.say.dayAndTime(start) : undefined,
     });
@@ -76,11 +89,11 @@ export async function describeWaitsAt(visit: Visit, materials: readonly string[]
   const governance = await visit.read(protocolStatusView);
   const ended = [...governance.course.scan({ kind: 'protocol' })].flatMap((course) => {
     const phases = listInForce(course);
-    const covers = (phase: Phase | undefined, material: string) =>
-      coversMaterial({ materials: phase?.materials ?? [] }, material);
     const then = phases.find(({ start, end }) => start <= at && (end === null || at < end));
-    const next = phases.find(({ start, proposal }) => at < start && hasResultBy(governance, proposal, at));
-    if (!next || !materials.some((one) => covers(next, one) && !covers(then, one))) return [];
+    const next = phases.find(({ start }) => at < start);
+    if (!next || !hasResultBy(governance, next.proposal, at)) return [];
+    const clausesOf = (phase: Phase | undefined) => readClauses(governance, phase?.proposal, course.rule);
+    if (listNewlyBound(materials, clausesOf(then), clausesOf(next)).length === 0) return [];
     return visit.words.materials.refused.soldInWait({ title: course.title, when: visit.say.dayAndTime(next.start) });
   });
   return [...ended, ...(await describeCarriedProtocols(visit, materials, at))];

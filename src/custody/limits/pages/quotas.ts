@@ -22,7 +22,8 @@ async function findBlockingRules(visit: Visit, { protocol, clause: id, party }: 
   const clause = governance.protocol.require(protocol).clauses.find((one) => one.id === id);
   if (!clause) return [];
   const byMaterial = (clause.materials === 'all' ? [ANY_MATERIAL] : clause.materials).map((material) => {
-    const own = { protocol, title: '', clauses: [{ ...clause, materials: [material] }] };
+    // Without a code, it is also compared with the other clauses of its own protocol.
+    const own = { protocol: '', title: '', clauses: [{ ...clause, materials: [material] }] };
     const protocols = inForce.filter((other) =>
       findProtocolConflicts(own, [other], (one) => isOutsider(visit, one), visit.now).some(
         ({ how, hits, against }) =>

@@ -52,6 +52,8 @@ const toOutgoingLoad = ({ line, cell }: Omit<Row, 'date'>, net: Quantity | undef
   lines: [line],
   material: cell('material'),
   wasteCode: cell('wasteCode'),
+  ticket: /[1-9]/.test(cell('ticket')) ? normaliseTicketNumber(cell('ticket')) : '',
+  isNegative: Boolean(parseAmountCell(cell('net') || cell('gross'))?.isNegative),
   quantity: net,
 });
 
@@ -77,7 +79,8 @@ export class EntryReader {
   /** Reads one row. If it returns undefined, the reason has been added to the findings. */
   read(row: Row): Entry | undefined {
     const { line, cell, date, state } = row;
-    if (state === 'outgoing') return this.findings.skipOutgoing(toOutgoingLoad(row, this.readOutgoingQuantity(row)));
+    if (state === 'outgoing' || row.isSale)
+      this.findings.outgoing.push(toOutgoingLoad(row, this.readOutgoingQuantity(row)));
     if (state !== 'incoming' && state !== 'cancelled') return this.findings.skipLines(state, line);
     // "0" and "n/a" mean that there is no ticket number.
     const ticket = this.notation.numbers !== 'rows' && /[1-9]/.test(cell('ticket')) ? cell('ticket') : '';

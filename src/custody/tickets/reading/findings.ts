@@ -148,7 +148,9 @@ export interface OutgoingLoad {
   readonly lines: readonly number[];
   readonly material: string;
   readonly wasteCode: string;
-  quantity: Quantity | undefined;
+  readonly ticket: string;
+  readonly isNegative: boolean;
+  readonly quantity: Quantity | undefined;
 }
 
 /** The most faults, and the most questions, in one response. */
@@ -159,7 +161,7 @@ export class Findings {
   readonly faults: Fault[] = [];
   readonly questions: (Question & { readonly message: string })[] = [];
   readonly wrongSums: WrongSum[] = [];
-  readonly outgoing: OutgoingLoad[] = [];
+  outgoing: OutgoingLoad[] = [];
   /** The lines whose ticket cell has a placeholder, such as "000" or "n/a". They are recorded without a number. */
   readonly unnumbered = new Set<number>();
   /** How the columns were interpreted. Set once the file's table has been found. */

@@ -3,7 +3,7 @@
 import { compare, inBaseUnit, massOf, subtract } from '#kernel';
 import { NO_MEMORY, type ColumnAnswers } from '#community';
 import { EntryReader, type Entry } from './entries.ts';
-import type { Findings, Notation } from './findings.ts';
+import type { Findings, Notation, OutgoingLoad } from './findings.ts';
 import { readRows, type Knowledge, type Row } from './rows.ts';
 import { findWrongSums } from './sums.ts';
 import { normaliseName, normaliseTicketNumber } from './vocabulary.ts';
@@ -66,6 +66,19 @@ function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] 
   });
 }
 
+/** Leaves out empty loads, repeated lines, and tickets that a line with the opposite sign reverses. */
+function listRealOutgoing(loads: readonly OutgoingLoad[], weights: Notation['weights']): OutgoingLoad[] {
+  const alike = Map.groupBy(loads, (load) =>
+    load.ticket ? `${load.ticket}|${load.material}|${load.quantity?.amount}` : load,
+  );
+  return [...alike.values()].flatMap(([load, ...others]) => {
+    if (!load || load.quantity?.amount === '0' || others.some(({ isNegative }) => isNegative !== load.isNegative))
+      return [];
+    // A single weighing includes the vehicle, so it says nothing about the load.
+    return weights === 'net' ? load : { ...load, quantity: undefined };
+  });
+}
+
 /** Works out whether a column headed just "weight" holds net loads, or vehicles weighed on their way in and out. */
 function inferWeightKind(
   { heading, cell, line, namesVehicles }: Row,
@@ -90,7 +103,14 @@ function combineWeighings(weighings: readonly Entry[], findings: Findings): Entr
   if (order === 0) return findings.skipLines('zero', ...lines);
   const { material, wasteCode } = materialKeyOf(first) ? first : second;
   if (order < 0)
-    return findings.skipOutgoing({ lines, material, wasteCode, quantity: subtract(second.quantity, first.quantity) });
+    return findings.skipOutgoing({
+      lines,
+      material,
+      wasteCode,
+      ticket: first.ticket,
+      isNegative: false,
+      quantity: subtract(second.quantity, first.quantity),
+    });
   const quantity = subtract(first.quantity, second.quantity);
   const isEstimate = first.isEstimate || second.isEstimate;
   return { ...first, lines, material, wasteCode, source: first.source || second.source, quantity, isEstimate };
@@ -147,8 +167,7 @@ export function* readTickets(
   const groups = [...Map.groupBy(incoming, (entry) => normaliseTicketNumber(entry.ticket) || entry).values()];
   const weights = notation.weights ?? inferWeightKind(rows[0], groups, findings);
   if (!weights) return [];
-  // A single weighing includes the vehicle, so it says nothing about the load.
-  if (weights !== 'net') for (const load of findings.outgoing) load.quantity = undefined;
+  findings.outgoing = listRealOutgoing(findings.outgoing, weights);
   const loads =
     weights === 'net' ? incoming : groups.flatMap((weighings) => combineWeighings(weighings, findings) ?? []);
   findConflicts(loads, findings);

@@ -15,6 +15,7 @@ import {
   findUnitInHeading,
   WARNING_WORDS,
   withoutUnit,
+  SALE_WORDS,
 } from './vocabulary.ts';
 
 export const MEASURES = ['gross', 'tare', 'net'] as const;
@@ -37,6 +38,8 @@ export interface Row {
   readonly date: WrittenDate;
   readonly state: 'incoming' | 'cancelled' | 'outgoing' | 'open' | 'filtered';
   readonly namesVehicles: boolean;
+  /** Whether it is `filtered` because a column calls it a sale. */
+  readonly isSale: boolean;
   /** Whether the line states no amount, and counts as one piece. */
   readonly isOnePiece: boolean;
   readonly cell: (meaning: TicketMeaning) => string;
@@ -106,6 +109,9 @@ class RowReader {
     return {
       line,
       state,
+      isSale:
+        state === 'filtered' &&
+        this.step.objecting((at) => cells[at] ?? '').some((at) => SALE_WORDS.test(cells[at] ?? '')),
       namesVehicles: this.namesVehicles,
       isOnePiece,
       cell: readCell,

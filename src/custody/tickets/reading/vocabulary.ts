@@ -162,6 +162,9 @@ export const WARNING_WORDS = buildWarningWordsPattern({
     transfer return(?:ed)? refund credit gutschrift abholung expedição test open pending incomplete offen aberto pendente ouvert`,
 });
 
+/** On a line that the keeper says is no intake, these mean that the load went out. */
+export const SALE_WORDS = /^(sales?|sold|sell|verkauf|venda|vente|venta|shipped|shipment)$/i;
+
 export const parseStateWord = createWordLookup({
   incoming: `in i e inbound incoming inward received ein eingang anlieferung annahme entrada entree ok done closed complete completed
     valid paid invoiced fertig abgeschlossen gebucht erledigt fechado concluido valido termine valide`,

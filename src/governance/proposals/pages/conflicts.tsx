@@ -62,12 +62,15 @@ function renderConflicts(props: Props, subjects: readonly Text[]) {
     return sentences.length > 0 ? { ...other, text: [...new Set(sentences)].join(' ') } : [];
   });
   if (found.length === 0) return null;
+  // A renewal repeats the conflicts of the text in force.
+  const isFirstOfItsKind = (one: (typeof found)[number]): boolean =>
+    found.find(({ protocol, text }) => protocol === one.protocol && text === one.text) === one;
   return (
     <div class="conflicts wrong">
       <p>
         <b>{words.title}</b>
       </p>
-      {found.map(({ protocol, title, proposal, text }) => (
+      {found.filter(isFirstOfItsKind).map(({ protocol, title, proposal, text }) => (
         <p>
           {text}{' '}
           <a href={visit.to(proposal ? `/proposals/${proposal}` : `/protocols/${protocol}`)}>

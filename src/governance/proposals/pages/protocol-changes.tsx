@@ -1,16 +1,49 @@
 // Shows what a proposal would change in a protocol that is in force, in the words of its clauses.
-import type { Instant } from '#kernel';
-import { clauseInWords } from '#web/kit/clause.ts';
+import { coversMaterial, type Clause } from '#community';
+import { canonicalJson, type Instant } from '#kernel';
+import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
 import { HighlightedText } from '#web/kit/marked.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { proposalStageOf } from './state.ts';
+import { earliestEnactment, findEarliestStart } from '../../counting/enactment-delays.ts';
+import { expectedEnactmentTime } from '../freezing.ts';
+import { materialsKeptBy } from '../../protocol-status/courses.rows.ts';
 
 export interface ProtocolChanges {
   readonly title: string;
   /** An added clause has no `was`, and a dropped one no `becomes`. */
   readonly changed: readonly { readonly was?: string | undefined; readonly becomes?: string | undefined }[];
   readonly kept: readonly string[];
+  /** What is easy to miss. */
+  readonly warnings: readonly string[];
+}
+
+/** What a clause does, whatever its id, the order of its lists, and whether it spells out what is off. */
+const meaningOf = ({ id: _, ...terms }: Clause): string =>
+  canonicalJson(
+    Object.fromEntries(
+      Object.entries(terms)
+        .map(
+          ([name, value]) => [name, Array.isArray(value) ? value.map(canonicalJson).toSorted().join() : value] as const,
+        )
+        .filter(([, value]) => Boolean(value)),
+    ),
+  );
+
+function describeReleased(visit: Visit, before: readonly Clause[], after: readonly Clause[]): string[] {
+  const was = materialsKeptBy(before);
+  const released =
+    was === 'all' ? [] : was.filter((code) => !coversMaterial({ materials: materialsKeptBy(after) }, code));
+  const materials = visit.say.list(released.map((code) => materialInWords(visit, code)));
+  return released.length > 0 ? [visit.words.decisions.amending.releases({ materials })] : [];
+}
+
+function describeGap({ community, now, say, words }: Visit, row: ProposalRow, end: Instant | null): string[] {
+  if (end === null || !community) return [];
+  const ifCalled = row.closesAt && row.state !== 'deliberation' && earliestEnactment(row.closesAt, row.aftermath ?? {});
+  const start = findEarliestStart(row) ?? (ifCalled || expectedEnactmentTime(row, community.rules, now));
+  return start > end ? [words.decisions.amending.gap({ day: say.end.day(end) })] : [];
 }
 
 /** Undefined unless the proposal is still to replace a protocol. */
@@ -24,11 +57,19 @@ export function compareWithProtocol(
     return undefined;
   const inForce = tables.protocol.get(measure.protocol);
   if (!inForce || inForce.proposal === row.key) return undefined;
-  const before = inForce.clauses.map((clause) => ({ clause, text: clauseInWords(visit, clause) }));
-  const after = measure.clauses.map((clause) => ({ clause, text: clauseInWords(visit, clause) }));
-  const gone = before.filter(({ text }) => !after.some((one) => one.text === text));
-  const { kept = [], added = [] } = Object.groupBy(after, ({ text }) =>
-    before.some((one) => one.text === text) ? 'kept' : 'added',
+  const before = inForce.clauses.map((clause) => ({
+    clause,
+    meaning: meaningOf(clause),
+    text: clauseInWords(visit, clause),
+  }));
+  const after = measure.clauses.map((clause) => ({
+    clause,
+    meaning: meaningOf(clause),
+    text: clauseInWords(visit, clause),
+  }));
+  const gone = before.filter(({ meaning }) => !after.some((one) => one.meaning === meaning));
+  const { kept = [], added = [] } = Object.groupBy(after, ({ meaning }) =>
+    before.some((one) => one.meaning === meaning) ? 'kept' : 'added',
   );
   const pairs = added.map(({ clause }) => ({
     clause,
@@ -43,15 +84,23 @@ export function compareWithProtocol(
     ...(term.was === term.becomes ? [] : [term]),
   ];
   const sameEnd = term.was === term.becomes && inForce.until !== null ? [term.was] : [];
-  return { title: inForce.title, changed, kept: [...kept.map(({ text }) => text), ...sameEnd] };
+  return {
+    title: inForce.title,
+    changed,
+    kept: [...kept.map(({ text }) => text), ...sameEnd],
+    warnings: [...describeReleased(visit, inForce.clauses, measure.clauses), ...describeGap(visit, row, inForce.until)],
+  };
 }
 
 export function ProtocolChangeList({ visit, changes }: { readonly visit: Visit; readonly changes: ProtocolChanges }) {
   const { ruleNow, ruleThen, amending: words } = visit.words.decisions;
-  const { title, changed, kept } = changes;
+  const { title, changed, kept, warnings } = changes;
   return (
     <div class="protocol-changes">
-      <p>{(changed.length > 0 ? words.changes : words.sameClauses)({ title })}</p>
+      <p>
+        {(changed.length > 0 ? words.changes : words.sameClauses)({ title })}{' '}
+        {warnings.length > 0 && <b>{warnings.join(' ')}</b>}
+      </p>
       <ul class="news">
         {changed.map(({ was, becomes }) => (
           <li>

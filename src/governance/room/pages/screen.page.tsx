@@ -8,6 +8,7 @@ import { chooseLeadingVote, Stage } from './lead.tsx';
 import { describeAttendance, describeMajorityOfAll, type RoomProps } from './room.ts';
 import { Result, splitMotion, Turnout, Wording, type VoteProps } from './vote.tsx';
 import { isForCouncil } from '#community';
+import { compareWithProtocol } from '../../proposals/pages/protocol-changes.tsx';
 
 /** Above these many characters, a motion's type gets smaller, step by step. */
 const LONG = 120;
@@ -19,7 +20,10 @@ function VoteOnScreen(props: VoteProps) {
   const { heading, rest } = splitMotion(visit, row);
   const isOpen = isUnderWay(row);
   const title = isOpen ? heading : row.title;
-  const { length } = isOpen ? [heading, rest, ...describeMeasureEffects(visit, row.measure)].join(' ') : title;
+  const replaced = compareWithProtocol(visit, props.tables.governance, row)?.changed.map(({ was }) => was) ?? [];
+  const { length } = isOpen
+    ? [heading, rest, ...replaced, ...describeMeasureEffects(visit, row.measure)].join(' ')
+    : title;
   return (
     <div class="in-room" id={`vote-${row.key}`}>
       <Stage {...props} />

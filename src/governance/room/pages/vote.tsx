@@ -4,7 +4,7 @@ import type { Instant } from '#kernel';
 import { formatTimeLeft } from '#web/kit/time-left.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { earliestEnactment } from '../../counting/enactment-delays.ts';
+import { findEarliestStart } from '../../counting/enactment-delays.ts';
 import { describeMeasureEffects, writtenProseOf } from '../../proposals/pages/effect.ts';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
@@ -98,14 +98,12 @@ export function verdictOf(visit: Visit, row: ProposalRow): string {
 /** What follows from a result, unless it is in effect already. */
 export function describeConsequence(visit: Visit, row: ProposalRow): string | undefined {
   const { result } = visit.words.room;
-  const { state, outcome, contestableUntil, timelockedUntil, aftermath } = row;
+  const { state, outcome } = row;
   if (state === 'withdrawn') return result.withdrawn;
   if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
   if (outcome === 'NoQuorum') return runoffOf(row.measure) ? result.runoffReturned : result.returned;
   if (state === 'passed' && runoffOf(row.measure)) return result.withFirstRound;
-  const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
-  const from = state === 'contestable' && contestableUntil && earliestEnactment(contestableUntil, afterDisputes);
-  const when = state === 'timelocked' ? timelockedUntil : from;
+  const when = (state === 'contestable' || state === 'timelocked') && findEarliestStart(row);
   const isDisputable = disputableUntil(visit, row) !== null;
   return when ? result.takesEffect({ when: visit.formatDayAndTime(when), isDisputable }) : undefined;
 }
