@@ -13,7 +13,6 @@ import type { PagedRows } from '#http';
 import { add, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
-import { isOutsider } from '#custody/lots/pages/community-stock.ts';
 import { isSale, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
 import { BROUGHT_LISTS } from './brought.lists.ts';
 import { optional, summed, type Column, type Columns, type Row } from './columns.ts';
@@ -21,6 +20,7 @@ import type { ListSheet, ListSheets } from './list.ts';
 import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferColumns } from './loan.columns.ts';
 import { nameByToday } from './naming.ts';
 import { sortRowsByName } from './order.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 /**
  * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or

@@ -85,3 +85,6 @@ export function listActiveParties({ people }: Visit, kind: 'facility' | 'externa
     return { id, name: tellApart(name, id, twins) };
   });
 }
+
+export const isOutsider = ({ people }: Visit, party: string): boolean =>
+  (people.party.get(party)?.kind ?? 'facility') !== 'facility';

@@ -59,9 +59,7 @@ test('a sale says when a protocol that was carried takes effect', async () => {
     const clauses = [{ kind: 'untouchable', id: 'tin', parties: 'all-external', materials: [tin] }];
     await wary.decides({ kind: 'adopt-protocol', protocol: 'tin-stays', clauses });
     const keeper = await browserOf(wary.service, wary.kim.id);
-    expect((await keeper.open(sale)).text).toMatch(
-      /voted for “As told”, which covers tin. It takes effect on 13\sMarch/,
-    );
+    expect((await keeper.open(sale)).text).toMatch(/passed “As told”, which covers tin. It takes effect on 13\sMarch/);
     await wary.passes({ days: 2 });
     expect((await keeper.open(sale)).text).not.toContain('takes effect');
   } finally {

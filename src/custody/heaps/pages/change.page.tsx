@@ -13,9 +13,9 @@ import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { quoteTitles, type KeepingRules } from '../../enforcement/pages/warnings.ts';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { changePath, GROUPS, MAX_CHOICES, type ChangeForm } from './change.form.ts';
 import { possibleDestinations, possibleChanges } from './possible-changes.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 interface ChangePageProps {
   readonly visit: Visit;

@@ -20,11 +20,11 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { buildHref, materialName, LedgerPager, type LedgerProps } from './links.tsx';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { inLargeUnits } from '../../lots/pages/stock.ts';
 import { nameLosses } from '../../trade/pages/in-figures.tsx';
 import { accountKey } from '../equation.ts';
 import type { SalesTables } from '#custody';
+import { isOutsider } from '#web/kit/members.ts';
 
 const PAGE_SIZE = 20;
 

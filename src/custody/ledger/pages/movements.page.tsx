@@ -8,7 +8,6 @@ import { More } from '#web/kit/more.tsx';
 import { describePeriod } from '#web/kit/period.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
 import { isTrade, quantityInUnit } from '../index.ts';
@@ -16,6 +15,7 @@ import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
 import { LedgerEntryList, type Listing } from './entries.page.tsx';
 import { LedgerPager, materialName } from './links.tsx';
 import { nameLosses } from '../../trade/pages/in-figures.tsx';
+import { isOutsider } from '#web/kit/members.ts';
 
 interface Props extends Listing {
   readonly filter: MovementFilter;

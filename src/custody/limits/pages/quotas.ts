@@ -8,7 +8,7 @@ import { listVisibleQuotas, type QuotaShown } from '../accounts.queries.ts';
 import { accountsView } from '../accounts.view.ts';
 import { barrierBars, findProtocolConflicts } from '#community';
 import { quoteTitles, type KeepingRule } from '../../enforcement/pages/warnings.ts';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 /** `blockedBy` is empty if the party can still get any of the quota's materials. */
 export type Quota = QuotaShown & { readonly blockedBy: readonly KeepingRule[] };

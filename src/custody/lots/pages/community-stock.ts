@@ -4,9 +4,6 @@ import { add, defined, massOf, quantityOf, subtract } from '#kernel';
 import { mapPage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
-export const isOutsider = ({ people }: Visit, party: string): boolean =>
-  (people.party.get(party)?.kind ?? 'facility') !== 'facility';
-
 /** Whether a member is viewing the stock with no filter other than material. */
 const isOverview = ({ viewer }: Visit, asked: LotSearch): boolean =>
   viewer.member && Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);

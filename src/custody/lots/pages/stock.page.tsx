@@ -15,12 +15,13 @@ import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { mayManageYard } from '../../intake/pages/yard.queries.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
 import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links.ts';
-import { isOutsider, leavesOutSoldLots } from './community-stock.ts';
+import { leavesOutSoldLots } from './community-stock.ts';
 import type { Link } from './custody-pages.ts';
 import { LoanBadge } from '../../loans/pages/loan-badge.tsx';
 import { formatLotName, describeMaterialAmount, partyAsObject } from './naming.ts';
 import { StockSearchForm } from './stock-filters.tsx';
 import { hasFilters, stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 export interface StockPageProps {
   readonly visit: Visit;

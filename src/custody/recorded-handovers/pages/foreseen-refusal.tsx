@@ -15,8 +15,8 @@ import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeHandover } from '../foreseen-refusal.ts';
 import { nameRules } from '../../breaches/pages/wording.ts';
 import { describeCarriedProtocols } from '../../enforcement/pages/warnings.ts';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
 import { privateBuyersPartyId, isCommunityOrFacility, isKeeper, isRecordedOnBehalf } from './handover-options.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 async function findChosenRecipient(visit: Visit): Promise<string | undefined> {
   const { to, newParty = '' } = visit.query;

@@ -34,7 +34,7 @@ import { loadSale, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
 import { formatSaleName, nameLine } from './wording.ts';
 import { describeWaitsAt } from '../../enforcement/pages/warnings.ts';
-import { isOutsider } from '../../lots/pages/community-stock.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 const tabOf = ({ visit, lines }: SaleProps): Tab =>
   visit.viewer.member && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')

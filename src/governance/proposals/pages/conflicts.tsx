@@ -1,6 +1,5 @@
 // Says where a protocol, or a proposal for one, contradicts another that is in force or under way.
 import { findProtocolConflicts, isForCouncil, type Binding, type Conflict } from '#community';
-import { isOutsider } from '#custody/lots/pages/community-stock.ts';
 import { isUuid } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
@@ -12,6 +11,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { proposalStageOf } from './state.ts';
+import { isOutsider } from '#web/kit/members.ts';
 
 interface Props {
   readonly visit: Visit;

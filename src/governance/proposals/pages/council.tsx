@@ -13,6 +13,7 @@ import type { AllowedProposalActions } from '../possible.ts';
 import { mayPropose, newProposalPath } from './proposing/links.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
 import type { ComponentChildren } from 'preact';
+import { isOutsider } from '#web/kit/members.ts';
 
 export function WhoDecides({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
   const { council } = visit.words;
@@ -90,7 +91,7 @@ function renderBeyondCouncil(
 ) {
   const { people, now, words } = visit;
   if (!isForCouncil(row) || !awaitsVote(row)) return undefined;
-  const isExternal = (id: string): boolean => (people.party.get(id)?.kind ?? 'facility') !== 'facility';
+  const isExternal = (id: string): boolean => isOutsider(visit, id);
   const obstacle =
     whyCouncilCannotDecide(row, readCouncilRecord(tables), { now, isExternal }) ??
     checkCouncilSize(row, listCouncillors(people, now));

@@ -67,8 +67,15 @@ describe('a proposal’s effect', () => {
     const { tables, row } = seen(enacted('before', 2), wider);
     expect(proposalHeadlineOf(reader(), tables, row)).toBe('nobody from outside gets our glass cullet.');
     expect(describeProposalEffect(reader(), tables, row)).toMatchObject({
-      inForce: 'Moss stays',
-      sentences: [`Nobody from outside may take moss or ${markAsNew('glass cullet')}, to own or to hold.`],
+      changes: {
+        title: 'Moss stays',
+        changed: [
+          {
+            was: 'Nobody from outside may take moss, to own or to hold.',
+            becomes: `Nobody from outside may take moss or ${markAsNew('glass cullet')}, to own or to hold.`,
+          },
+        ],
+      },
     });
   });
 
