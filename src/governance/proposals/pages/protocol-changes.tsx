@@ -20,7 +20,7 @@ export interface ProtocolChanges {
 }
 
 /** What a clause does, whatever its id, the order of its lists, and whether it spells out what is off. */
-const meaningOf = ({ id: _, ...terms }: Clause): string =>
+const meaningOf = ({ id: _id, ...terms }: Clause): string =>
   canonicalJson(
     Object.fromEntries(
       Object.entries(terms)
