@@ -26,7 +26,7 @@ export const council = {
   isVoting: 'The council is voting',
   yourVote: 'Your vote as a councillor',
   watch: 'See the ballots, or comment',
-  membersPrevail: 'Where the council’s contradict the members’, the members’ apply.',
+  membersPrevail: 'If the council’s resolutions contradict the members’, the members’ apply.',
   notYet: 'Has not voted yet',
   didNot: 'Did not vote',
   needs: message<{ needed: number; size: number }>('{needed} of the {size} councillors must say yes.'),

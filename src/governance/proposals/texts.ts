@@ -9,6 +9,7 @@ import { writing } from './writing.texts.ts';
 
 export { clauses } from '#community/charter/clause.texts.ts';
 import { decisionsEvents } from './event.texts.ts';
+import { protocolChanges } from './protocol-changes.texts.ts';
 
 export const decisions = {
   ...writing,
@@ -219,34 +220,7 @@ export const decisions = {
   manyDelegate: message<{ count: string }>(
     'Ballots so far: {count}. There are so many delegated votes that they are only counted when the vote closes.',
   ),
-  amending: {
-    changes: message<{ title: string }>('It changes the protocol “{title}”.'),
-    sameClauses: message<{ title: string }>('It replaces the protocol “{title}”, and changes none of its clauses.'),
-    added: 'New:',
-    dropped: 'This clause is dropped.',
-    kept: 'Unchanged:',
-    noEnd: 'It has no last day.',
-    releases: message<{ materials: string }>('It would no longer keep {materials} here.'),
-    gap: message<{ day: string }>(
-      'The present text ends on {day}, before this can take effect. In between, it refuses nothing, and its figures then start again.',
-    ),
-    seeRenewal: 'See the proposal to renew it',
-  },
-  conflicts: {
-    title: 'This contradicts another protocol.',
-    bars: message<{ barring: string; allowing: string; names: string }>(
-      '“{allowing}” lets {names} have what “{barring}” forbids.',
-    ),
-    otherHands: message<{ own: string; other: string }>(
-      '“{own}” and “{other}” ask for different roles, so only somebody with both can take the material over.',
-    ),
-    noShare: message<{ own: string; other: string; names: string }>(
-      'Only one of “{own}” and “{other}” has a share for {names}.',
-    ),
-    inForce: message<{ title: string }>('“{title}” is in force.'),
-    proposed: message<{ title: string }>('This text of “{title}” is not in force yet.'),
-    refusalWins: 'Any refusal wins: what one protocol forbids is refused, even if another allows it.',
-  },
+  ...protocolChanges,
   ifPasses: 'If this passes,',
   nobodyGets: message<{ materials: string }>('nobody from outside gets our {materials}.'),
   nothingElse: 'The decision goes on record. Carrying it out is up to the members.',

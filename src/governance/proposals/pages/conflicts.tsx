@@ -10,7 +10,7 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
-import { proposalStageOf } from './state.ts';
+import { proposalStageOf, isStillAhead } from './state.ts';
 import { isOutsider } from '#web/kit/members.ts';
 
 interface Props {
@@ -90,6 +90,6 @@ export function ProtocolConflicts({ code, ...props }: Props & { readonly code: s
 
 /** Null once the proposal has taken effect, or no longer can. */
 export function ProposalConflicts({ row, ...props }: Props & { readonly row: ProposalRow }) {
-  const own = ['undecided', 'waiting'].includes(proposalStageOf(props.tables, row)) ? listProposedTexts(row) : [];
+  const own = isStillAhead(proposalStageOf(props.tables, row)) ? listProposedTexts(row) : [];
   return own.length > 0 ? renderConflicts(props, own) : null;
 }

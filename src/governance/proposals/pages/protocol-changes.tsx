@@ -5,7 +5,7 @@ import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
 import { HighlightedText } from '#web/kit/marked.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-import { proposalStageOf } from './state.ts';
+import { proposalStageOf, isStillAhead } from './state.ts';
 import { earliestEnactment, findEarliestStart } from '../../counting/enactment-delays.ts';
 import { expectedEnactmentTime } from '../freezing.ts';
 import { materialsKeptBy } from '../../protocol-status/courses.rows.ts';
@@ -33,8 +33,8 @@ const meaningOf = ({ id: _id, ...terms }: Clause): string =>
 
 function describeReleased(visit: Visit, before: readonly Clause[], after: readonly Clause[]): string[] {
   const was = materialsKeptBy(before);
-  const released =
-    was === 'all' ? [] : was.filter((code) => !coversMaterial({ materials: materialsKeptBy(after) }, code));
+  const kept = { materials: materialsKeptBy(after) };
+  const released = was === 'all' ? [] : was.filter((code) => !coversMaterial(kept, code));
   const materials = visit.say.list(released.map((code) => materialInWords(visit, code)));
   return released.length > 0 ? [visit.words.decisions.amending.releases({ materials })] : [];
 }
@@ -53,20 +53,12 @@ export function compareWithProtocol(
   row: ProposalRow,
 ): ProtocolChanges | undefined {
   const { measure } = row;
-  if (measure.kind !== 'adopt-protocol' || !['undecided', 'waiting'].includes(proposalStageOf(tables, row)))
-    return undefined;
+  if (measure.kind !== 'adopt-protocol' || !isStillAhead(proposalStageOf(tables, row))) return undefined;
   const inForce = tables.protocol.get(measure.protocol);
   if (!inForce || inForce.proposal === row.key) return undefined;
-  const before = inForce.clauses.map((clause) => ({
-    clause,
-    meaning: meaningOf(clause),
-    text: clauseInWords(visit, clause),
-  }));
-  const after = measure.clauses.map((clause) => ({
-    clause,
-    meaning: meaningOf(clause),
-    text: clauseInWords(visit, clause),
-  }));
+  const read = (clause: Clause) => ({ clause, meaning: meaningOf(clause), text: clauseInWords(visit, clause) });
+  const before = inForce.clauses.map(read);
+  const after = measure.clauses.map(read);
   const gone = before.filter(({ meaning }) => !after.some((one) => one.meaning === meaning));
   const { kept = [], added = [] } = Object.groupBy(after, ({ meaning }) =>
     before.some((one) => one.meaning === meaning) ? 'kept' : 'added',

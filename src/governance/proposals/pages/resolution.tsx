@@ -11,7 +11,7 @@ import {
 } from '../../protocol-status/protocol-status.queries.ts';
 import type { ResolutionRow } from '../../protocol-status/resolutions.rows.ts';
 import { mayPropose, newProposalPath } from './proposing/links.ts';
-import { proposalStageOf } from './state.ts';
+import { proposalStageOf, isStillAhead } from './state.ts';
 import { isForCouncil } from '#community';
 import { AskMembersButton } from './council.tsx';
 import { UNDER_WAY } from '../../protocol-status/rivals.queries.ts';
@@ -50,7 +50,7 @@ interface Props {
 function renderTargets({ visit, tables, row }: Props) {
   const { resolutions: words } = visit.words.decisions;
   const stage = proposalStageOf(tables, row);
-  const isAhead = stage === 'undecided' || stage === 'waiting';
+  const isAhead = isStillAhead(stage);
   return resolutionsEndedBy(row.measure).map((id) => {
     const target = findVisibleProposal(tables, visit.viewer, id) && tables.resolution.get(id);
     if (!target) return null;
