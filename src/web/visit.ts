@@ -13,6 +13,7 @@ import {
   type NameIndex,
   type PeopleQuery,
 } from '#community';
+import { documentariesView, listFixedReports, type DocumentaryTables, type ReportRow } from '#chronicle/documentaries';
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
 import { phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
@@ -26,6 +27,8 @@ import {
   type Role,
   type Unit,
   type Viewer,
+  dayOf,
+  readsCommunity,
 } from '#kernel';
 import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
@@ -78,6 +81,8 @@ export interface VisitFacts {
   readonly nameOf?: (id: string) => string | undefined;
   /** Overrides the look-up of material names in the catalogue. */
   readonly materialName?: ((code: string) => string | undefined) | undefined;
+  /** The last log position at a time, in milliseconds since the epoch. */
+  readonly positionAt: (time: number) => number;
   readonly read: <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
 }
 
@@ -104,6 +109,7 @@ export class Visit {
   private readonly names = new Map<string, string | undefined>();
   private custody: CustodyTables | undefined;
   private governance: GovernanceTables | undefined;
+  private documentaries: DocumentaryTables | undefined;
 
   constructor(facts: VisitFacts) {
     const { request, viewer, position, isPast, now, people, language, refused } = facts;
@@ -133,6 +139,16 @@ export class Visit {
    */
   atPosition(position: number): Visit {
     return new Visit({ ...this.facts, position });
+  }
+
+  /** A copy of this visit whose links lead to the pages of an earlier log position. */
+  linkingTo(position: number): Visit {
+    return new Visit({ ...this.facts, position, isPast: true, isTimeChosen: false });
+  }
+
+  /** The last log position before a time, in milliseconds since the epoch. It is never later than the visit's own. */
+  positionBefore(time: number): number {
+    return Math.min(this.facts.positionAt(time - 1), this.position);
   }
 
   /**
@@ -251,7 +267,7 @@ export class Visit {
   }
 
   /**
-   * Loads the two views that `materialName` and `protocolTitle` need. Errors are ignored, because a missing name must
+   * Loads the views that `materialName`, `protocolTitle` and `reports` need. Errors are ignored, because a missing name must
    * not break a page.
    */
   private async readNames(): Promise<void> {
@@ -259,6 +275,12 @@ export class Visit {
       this.facts.read(view, this.position).catch(() => undefined);
     this.custody ??= await readOrUndefined(materialCustodyView);
     this.governance ??= await readOrUndefined(protocolStatusView);
+    this.documentaries ??= await readOrUndefined(documentariesView);
+  }
+
+  /** The reports whose figures are fixed. Only available after the page has read `materialCustodyView`. */
+  get reports(): ReportRow[] {
+    return this.documentaries ? listFixedReports(this.documentaries, dayOf(this.say.now, this.say.timeZone)) : [];
   }
 
   /** A material's name. Only available after the page has read `protocolStatusView` or `materialCustodyView`. */
@@ -299,7 +321,7 @@ export class Visit {
 
   /** Like `name`, but tells members if the person has left. For people who are waited for, or who still count. */
   nameNotingIfLeft(id: string, name = this.name(id)): string {
-    return this.viewer.member && hasLeft(this.people, id) ? this.words.people.left({ name }) : name;
+    return readsCommunity(this.viewer) && hasLeft(this.people, id) ? this.words.people.left({ name }) : name;
   }
 
   /** Like `name`, but capitalises the fallback for the start of a sentence. */

@@ -126,7 +126,15 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   private async createVisit(
     facts: Omit<
       VisitFacts,
-      'viewer' | 'language' | 'hasOwnSignIns' | 'sendsEmail' | 'evidenceLimit' | 'open' | 'names' | 'read'
+      | 'viewer'
+      | 'language'
+      | 'hasOwnSignIns'
+      | 'sendsEmail'
+      | 'evidenceLimit'
+      | 'open'
+      | 'names'
+      | 'positionAt'
+      | 'read'
     >,
   ): Promise<Visit> {
     const { viewer, signIn } = viewerOfRequest(facts.request);
@@ -145,6 +153,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       evidenceLimit: this.evidenceLimit.bytes,
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,
+      positionAt: (time) => this.log.positionAt(time),
       read: async (view, at) => (await this.views.read(view, { asOf: at, waitFor: at })).tables,
     });
   }

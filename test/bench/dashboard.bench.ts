@@ -47,7 +47,7 @@ async function measureAfterChange(site: Site, measure: () => number, act: () => 
 
 async function comparePages(
   name: string,
-  page: Asked,
+  page: Asked | ((site: Site) => Asked),
   few: Site,
   many: Site,
   { quick }: BenchOptions,
@@ -58,7 +58,9 @@ async function comparePages(
     const cpu = () => servingSecondsOf(site.service.pid) * 1000;
     let total = 0;
     for (let n = 0; n < showings; n += 1)
-      total += await measureAfterChange(site, cpu, () => site.reader.ask(page, 'text/html'));
+      total += await measureAfterChange(site, cpu, () =>
+        site.reader.ask(typeof page === 'function' ? page(site) : page, 'text/html'),
+      );
     return total / showings;
   };
   const contenders = { ours: costOn(many), theirs: costOn(few) };
@@ -117,6 +119,17 @@ async function takeInRareLoad(site: Site): Promise<void> {
   await post(site, '/intakes', { ...load, occurredAt, owner: COMMUNITY, custodian: COMMUNITY, place });
 }
 
+/** Two reports that follow each other, and a load that is entered late for the second. */
+async function publishChangedReport(site: Site): Promise<Asked> {
+  const day = (n: number) => addDays(TODAY, n - DAYS);
+  await post(site, '/documentaries', { title: 'Before', from: day(0), to: day(20) });
+  const { id } = (await post(site, '/documentaries', { title: 'A year', from: day(21), to: day(385) })).body;
+  const { id: place } = (await post(site, '/places', { name: 'Back shed', party: COMMUNITY })).body;
+  const load = { material: material(5), quantity: { amount: '1', unit: 'KGM' }, provenance: 'Quay', place };
+  await post(site, '/intakes', { ...load, occurredAt: `${day(50)}T12:00:00Z`, owner: COMMUNITY, custodian: COMMUNITY });
+  return [`/documentaries/${String(id)}/report`, 'See the later entries'];
+}
+
 async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
   const { quick, parts, keep } = options;
   const many = await open(await prepareStore('year', quick ? 100_000 : 1_000_000, keep));
@@ -128,6 +141,14 @@ async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
     );
   if (parts.includes('protocol'))
     emit(await comparePages('dashboard/protocol', PROTOCOL, few, many, options, 1.5), 'The same for a protocol’s page');
+  if (parts.includes('report')) {
+    const pages = new Map([
+      [few, await publishChangedReport(few)],
+      [many, await publishChangedReport(many)],
+    ]);
+    const figure = await comparePages('dashboard/report', (site) => pages.get(site) as Asked, few, many, options, 1.5);
+    emit(figure, 'The same for a report that a later entry has changed');
+  }
   if (parts.includes('series')) {
     emit(await compareSeries('dashboard/series', few, quick ? 5 : 25), 'A year’s series, against 52 reads of /totals');
     emit(await compareSeries('dashboard/series-large', many, quick ? 5 : 25), 'The same on a long log');
@@ -142,7 +163,7 @@ async function compareSizes(options: BenchOptions, emit: Emit): Promise<void> {
 
 export const bench: Bench = {
   name: 'dashboard',
-  parts: ['page', 'protocol', 'series', 'changes', 'phone'],
+  parts: ['page', 'protocol', 'report', 'series', 'changes', 'phone'],
   async run(options, emit) {
     if (options.parts.some((part) => part !== 'phone')) await compareSizes(options, emit);
     if (options.parts.includes('phone')) await onSlowPhone(options, emit);

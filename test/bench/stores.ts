@@ -20,7 +20,9 @@ const HISTORIES = {
   year(events: number) {
     const foundedAt = Date.parse(`${addDays(TODAY, -DAYS)}T12:00:00Z`);
     const size = { members: MEMBERS, open: 0, events: 0, foundedAt };
-    return filledStore(size, (sealedText) => yearOf(events, foundedAt, sealedText));
+    // A report has figures only if the charter publishes them.
+    const rules = { publicity: { totals: true, outflows: true, names: false, pictures: false } };
+    return filledStore({ ...size, rules }, (sealedText) => yearOf(events, foundedAt, sealedText));
   },
 };
 

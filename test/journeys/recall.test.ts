@@ -82,6 +82,7 @@ describe('given a candidate', () => {
         until: term,
         proposal,
         resting: false,
+        endedAt: null,
       },
     ]);
     const before = page.certificate.pollsClosedAt as number;

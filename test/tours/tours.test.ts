@@ -11,7 +11,7 @@ import { findUnfinishedSentences } from '../history/record/unfinished.ts';
 import { amiss, Contract } from '../support/contract.ts';
 import { journey } from '../support/journey.ts';
 import { endsTokens, openIn, type ApiDescription } from '../support/openapi.ts';
-import type { Somebody } from '../support/person.ts';
+import type { Somebody, Townsperson } from '../support/person.ts';
 import { addSentinel, exportedTo, readUpTo, type Published } from '../support/published.ts';
 import { startTestService } from '../support/service.ts';
 import { bearer, listen } from '../support/sse.ts';
@@ -19,6 +19,7 @@ import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts
 import type { TestTown } from '../support/town.ts';
 import { visibilityFaults } from './audience.ts';
 import { CAST_TOURS, SIGHT, YARD_TOURS } from './index.ts';
+import { findDifferentReads, inviteReader, listAllowedCommands, makeAuditorForADay } from './outside-auditor.ts';
 import { PublicTexts } from './public-texts.ts';
 import { audienceIn, idsIn, KINDS, sees } from './sight.ts';
 import type { CastTour, Tour } from './tour.ts';
@@ -90,6 +91,18 @@ async function sendBadRequests(town: TestTown, more: readonly Readonly<Record<st
       await (url.includes('/feed') ? fetch(url, init).then(({ body }) => body?.cancel()) : contract.ask(url, init));
   };
   await checked(() => Promise.all(Array.from({ length: 64 }, send)));
+}
+
+async function expectOutsideAuditorToReadAndNoMore(town: TestTown, inside: Townsperson) {
+  const city = await town.party('external', 'City of Audits');
+  const [ada, colleague] = [await inviteReader(town, city, 'Ada'), await inviteReader(town, city, 'Cem')];
+  for (const one of [inside, ada]) await makeAuditorForADay(town, one);
+  const during = await findDifferentReads(contract, town, ada, inside);
+  expect(during.different).toEqual([]);
+  expect(during.tried).toBeGreaterThan(30);
+  expect(await listAllowedCommands(contract, town, ada)).toEqual(await listAllowedCommands(contract, town, colleague));
+  await town.passes({ days: 2 });
+  expect((await findDifferentReads(contract, town, ada, colleague)).different).toEqual([]);
 }
 
 const hasOwnTown = ([, { rules, found }]: readonly [string, CastTour]) => Boolean(rules ?? found);
@@ -190,6 +203,10 @@ describe.each([
     expect((await sendPersonalTextsBadly(watched.town)).filter((status) => status < 400)).toEqual([]);
   });
 
+  if (!own)
+    test('an outside auditor reads what an auditor reads, changes nothing, and is an outsider after her term', async () =>
+      expectOutsideAuditorToReadAndNoMore(watched.town, await watched.town.member('Ines')));
+
   test('every bad request gets a documented answer', async () => {
     const { town, closeFeeds } = watched;
     closeFeeds();
@@ -233,6 +250,9 @@ describe('in the town with a yard', () => {
   test('the record fills in every sentence', async () => {
     expect(await findUnfinishedSentences(town.url, town.zara.token)).toEqual([]);
   });
+
+  test('an outside auditor reads what an auditor reads, changes nothing, and is an outsider after her term', () =>
+    expectOutsideAuditorToReadAndNoMore(town, town.mara));
 
   // Only outsiders repeat requests here. A member who repeated the subscription in the tour of alerts would be sent messages.
   test('every bad request gets a documented answer', () => sendBadRequests(town, []));

@@ -64,6 +64,7 @@ export function reader({
     evidenceLimit: 1024 * 1024,
     open: (sealed) => sealed,
     names: new NameIndex((sealed) => sealed),
+    positionAt: () => past.length,
     read: (view) => Promise.resolve(tablesAfter(view, past)),
   });
 }

@@ -28,6 +28,8 @@ import { computeShares, total } from './shares.ts';
 
 const WITHHELD: Readonly<Record<Withheld, null>> = {
   found: null,
+  openingStock: null,
+  otherFinds: null,
   used: null,
   recovered: null,
   destroyed: null,
@@ -43,7 +45,7 @@ function sumMasses({ clearance }: Pick<Scope, 'clearance'>, materials: readonly 
   const amounts = completeAmounts(total(rows.map(({ stockAtStart }) => stockAtStart)), sumChanges(rows));
   return clearance.outflows
     ? { ...amounts, ...computeShares(amounts) }
-    : { ...amounts, ...WITHHELD, keptHere: null, diverted: null };
+    : { ...amounts, ...WITHHELD, keptHere: null, diverted: null, divertedAmount: null };
 }
 
 /** Joins each material's steps into its figures for the whole period. */
@@ -81,12 +83,14 @@ export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'cl
   };
 }
 
+export interface PeriodFigures extends CustodyTotals, Pick<StockShown, 'materials'> {}
+
 type Estimated = MaterialFigures & { readonly co2e: MaterialCo2e | null };
 
 /** The estimate is null for a reader who may not see its terms. */
 async function withCo2e<T extends MaterialFigures>(
   read: ReadView,
-  scope: Scope,
+  scope: Pick<Scope, 'clearance'>,
   period: Period,
   materials: readonly T[],
 ) {
@@ -94,7 +98,7 @@ async function withCo2e<T extends MaterialFigures>(
   return materials.map((one) => ({ ...one, co2e: estimate ? estimate(one) : null }));
 }
 
-const sumTotals = (scope: Scope, materials: readonly Estimated[], unit: Unit) => ({
+const sumTotals = (scope: Pick<Scope, 'clearance'>, materials: readonly Estimated[], unit: Unit) => ({
   ...sumMasses(scope, materials, unit),
   intake: sumByUnit(materials.map((one) => ({ amount: one.takenIn, unit: one.unit }))),
   co2e: scope.clearance.outflows ? sumCo2e(materials) : null,
@@ -109,6 +113,23 @@ export async function readCustodyTotals(
 ): Promise<CustodyTotals> {
   const materials = sumMaterials(await read(ledgerView), [period], scope).flat();
   return sumTotals(scope, await withCo2e(read, scope, period, materials), unit);
+}
+
+/** A period's totals by weight, and each material's terms. It reads far less than a dashboard. */
+export async function readPeriodFigures(
+  read: ReadView,
+  scope: Pick<Scope, 'period' | 'clearance'>,
+): Promise<PeriodFigures> {
+  const materials = await withCo2e(
+    read,
+    scope,
+    scope.period,
+    sumMaterials(await read(ledgerView), [scope.period]).flat(),
+  );
+  return {
+    ...sumTotals(scope, materials, 'KGM'),
+    materials: materials.map(({ co2e: _co2e, ...one }) => ({ ...one, ...(!scope.clearance.outflows && WITHHELD) })),
+  };
 }
 
 export async function readCustody(

@@ -35,6 +35,8 @@ export interface Masses extends ShownAmounts {
   readonly keptHere: number | null;
   /** The share of what came in that was not destroyed, lost or stolen. Null unless between 0 and 1. */
   readonly diverted: number | null;
+  /** The same as an amount. It includes what came from outsiders, and what is still in stock. */
+  readonly divertedAmount: string | null;
 }
 
 export interface Co2eEstimate {

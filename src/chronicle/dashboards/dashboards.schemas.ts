@@ -47,7 +47,9 @@ export const amounts = {
   stockAtStart: text('The stock before the first day.'),
   takenIn: text('What was taken in.'),
   made: text('What runs made.'),
-  found: textOrNull('What was found, for example in a count. Null if withheld.'),
+  found: textOrNull('What was found, for example in a count, and the opening stock. Null if withheld.'),
+  openingStock: textOrNull('The part of `found` that was already here when the books began. Null if withheld.'),
+  otherFinds: textOrNull('The rest of `found`. Null if withheld.'),
   wentOut: text('What became the property of outside parties, minus what came from them.'),
   used: textOrNull('What was used up. Null if withheld.'),
   disposed: textOrNull('What was disposed of. Null if withheld.'),
@@ -70,6 +72,7 @@ const masses = {
   diverted: share(
     '`1 − (destroyed + lost + stolen) / (takenIn + received)`. Null if withheld, and unless it is between 0 and 1.',
   ),
+  divertedAmount: textOrNull('`takenIn + received − destroyed − lost − stolen`. Null whenever `diverted` is.'),
 };
 
 const totals = {

@@ -1,6 +1,7 @@
 export * from './before-and-after.ts';
 export * from './clearance.ts';
 export { inKilograms } from './co2e.ts';
+export { readPeriodFigures, type PeriodFigures } from './custody.queries.ts';
 export * from './dashboard.queries.ts';
 export * from './dashboard.ts';
 export * from './measures.ts';

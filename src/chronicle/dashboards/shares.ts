@@ -30,7 +30,10 @@ export function splitThefts(materials: readonly Terms<'stolen'>[]) {
 export type ShownMeasure = keyof ShownAmounts | 'cameBack';
 
 /** One measure of all materials: a sum for each unit that has any, kilograms first. */
-export const sumInAllUnits = ({ materials }: Pick<CustodyShown, 'materials'>, measure: ShownMeasure): Quantity[] =>
+export const sumInAllUnits = (
+  { materials }: { readonly materials: readonly (ShownAmounts & Pick<Quantity, 'unit'>)[] },
+  measure: ShownMeasure,
+): Quantity[] =>
   sumByUnit(materials.map((one) => ({ amount: { ...one, ...splitThefts([one]) }[measure] ?? '0', unit: one.unit })));
 
 const NOTABLE_SHARE = 0.05;
@@ -56,10 +59,16 @@ export const sumOtherChanges = ({ stockAtStart, takenIn, made, wentOut, inStock 
   subtractAmounts(total([inStock, wentOut]), total([stockAtStart, takenIn, made]));
 
 /** The terms between the stock at the start and at the end that the reader may see. */
-export const listTerms = (amounts: Terms<'lost'>): readonly MaterialMeasure[] =>
-  showsLosses(amounts)
-    ? [...GAINS, 'passedOn', 'used', 'disposed', 'lost', 'stolen']
-    : ['takenIn', 'received', 'made', 'passedOn'];
+export function listTerms({
+  materials,
+  lost,
+}: Terms<'lost'> & { readonly materials: readonly Terms<'openingStock'>[] }): readonly MaterialMeasure[] {
+  if (!showsLosses({ lost })) return ['takenIn', 'received', 'made', 'passedOn'];
+  // Only a yard's first months have opening stock. Without it, what was found needs no dividing.
+  const hasOpeningStock = materials.some(({ openingStock }) => openingStock !== '0');
+  const gains = hasOpeningStock ? GAINS : (['takenIn', 'received', 'made', 'found'] as const);
+  return [...gains, 'passedOn', 'used', 'disposed', 'lost', 'stolen'];
+}
 
 /** Rounded to four decimals, but never to all or nothing. Null unless it is between 0 and 1. */
 export function shareOf(part: string, whole: string): number | null {
@@ -70,8 +79,11 @@ export function shareOf(part: string, whole: string): number | null {
 
 export function computeShares(amounts: Amounts) {
   const incoming = sumIncoming(amounts);
+  const divertedAmount = subtractAmounts(incoming, sumWasted(amounts));
+  const diverted = shareOf(divertedAmount, incoming);
   return {
     keptHere: shareOf(subtractAmounts(incoming, sumLeaving(amounts)), incoming),
-    diverted: shareOf(subtractAmounts(incoming, sumWasted(amounts)), incoming),
+    diverted,
+    divertedAmount: diverted === null ? null : divertedAmount,
   };
 }

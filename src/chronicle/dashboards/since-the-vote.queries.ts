@@ -57,12 +57,13 @@ function splitOtherChanges(row: StockInUnit) {
 }
 
 function toEquation(row: StockInUnit, { materials }: StockShown) {
-  const { unit, stockAtStart, takenIn, received, made, found, inStock, passedOn, disposed, used, lost } = row;
+  const { unit, stockAtStart, takenIn, received, made, found, openingStock, otherFinds } = row;
+  const { inStock, passedOn, disposed, used, lost } = row;
   const { stolen, cameBack } = showsLosses(row)
     ? splitThefts(materials.filter((one) => one.unit === unit))
     : { stolen: null, cameBack: null };
   const { otherGains, otherLosses } = splitOtherChanges(row);
-  const sources = { stockAtStart, takenIn, received, made, found, cameBack, otherGains };
+  const sources = { stockAtStart, takenIn, received, made, found, openingStock, otherFinds, cameBack, otherGains };
   const parts = { inStock, passedOn, disposed, used, lost, stolen, otherLosses };
   return { unit, whole: total(SOURCES.map((term) => sources[term])), ...sources, ...parts };
 }

@@ -14,13 +14,15 @@ import type {
 const whereabouts = objectOf<Whereabouts>({
   unit: { enum: UNITS, description: 'Kilograms, litres or pieces.' },
   whole: text(
-    'The sum of the figures from `stockAtStart` to `otherGains`, and of those from `inStock` to `otherLosses`.',
+    'The sum of the figures from `stockAtStart` to `otherGains`, without the two parts of `found`, and of those from `inStock` to `otherLosses`.',
   ),
   stockAtStart: amounts.stockAtStart,
   takenIn: amounts.takenIn,
   received: amounts.received,
   made: amounts.made,
   found: amounts.found,
+  openingStock: amounts.openingStock,
+  otherFinds: amounts.otherFinds,
   cameBack: textOrNull('What came back from thefts, beyond what was stolen in the period. Null if withheld.'),
   otherGains: textOrNull('What the withheld figures add to the stock, on balance. Null if none are withheld.'),
   inStock: amounts.inStock,

@@ -3,7 +3,16 @@ import type { Materials } from '#governance';
 import { addDays, type Day, type Period, type Quantity, type Unit } from '#kernel';
 import { coversMaterial } from '#community';
 
-export const SOURCES = ['stockAtStart', 'takenIn', 'received', 'made', 'found', 'cameBack', 'otherGains'] as const;
+export const SOURCES = [
+  'stockAtStart',
+  'takenIn',
+  'received',
+  'made',
+  'openingStock',
+  'otherFinds',
+  'cameBack',
+  'otherGains',
+] as const;
 export const PARTS = ['inStock', 'passedOn', 'disposed', 'used', 'lost', 'stolen', 'otherLosses'] as const;
 export type Term = (typeof SOURCES)[number] | (typeof PARTS)[number];
 
@@ -11,6 +20,7 @@ export type Term = (typeof SOURCES)[number] | (typeof PARTS)[number];
 export interface Whereabouts extends Readonly<Record<Term, string | null>> {
   readonly unit: Unit;
   readonly whole: string;
+  readonly found: string | null;
   /** What the runs that used it disposed of. Some of that may come from their other inputs. */
   readonly rejects: string | null;
   /** A part of `passedOn`. */

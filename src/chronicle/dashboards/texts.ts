@@ -123,6 +123,11 @@ const outflow = {
   stocked: 'Added to the stock',
   made: 'Made here, beyond what was used',
   diverted: 'Diverted from disposal',
+  divertedWeight: 'Weight diverted from disposal',
+  divertedAmount: sentence<{ amount: string }>('That is <b>{amount}</b>, including what is still in stock.'),
+  withoutReceived: message<{ received: string; rest: string }>(
+    'Without the {received} that came from outsiders, it is {rest}.',
+  ),
 };
 
 const co2e = {
@@ -146,7 +151,7 @@ const method = {
   withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
   keptHere: '“Kept here” is what came in, less what went to outsiders or was disposed of, lost or stolen.',
   diverted:
-    '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. We do not know what outsiders did with what they got.',
+    '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. So stock counts as diverted, and material that is sold and taken back counts twice. We do not know what outsiders did with what they got.',
   shares:
     'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share. Nor has one in which more came back from thefts than was lost.',
   usedHere:
@@ -289,6 +294,8 @@ const measures = {
   takenIn: 'Taken in',
   made: 'Made',
   found: 'Found',
+  openingStock: 'Stock that was already here',
+  otherFinds: 'Found',
   received: 'Came from outsiders',
   passedOn: 'Went to outsiders',
   wentOut: 'Went to outsiders, net',

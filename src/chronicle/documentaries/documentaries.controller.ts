@@ -20,8 +20,13 @@ import {
   Views,
 } from '#http';
 import { listDocumentaries, documentaryById } from './documentaries.queries.ts';
-import { documentariesView } from './documentaries.view.ts';
-import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
+import { documentariesView, type Restatement } from './documentaries.view.ts';
+import {
+  ChangeDocumentary,
+  PublishDocumentary,
+  WithdrawDocumentary,
+  RestateDocumentary,
+} from './documentary.commands.ts';
 import type { Period } from './documentary.events.ts';
 
 const period = objectOf<Period>({
@@ -36,12 +41,20 @@ const documentaryRow = rowOf(documentariesView.tables.documentary, {
   stories: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of its stories, in order.' },
   period: { anyOf: [period, { type: 'null' }], description: 'The period that it reports on; null if there is none.' },
   figuresAsOf:
-    'The log position at which its period was set. Its figures are those of `/dashboard` at that position, or at ' +
+    'The log position at which it was last restated, or its period set. Its figures are those of `/dashboard` at that position, or at ' +
     'the end of the period if that is later. Null without a period, and for an older report that counts entries ' +
     'when they were recorded.',
   isGross: 'Whether its report shows `received` and `passedOn`. Reports from before 1.1 show `wentOut` instead.',
   publishedAt: 'When it was published.',
   changedAt: 'When it was last changed; null if it never was.',
+  restatements: {
+    type: 'array',
+    items: objectOf<Restatement>({
+      position: { type: 'integer', description: 'The change’s log position. Read one less for the earlier figures.' },
+      at: { type: 'string', format: 'date-time', description: 'When it was made.' },
+    }),
+    description: 'Each change that replaced its figures, oldest first: a restatement, or a change of its period.',
+  },
 });
 
 const BAD_CONTENTS = ['NotAChronicler', 'DocumentaryEmpty', 'PeriodUnclear', 'TooManyYears', 'ChapterNotPublished'];
@@ -73,6 +86,18 @@ export class DocumentariesController {
   )
   @Rejects('NoSuchDocumentary', ...BAD_CONTENTS)
   change(@Command(ChangeDocumentary) command: ChangeDocumentary, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':documentary/restatement')
+  @ForLinkedPersons()
+  @Describes(
+    'Restate a documentary',
+    'Gives its report the figures that the books have now for its period. It is marked as restated, and the earlier ' +
+      'figures stay readable. `/movements` with `after` and `to` lists what has changed them.',
+  )
+  @Rejects('NoSuchDocumentary', 'NotAChronicler', 'NothingToRestate')
+  restate(@Command(RestateDocumentary) command: RestateDocumentary, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

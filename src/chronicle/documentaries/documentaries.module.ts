@@ -9,6 +9,8 @@ import { DocumentaryPages } from './pages/documentaries.controller.ts';
 import { Documentaries } from './pages/documentaries.service.ts';
 import { documentaryForms } from './pages/documentary.forms.tsx';
 import { DocumentaryDownloadController } from './pages/download.controller.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { reportTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
@@ -17,7 +19,7 @@ import { DocumentaryDownloadController } from './pages/download.controller.ts';
     handlers: [handlers],
     controllers: [DocumentariesController],
     pages: [DocumentaryPages, DocumentaryDownloadController, ...documentaryForms],
-    providers: [Documentaries],
+    providers: [Documentaries, provideTasks(reportTasks)],
   }),
 )
 export class DocumentariesModule {}

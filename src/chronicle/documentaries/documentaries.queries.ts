@@ -1,4 +1,5 @@
 // Queries on documentaries. They are public, but a withdrawn one is hidden even when reading at a past position.
+import type { Day, Period } from '#kernel';
 import { toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { DocumentaryRow, DocumentaryTables } from './documentaries.view.ts';
 import { documentaryRejections } from './rejections.ts';
@@ -19,3 +20,15 @@ export function listDocumentaries(
   const page = tables.documentary.list({ order: 'newest', ...toPageOptions(asked) });
   return { ...page, rows: page.rows.filter(({ key }) => present.documentary.get(key)) };
 }
+
+/** A documentary with the dashboard's figures for a period. */
+export type ReportRow = DocumentaryRow & { readonly period: Period; readonly figuresAsOf: number };
+
+export const isReport = (row: DocumentaryRow): row is ReportRow => row.period !== null && row.figuresAsOf !== null;
+
+/** The reports whose period is over, so that no entry changes their figures any more. The latest period comes first. */
+export const listFixedReports = ({ documentary }: DocumentaryTables, today: Day): ReportRow[] =>
+  [...documentary.scan()]
+    .filter(isReport)
+    .filter(({ period }) => period.to < today)
+    .toSorted((a, b) => b.period.to.localeCompare(a.period.to) || b.figuresAsOf - a.figuresAsOf);

@@ -1,7 +1,13 @@
 // The view of published documentaries. A withdrawn one has no row.
-import { instantOf } from '#kernel';
+import { instantOf, type Instant } from '#kernel';
 import { json, nullable, temporal, view, type Read, type ReaderOf } from '#runtime';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
+
+/** The change that replaced a report's figures. The earlier ones are those of the position before it. */
+export interface Restatement {
+  readonly position: number;
+  readonly at: Instant;
+}
 
 const tables = {
   documentary: temporal({
@@ -13,6 +19,7 @@ const tables = {
     isGross: 'boolean',
     publishedAt: 'instant',
     changedAt: 'instant?',
+    restatements: json<readonly Restatement[]>(),
   }),
 };
 
@@ -29,7 +36,7 @@ const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents
 
 export const documentariesView = view<DocumentaryEvent>()({
   name: 'documentaries',
-  version: 3,
+  version: 4,
   tables,
   project: {
     DocumentaryPublished: ({ data, time, position }, rows) =>
@@ -39,14 +46,19 @@ export const documentariesView = view<DocumentaryEvent>()({
         isGross: data.isGross === true,
         publishedAt: instantOf(time),
         changedAt: null,
+        restatements: [],
       }),
-    DocumentaryChanged: ({ data, time, position }, rows) =>
+    DocumentaryChanged({ data, time, position }, rows) {
+      const { figuresAsOf, restatements } = rows.documentary.require(data.documentary);
+      const replacesFigures = figuresAsOf !== null && (data.countsByDay === true || !data.period);
       rows.documentary.change(data.documentary, {
         ...toDocumentaryColumns(data),
         ...(data.countsByDay && { figuresAsOf: position, isGross: data.isGross === true }),
         ...(!data.period && { figuresAsOf: null, isGross: false }),
+        ...(replacesFigures && { restatements: [...restatements, { position, at: instantOf(time) }] }),
         changedAt: instantOf(time),
-      }),
+      });
+    },
     DocumentaryWithdrawn: ({ data }, rows) => rows.documentary.close(data.documentary),
   },
 });

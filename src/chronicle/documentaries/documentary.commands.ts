@@ -53,3 +53,9 @@ export class WithdrawDocumentary {
   @IsUUID()
   readonly documentary!: string;
 }
+
+export class RestateDocumentary {
+  @Doc('The documentary’s id.')
+  @IsUUID()
+  readonly documentary!: string;
+}

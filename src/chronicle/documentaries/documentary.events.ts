@@ -18,8 +18,8 @@ export interface Contents {
   /** If set, the documentary also reports the decisions and tonnage of this period. */
   readonly period?: Period;
   /**
-   * Set when the event gives the documentary a new period. Its report then has the dashboard's figures. Events from
-   * before the dashboard lack it, and their reports go on counting each entry when it was recorded.
+   * Set when the event gives the documentary a new period, or restates it. Its report then has the dashboard's figures.
+   * Events from before the dashboard lack it, and their reports go on counting each entry when it was recorded.
    */
   readonly countsByDay?: true;
   /**
@@ -35,7 +35,14 @@ interface OfDocumentary {
 
 export type DocumentaryEvent =
   | Event<'DocumentaryPublished', OfDocumentary & Contents>
-  | Event<'DocumentaryChanged', OfDocumentary & Contents>
+  | Event<
+      'DocumentaryChanged',
+      OfDocumentary &
+        Contents & {
+          /** Set if the report keeps its period, and gets the figures as they are now. */
+          readonly isRestated?: true;
+        }
+    >
   | Event<'DocumentaryWithdrawn', OfDocumentary>;
 
 export const documentaryEvents = describeEvents<DocumentaryEvent>({

@@ -4,7 +4,12 @@ import type { Act, Fold } from '#kernel';
 import { loadWritingRights } from '../media/index.ts';
 import type { Load } from '#runtime';
 import { storyStream, type StoryEvent } from '../stories/index.ts';
-import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
+import {
+  ChangeDocumentary,
+  PublishDocumentary,
+  WithdrawDocumentary,
+  RestateDocumentary,
+} from './documentary.commands.ts';
 import { documentaryStream } from './documentary.events.ts';
 import { publishDocumentaryDecider, withdrawDocumentaryDecider } from './documentary.ts';
 
@@ -16,7 +21,7 @@ const storyPublishedFold: Fold<StoryEvent, boolean> = {
 
 const streamForCommand = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
 
-const loadPublishContext = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
+const loadPublishContext = ({ stories = [] }: Pick<PublishDocumentary, 'stories'>, load: Load, act: Act) => ({
   ...loadWritingRights(load, act),
   areStoriesPublished: stories.every((story) => load(storyPublishedFold, storyStream(story))),
 });
@@ -31,6 +36,12 @@ export class PublishDocumentaryHandler extends DeciderHandler(publishDocumentary
 export class ChangeDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, ChangeDocumentary, {
   stream: streamForCommand,
   context: loadPublishContext,
+}) {}
+
+@CommandHandler(RestateDocumentary)
+export class RestateDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, RestateDocumentary, {
+  stream: streamForCommand,
+  context: (_, load, act) => loadPublishContext({}, load, act),
 }) {}
 
 @CommandHandler(WithdrawDocumentary)

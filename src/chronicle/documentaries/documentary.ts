@@ -1,4 +1,4 @@
-// The state of a documentary, and the deciders for publishing, changing and withdrawing one.
+// The state of a documentary, and the deciders for publishing, changing, restating and withdrawing one.
 import {
   accept,
   countSteps,
@@ -13,21 +13,30 @@ import {
 } from '#kernel';
 import { dashboardRejections, isSamePeriod, MAX_YEARS } from '../dashboards/index.ts';
 import { mediaRejections } from '../media/index.ts';
-import type { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
+import type {
+  ChangeDocumentary,
+  PublishDocumentary,
+  RestateDocumentary,
+  WithdrawDocumentary,
+} from './documentary.commands.ts';
 import type { Contents, DocumentaryEvent, Period } from './documentary.events.ts';
 import { documentaryRejections as rejections } from './rejections.ts';
 
 interface Documentary {
   readonly isPublished: boolean;
-  readonly period?: Period | undefined;
+  readonly contents?: Contents;
+  /** Whether it reports the dashboard's figures for a period. */
+  readonly hasFigures?: boolean;
 }
 
 const documentaryFold: Fold<DocumentaryEvent, Documentary> = {
   name: 'documentary',
   initial: { isPublished: false },
   evolve(state, { type, data }) {
-    if (type === 'DocumentaryPublished' || type === 'DocumentaryChanged')
-      return { isPublished: true, period: data.period };
+    if (type === 'DocumentaryPublished' || type === 'DocumentaryChanged') {
+      const hasFigures = data.period !== undefined && (data.countsByDay ?? state.hasFigures ?? false);
+      return { isPublished: true, contents: data, hasFigures };
+    }
     return type === 'DocumentaryWithdrawn' ? { isPublished: false } : ignoreUnknown(state, type);
   },
 };
@@ -75,15 +84,27 @@ export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>(
 
     ChangeDocumentary(
       command: ChangeDocumentary,
-      { isPublished, period },
+      { isPublished, contents },
       context: PublishContext,
     ): Decision<DocumentaryEvent> {
       const fault = isPublished ? checkDocumentary(command, context) : rejections.NoSuchDocumentary();
       if (fault) return refuse(fault);
       return accept({
         type: 'DocumentaryChanged',
-        data: { documentary: command.documentary, ...toContents(command, period) },
+        data: { documentary: command.documentary, ...toContents(command, contents?.period) },
       });
+    },
+
+    RestateDocumentary(
+      { documentary }: RestateDocumentary,
+      { contents, hasFigures }: Documentary,
+      { mayWrite }: WriterContext,
+    ): Decision<DocumentaryEvent> {
+      if (!contents) return refuse(rejections.NoSuchDocumentary());
+      if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
+      if (!hasFigures) return refuse(rejections.NothingToRestate());
+      const data = { ...contents, documentary, countsByDay: true, isGross: true, isRestated: true } as const;
+      return accept({ type: 'DocumentaryChanged', data });
     },
   },
 });

@@ -9,6 +9,8 @@ export const documentariesEvents = {
   recordSentences: {
     DocumentaryPublished: '{actor} published the report [“{title}”](/documentaries/{documentary}).',
     DocumentaryChanged: '{actor} changed the report [“{title}”](/documentaries/{documentary}).',
+    'DocumentaryChanged isRestated':
+      '{actor} restated the figures of the report [“{title}”](/documentaries/{documentary}).',
     DocumentaryWithdrawn: '{actor} withdrew a published report.',
   },
 };

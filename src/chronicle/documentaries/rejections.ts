@@ -21,6 +21,7 @@ export const documentaryRejections = defineRejections({
     'a period needs a first day, and a last day that is not before it',
     'Correct the days, or leave both empty.',
   ],
+  NothingToRestate: [409, 'this report has no figures that can be restated', 'Publish a new report for the period.'],
   ChapterNotPublished: [409, 'one of these stories is not published', 'Publish it first, or leave it out.'],
   DocumentaryTooLarge: [
     422,

@@ -1,5 +1,5 @@
 // Texts for documentaries and annual reports, both on the site and in downloads.
-import { message } from '#messages';
+import { message, sentence, type Link } from '#messages';
 import { documentariesEvents } from './event.texts.ts';
 
 export const documentaries = {
@@ -45,6 +45,34 @@ export const documentaries = {
     votedAgain: 'There was another vote on it later.',
     status: message<{ status: string }>('Status: {status}.'),
   },
+  changes: {
+    title: 'Later entries have changed this period',
+    kept: 'The report keeps the figures that it was published with.',
+    figure: 'Figure',
+    published: 'When published',
+    now: 'Now',
+    onlyMaterials: 'The totals are the same, but the figures of some materials are not.',
+    onlyFactors: 'No amount has changed, only a CO₂e factor.',
+    none: 'No figure has changed since it was published.',
+    seeEntries: 'See the later entries',
+    seeDashboard: 'See these days as they are now',
+    mark: 'Restated',
+    restated: message<{ day: string }>('Restated on {day}.'),
+    seeEarlier: 'See the earlier figures',
+    gap: sentence<{ difference: string; title: string; report: Link }>(
+      'The stock at the start is <b>{difference}</b> than <report>“{title}”</report> gives for its end.',
+    ),
+    gapByEntries: 'Entries for earlier days were made after one of the two was published, and before the other.',
+    gapByDays: 'The days between the two periods are in neither report.',
+    task: message<{ title: string }>('Later entries have changed the report “{title}”'),
+    look: 'See what changed',
+    beforehand: message<{ title: string }>(
+      'This falls in the period of the published report “{title}”. You can go on. If a figure changes, the report will say so.',
+    ),
+    beforehandAny: message<{ title: string; when: string }>(
+      'What happened {when} is in the published report “{title}”. An entry for those days shows there as a later change.',
+    ),
+  },
   copy: {
     navigation: 'This report',
     contents: 'Contents',
@@ -86,8 +114,15 @@ export const documentaries = {
   change: {
     title: 'Change the report',
     consequence:
-      'Copies that were already downloaded stay as they are. The figures change only if you change the period.',
+      'Copies that were already downloaded stay as they are. The figures change only if you change the period, and the report is then marked as restated.',
     submit: 'Save the changes',
+  },
+  restate: {
+    title: 'Restate the report',
+    fields: {},
+    consequence:
+      'The report and its download get today’s figures. It is marked as restated, and anybody can still read the earlier figures.',
+    submit: 'Restate it',
   },
   withdraw: {
     title: 'Withdraw the report',

@@ -88,7 +88,7 @@ export class AccessKeysController {
   }
 
   @Get()
-  @ForRoles('member')
+  @ForRoles('member', 'auditor')
   @Describes(
     'List screen links and read keys',
     'Those that have not been revoked, oldest first, without their secrets.',

@@ -9,6 +9,7 @@ import type { Office } from '../charter/offices.ts';
 import { type ProposedJoin, type FormerAffiliate, type PartyKind, type PartyStanding } from './party.ts';
 import type { Purpose } from './person.ts';
 import type { ProposedName } from './renaming.ts';
+import { officeKey } from './office.ts';
 
 export type CommunityTables = ReaderOf<typeof communityTables>;
 export type ActsTables = ReaderOf<typeof actsView.tables>;
@@ -34,7 +35,7 @@ interface Named {
 }
 
 /** A person who holds a role. */
-export type HolderShown = Cells<'role'> & Named;
+export type HolderShown = Cells<'role'> & Named & Pick<Cells<'term'>, 'endedAt'>;
 
 export interface MemberShown extends Omit<Cells<'member'>, 'admissions' | 'onPaper'>, Named {
   readonly person: string;
@@ -201,27 +202,38 @@ export function listRoleHolders(
   tables: CommunityTables,
   viewer: Viewer,
   open: DecryptText,
-  filter: Paging & { readonly role?: Office; readonly person?: string },
+  filter: Paging & { readonly role?: Office; readonly person?: string; readonly withEnded?: boolean },
 ): Page<HolderShown> {
-  const { role: asked, person: of, ...paging } = filter;
+  const { role: asked, person: of, withEnded, ...paging } = filter;
   const own = maySee(viewer, ['community']) ? {} : { person: viewer.person ?? '' };
   const where = {
     ...(of === undefined ? {} : { person: of }),
     ...own,
     ...(asked === undefined ? {} : { role: asked }),
   };
-  return mapPage(
-    tables.role.list({ ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) }),
-    ({ role, person, grantedAt, until, proposal, resting }) => ({
-      role,
-      person,
-      name: readPersonName(tables, person, viewer, open),
-      grantedAt,
-      until,
-      proposal,
-      resting,
-    }),
-  );
+  const options = { ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) };
+  const page = withEnded
+    ? tables.term.list(options)
+    : mapPage(tables.role.list(options), (row) => ({ ...row, endedAt: null }));
+  return mapPage(page, ({ role, person, grantedAt, until, proposal, endedAt }) => ({
+    role,
+    person,
+    name: readPersonName(tables, person, viewer, open),
+    grantedAt,
+    until,
+    proposal,
+    resting: endedAt === null && tables.role.require(officeKey(role, person)).resting,
+    endedAt,
+  }));
+}
+
+/** The outside party that somebody represents who is no member. */
+export function findOutsidePartyOf(tables: CommunityTables, person: string, now: Instant): string | undefined {
+  const status = tables.member.get(person)?.status;
+  if (status === 'member' || status === 'suspended') return undefined;
+  return [...tables.representative.scan({ person })].find(
+    ({ party, until }) => now < until && tables.party.get(party)?.kind !== 'facility',
+  )?.party;
 }
 
 const createPartyMapper =

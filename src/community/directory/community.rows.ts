@@ -24,6 +24,16 @@ export interface SuspensionMotionRow {
   readonly nextUntil: Instant;
 }
 
+const termColumns = {
+  role: oneOf<Office>(),
+  person: 'text',
+  grantedAt: 'instant',
+  /** When the term expires. */
+  until: 'instant?',
+  /** Id of the proposal that granted the role. Null if the role was granted at the founding or on admission. */
+  proposal: 'text?',
+} as const;
+
 export const communityTables = {
   community: temporal({
     community: 'text',
@@ -108,18 +118,14 @@ export const communityTables = {
   /** Every role held except `member`, keyed by `officeKey`. */
   role: temporal(
     {
-      role: oneOf<Office>(),
-      person: 'text',
-      grantedAt: 'instant',
-      /** When the term expires. */
-      until: 'instant?',
-      /** Id of the proposal that granted the role. Null if the role was granted at the founding or on admission. */
-      proposal: 'text?',
+      ...termColumns,
       /** True while the holder is suspended. */
       resting: 'boolean',
     },
     [['role'], ['person'], ['person', 'role']],
   ),
+  /** Every term of office, also those that have ended. Keyed by `officeKey` and `grantedAt`. */
+  term: temporal({ ...termColumns, endedAt: 'instant?' }, [['role'], ['person'], ['person', 'role']]),
   /**
    * Relinkings in progress, keyed by person. A relinking restores access for a person who has lost all their devices.
    */

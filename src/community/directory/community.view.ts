@@ -6,12 +6,13 @@ import { communityTables } from './community.rows.ts';
 import type { PersonErased } from './erasure.events.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
 import { applyEventToAdmissions, type Admission, type MembershipEvent } from './membership.ts';
-import { officesAmongRoles, type Office } from '../charter/offices.ts';
+import { officesAmongRoles } from '../charter/offices.ts';
 import { officeKey } from './office.ts';
 import { partyProjection } from './party.rows.ts';
 import type { PartyEvent } from './party.ts';
 import type { PersonEvent } from './person.ts';
 import type { RegisterEvent } from '../register/register.ts';
+import { beginTerm, endTerm, grantRole, removeRole } from './role.rows.ts';
 
 /** Key of the only row in the `community` table. */
 export const SELF = 'self';
@@ -20,11 +21,6 @@ export const SELF = 'self';
 export const FIRST_SEAT = 'first';
 
 type Rows = RowsOf<typeof communityTables>;
-
-function removeRole(rows: Rows, { person, role }: { readonly person: string; readonly role: Office }): void {
-  rows.member.change(person, { roles: rows.member.require(person).roles.filter((one) => one !== role) });
-  rows.role.close(officeKey(role, person));
-}
 
 /** The person's admissions after an event that puts them on the roll or takes them off. */
 const admissionsAfterEvent = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
@@ -57,7 +53,7 @@ function endMembership(rows: Rows, event: Ended, status: 'left' | 'expelled'): v
     endedAt: instantOf(time),
     endsAt: null,
   });
-  for (const role of officesAmongRoles(data)) rows.role.close(officeKey(role, data.person));
+  for (const role of officesAmongRoles(data)) endTerm(rows, { role, person: data.person }, time);
   closeIfOpen(rows.suspension, data.person);
   closeIfOpen(rows.striking, data.person);
 }
@@ -66,7 +62,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 19,
+  version: 20,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -171,7 +167,8 @@ export const communityView = view<
       const time = entered?.time ?? event.time;
       const admitted = {
         status: 'member',
-        roles,
+        // An outside auditor who joins keeps her term.
+        roles: rows.role.current(officeKey('auditor', person)) ? [...roles, 'auditor' as const] : roles,
         as,
         admittedAt: instantOf(time),
         admissions: admissionsAfterEvent(rows, event),
@@ -187,7 +184,7 @@ export const communityView = view<
       const isAlone = admitted.admittedBy !== null && (rows.community.current(SELF)?.rules.admission ?? 1) === 1;
       if (isAlone) rows.soleAdmission.add({ person, by: event.actor, at: admitted.admittedAt });
       for (const role of officesAmongRoles(event.data)) {
-        rows.role.open(officeKey(role, person), {
+        beginTerm(rows, {
           role,
           person,
           grantedAt: instantOf(time),
@@ -315,22 +312,10 @@ export const communityView = view<
       rows.suspension.close(person);
       for (const role of officesAmongRoles(event.data)) rows.role.change(officeKey(role, person), { resting: false });
     },
-    RoleGranted({ data: { person, role, until = null, proposal }, time }, rows) {
-      const { roles, status } = rows.member.require(person);
-      if (!roles.includes(role)) rows.member.change(person, { roles: [...roles, role] });
-      const key = officeKey(role, person);
-      rows.role.put(key, {
-        role,
-        person,
-        grantedAt: instantOf(time),
-        until,
-        proposal,
-        resting: status === 'suspended',
-      });
-    },
-    RoleRecalled: ({ data }, rows) => removeRole(rows, data),
-    RoleEnded: ({ data }, rows) => removeRole(rows, data),
-    RoleLaidDown: ({ data }, rows) => removeRole(rows, data),
+    RoleGranted: grantRole,
+    RoleRecalled: removeRole,
+    RoleEnded: removeRole,
+    RoleLaidDown: removeRole,
 
     RelinkingMoved({ data: { person, by, expiresAt, relinking, letterHash }, time }, rows) {
       const moved = {

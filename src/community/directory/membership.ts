@@ -99,7 +99,7 @@ export type MembershipState = (typeof MEMBERSHIP_STATES)[number];
 
 export interface Membership extends SuspensionState {
   readonly status: 'none' | MembershipState;
-  /** Empty for non-members. A suspended member keeps these roles but cannot use them. */
+  /** Empty for non-members, but for an outside auditor. A suspended member keeps these roles but cannot use them. */
   readonly roles: readonly Role[];
   /** The end dates of roles held for a fixed term. */
   readonly terms?: Readonly<Partial<Record<Office, Instant>>>;
@@ -128,6 +128,10 @@ export const isMemberOrSuspended = ({ status }: Membership): boolean => status =
 export const isBarred = ({ status }: Membership): boolean => status === 'suspended' || status === 'expelled';
 
 export const holdsRole = (state: Membership, role: Role): boolean => isMember(state) && state.roles.includes(role);
+
+/** When an outside auditor's term ends. She is no member, so `holdsRole` is false, and she can only read. */
+export const outsideAuditTermOf = (state: Membership): Instant | undefined =>
+  isMemberOrSuspended(state) ? undefined : state.terms?.auditor;
 
 /**
  * A period of membership, as a range of log positions. A person is on the roll of the proposals that were frozen within
@@ -238,6 +242,9 @@ export function applyEventToAdmissions(
   }
 }
 
+/** An outside auditor who joins keeps her term. */
+const keptAuditRole = (state: Membership): Role[] => (outsideAuditTermOf(state) ? ['auditor'] : []);
+
 function removeRole(state: Membership, role: Office): Membership {
   const { [role]: _, ...terms } = state.terms ?? {};
   return { ...state, roles: state.roles.filter((one) => one !== role), terms };
@@ -265,7 +272,7 @@ function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent
   switch (event.type) {
     case 'MembershipApplied': {
       const { refusal: _, support: __, ...rest } = state;
-      return { ...rest, status: 'applied', roles: [] };
+      return { ...rest, status: 'applied', roles: keptAuditRole(state) };
     }
     case 'AdmissionSupported': {
       const { by, roles } = event.data;
@@ -284,7 +291,7 @@ function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent
     case 'MemberAdmitted': {
       // An admission shows that the person is still here, so cancel any striking off.
       const { striking: _, ...rest } = state;
-      return { ...rest, status: 'member', roles: event.data.roles };
+      return { ...rest, status: 'member', roles: [...event.data.roles, ...keptAuditRole(state)] };
     }
     case 'MemberReadmitted':
       // An imported member has this status until they first sign in.

@@ -175,6 +175,7 @@ export const communityRejections = defineRejections({
     'Leave the decision to them.',
   ],
   JudgedAlready: [409, 'you have already given your judgement', 'You do not need to do anything else.'],
+  AuditNeedsLastDay: [422, 'an auditor from outside needs a last day', 'Give the last day in the role.'],
   NotAMember: [422, 'this person is not an active member', 'Check their status in the list of members.'],
   RoleHeldAlready: [
     422,

@@ -1,7 +1,16 @@
 // Builds the viewer: a person's current membership, roles and parties, which decide what they may see.
 import { maySee, type Act, type Event, type Fold, type Instant, type Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
-import { holdsRole, isBarred, isMember, membership, memberStream } from './membership.ts';
+import {
+  holdsRole,
+  isBarred,
+  isMember,
+  membership,
+  memberStream,
+  outsideAuditTermOf,
+  isMemberOrSuspended,
+  type Membership,
+} from './membership.ts';
 import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from './party.ts';
 import { isLinked, partiesEverRepresented, person, personStream } from './person.ts';
 import { communityRejections } from './rejections.ts';
@@ -39,6 +48,18 @@ export const loadRepresentedParties = (id: string, load: LoadNow, now: Instant):
     return isKnownParty(of) && appointmentOf(of, id, now) ? of : [];
   });
 
+/** Somebody whom a vote is to give a role, or take one from. */
+export interface Candidate extends Membership {
+  /** Whether they are no member, but represent an outside party. */
+  readonly isOutsideRepresentative?: boolean;
+}
+
+export function loadCandidate(id: string, load: LoadNow, now: Instant): Candidate {
+  const standing = load(membership, memberStream(id));
+  if (isMemberOrSuspended(standing)) return standing;
+  return { ...standing, isOutsideRepresentative: loadRepresentedParties(id, load, now).some(isExternal) };
+}
+
 export function loadViewer(id: string | undefined, load: LoadNow, now: Instant): Viewer {
   if (id === undefined) return PUBLIC;
   const known = load(person, personStream(id));
@@ -52,6 +73,9 @@ export function loadViewer(id: string | undefined, load: LoadNow, now: Instant):
     parties.push(one);
     if (until === undefined || appointment.until < until) until = appointment.until;
   }
+  const auditEnd = outsideAuditTermOf(standing);
+  const auditsFromOutside = auditEnd !== undefined && now < auditEnd;
+  if (auditsFromOutside && (until === undefined || auditEnd < until)) until = auditEnd;
   if (holdsRole(standing, 'keeper')) {
     const self = load(charter, CHARTER_STREAM);
     if (self.status !== 'absent') parties.push(self.community);
@@ -60,7 +84,7 @@ export function loadViewer(id: string | undefined, load: LoadNow, now: Instant):
     person: id,
     linked: isLinked(known),
     member: isMember(standing),
-    roles: isMember(standing) ? standing.roles : [],
+    roles: isMember(standing) || auditsFromOutside ? standing.roles : [],
     parties,
     ...(until === undefined ? {} : { until }),
   };

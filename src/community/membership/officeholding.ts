@@ -1,7 +1,14 @@
 // Decides when a person loses a role because their term expires or they resign. They keep the role if it would
 // otherwise have fewer holders than the charter requires.
 import { accept, decider, refuse, type Act } from '#kernel';
-import { holdsRole, isMember, membership, type Membership, type MembershipEvent } from '../directory/membership.ts';
+import {
+  holdsRole,
+  isMember,
+  membership,
+  type Membership,
+  type MembershipEvent,
+  outsideAuditTermOf,
+} from '../directory/membership.ts';
 import type { Office } from '../charter/offices.ts';
 import type { EndRole, LayDownRole } from './office.commands.ts';
 import { communityRejections as rejections } from '../directory/rejections.ts';
@@ -27,8 +34,9 @@ export const officeholdingDecider = decider<MembershipEvent, Membership>()({
     },
 
     LayDownRole({ role }: LayDownRole, state, { indispensable, actor }: Context) {
-      if (!holdsRole(state, role)) return refuse(rejections.RoleNotHeld({ role }));
-      if (indispensable.includes(role)) return refuse(rejections.RoleMinimum({ role }));
+      const auditsFromOutside = role === 'auditor' && outsideAuditTermOf(state) !== undefined;
+      if (!holdsRole(state, role) && !auditsFromOutside) return refuse(rejections.RoleNotHeld({ role }));
+      if (!auditsFromOutside && indispensable.includes(role)) return refuse(rejections.RoleMinimum({ role }));
       return accept({ type: 'RoleLaidDown', data: { person: actor, role } });
     },
   },

@@ -32,6 +32,11 @@ class RoleFilter extends Paging {
   @Optional()
   @IsIn(OFFICES)
   readonly role?: Office;
+
+  @Doc('With `all`, also the terms that have ended.')
+  @Optional()
+  @IsIn(['current', 'all'])
+  readonly terms?: 'current' | 'all';
 }
 
 const HOLDER = responseSchemaFromRow(
@@ -43,7 +48,14 @@ const HOLDER = responseSchemaFromRow(
     grantedAt: 'When the role was granted.',
   }),
   [],
-  { name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' } },
+  {
+    name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' },
+    endedAt: {
+      type: ['string', 'null'],
+      format: 'date-time',
+      description: 'When the term ended; null while it lasts.',
+    },
+  },
 );
 
 @Controller('roles')
@@ -61,11 +73,14 @@ export class RoleController {
     'For members. Others see their own only. Every member is a `member`: that role is not listed.',
   )
   @Answers('RoleHolder', HOLDER, 'page')
-  async list(@Reading() at: Reading, @Listing(RoleFilter) filter: RoleFilter, @Viewing() viewer: Viewer) {
+  async list(@Reading() at: Reading, @Listing(RoleFilter) { terms, ...filter }: RoleFilter, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      listRoleHolders(tables, viewer, (sealed) => this.secrets.open(sealed), toListOptions(filter)),
+      listRoleHolders(tables, viewer, (sealed) => this.secrets.open(sealed), {
+        ...toListOptions(filter),
+        withEnded: terms === 'all',
+      }),
     );
   }
 

@@ -45,6 +45,16 @@ export const membership = {
     revoke: 'Revoke this link',
     ended: 'This link stopped working when you were let back in on a new device.',
   },
+  terms: {
+    title: 'Who has held which office',
+    see: 'See all terms, also those that have ended',
+    order: 'The latest term comes first. A name leads to its vote, if there was one.',
+    ended: message<{ from: string; to: string }>('{from} to {to}'),
+    lasts: message<{ from: string; to: string | undefined }>(
+      'In office since {from}{hasTo, select, true {, until {to}} other {}}',
+    ),
+    fromOutside: 'from outside',
+  },
   unreached: {
     title: 'Undelivered emails',
     how: 'These people missed an email that affects their rights. Please tell them another way.',

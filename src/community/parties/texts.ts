@@ -110,6 +110,17 @@ export const parties = {
   mayDo: message<{ scope: Scope | 'both'; day: string }>(
     'May {scope, select, both {ask for, receive and hand over material} requests {ask for material} other {receive and hand over material}}, until {day}',
   ),
+  readsOnly: message<{ day: string }>('May not ask for, receive or hand over material. Represents it until {day}'),
+  noScope:
+    'Tick neither for somebody who is only to read, such as a funder’s auditor. A vote can then make them an auditor.',
+  audits: message<{ day: string }>('Our auditor until {day}'),
+  onlyAsAuditor: message<{ name: string; party: string }>('{name} of {party} (only as auditor)'),
+  outsideAuditor: message<{ party: string }>(
+    'This person represents {party}, and does not become a member. They will read everything that auditors read, including names, open ballots, suspensions and storage places. They cannot vote or change anything.',
+  ),
+  auditEnds: 'An auditor from outside always needs a last day.',
+  proposeAuditor: 'Propose as auditor',
+  recallAuditor: 'Propose a recall',
   nobodyAsks:
     'It has no representative, so it cannot ask for material. A keeper can still record a sale or gift to it.',
   may: message<{ name: string }>('What may they do for {name}?'),

@@ -1,4 +1,4 @@
-import { ArrayNotEmpty, ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
+import { ArrayUnique, IsArray, IsBoolean, IsIn, IsUUID } from 'class-validator';
 import { derivedId } from '#kernel';
 import { Personal } from '#runtime';
 import { SCOPES, type Scope } from '../directory/party.ts';
@@ -15,12 +15,12 @@ export class InviteRepresentative {
   @IsUUID()
   readonly party!: string;
 
-  @Doc('What the representative may do for the party.')
+  @Doc('What the representative may do for the party. Somebody who is only to read, or to audit, needs none.')
+  @Optional()
   @IsArray()
-  @ArrayNotEmpty()
   @ArrayUnique()
   @IsIn(SCOPES, { each: true })
-  readonly scope!: readonly Scope[];
+  readonly scope?: readonly Scope[];
 
   @Doc('When the appointment ends.')
   @IsInstant()

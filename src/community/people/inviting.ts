@@ -71,7 +71,7 @@ export const invitationDecider = decider<InvitationEvent, Invitation>()({
         {
           purpose: 'representative',
           party: command.party,
-          scope: command.scope,
+          scope: command.scope ?? [],
           until,
           ...defined({ sale: command.sale }),
         },

@@ -17,6 +17,7 @@ export const corrections = {
     lost: 'Loss',
     taken: 'Taken without permission',
     arrival: 'Arrival',
+    openingStock: 'Opening stock',
     sale: 'Sale',
     recovered: 'Recovery',
     split: 'Part split off',

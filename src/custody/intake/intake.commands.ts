@@ -38,8 +38,12 @@ export class TakeInLoad {
   @IsUUID()
   readonly place?: string;
 
-  @Doc('Where the material came from. Outside parties that get the lot can read it. Required without `broughtBy`.')
-  @ValidateIf(({ provenance, broughtBy }: TakeInLoad) => provenance !== undefined || broughtBy === undefined)
+  @Doc(
+    'Where the material came from. Outside parties that get the lot can read it. Required without `broughtBy` or `isOpeningStock`.',
+  )
+  @ValidateIf(
+    (load: TakeInLoad) => load.provenance !== undefined || (load.broughtBy === undefined && !load.isOpeningStock),
+  )
   @IsText(1000)
   readonly provenance?: string;
 
@@ -47,6 +51,14 @@ export class TakeInLoad {
   @Optional()
   @IsUUID()
   readonly broughtBy?: string;
+
+  @Doc(
+    'Set this for stock that was already here when the books began. It is booked as found, not as taken in. That is ' +
+      'possible for 90 days after the first lot was recorded.',
+  )
+  @Optional()
+  @IsBoolean()
+  readonly isOpeningStock?: boolean;
 
   @Doc('Id of the lot that it is added to. By default it starts a new heap.')
   @Optional()

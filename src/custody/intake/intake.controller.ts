@@ -80,6 +80,8 @@ export class IntakeController {
     'LoadBeforeCount',
     'TareNeedsMass',
     'TareTooHeavy',
+    'OpeningStockTooLate',
+    'OpeningStockNotBrought',
     'NothingThere',
     'PiecesAreWhole',
     'MethodDoesNotFit',
@@ -122,7 +124,7 @@ export class IntakeController {
   }
 
   @Get('tares')
-  @ForRoles('member')
+  @ForRoles('member', 'auditor')
   @Describes('List tares: the empty weights of containers and vehicles')
   @Answers('Tare', tareRow, 'page')
   async tares(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
@@ -152,7 +154,7 @@ export class IntakeController {
   }
 
   @Get('open-matters')
-  @ForRoles('member')
+  @ForRoles('member', 'auditor')
   @Describes('List open matters: refused entries whose material moved anyway', 'Oldest first.')
   @Answers('Matter', matterRow, 'page')
   async matters(@Reading() at: Reading, @Listing(MatterListing) { cursor, limit, state = 'open' }: MatterListing) {

@@ -13,7 +13,7 @@ import { loadIntakeDecider, loadsStream } from './load.ts';
 import { matterStream, openMatterDecider } from './matter.ts';
 import { wasEverMember } from './membership.ts';
 import { tareDecider, TARES_STREAM } from './tares.ts';
-import { yardView } from './yard.view.ts';
+import { yardView, readFirstEntryTime } from './yard.view.ts';
 
 @CommandHandler(TakeInLoad)
 export class TakeInLoadHandler extends DeciderHandler(loadIntakeDecider, TakeInLoad, {
@@ -31,6 +31,9 @@ export class TakeInLoadHandler extends DeciderHandler(loadIntakeDecider, TakeInL
     return {
       ...loadIntakeContext(command, load, act),
       usual,
+      firstEntryAt: command.isOpeningStock
+        ? await load.closedSet(yardView, load.positionAt(act.now), readFirstEntryTime)
+        : undefined,
       isBringerKnown: await wasEverMember(command.broughtBy, load),
       lots: (into === undefined ? [act.newId()] : [act.newId(), into]).map((lot) => load(lotFold, lotStream(lot))),
       ...loadDestination(place, load),

@@ -1,7 +1,18 @@
 // Decides on taking in a load. Every load first becomes its own lot, so that it can still be traced and corrected after
 // it is merged into a heap.
 import { communityRejections, isMember } from '#community';
-import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
+import {
+  accept,
+  decider,
+  defined,
+  dimensionOf,
+  isPositive,
+  refuse,
+  subtract,
+  type Quantity,
+  after,
+  type Instant,
+} from '#kernel';
 import { requireAllowedPlace, type Destination } from '../movements/destination.ts';
 import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, Lot } from '../lot-state/lot.ts';
@@ -21,6 +32,8 @@ interface LoadContext extends IntakeContext, Destination {
   readonly lots: readonly Lot[];
   readonly usual: Quantity | undefined;
   readonly isBringerKnown: boolean;
+  /** When the first lot was recorded. Loaded only for opening stock. */
+  readonly firstEntryAt?: Instant | undefined;
 }
 
 type LoadEvent = LoadTakenIn | LoadBrought | AnyLotEvent;
@@ -30,6 +43,19 @@ function nameBringer(lot: string, member: string | undefined, context: LoadConte
   if (!isMember(context.membership)) throw communityRejections.MembersOnly();
   if (!context.isBringerKnown) throw rejections.BringerNotAMember();
   return [{ type: 'LoadBrought', data: { lot, member } }];
+}
+
+/** After that, a surplus is a find, which needs a reason or a count. */
+const OPENING_PERIOD = { days: 90 };
+
+export const isOpeningStockInTime = (firstEntryAt: Instant | undefined, now: Instant): boolean =>
+  firstEntryAt === undefined || now <= after(firstEntryAt, OPENING_PERIOD);
+
+function openingStockFields({ isOpeningStock, broughtBy }: TakeInLoad, { firstEntryAt, now }: LoadContext) {
+  if (!isOpeningStock) return {};
+  if (broughtBy !== undefined) throw rejections.OpeningStockNotBrought();
+  if (!isOpeningStockInTime(firstEntryAt, now)) throw rejections.OpeningStockTooLate();
+  return { cause: 'found', isOpeningStock } as const;
 }
 
 function subtractTare(command: TakeInLoad): {
@@ -61,7 +87,8 @@ export const loadIntakeDecider = decider<LoadEvent, null>()({
         heap && command.place === undefined ? heap : placeFieldsOf(requireAllowedPlace(context.custodian, context));
       const { method = USUAL_METHOD[dimensionOf(net.unit)], model = heap?.model ?? 'segregated' } = command;
       const load = { lot, material, quantity: net, method, model, provenance, location, ...defined({ place, ticket }) };
-      movement.add(decideRegistration({ ...load, ...occurredAtField(occurredAt, context.now) }, context));
+      const origin = { ...occurredAtField(occurredAt, context.now), ...openingStockFields(command, context) };
+      movement.add(decideRegistration({ ...load, ...origin }, context));
       if (heap) {
         movement.merge(lot, heap.lot, command.inCount);
         assertLotUnlocked(heap);

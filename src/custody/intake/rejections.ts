@@ -11,6 +11,12 @@ export const intakeRejections = defineRejections({
     'this person has never been a member',
     'Choose a member, or name nobody and enter a source.',
   ],
+  OpeningStockTooLate: [
+    409,
+    'stock that was already here can be entered only for 90 days after the yard’s first entry',
+    'Count its place, or record it as found on a lot of that material.',
+  ],
+  OpeningStockNotBrought: [422, 'stock that was already here was not brought by anybody', 'Leave out who brought it.'],
   TareNeedsMass: [422, 'a tare only applies to weights', 'Use kilograms or tonnes, or leave the tare out.'],
   TareTooHeavy: [
     422,

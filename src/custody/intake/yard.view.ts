@@ -1,5 +1,5 @@
 // The yard view: each material's latest loads, each keeper's recent choices, tares and open matters.
-import { inBaseUnit, instantOf, type Unit } from '#kernel';
+import { inBaseUnit, instantOf, type Unit, type Instant } from '#kernel';
 import { json, oneOf, temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { IntakeEvent, EntryKind } from './intake.events.ts';
@@ -9,6 +9,8 @@ const tables = {
   loads: temporal({ amounts: json<readonly string[]>() }),
   /** Each person's last place, and their recent sources and heaps, newest first. */
   habit: temporal({ place: 'text?', sources: json<readonly string[]>(), heaps: json<readonly string[]>() }),
+  /** One row: when the first lot was recorded. */
+  beginning: temporal({ at: 'instant' }),
   tare: temporal({ name: 'text', amount: 'text', unit: oneOf<Unit>() }),
   matter: temporal(
     {
@@ -36,6 +38,10 @@ export type MatterRow = NonNullable<ReturnType<YardTables['matter']['get']>>;
 export const loadsKey = (material: string, unit: Unit): string =>
   `${material} ${inBaseUnit({ amount: '0', unit }).unit}`;
 
+const FIRST_ENTRY = 'first';
+
+export const readFirstEntryTime = ({ beginning }: YardTables): Instant | undefined => beginning.get(FIRST_ENTRY)?.at;
+
 const MAX_RECENT = 15;
 
 const prependToRecent = (latest: string, earlier: readonly string[]): string[] =>
@@ -43,10 +49,12 @@ const prependToRecent = (latest: string, earlier: readonly string[]): string[] =
 
 export const yardView = view<LotEvent | IntakeEvent>()({
   name: 'yard',
-  version: 2,
+  version: 3,
   tables,
   project: {
-    LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor }, { loads, habit }) {
+    LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor, time }, rows) {
+      const { beginning, loads, habit } = rows;
+      if (!beginning.current(FIRST_ENTRY)) beginning.open(FIRST_ENTRY, { at: instantOf(time) });
       if (cause !== undefined) return;
       const key = loadsKey(material, quantity.unit);
       const { amount } = inBaseUnit(quantity);

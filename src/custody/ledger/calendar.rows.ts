@@ -14,6 +14,8 @@ export const calendarTables = {
   stretch: temporal({ firstPosition: 'integer', day: 'text' }),
   /** The days that have entries, in order, keyed by year. */
   year: temporal({ days: json<readonly Day[]>() }),
+  /** Keyed by day: the last time that a backdated entry or a correction changed that day's figures. */
+  revised: temporal({ position: 'integer', at: 'instant' }),
 };
 
 type Rows = RowsOf<typeof calendarTables>;

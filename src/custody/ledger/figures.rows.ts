@@ -7,6 +7,7 @@ import { departureTables } from '../material-custody/departure.rows.ts';
 import { findDayOfEntry, type calendarTables } from './calendar.rows.ts';
 import type { Posting, Term } from './equation.ts';
 import { NO_CHANGES, STOCK_CHANGES, type StockChange } from './figures.ts';
+import type { openingTables } from './opening.rows.ts';
 import { addToRejects, type rejectTables } from './rejects.rows.ts';
 
 export const figureTables = {
@@ -20,7 +21,8 @@ export const figureTables = {
       takenIn: 'text',
       received: 'text',
       made: 'text',
-      found: 'text',
+      openingStock: 'text',
+      otherFinds: 'text',
       passedOn: 'text',
       used: 'text',
       recovered: 'text',
@@ -68,7 +70,7 @@ export const figureTables = {
   ),
 };
 
-type Rows = RowsOf<typeof figureTables & typeof calendarTables & typeof rejectTables>;
+type Rows = RowsOf<typeof figureTables & typeof calendarTables & typeof openingTables & typeof rejectTables>;
 type Sum = Row<typeof figureTables.sum.columns>;
 type Trade = Row<typeof figureTables.trade.columns>;
 
@@ -89,7 +91,7 @@ export const SPANS = [...LONG_SPANS, (day: Day): string => day];
 const MEASURE_OF_TERM: Readonly<Record<Exclude<Term, 'held'>, StockChange>> = {
   intake: 'takenIn',
   made: 'made',
-  found: 'found',
+  found: 'otherFinds',
   given: 'passedOn',
   received: 'received',
   used: 'used',
@@ -151,6 +153,8 @@ interface DatedEntry {
   readonly datedBy: number;
   /** The recovery or disposal code of a write-off. */
   readonly operation: string | undefined;
+  /** Set if it is backdated or a correction: where and when it was recorded. */
+  readonly revision: Row<typeof calendarTables.revised.columns> | undefined;
 }
 
 /** Burning for energy, R1, counts as disposal, as it does in GRI 306-5. */
@@ -163,6 +167,11 @@ function countsAsRecovered({ recovery }: Rows, { datedBy, operation = '' }: Date
   return true;
 }
 
+function measureOf(rows: Rows, entry: DatedEntry, term: Exclude<Term, 'held'>): StockChange {
+  if (term === 'disposed' && countsAsRecovered(rows, entry)) return 'recovered';
+  return term === 'found' && rows.opening.current(String(entry.datedBy)) ? 'openingStock' : MEASURE_OF_TERM[term];
+}
+
 /**
  * Counts a posting if it is to an account of the community, a facility or a member. What they give each other cancels
  * out, and is skipped.
@@ -171,10 +180,11 @@ export function addToFigures(rows: Rows, entry: DatedEntry, posting: Posting): v
   const { owner, material, term, quantity, otherOwner: party, passedOnAt } = posting;
   if (term === 'held' || quantity.amount === '0' || rows.outsider.current(owner)) return;
   if (party !== undefined && !rows.outsider.current(party)) return;
-  const measure = term === 'disposed' && countsAsRecovered(rows, entry) ? 'recovered' : MEASURE_OF_TERM[term];
+  const measure = measureOf(rows, entry, term);
   const day = passedOnAt === undefined ? entry.day : findDayOfEntry(rows, passedOnAt);
   const datedBy = passedOnAt ?? entry.datedBy;
   if (term === 'disposed') addToRejects(rows, entry.lot, day, posting);
+  if (entry.revision) rows.revised.put(day, entry.revision);
   rows.contribution.add({ entry: entry.key, day, datedBy, measure, material, ...quantity, party: party ?? null });
   for (const span of prepareSpans(rows, day)) {
     addToSum(rows, { span, material, unit: quantity.unit }, measure, quantity.amount);

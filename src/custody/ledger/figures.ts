@@ -2,7 +2,8 @@
 // members, and always add up: stockAtStart + the gains − the losses = inStock.
 import { addAmounts, subtractAmounts, type Unit } from '#kernel';
 
-export const GAINS = ['takenIn', 'received', 'made', 'found'] as const;
+/** What is found is `openingStock` if it was there before the books began, and otherwise `otherFinds`. */
+export const GAINS = ['takenIn', 'received', 'made', 'openingStock', 'otherFinds'] as const;
 /** What is disposed of is `recovered` under the codes R2 to R13, and otherwise `destroyed`. */
 export const LOSSES = ['passedOn', 'used', 'recovered', 'destroyed', 'lost', 'stolen'] as const;
 
@@ -15,7 +16,8 @@ export const NO_CHANGES: StockChanges = {
   takenIn: '0',
   received: '0',
   made: '0',
-  found: '0',
+  openingStock: '0',
+  otherFinds: '0',
   passedOn: '0',
   used: '0',
   recovered: '0',
@@ -24,7 +26,7 @@ export const NO_CHANGES: StockChanges = {
   stolen: '0',
 };
 
-const COMBINED_MEASURES = ['wentOut', 'disposed', 'usedHere', 'lostOrStolen', 'inStock'] as const;
+const COMBINED_MEASURES = ['found', 'wentOut', 'disposed', 'usedHere', 'lostOrStolen', 'inStock'] as const;
 
 /** `inStock` is the stock at the end of the period. */
 export const MATERIAL_MEASURES = [...STOCK_CHANGES, ...COMBINED_MEASURES] as const;
@@ -36,6 +38,7 @@ interface Formula {
 }
 
 const FORMULAS: Readonly<Record<(typeof COMBINED_MEASURES)[number], Formula>> = {
+  found: { plus: ['openingStock', 'otherFinds'], minus: [] },
   wentOut: { plus: ['passedOn'], minus: ['received'] },
   disposed: { plus: ['recovered', 'destroyed'], minus: [] },
   // A run books its inputs as used, although its products are still here.
@@ -72,6 +75,7 @@ export type Amounts = Readonly<Record<MaterialMeasure | 'stockAtStart', string>>
 export const completeAmounts = (stockAtStart: string, changes: StockChanges): Amounts => ({
   stockAtStart,
   ...changes,
+  found: amountOf('found', changes),
   wentOut: amountOf('wentOut', changes),
   disposed: amountOf('disposed', changes),
   usedHere: amountOf('usedHere', changes),

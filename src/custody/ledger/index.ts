@@ -8,6 +8,7 @@ export * from './figures.queries.ts';
 export * from './figures.ts';
 export * from './ledger.view.ts';
 export { listStockChanges, type MovementRow } from './movements.queries.ts';
+export { isOfOpeningStock } from './opening.rows.ts';
 export { listRejects } from './rejects.rows.ts';
 export * from './timing.ts';
 

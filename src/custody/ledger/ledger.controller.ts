@@ -29,7 +29,7 @@ import {
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
 import type { RequestedPage } from '#runtime';
-import { Doc, DocsFrom, Optional } from '#validation';
+import { Doc, DocsFrom, Optional, IsInstant } from '#validation';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { readTimeZone } from './calendar.rows.ts';
 import { epcisDocument } from './epcis.ts';
@@ -96,6 +96,11 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @IsInt()
   @Min(0)
   readonly after?: number;
+
+  @Doc('Only entries that happened by this time, and their corrections. With `after`, what has changed that moment.')
+  @Optional()
+  @IsInstant()
+  readonly before?: string;
 }
 
 @DocsFrom(MovementListing)

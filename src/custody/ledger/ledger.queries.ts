@@ -1,5 +1,15 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
-import { defined, isInPeriod, maySee, type Audience, type Instant, type Period, type Unit, type Viewer } from '#kernel';
+import {
+  defined,
+  isInPeriod,
+  maySee,
+  type Audience,
+  type Instant,
+  type Period,
+  type Unit,
+  type Viewer,
+  readsCommunity,
+} from '#kernel';
 import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { toPartyAudiences } from '../material-custody/material-custody.queries.ts';
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
@@ -14,7 +24,7 @@ const whoMaySeeLedgerEntry = (row: LedgerEntryRow): readonly Audience[] => [
 ];
 
 export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
-  viewer.member || maySee(viewer, toPartyAudiences(...parties));
+  readsCommunity(viewer) || maySee(viewer, toPartyAudiences(...parties));
 export const maySeeLedgerEntry = (viewer: Viewer, row: LedgerEntryRow): boolean =>
   maySeeBooksOf(viewer, ...partiesNamedInEntry(row));
 
@@ -26,6 +36,8 @@ export interface EntryFilter extends FigureFilter {
   readonly period?: Period | undefined;
   /** Only entries after this log position. */
   readonly afterPosition?: number | undefined;
+  /** Only entries that happened by this time, and their corrections. */
+  readonly before?: Instant | undefined;
 }
 
 function listByBestIndex(
@@ -46,7 +58,7 @@ const redactFormerOwner = (viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow 
 
 /** A correction has the day of the entry that it corrects, so it is hidden together with that entry. */
 function redactDay({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow {
-  const corrected = viewer.member || row.corrects === null ? undefined : entry.get(`${row.corrects}.0`);
+  const corrected = readsCommunity(viewer) || row.corrects === null ? undefined : entry.get(`${row.corrects}.0`);
   return corrected && !maySeeLedgerEntry(viewer, corrected) ? { ...row, day: null } : row;
 }
 
@@ -62,12 +74,17 @@ function redactPlace({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRo
 export const redactEntry = (tables: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
   redactPlace(tables, viewer, redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row))));
 
+/** When an entry happened. A correction has the time of the entry that it corrects. */
+const dateOfEntry = ({ entry }: LedgerTables, row: LedgerEntryRow): Instant =>
+  row.corrects === null ? row.at : (entry.get(`${row.corrects}.0`) ?? row).at;
+
 export const entryMatcher =
-  ({ lot, party, period, afterPosition = 0, ...ofMaterial }: EntryFilter) =>
+  (tables: LedgerTables, { lot, party, period, afterPosition = 0, before, ...ofMaterial }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
     (lot ?? row.lot) === row.lot &&
     matchesFilter(row, ofMaterial) &&
     row.since > afterPosition &&
+    (before === undefined || dateOfEntry(tables, row) <= before) &&
     (party === undefined || partiesNamedInEntry(row).includes(party)) &&
     (period === undefined || (row.day !== null && isInPeriod(row.day, period)));
 
@@ -78,7 +95,7 @@ export function listLedgerEntries(
   filter: EntryFilter & RequestedPage,
 ): Page<LedgerEntryRow> {
   const { afterPosition = 0 } = filter;
-  const fits = entryMatcher(filter);
+  const fits = entryMatcher(tables, filter);
   return readVisiblePage(viewer, whoMaySeeLedgerEntry, (later) => {
     const page = listByBestIndex(tables, filter, toPageOptions(filter, later));
     const recent = page.rows.filter(({ since }) => since > afterPosition);
@@ -113,22 +130,20 @@ export interface RetroactiveFilter extends EntryFilter {
  * Returns one entry per event, oldest first. Yields after each row so that other work can run.
  */
 export function* findRetroactiveEntries(
-  { belated, entry, contribution }: LedgerTables,
+  tables: LedgerTables,
   viewer: Viewer,
   then: { readonly position: number; readonly now: Instant },
   { lot, party, material, changesFigures }: RetroactiveFilter,
   most: number,
 ): Generator<void, LedgerEntryRow[]> {
+  const { belated, entry, contribution } = tables;
   const found: LedgerEntryRow[] = [];
   // A load's correction may be booked on its heap, so only the index decides which lot an entry concerns.
-  const fits = entryMatcher({ party, material });
-  const affectsPastMoment = ({ since, corrects, at }: LedgerEntryRow): boolean =>
-    since > then.position && (corrects === null ? at <= then.now : corrects <= then.position);
+  const fits = entryMatcher(tables, { party, material, afterPosition: then.position, before: then.now });
   for (const { entry: key } of belated.scan(defined({ lot }), `${then.position}.0`)) {
     const row = entry.get(key);
     if (
       row &&
-      affectsPastMoment(row) &&
       fits(row) &&
       (!changesFigures || contribution.get(`${row.since}.0`)) &&
       maySeeLedgerEntry(viewer, row) &&
@@ -146,15 +161,10 @@ export interface AccountFilter {
   readonly material?: string | undefined;
 }
 
-export type CheckedAccount = LedgerAccount & { readonly difference: string };
-
-const withDifference = (account: LedgerAccount): CheckedAccount => ({
-  ...account,
-  difference: unaccountedQuantityOf(account).amount,
-});
+export type CheckedAccount = LedgerAccount & { readonly difference: string; readonly openingStock: string };
 
 export function listLedgerAccounts(
-  { account }: LedgerTables,
+  { account, openingStock }: LedgerTables,
   viewer: Viewer,
   filter: AccountFilter & RequestedPage,
 ): Page<CheckedAccount> {
@@ -162,7 +172,11 @@ export function listLedgerAccounts(
   const readAccountPage = (later?: string) => account.find({ where, ...toPageOptions(filter, later) });
   return mapPage(
     readVisiblePage(viewer, ({ owner }) => ['community', { party: owner }], readAccountPage),
-    withDifference,
+    (row) => ({
+      ...row,
+      difference: unaccountedQuantityOf(row).amount,
+      openingStock: openingStock.get(row.key)?.amount ?? '0',
+    }),
   );
 }
 

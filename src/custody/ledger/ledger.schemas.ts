@@ -12,6 +12,7 @@ export const ENTRY_PARTIES = [
   'formerOwner',
   'formerCustodian',
   'by',
+  'proposedBy',
   'outsideParty',
 ] as const;
 
@@ -48,7 +49,8 @@ export const ENTRY = rowOf(
     count: 'Id of the stock count that found this difference, if any.',
     corrects: 'The log position of the entry that this one corrects, if any.',
     reweighed: 'The transfer whose amount on arrival this entry corrects, if any.',
-    by: 'Who recorded it.',
+    by: 'Who recorded it. A correction is recorded by whoever confirms it.',
+    proposedBy: 'Who made the correction or cancelled the sale, and wrote its `reason`, if somebody else confirmed it.',
     recordedAt: 'When it was recorded.',
     day:
       'The day on which it counts, in the community’s time zone. A correction counts on the day of the entry that ' +
@@ -81,7 +83,7 @@ export const ACCOUNT = rowOf(
     owner: 'The owner’s id.',
     unit,
     intake: 'Taken in. Like every amount in this row, it is an exact decimal and includes corrections.',
-    found: 'Found, including surpluses at counts and handovers.',
+    found: 'Found, including opening stock, and surpluses at counts and handovers.',
     received: 'Received from other owners.',
     made: 'Made in runs.',
     held: 'In the owner’s lots, whoever holds them.',
@@ -93,6 +95,7 @@ export const ACCOUNT = rowOf(
   },
   {
     difference: text('What came in, minus what is accounted for: `0` when it adds up.'),
+    openingStock: text('The part of `found` that was already here when the books began.'),
     names: namesSchema(['owner']),
   },
 );

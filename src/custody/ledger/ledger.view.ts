@@ -12,7 +12,10 @@ import {
   projectOutsider,
   type Whereabouts,
 } from '../material-custody/departure.rows.ts';
-import { authorOf, projectSeller, sellerTables, type SaleRecorded } from '../material-custody/seller.rows.ts';
+import { authorOf, projectSeller, sellerTables } from '../material-custody/seller.rows.ts';
+import type { CorrectionEvent } from '../corrections/correction.events.ts';
+import type { SaleEvent } from '../trade/sale.events.ts';
+import { authorTables, noteAuthor, readAuthor } from './authors.rows.ts';
 import { calendarTables, openCalendar, recordDayOfEntry } from './calendar.rows.ts';
 import {
   correctedPositionOf,
@@ -25,6 +28,7 @@ import {
 import { accountKey, applyPosting, postingsOf, type Posting } from './equation.ts';
 import { addToFigures, figureTables } from './figures.rows.ts';
 import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage.ts';
+import { addToOpeningStock, openingTables } from './opening.rows.ts';
 import { isLate } from './timing.ts';
 import { noteRejects, rejectTables } from './rejects.rows.ts';
 
@@ -58,6 +62,7 @@ const tables = {
       by: 'text',
       recordedAt: 'instant',
       day: 'text?',
+      proposedBy: 'text?',
     },
     [['lot'], ['material'], ['run'], ['day']],
   ),
@@ -113,8 +118,10 @@ const tables = {
   mass: temporal({ kilograms: 'text' }),
   /** Maps a command id to the run that it recorded, because the events for a run's outputs do not name the run. */
   run: temporal({ run: 'text' }),
+  ...authorTables,
   ...calendarTables,
   ...figureTables,
+  ...openingTables,
   ...rejectTables,
   ...sellerTables,
 } as const;
@@ -160,7 +167,8 @@ function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotSt
   };
 }
 
-function toEntryDetailColumns({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows) {
+function toEntryDetailColumns(event: Recorded<LedgerEvent>, rows: Rows) {
+  const { type, data, commandId } = event;
   const none = {
     run: null,
     count: null,
@@ -170,17 +178,28 @@ function toEntryDetailColumns({ type, data, commandId }: Recorded<LedgerEvent>, 
     operation: null,
     corrects: null,
     reweighed: null,
+    proposedBy: null,
   };
   if (type === 'LotRegistered') {
     const run = data.cause === 'made' ? rows.run.current(commandId)?.run : undefined;
     return { ...none, provenance: data.provenance, ticket: data.ticket ?? null, run: run ?? null };
   }
-  if (type === 'TransferCancelled') return { ...none, corrects: data.corrects };
+  if (type === 'TransferCancelled') return { ...none, corrects: data.corrects, ...readAuthor(rows, event) };
   if (type !== 'QuantityBooked') return none;
-  const { partOf, reason = null, operation = null, corrects = null } = data;
+  const author = readAuthor(rows, event);
+  const { partOf, reason = author.reason, operation = null, corrects = null } = data;
   const idIfPartOf = (kind: 'run' | 'count') => (partOf?.kind === kind ? partOf.id : null);
   const reweighed = data.reweighed?.transfer ?? null;
-  return { ...none, reason, operation, corrects, reweighed, run: idIfPartOf('run'), count: idIfPartOf('count') };
+  return {
+    ...none,
+    ...author,
+    reason,
+    operation,
+    corrects,
+    reweighed,
+    run: idIfPartOf('run'),
+    count: idIfPartOf('count'),
+  };
 }
 
 /** Posts an entry to the accounts. `bookedTo` is the owner whose account was charged or credited with its cause. */
@@ -214,6 +233,8 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const corrects = correctedPositionOf(event);
   const day = recordDayOfEntry(rows, event);
   const { operation, partOf, load } = event.type === 'QuantityBooked' ? event.data : {};
+  const datedBy = corrects ?? position;
+  const revision = corrects === undefined && at === recordedAt ? undefined : { position, at: recordedAt };
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
@@ -223,8 +244,10 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const key = `${position}.${index}`;
     if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
-    for (const posting of postings)
-      addToFigures(rows, { key, lot, day, datedBy: corrects ?? position, operation }, posting);
+    for (const posting of postings) {
+      addToOpeningStock(rows, datedBy, posting);
+      addToFigures(rows, { key, lot, day, datedBy, operation, revision }, posting);
+    }
     rows.entry.add({
       at,
       lot,
@@ -300,9 +323,11 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
   }
 }
 
-export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleRecorded>()({
+type Projected = CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleEvent | CorrectionEvent;
+
+export const ledgerView = view<Projected>()({
   name: 'ledger',
-  version: 14,
+  version: 15,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
@@ -313,7 +338,13 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
       noteRejects(rows, data);
       projectRunMasses(data, rows);
     },
-    RunCorrected: ({ data }, rows) => projectRunMasses(data, rows),
+    RunCorrected(event, rows) {
+      noteAuthor(event, rows);
+      projectRunMasses(event.data, rows);
+    },
+    CorrectionMade: noteAuthor,
+    SaleCorrected: noteAuthor,
+    SaleCancelled: noteAuthor,
     QuantityBooked(event, rows) {
       projectLedgerEntries(event, rows);
       projectAmendments(event, rows);
@@ -324,7 +355,10 @@ export const ledgerView = view<CharterEvent | PartyEvent | LedgerEvent | RunEven
     },
     SourceCorrected: ({ data: { lot, provenance } }, rows) => rows.source.put(lot, { provenance }),
     SaleRecorded: projectSeller,
-    LotRegistered: projectLedgerEntries,
+    LotRegistered(event, rows) {
+      if (event.data.isOpeningStock) rows.opening.open(String(event.position), {});
+      projectLedgerEntries(event, rows);
+    },
     LotSplit: projectLedgerEntries,
     LotMoved: projectLedgerEntries,
     LotPacked: projectLedgerEntries,

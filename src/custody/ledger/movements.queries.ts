@@ -1,5 +1,15 @@
 // Lists ledger entries by the day on which they count. The rows of a measure add up to exactly its figure.
-import { ALL_TIME, FIRST_DAY, isInPeriod, LAST_DAY, type Day, type Period, type Quantity, type Viewer } from '#kernel';
+import {
+  ALL_TIME,
+  FIRST_DAY,
+  isInPeriod,
+  LAST_DAY,
+  type Day,
+  type Period,
+  type Quantity,
+  type Viewer,
+  readsCommunity,
+} from '#kernel';
 import { cursorRejections, type Page, type RequestedPage, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { createDayCheck, sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
@@ -79,11 +89,19 @@ function listByDay<Fact extends Pick<LedgerEntryRow, 'day'>>(
   return { rows };
 }
 
+/** Ends a seek at a log position, so that a list of later entries does not read all the earlier ones. */
+const stopAt =
+  (seek: Seek, position = 0): Seek =>
+  (from) => {
+    const found = seek(from);
+    return found !== undefined && found > position ? found : undefined;
+  };
+
 function entriesByDay(tables: LedgerTables, viewer: Viewer, filter: EntryFilter): DatedFacts<LedgerEntryRow> {
-  const fits = entryMatcher(filter);
+  const fits = entryMatcher(tables, filter);
   return {
     get: (key) => tables.entry.get(key),
-    seekOn: (day) => tables.entry.seeker({ day }, 'newest'),
+    seekOn: (day) => stopAt(tables.entry.seeker({ day }, 'newest'), filter.afterPosition),
     toRow(entry) {
       const row = maySeeLedgerEntry(viewer, entry) ? redactEntry(tables, viewer, entry) : undefined;
       return row && fits(row) ? { ...row, ...NOT_COUNTED } : undefined;
@@ -108,6 +126,8 @@ function joinSeeks(seeks: readonly Seek[]): Seek {
 
 /** Programs that read the list of `inStock` know these changes by the measures that combine them. */
 const NAMES_IN_STOCK: Partial<Record<StockChange, MaterialMeasure>> = {
+  openingStock: 'found',
+  otherFinds: 'found',
   passedOn: 'wentOut',
   received: 'wentOut',
   recovered: 'disposed',
@@ -120,9 +140,9 @@ function contributionsByDay(
   filter: MovementFilter,
   measure: MaterialMeasure,
 ): DatedFacts<Contribution> {
-  const { material, unit, party } = filter;
+  const { material, unit, party, afterPosition } = filter;
   const [namedParty, outsideParty] = isTrade(measure) ? [undefined, party] : [party, undefined];
-  const fits = entryMatcher({ ...filter, party: namedParty, period: undefined });
+  const fits = entryMatcher(tables, { ...filter, party: namedParty, period: undefined });
   const { plus, minus } = formulaOf(measure);
   const changes = [...plus, ...minus];
   const lists = changes.flatMap((change) =>
@@ -132,17 +152,21 @@ function contributionsByDay(
     const entry = tables.entry.get(`${position}.0`);
     return entry !== undefined && maySeeLedgerEntry(viewer, entry);
   };
-  const hasEntries = createDayCheck(tables, filter);
+  const wasChangedAfter = (day: Day, position: number): boolean =>
+    Math.max(tables.revised.get(day)?.position ?? 0, tables.entry.seeker({ day }, 'newest')(Infinity) ?? 0) > position;
+  const hasEntries =
+    afterPosition === undefined ? createDayCheck(tables, filter) : (day: Day) => wasChangedAfter(day, afterPosition);
+  const seekInList = (day: Day, list: (typeof lists)[number]): Seek =>
+    stopAt(tables.contribution.seeker({ day, ...list }, 'newest'), afterPosition);
   return {
     get: (key) => tables.contribution.get(key),
-    seekOn: (day) =>
-      joinSeeks((hasEntries(day) ? lists : []).map((list) => tables.contribution.seeker({ day, ...list }, 'newest'))),
+    seekOn: (day) => joinSeeks((hasEntries(day) ? lists : []).map((list) => seekInList(day, list))),
     toRow(part) {
       if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party) return undefined;
       const entry = tables.entry.get(part.entry);
       if (!entry || !fits(entry) || !maySeeLedgerEntry(viewer, entry)) return undefined;
       // The day and the outside party come from the entry that dates this part, so they are hidden together with it.
-      if (!viewer.member && !maySeeEntryAt(part.datedBy)) return undefined;
+      if (!readsCommunity(viewer) && !maySeeEntryAt(part.datedBy)) return undefined;
       return {
         ...redactEntry(tables, viewer, entry),
         day: part.day,
@@ -197,8 +221,8 @@ export function listStockChanges(
  * figure, because of the filter or of what the viewer may see.
  */
 export function sumMovements(tables: LedgerTables, viewer: Viewer, filter: MovementFilter): Quantity[] | undefined {
-  const { measure, party, lot } = filter;
-  if (measure === undefined || !viewer.member || lot !== undefined) return undefined;
+  const { measure, party, lot, before } = filter;
+  if (measure === undefined || !readsCommunity(viewer) || (lot ?? before) !== undefined) return undefined;
   const periods = [listedPeriod(filter)];
   if (party === undefined) return sumMeasure(tables, measure, periods, filter).flat();
   if (!isTrade(measure)) return undefined;

@@ -224,6 +224,8 @@ export type LotEvent =
         readonly occurredAt?: Instant;
         /** Left out for an ordinary intake. */
         readonly cause?: 'made' | 'found';
+        /** Set with the cause `found` if the material was already here when the books began. */
+        readonly isOpeningStock?: true;
         /** The materials that the lot was made from. Their restrictions apply to it too. */
         readonly madeOf?: readonly string[];
         /** Where the material came from. */

@@ -30,7 +30,7 @@ export const materialsEvents = {
     MaterialRegistered: '{actor} added {material} to the materials.',
     LotRegistered: '{custodian} took in {what} as lot {lot}.',
     'LotRegistered cause=made': '{custodian} made {what} as lot {lot}.',
-    'LotRegistered cause=found': '{custodian} found {what}, which became lot {lot}.',
+    'LotRegistered cause=found': '{custodian} entered {what} as stock that was already here, in lot {lot}.',
     'LotRegistered + otherOwner': 'The lot belonged to {otherOwner}.',
     'CustodyOffered + passes=custody loanStep=undefined': 'The offer did not include ownership.',
     CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',

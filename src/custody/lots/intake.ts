@@ -112,7 +112,7 @@ export function decideRegistration(lot: NewLot, context: IntakeContext): LotRegi
   if (!isInNameOf(context, custodian, owner)) return rejections.InAnotherName();
   if (context.material.status === 'absent') return communityRejections.NotInTheCatalogue({ materials: [material] });
   for (const holder of [custodian, owner]) if (!canHold(holder)) return cannotHold(holder);
-  const unwanted = lot.cause === undefined && whyHolderCannotTake(custodian, material);
+  const unwanted = (lot.cause === undefined || lot.isOpeningStock) && whyHolderCannotTake(custodian, material);
   if (unwanted) return unwanted;
   const stated = quantity(lot.quantity.amount, lot.quantity.unit);
   if (!isPositive(stated)) return rejections.NothingThere();

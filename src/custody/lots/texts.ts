@@ -119,7 +119,7 @@ export const materials = {
     began: {
       'split-off': message<{ day: string }>('Split off from another lot on {day}.'),
       made: message<{ day: string }>('Made on {day}.'),
-      found: message<{ day: string }>('Found on {day}.'),
+      found: message<{ day: string }>('Entered on {day} as stock that was already here.'),
     },
     notYet: 'This lot had not arrived yet.',
     first: 'Go to its arrival',
@@ -167,7 +167,7 @@ export const materials = {
         '<capital>{who}</capital> recorded it as made{hasParty, select, true {, for {party}} other {}}.',
       ),
       found: message<{ who: string; party?: string | undefined }>(
-        '<capital>{who}</capital> found it{hasParty, select, true {, for {party}} other {}}.',
+        '<capital>{who}</capital> entered it as stock that was already here{hasParty, select, true {, for {party}} other {}}.',
       ),
     },
     handedOver: message<{ giver: string; receiver: string; party?: string | undefined }>(

@@ -20,4 +20,5 @@ export const lateEntries = {
   known: 'This page shows what had been recorded by then. These entries were added afterwards:',
   knownOnly: 'This page shows what had been recorded by then. More was entered for those days afterwards.',
   more: 'There are more: see all entries',
+  who: 'See who entered what, and why',
 };

@@ -1,5 +1,5 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import type { Viewer } from '#kernel';
+import { readsCommunity, type Viewer } from '#kernel';
 import {
   Acting,
   answer,
@@ -109,7 +109,9 @@ export class TicketFileController {
     const { position, tables } = await this.views.read(ticketFilesView, at);
     return answer(
       position,
-      viewer.member ? tables.file.list({ ...toPageOptions({ after: cursor, limit }), order: 'newest' }) : { rows: [] },
+      readsCommunity(viewer)
+        ? tables.file.list({ ...toPageOptions({ after: cursor, limit }), order: 'newest' })
+        : { rows: [] },
     );
   }
 
@@ -128,7 +130,7 @@ export class TicketFileController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(ticketFilesView, at);
-    if (!viewer.member || !tables.file.get(file)) notFound('file', file);
+    if (!readsCommunity(viewer) || !tables.file.get(file)) notFound('file', file);
     return answer(position, tables.ticket.list({ ...toPageOptions({ after: cursor, limit }), where: { file } }));
   }
 }

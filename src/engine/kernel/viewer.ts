@@ -45,7 +45,11 @@ export interface Viewer {
   readonly isInvolvedIn?: (proposal: string) => boolean;
 }
 
-export const seesAllDecisions = (viewer: Viewer): boolean => viewer.member || viewer.decisionsArePublic === true;
+/** Whether the viewer reads what members read. An auditor does, even one from outside. To act, ask for `member`. */
+export const readsCommunity = ({ member, roles }: Viewer): boolean => member || roles.includes('auditor');
+
+export const seesAllDecisions = (viewer: Viewer): boolean =>
+  readsCommunity(viewer) || viewer.decisionsArePublic === true;
 
 const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   if (audience === 'public') return true;

@@ -143,7 +143,7 @@ const amendmentStreams: StreamsOf<typeof amendmentDecider> = {
       command instanceof ProposeAmendment
         ? load(contributions, contributionsStream(command.proposal, act.actor))
         : contributions.initial,
-    ...(command instanceof ProposeAmendment ? loadTextReferences(command, load) : NO_TEXT_REFERENCES),
+    ...(command instanceof ProposeAmendment ? loadTextReferences(command, load, act.now) : NO_TEXT_REFERENCES),
   }),
 };
 
@@ -165,7 +165,7 @@ export class AcceptAmendmentHandler extends DeciderHandler(acceptAmendmentDecide
       ...loadActorMembership(load, act),
       charter: load(charter, CHARTER_STREAM),
       amendment: found,
-      ...(found.status === 'absent' ? NO_TEXT_REFERENCES : loadTextReferences(found.text, load)),
+      ...(found.status === 'absent' ? NO_TEXT_REFERENCES : loadTextReferences(found.text, load, act.now)),
     };
   },
 }) {}

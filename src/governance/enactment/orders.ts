@@ -24,7 +24,6 @@ import {
   isMember,
   isRegistered,
   membership,
-  memberStream,
   needsSuccessor,
   party,
   partyStream,
@@ -38,6 +37,8 @@ import {
   type OrderOnRole,
   type Party,
   type PartyEvent,
+  loadCandidate,
+  type Candidate,
 } from '#community';
 import type { Load } from '#runtime';
 import type { ElectionFailure } from '../proposal-state/proposal.events.ts';
@@ -58,7 +59,7 @@ import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts
 export type OrderTarget =
   | {
       readonly order: OrderOnPerson;
-      readonly membership: Membership;
+      readonly membership: Candidate;
       /** The person's roles that too few other people hold. */
       readonly indispensable: readonly Office[];
       /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or has left. */
@@ -75,9 +76,9 @@ function rolesLostBy(order: OrderOnPerson, standing: Membership): readonly strin
   return order.kind === 'recall-role' ? [order.role] : standing.roles;
 }
 
-function loadOrderTarget(order: Order, load: Load): OrderTarget {
+function loadOrderTarget(order: Order, load: Load, now: Instant): OrderTarget {
   if (!('person' in order)) return { order, party: load(party, partyStream(order.party)) };
-  const standing = load(membership, memberStream(order.person));
+  const standing = loadCandidate(order.person, load, now);
   return {
     order,
     membership: standing,
@@ -97,12 +98,12 @@ export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPer
   `${proposal} ${kind} ${person}`;
 
 /** Loads the orders that the charter recorded for a proposal, with their targets. Only an election has several. */
-export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
+export function loadOrderTargets(proposal: string, load: Load, now: Instant): OrderTarget[] {
   const self = load(charter, CHARTER_STREAM);
   if (!isInForce(self)) return [];
   const { ordered, orders } = findEnactmentResult(self, proposal) ?? {};
-  if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
-  const seats = orders.map((order) => ({ order, membership: load(membership, memberStream(order.person)) }));
+  if (!orders) return ordered ? [loadOrderTarget(ordered, load, now)] : [];
+  const seats = orders.map((order) => ({ order, membership: loadCandidate(order.person, load, now) }));
   const winners = seats.filter(({ order }) => order.kind === 'grant-role');
   const vote = load(proposalFold, proposalStream(proposal));
   const leaversCount = vote.status !== 'absent' && vote.roll?.replacesDespiteLeavers;
@@ -121,7 +122,7 @@ export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
  * Why an order cannot apply to this person. Ignores the minimum number of role holders, because a successor may be
  * found in time.
  */
-export function checkOrderOnPerson(order: OrderOnPerson, standing: Membership, now: Instant): Rejection | undefined {
+export function checkOrderOnPerson(order: OrderOnPerson, standing: Candidate, now: Instant): Rejection | undefined {
   if (order.kind === 'expel-member')
     return isMemberOrSuspended(standing) ? undefined : communityRejections.NotAMember();
   const { role } = order;
@@ -133,13 +134,15 @@ export function checkOrderOnPerson(order: OrderOnPerson, standing: Membership, n
 
 /** Why a person cannot be elected to a role. In an election, its present holders may stand. */
 export function checkCandidate(
-  { until }: { readonly until?: Instant },
-  standing: Membership,
+  { role, until }: { readonly role: Office; readonly until?: Instant },
+  standing: Candidate,
   now: Instant,
 ): Rejection | undefined {
   // A suspended member can be elected, and takes office when the suspension ends. Otherwise a steward could undo a vote
   // by suspending the winner.
-  if (!isMemberOrSuspended(standing)) return communityRejections.NotAMember();
+  const isFromOutside = role === 'auditor' && standing.isOutsideRepresentative === true;
+  if (!isMemberOrSuspended(standing) && !isFromOutside) return communityRejections.NotAMember();
+  if (isFromOutside && until === undefined) return communityRejections.AuditNeedsLastDay();
   return until !== undefined && until <= now ? proposalRejections.SunsetTooEarly({ until, earliest: now }) : undefined;
 }
 

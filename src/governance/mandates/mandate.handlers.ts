@@ -17,7 +17,7 @@ export class OrderBarrierHandler extends DeciderHandler(barrierOrderDecider, Ord
       membership: self,
       represented: loadRepresentedParties(actor, load, now).map(({ party }) => party),
       ...(holdsRole(self, 'guardian')
-        ? loadTextReferences({ measure: { ...command, kind: 'raise-barrier' } }, load)
+        ? loadTextReferences({ measure: { ...command, kind: 'raise-barrier' } }, load, now)
         : NO_TEXT_REFERENCES),
     };
   },

@@ -13,6 +13,7 @@ import {
   REGISTER_STREAM,
   registerFold,
   isForCouncil,
+  loadCandidate,
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -32,6 +33,7 @@ import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { loadAllRequirements, loadDirectRequirements } from '../enactment/requirements.ts';
 import { MAX_REFERENCES } from './text-checks.ts';
 import { createExternalCheck, loadCouncillors } from '../proposal-state/council.context.ts';
+import { type Instant } from '#kernel';
 
 /**
  * Finds the parties and materials that a measure names but that are not registered. A clause with a misspelt code would
@@ -47,9 +49,9 @@ function findUnknownReferences({ measure }: Pick<ProposedText, 'measure'>, load:
 }
 
 /** Loads the people, parties, materials and other proposals that a text refers to. */
-export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'requires'>, load: Load) {
+export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'requires'>, load: Load, now: Instant) {
   const { measure } = text;
-  const persons = Object.fromEntries(personsConcernedBy(measure).map((id) => [id, load(membership, memberStream(id))]));
+  const persons = Object.fromEntries(personsConcernedBy(measure).map((id) => [id, loadCandidate(id, load, now)]));
   const parties = Object.fromEntries(partiesConcernedBy(measure).map((id) => [id, load(party, partyStream(id))]));
   return {
     ...findUnknownReferences(text, load),
@@ -99,7 +101,7 @@ export const loadProposalContext = (command: object, load: Load, act: Act, state
     ...(command instanceof AdmitProposal ? { representatives: loadRepresentatives(state, load, act.now) } : {}),
     // Non-members are refused anyway, so skip the lookups for them.
     ...(command instanceof StatedText && isMember(actorMembership)
-      ? loadTextReferences(command, load)
+      ? loadTextReferences(command, load, act.now)
       : NO_TEXT_REFERENCES),
     ...(command instanceof FreezeProposal
       ? { ...loadFreezeContext(command.proposal, load, act, state), sealers: loadSealingKeys(command, load, state) }

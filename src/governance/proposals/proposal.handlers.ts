@@ -69,6 +69,7 @@ export class RenewProtocolHandler extends DeciderHandler(renewalDecider, RenewPr
         ? loadTextReferences(
             { measure: { kind: 'adopt-protocol', protocol: command.protocol, clauses: inForce.clauses } },
             load,
+            act.now,
           )
         : {}),
     };

@@ -14,7 +14,7 @@ import {
   areRulesEquivalent,
   suspensionOf,
   type CharterInForce,
-  type Membership,
+  type Candidate,
   type Party,
 } from '#community';
 import { delegationRejections } from '../delegation/delegation.ts';
@@ -54,7 +54,7 @@ export interface TextReferences extends Pick<CouncilSetting, 'isExternal'> {
   readonly required?: RequiredProposals;
   /** The people and parties that the measure is about. */
   readonly concerned: {
-    readonly persons: Readonly<Record<string, Membership>>;
+    readonly persons: Readonly<Record<string, Candidate>>;
     readonly parties: Readonly<Record<string, Party>>;
   };
 }
@@ -98,6 +98,7 @@ export const TEXT_REJECTIONS = [
   'NotAMember',
   'RoleHeldAlready',
   'RoleNotHeld',
+  'AuditNeedsLastDay',
   'AlliedAlready',
   ...BEYOND_THE_COUNCIL,
 ] as const;

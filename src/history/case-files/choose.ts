@@ -1,7 +1,7 @@
 // Selects the log entries for a case file. The "story" entries show what happened, and the others are needed to
 // recompute the outcome. Entries that the reader may not see are left out.
 import { caseStream } from '../cases/index.ts';
-import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
+import { defined, maySee, type EventCatalogue, type Recorded, type Viewer, readsCommunity } from '#kernel';
 import { readStreamEvents, type Inquiry } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
@@ -41,8 +41,8 @@ const ANY_MEMBER: Viewer = { linked: true, member: true, roles: [], parties: [] 
  * for this member only, are left out.
  */
 function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest): Viewer {
-  const { person, linked, member, roles, parties, decisionsArePublic } = viewer;
-  if (member || roles.includes('auditor')) return ANY_MEMBER;
+  const { person, linked, member, parties, decisionsArePublic } = viewer;
+  if (readsCommunity(viewer)) return ANY_MEMBER;
   const isInvolvedIn = (proposal: string): boolean => isInvolved && proposal === subject.id;
   return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, isInvolvedIn };
 }

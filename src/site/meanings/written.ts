@@ -61,7 +61,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   // Material
   OfferLapsed: 'The offer of `lot` to the party `to` expired, or a new protocol forbade it.',
   LotRegistered:
-    '`quantity` of `material` came onto the books as the new lot `lot`. It was taken in, unless `cause` says that it was made or found.',
+    '`quantity` of `material` came onto the books as the new lot `lot`. It was taken in, unless `cause` says that it was made or found. `isOpeningStock` marks a found lot that was already here when the books began.',
   QuantityBooked:
     'The amount in `lot` changed by `change`, which is negative for a decrease, and is now `left`. `cause` says why.',
   LotSplit: '`quantity` left `lot` and became the new lot `part`. The total does not change.',

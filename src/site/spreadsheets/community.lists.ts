@@ -8,6 +8,7 @@ import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { sortRowsByName } from './order.ts';
+import { type Office } from '#community';
 
 /**
  * The yes, no and abstain columns. They show the certified count, or else the running count if the viewer may see it.
@@ -126,6 +127,17 @@ export const COMMUNITY_LISTS: ListSheets = {
     columns: memberColumns,
     nested: (make) => [roleColumn(make)],
     order: ({ visit }, pages) => sortRowsByName(pages, ({ person }) => visit.name(String(person))),
+  },
+  '/roles': {
+    title: 'roles',
+    columns: (make) => [
+      make.text('name'),
+      make.text('roles', ({ role }) => make.visit.words.decisions.proposing.roles[role as Office][0]),
+      ...Object.entries(make.words.spreadsheets.terms).map(([name, heading]) => ({
+        ...make.date('until', (row) => row[name]),
+        heading,
+      })),
+    ],
   },
   '/parties': {
     title: 'parties',

@@ -19,6 +19,7 @@ const AMOUNTS = new Set<string>([
   'amount',
   'balance',
   'difference',
+  'openingStock',
   'arrived',
   'accepted',
   'refused',

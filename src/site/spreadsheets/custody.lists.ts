@@ -8,9 +8,10 @@ import {
   type Balance,
   type Balances,
   type MovementRow,
+  isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { add, type Quantity, type Unit } from '#kernel';
+import { add, type Quantity, type Unit, readsCommunity } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import { isSale, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
@@ -44,7 +45,8 @@ async function movementKindColumn({ text, visit, lookups: { custody } }: Columns
     const isOfWeighing = (kind === 'lost' || kind === 'found') && ledger.arrival.get(key);
     if (isOfWeighing && isWeightOfSale(visit, custody, lot, since)) return words.custody.trade.difference;
     if (reweighed !== null && isSale(visit, custody.transfer.get(reweighed))) return words.custody.trade.difference;
-    const label = labels[kind] ?? '';
+    const isOpeningStock = isOfOpeningStock(ledger, { kind, since, corrects });
+    const label = isOpeningStock ? words.dashboards.measures.openingStock : (labels[kind] ?? '');
     if (corrects !== null) return movements.corrected({ kind: label });
     return kind === 'taken' && Number(amount) > 0 ? words.custody.heaps.forms.recovered.name : label;
   });
@@ -54,6 +56,7 @@ async function ledgerAccountColumns(make: Columns): Promise<Column[]> {
   const sales = await make.visit.read(salesView);
   const { custody, dashboards, spreadsheets } = make.visit.words;
   const names = { ...custody.ledger.kinds, taken: dashboards.measures.stolen };
+  const opening = make.column('number', 'found', ({ openingStock }) => openingStock !== '0' && openingStock);
   const shortfall = make.column('number', 'lost', (row) => sales.shortfall.get(String(row['key']))?.amount);
   return [
     make.material(),
@@ -62,6 +65,7 @@ async function ledgerAccountColumns(make: Columns): Promise<Column[]> {
     make.text('unit', (row) => unitName(make.visit, row['unit'] as Unit)),
     ...[...INCOMING, ...ACCOUNTED].flatMap((term) => [
       { ...make.column('number', term), heading: names[term] },
+      ...(term === 'found' ? [optional({ ...opening, heading: spreadsheets.ofWhichOpeningStock })] : []),
       ...(term === 'lost' ? [optional({ ...shortfall, heading: spreadsheets.lostAtScale })] : []),
     ]),
     make.number('difference'),
@@ -160,6 +164,16 @@ function countingColumns(make: Columns): Column[] {
 
 const nestedMovementColumns = (make: Columns): Column[] => [...countingColumns(make), ...loanMovementColumns(make)];
 
+function movementAuthorColumn(make: Columns): Column {
+  const by = make.name('by');
+  const { confirmed } = make.visit.words.custody.ledger.movements;
+  const nameBoth = (row: Row): string => {
+    const author = typeof row['proposedBy'] === 'string' && make.visit.nameOf(row['proposedBy']);
+    return author ? confirmed({ author, name: by.of(row) }) : by.of(row);
+  };
+  return { ...by, of: nameBoth };
+}
+
 const movementColumns = async (make: Columns): Promise<Column[]> => [
   make.date('at'),
   make.lot(),
@@ -175,7 +189,7 @@ const movementColumns = async (make: Columns): Promise<Column[]> => [
   make.text('location'),
   optional(make.lot('otherLot')),
   ...(['provenance', 'ticket', 'operation', 'reason'] as const).map((name) => optional(make.text(name))),
-  make.name('by'),
+  movementAuthorColumn(make),
   make.date('recordedAt'),
   ...nestedMovementColumns(make).map(optional),
 ];
@@ -221,7 +235,8 @@ const byMaterialName = (make: Columns, pages: PagedRows) =>
 
 /** Like the page's, a member's total leaves out what we have sold, unless the reader asked for a party or searched. */
 const leaveOutSoldLots: ListSheet['table'] = ({ visit }) => {
-  const isOverview = visit.viewer.member && !['search', 'owner', 'custodian'].some((name) => visit.query[name]);
+  const isOverview =
+    readsCommunity(visit.viewer) && !['search', 'owner', 'custodian'].some((name) => visit.query[name]);
   return isOverview
     ? { isInTotal: ({ owner }) => !isOutsider(visit, String(owner)), notes: [visit.words.spreadsheets.withoutSold] }
     : {};

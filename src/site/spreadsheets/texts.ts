@@ -12,9 +12,12 @@ export const spreadsheets = {
   need: message<{ what: string; amount: string; here: string }>('{what}: {here} of {amount} here'),
   otherSources: 'Other sources',
   individuals: 'Individual people',
+  terms: { grantedAt: 'In office from', until: 'Term until', endedAt: 'Left office' },
+  ofWhichOpeningStock: 'Of which stock that was already here',
   lostAtScale: 'Of that, difference at the buyer’s scale',
   withoutSold: 'The total leaves out the lots that outside parties own.',
   titles: {
+    roles: 'Offices',
     list: 'List',
     lots: 'Stock',
     brought: 'Who brought what',

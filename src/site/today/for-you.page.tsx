@@ -17,6 +17,7 @@ import { describeFounding } from './founding.ts';
 import type { NextStep } from './guide.ts';
 import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.tsx';
 import { Greeting, ToDoList } from './to-do.page.tsx';
+import { renderOutsideAudit } from './audit.page.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -96,6 +97,7 @@ export function ForYou(props: Props) {
           ...(backup ? renderBackupWarnings({ visit, ...backup }) : []),
           isNewsFirst && newsSection,
           renderWelcome(visit),
+          renderOutsideAudit(visit),
           checklist,
         ]}
         side={[

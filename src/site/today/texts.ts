@@ -207,6 +207,10 @@ export const today = {
   },
   refusedBy: message<{ rule: string }>('Refused under “{rule}”'),
   refusedYou: 'What was refused, and why',
+  audit: {
+    title: message<{ day: string }>('You are our auditor until {day}'),
+    text: 'You can read and download the whole record, but not change it. A report’s figures open the entries behind them.',
+  },
   allRefusals: 'Everything that was refused',
   notYet: 'There is no community here yet.',
   notYetNext: 'One person starts it and invites two others. It is founded once all three accept its charter.',

@@ -72,6 +72,16 @@ document.addEventListener('input', () => {
   button?.remove();
 });
 
+// A field for a time names the published reports that the chosen day falls into.
+document.addEventListener('input', ({ target }) => {
+  if (!(target instanceof HTMLInputElement) || target.name !== 'when') return;
+  const day = target.value.slice(0, 10);
+  for (const note of target.form?.querySelectorAll<HTMLElement>('.published[data-to]') ?? []) {
+    const { from = '', to = '' } = note.dataset;
+    note.hidden = day < from || to < day;
+  }
+});
+
 // Offer no reload while a form is on its way, because it would cancel that form.
 document.addEventListener('submit', () => (isWriting = true));
 

@@ -3,7 +3,18 @@ import { malformedField } from '#http';
 import { instantOf, type Instant } from '#kernel';
 import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
-import { Field } from './form.tsx';
+import { Field, type FieldProps } from './form.tsx';
+import { PublishedReportsOfField } from './published.tsx';
+
+/** The field `when`, for the time at which material moved. It names the published report that this time falls into. */
+export function WhenField({ visit, ...field }: Omit<FieldProps, 'name'>) {
+  return (
+    <>
+      <Field {...field} visit={visit} name="when" type="datetime-local" />
+      <PublishedReportsOfField visit={visit} value={visit.refused?.typed.get('when') ?? field.value} />
+    </>
+  );
+}
 
 /** Renders the `when` field, collapsed unless it was filled in. */
 export const BackdateField = ({
@@ -17,7 +28,7 @@ export const BackdateField = ({
 }) => (
   <details class="load-earlier" open={Boolean(visit.submittedField('when'))}>
     <summary>{summary}</summary>
-    <Field visit={visit} name="when" label={label} type="datetime-local" value={visit.submittedField('when')} />
+    <WhenField visit={visit} label={label} value={visit.submittedField('when')} />
   </details>
 );
 

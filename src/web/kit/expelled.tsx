@@ -2,6 +2,7 @@
 import type { Named } from './members.ts';
 import { sortByName } from './order.ts';
 import type { Visit } from '../visit.ts';
+import { readsCommunity } from '#kernel';
 
 const readExpelled = ({ people }: Visit) => sortByName(people.party.scan({ standing: 'expelled' }));
 
@@ -13,7 +14,7 @@ export const listExpelledParties = (visit: Visit): Named[] =>
 
 /** An option cannot hold a link, so this goes under the list. Only members are sure to be able to read the votes. */
 export function ExpulsionLinks({ visit }: { readonly visit: Visit }) {
-  const expelled = visit.viewer.member ? readExpelled(visit) : [];
+  const expelled = readsCommunity(visit.viewer) ? readExpelled(visit) : [];
   if (expelled.length === 0) return null;
   return (
     <p class="hint">

@@ -117,7 +117,7 @@ export function ErrorSummary({
   );
 }
 
-interface FieldProps {
+export interface FieldProps {
   readonly visit: Visit;
   /** The name of the command's property. Append a type such as `:number` if it is not a string. */
   readonly name: string;

@@ -20,6 +20,7 @@ export const intake: YardTour = {
     const load = { material, quantity: kg(2400), owner: community, custodian: community, provenance: 'Door to door' };
     const lot = await makes(kim, 'POST /intakes', { ...load, place });
     await does(kim, 'POST /intakes', { ...load, tare: kg(1840), into: lot, broughtBy: lee.id });
+    await does(kim, 'POST /intakes', { ...load, place, isOpeningStock: true });
     await does(kim, `POST /tares/${tare}/removal`);
     const entry = { kind: 'offer', material, quantity: kg(5000), lot, party: meridian, refusal: 'NotEnoughInLot' };
     const matter = await makes(kim, 'POST /open-matters', entry);

@@ -115,7 +115,8 @@ export function sumByName(amounts: readonly (readonly [name: string, amount: big
 /** The measures that each change counts in. They rise with the stock, or as it falls. */
 const COUNTS_IN: Record<StockChange, { readonly rising?: string[]; readonly falling?: string[] }> = {
   takenIn: { rising: ['takenIn'] },
-  found: { rising: ['found'] },
+  openingStock: { rising: ['openingStock', 'found'] },
+  otherFinds: { rising: ['otherFinds', 'found'] },
   made: { rising: ['made'], falling: ['usedHere'] },
   received: { rising: ['received'], falling: ['wentOut'] },
   passedOn: { falling: ['passedOn', 'wentOut'] },

@@ -128,7 +128,7 @@ describe('a draft', () => {
     const nothing = (() => {
       throw new Error('looked up');
     }) as unknown as Load;
-    given(proposalDecider, { ...byMember, ...loadTextReferences(many, nothing) })
+    given(proposalDecider, { ...byMember, ...loadTextReferences(many, nothing, '2147-01-01T00:00:00.000Z') })
       .when('DraftProposal', many, asIlmari)
       .thenRefused('TooManyNamed', { named: 1001, most: 1000 });
   });

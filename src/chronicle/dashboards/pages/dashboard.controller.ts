@@ -9,7 +9,7 @@ import { loadOpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import { describeIncidentOfReport } from '#defence/sabotage/pages/report.ts';
 import { listCoursesUnderWay, protocolStatusView } from '#governance';
 import { parsePeriod, SeeOther, notFound, Views, type Html } from '#http';
-import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day } from '#kernel';
+import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day, readsCommunity } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -63,7 +63,9 @@ export class DashboardPages {
       notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
     const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
-    const shortfalls = visit.viewer.member ? sumShortfalls(sold) : await loadDashboardShortfalls(visit, dashboard);
+    const shortfalls = readsCommunity(visit.viewer)
+      ? sumShortfalls(sold)
+      : await loadDashboardShortfalls(visit, dashboard);
     const notes = await loadNotes(visit, this.lookups, governance, dashboard);
     const proposed = [...listCoursesUnderWay(governance)];
     const reported = await renderWaitingReports(

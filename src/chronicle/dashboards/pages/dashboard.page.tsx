@@ -3,7 +3,7 @@ import { type VNode } from 'preact';
 import type { SaleLine } from '#custody';
 import { IncidentBanners, type OpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import type { ProtocolCourse } from '#governance';
-import { maySee, type Quantity } from '#kernel';
+import { maySee, type Quantity, readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
@@ -44,7 +44,9 @@ function listActions({ visit, dashboard }: ChartProps) {
   const hasFigures = hasMaterial(dashboard) || protocols.length > 0;
   const rare = [
     maySee(visit.viewer, ['community']) && !visit.isPast && <a href="/access-keys">{page.showElsewhere}</a>,
-    hasMaterial(dashboard) && visit.viewer.member && <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>,
+    hasMaterial(dashboard) && readsCommunity(visit.viewer) && (
+      <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>
+    ),
     hasMaterial(dashboard) && mayWrite(visit) && (
       <a href={visit.to('/stories/quote/totals')}>{visit.words.stories.totals.quote}</a>
     ),

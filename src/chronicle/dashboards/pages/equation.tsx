@@ -1,5 +1,4 @@
 // Every term from the stock at the start to the stock at the end, unrounded, so that anybody can add them up.
-import { GAINS } from '#custody';
 import { addDays, type Period, type Quantity, type Unit } from '#kernel';
 import { formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import {
@@ -21,6 +20,8 @@ type Row = Record<ShownMeasure, string | null> &
 
 type Term = ShownMeasure | 'others';
 
+const LEAVING: readonly Term[] = ['passedOn', 'used', 'disposed', 'stolen'];
+
 function amountOfTerm(row: Row, term: Term): string {
   if (term === 'others') return showsLosses(row) ? '0' : sumOtherChanges(row);
   return row[term] ?? '0';
@@ -37,7 +38,7 @@ interface RowsProps extends Omit<ChartProps, 'dashboard'> {
 export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsProps) {
   const { visit } = props;
   const { custody: words, measures } = visit.words.dashboards;
-  const possible: Term[] = [...new Set(rows.flatMap(listTerms)), 'cameBack', 'others'];
+  const possible: Term[] = [...listTerms({ materials: rows, lost: rows[0]?.lost ?? null }), 'cameBack', 'others'];
   const terms = possible.filter((term) => rows.some((row) => amountOfTerm(row, term) !== '0'));
   const dayBefore = addDays(period.from, -1);
   const exact = (amount: string): string => withMinus(formatExactNumber(visit, amount));
@@ -48,7 +49,7 @@ export function EquationRows({ period, rows, shortfalls = [], ...props }: RowsPr
     if (term === 'cameBack') return `+\u00A0${measures.cameBack}`;
     if (term === 'lost' && rows[0])
       return `−\u00A0${nameLosses(visit, shortfalls, [{ amount: rows[0].lost ?? '0', unit: rows[0].unit }], measures.lost)}`;
-    return `${GAINS.some((gain) => gain === term) ? '+' : '−'}\u00A0${measures[term]}`;
+    return `${LEAVING.includes(term) ? '−' : '+'}\u00A0${measures[term]}`;
   };
   const columns: Term[] = ['stockAtStart', ...terms, 'inStock'];
   const cell = (row: Row, term: Term) => {

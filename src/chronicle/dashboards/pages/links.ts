@@ -18,6 +18,7 @@ export const entryLinks = {
   siphonAttempts: (period: Period, filters: Filters = {}) =>
     listOf('/refused-requests', period, { ...filters, outsiders: 'true' }),
   blockedOffers: (period: Period, filters: Filters = {}) => listOf('/denied-offers', period, filters),
+  dashboard: (period: Period) => listOf('/dashboard', period),
   reportedAttempts: (period: Period) => listOf('/reported-attempts', period),
   votes: (period: Period) => listOf('/proposals', period),
   sabotageReports: (period: Period) => listOf('/sabotage', period),

@@ -9,6 +9,7 @@ import { Amounts, StackedBar, type ChartProps } from './chart-parts.tsx';
 import { Co2eFigure, showsCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatAlike, formatShare } from './wording.ts';
+import { Phrase } from '#web/kit/phrase.tsx';
 
 type Props = ChartProps & { readonly custody: CustodyShown; readonly shortfalls: readonly Quantity[] };
 
@@ -78,18 +79,33 @@ function Outflows({ custody, lines, shortfalls, ...props }: Props & { readonly l
 function Diverted({ custody, ...props }: Props) {
   const { visit, dashboard } = props;
   const { outflow, tiles } = visit.words.dashboards;
-  if (custody.diverted === null) return null;
-  const earlier = dashboard.comparison?.custody?.diverted ?? null;
+  const { diverted, divertedAmount, received, unit } = custody;
+  if (diverted === null || divertedAmount === null) return null;
+  const then = dashboard.comparison?.custody;
+  const format = formatAlike(visit, [{ amount: divertedAmount, unit }]);
+  const earlier =
+    then && then.diverted !== null && then.divertedAmount !== null
+      ? `${formatShare(visit, then.diverted)}, ${format({ amount: then.divertedAmount, unit })}`
+      : undefined;
+  const rest = subtractAmounts(divertedAmount, received);
+  const parts = {
+    received: format({ amount: received, unit }),
+    rest: format({ amount: Number(rest) > 0 ? rest : '0', unit }),
+  };
   return (
     <div>
       <dt>{outflow.diverted}</dt>
       <dd class="figure">
-        {formatShare(visit, custody.diverted)}
+        {formatShare(visit, diverted)}
         {leavesOutUnits(custody) && <small> {tiles.byWeight}</small>}
+      </dd>
+      <dd>
+        <Phrase of={outflow.divertedAmount({ amount: format({ amount: divertedAmount, unit }) })} />{' '}
+        {received !== '0' && outflow.withoutReceived(parts)}
       </dd>
       {dashboard.comparison && (
         <dd>
-          <Earlier {...props} text={earlier === null ? undefined : formatShare(visit, earlier)} />
+          <Earlier {...props} text={earlier} />
         </dd>
       )}
     </div>

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { heapsView, ledgerView, listStockChanges, loansView, materialCustodyView } from '#custody';
 import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
 import { notFound, Views, type Html } from '#http';
-import { addDays } from '#kernel';
+import { addDays, readsCommunity } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { parseSpan } from '#web/kit/two-days.tsx';
 import { Pages } from '#web/pages.ts';
@@ -40,7 +40,7 @@ export class StockChangesPages {
     const asked = { period, material, limit: ENTRIES_PER_PAGE, after: query['cursor'] || undefined };
     const heaps = await visit.read(heapsView);
     const loans = await visit.read(loansView);
-    const listing = viewer.member
+    const listing = readsCommunity(viewer)
       ? { visit, custody, ledger, heaps, loans, page: listStockChanges(ledger, viewer, asked) }
       : undefined;
     const stock = sumStock(ledger, { period, material, clearance });

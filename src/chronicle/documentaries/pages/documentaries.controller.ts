@@ -8,6 +8,8 @@ import { Visit } from '#web/visit.ts';
 import { Documentaries } from './documentaries.service.ts';
 import { DocumentaryPage, DocumentaryListPage } from './documentary.page.tsx';
 import { OnlineReportPage } from './report.page.tsx';
+import { renderReportNotes } from './notes.tsx';
+import { readsCommunity } from '#kernel';
 
 @Controller('documentaries')
 export class DocumentaryPages {
@@ -34,8 +36,8 @@ export class DocumentaryPages {
     const { key, title } = shown.documentary;
     return this.pages.show(visit, {
       title,
-      ...(visit.viewer.member && { replay: await this.histories.loadReplayControls(visit, key) }),
-      main: DocumentaryPage(shown),
+      ...(readsCommunity(visit.viewer) && { replay: await this.histories.loadReplayControls(visit, key) }),
+      main: DocumentaryPage({ ...shown, notes: await renderReportNotes(visit, shown.documentary) }),
     });
   }
 
@@ -44,7 +46,7 @@ export class DocumentaryPages {
     const { documentary } = await this.documentaries.loadFromPath(visit);
     const report = await this.documentaries.buildReport(visit, documentary);
     if (!report) return new SeeOther(visit.to(`/documentaries/${documentary.key}`));
-    const main = OnlineReportPage({ visit, documentary, report });
+    const main = OnlineReportPage({ visit, documentary, report, notes: await renderReportNotes(visit, documentary) });
     return this.pages.show(visit, { title: visit.words.documentaries.report.title, main });
   }
 }

@@ -31,6 +31,7 @@ import { ReportPreview } from './preview.page.tsx';
 import { buildBundleRecord } from './record.ts';
 import { ReportPage } from './report.page.tsx';
 import { buildPeriodReport, type Report } from './report.ts';
+import { renderReportNotes } from './notes.tsx';
 
 const STYLE = ['style.css', ...FONT_FILES, 'font-licence.txt'];
 
@@ -85,7 +86,7 @@ export class Documentaries {
   async buildReport(visit: Visit, { period, figuresAsOf, isGross }: DocumentaryRow): Promise<Report | undefined> {
     const dayAt = (position: number) => dayOf(createPositionTimeLookup(this.log)(position), visit.say.timeZone);
     const published = figuresAsOf === null ? undefined : { position: figuresAsOf, day: dayAt(figuresAsOf) };
-    return period ? buildPeriodReport(visit, period, { published, isGross }, this.log) : undefined;
+    return period ? buildPeriodReport(visit, period, { published, isGross }) : undefined;
   }
 
   /**
@@ -99,7 +100,7 @@ export class Documentaries {
     const report =
       period && before && isSamePeriod(period, before.period)
         ? await this.buildReport(visit, before)
-        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true }, this.log));
+        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true }));
     const tables = await visit.read(storiesView);
     return ReportPreview({
       visit,
@@ -135,7 +136,12 @@ export class Documentaries {
       pages.push({
         path: REPORT_PAGE,
         title: words.report.title,
-        main: ReportPage({ visit, report, link: toAbsoluteUrl }),
+        main: ReportPage({
+          visit,
+          report,
+          link: toAbsoluteUrl,
+          notes: await renderReportNotes(visit, documentary, site),
+        }),
       });
     pages.push({ path: CHECK_PAGE, title: words.copy.check, main: VerificationHelpPage(copy) });
 

@@ -1,6 +1,11 @@
-// The forms for publishing, changing and withdrawing a documentary.
-import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../documentary.commands.ts';
-import { documentariesView, documentaryById } from '../index.ts';
+// The forms for publishing, changing, restating and withdrawing a documentary.
+import {
+  ChangeDocumentary,
+  PublishDocumentary,
+  WithdrawDocumentary,
+  RestateDocumentary,
+} from '../documentary.commands.ts';
+import { documentariesView, documentaryById, isReport } from '../index.ts';
 import { defined } from '#kernel';
 import { listPublishedStories, findPublishedStory, storiesView } from '../../stories/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -9,6 +14,8 @@ import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { Documentaries } from './documentaries.service.ts';
+import { findChanges } from './changes.ts';
+import { ChangedFigures } from './changes.page.tsx';
 
 /** How many of the latest stories can be chosen. */
 const MAX_OFFERED = 200;
@@ -91,6 +98,17 @@ const changingForm = commandForm(ChangeDocumentary, {
   }),
 });
 
+const restatingForm = commandForm(RestateDocumentary, {
+  path: 'documentaries/:documentary/restatement',
+  async subject(visit) {
+    const documentary = await requireDocumentary(visit);
+    const changes = isReport(documentary) && (await findChanges(visit, documentary));
+    const details = changes ? ChangedFigures({ visit, changes }) : <p>{visit.words.documentaries.changes.none}</p>;
+    return { title: documentary.title, href: `${documentary.href}/report`, details };
+  },
+  text: (words) => words.documentaries.restate,
+});
+
 const withdrawingForm = commandForm(WithdrawDocumentary, {
   path: 'documentaries/:documentary/withdrawal',
   subject: requireDocumentary,
@@ -98,4 +116,4 @@ const withdrawingForm = commandForm(WithdrawDocumentary, {
   next: () => '/documentaries',
 });
 
-export const documentaryForms = [publishingForm, changingForm, withdrawingForm];
+export const documentaryForms = [publishingForm, changingForm, restatingForm, withdrawingForm];

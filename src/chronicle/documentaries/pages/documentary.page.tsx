@@ -86,7 +86,7 @@ export function VerificationInstructions({ visit: { words, community } }: Pick<P
   );
 }
 
-export function DocumentaryPage(props: Props) {
+export function DocumentaryPage(props: Props & { readonly notes: ComponentChildren }) {
   const { visit, documentary } = props;
   const { download, change, withdraw } = visit.words.documentaries;
   const path = `/documentaries/${documentary.key}`;
@@ -107,6 +107,7 @@ export function DocumentaryPage(props: Props) {
     <div class="chronicle">
       <DocumentaryIntroduction {...props} actions={actions} />
       <TableOfContents {...props} links={links} />
+      {props.notes}
       <section class="fold">
         <details>
           <summary>{download.check}</summary>
@@ -124,8 +125,12 @@ export function DocumentaryPage(props: Props) {
 
 export function DocumentaryListPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DocumentaryRow> }) {
   const words = visit.words.documentaries;
-  const summariseContents = ({ stories, period }: DocumentaryRow): string =>
-    [stories.length > 0 && words.chapterCount({ count: stories.length }), period && formatReportPeriod(visit, period)]
+  const summariseContents = ({ stories, period, restatements }: DocumentaryRow): string =>
+    [
+      stories.length > 0 && words.chapterCount({ count: stories.length }),
+      period && formatReportPeriod(visit, period),
+      restatements.length > 0 && words.changes.mark,
+    ]
       .filter(Boolean)
       .join(' · ');
   const writes = mayWrite(visit) && !visit.isPast;

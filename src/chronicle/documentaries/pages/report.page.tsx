@@ -1,5 +1,6 @@
 // A period's tonnage and decisions. The site and the download show the same page.
-import type { Instant } from '#kernel';
+import type { ComponentChildren } from 'preact';
+import { readsCommunity, type Instant } from '#kernel';
 import { LOCALES } from '#messages';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -26,6 +27,8 @@ interface Props {
   readonly link: (path: string) => string;
   /** The site folds long lists. The download shows everything. */
   readonly isOnline?: boolean;
+  /** What there is to say about the figures. It stands above them. */
+  readonly notes?: ComponentChildren;
 }
 
 const MAX_UNFOLDED_VOTES = 8;
@@ -38,7 +41,8 @@ function ReportFigures({ visit, figures, isOnline }: { visit: Visit; figures: Fi
   const { dashboard, shortfalls } = figures;
   const { custody } = dashboard;
   const words = visit.words.dashboards;
-  const shown = { visit, dashboard, shortfalls, links: false };
+  const links = isOnline && readsCommunity(visit.viewer);
+  const shown = { visit: visit.linkingTo(figures.position), dashboard, shortfalls, links };
   return (
     <div class="period-dashboard">
       <Tiles {...shown} />
@@ -67,7 +71,7 @@ function describeKnowledge(visit: Visit, { isOver, figures: { dashboard } }: Rep
   return dashboard ? knownOn({ day: formatReportDay(visit, dashboard.today) }) : '';
 }
 
-export function ReportPage({ visit, report, link, isOnline = false }: Props) {
+export function ReportPage({ visit, report, link, isOnline = false, notes }: Props) {
   const { report: words } = visit.words.documentaries;
   const { votes = [], figures } = report;
   const isOlder = 'totals' in figures;
@@ -85,6 +89,7 @@ export function ReportPage({ visit, report, link, isOnline = false }: Props) {
           {visit.viewer.member && <a href={`${link('/charter')}#publicity`}>{visit.words.media.seeRule}</a>}
         </p>
       )}
+      {notes}
       {isOlder ? (
         <OlderReportFigures visit={visit} figures={figures} isOnline={isOnline} />
       ) : (
@@ -119,6 +124,7 @@ export function OnlineReportPage({
   visit,
   documentary,
   report,
+  notes,
 }: Omit<Props, 'link'> & { readonly documentary: DocumentaryRow }) {
   return (
     <>
@@ -128,7 +134,7 @@ export function OnlineReportPage({
       {documentary.introduction !== null && (
         <UserText class="printed-introduction">{documentary.introduction}</UserText>
       )}
-      <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} isOnline />
+      <ReportPage visit={visit} report={report} link={(path) => visit.to(path)} isOnline notes={notes} />
     </>
   );
 }

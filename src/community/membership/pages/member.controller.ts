@@ -32,10 +32,13 @@ export class MemberStandingPages {
   ) {}
 
   @Page('members/:person')
-  async one(@Visiting() visit: Visit): Promise<Html> {
+  async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { people, viewer, open, now, params } = visit;
     const id = params['person'] ?? '';
     if (viewer.person !== id) assertMembersOnly(viewer);
+    // An outside auditor is named like any officer, but only her party has a page.
+    const [appointed] = people.member.get(id) ? [] : people.representative.scan({ person: id });
+    if (appointed) return new SeeOther(visit.to(`/parties/${appointed.party}`));
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const striking = readStrikingOff(people, viewer, id);
     const suspension = readMemberSuspension(people, viewer, () => undefined, id);

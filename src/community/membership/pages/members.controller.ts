@@ -6,7 +6,7 @@ import { Namesakes } from '../../register/namesakes.ts';
 import { AdmitMember } from '../membership.commands.ts';
 import { RefuseApplication } from '../standing.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { derivedId, Rejection } from '#kernel';
+import { derivedId, Rejection, readsCommunity } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { searchQueryOf } from '#web/kit/find.tsx';
 import { Pages } from '#web/pages.ts';
@@ -18,6 +18,7 @@ import { AdmitSeveral } from './members.commands.ts';
 import { loadFormerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
 import { MembersOnlyNotice, MembersPage } from './members.page.tsx';
 import { FormerMembersPage, PeopleSearchPage } from './members.lists.tsx';
+import { TermsPage } from './terms.page.tsx';
 
 const PATH = '/members';
 
@@ -36,12 +37,23 @@ export class MemberPages {
     const { viewer, query } = visit;
     const renderPage = (main: Parameters<Pages['show']>[1]['main']): Promise<Html> =>
       this.pages.show(visit, { title: visit.words.joining.members.title, main });
-    if (!viewer.member && !viewer.roles.includes('auditor')) return renderPage(MembersOnlyNotice({ visit }));
+    if (!readsCommunity(viewer)) return renderPage(MembersOnlyNotice({ visit }));
     if (searchQueryOf(visit) !== '')
       return renderPage(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
     if (query['status'] === 'left')
       return renderPage(FormerMembersPage({ visit, page: await loadFormerMembers(visit) }));
     return renderPage(MembersPage({ visit, shown: await loadMembersOverview(visit) }));
+  }
+
+  /** The list of members shows who holds an office now. This page has the ended terms too. */
+  @Page('roles')
+  async terms(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.query['terms'] !== 'all' || !readsCommunity(visit.viewer)) return new SeeOther(visit.to(PATH));
+    return this.pages.show(visit, {
+      title: visit.words.membership.terms.title,
+      tab: 'members',
+      main: TermsPage({ visit }),
+    });
   }
 
   /** If there is nothing to ask, the list of members shows why, with the refusal if there was one. */

@@ -34,6 +34,8 @@ export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
 
 function RoleHoldersSection({ visit, offices }: { readonly visit: Visit; readonly offices: Members['offices'] }) {
   const { members } = visit.words.joining;
+  const { terms } = visit.words.membership;
+  const isFromOutside = (person: string) => !visit.people.member.get(person)?.roles.length;
   return (
     <Section title={members.whoDoes}>
       {offices.map(({ role, holders }) => (
@@ -45,11 +47,15 @@ function RoleHoldersSection({ visit, offices }: { readonly visit: Visit; readonl
               <li>
                 <MemberLink visit={visit} person={person} />
                 {resting && ` (${members.resting})`}
+                {isFromOutside(person) && ` (${terms.fromOutside})`}
               </li>
             ))}
           </ul>
         </div>
       ))}
+      <p class="foot">
+        <a href={visit.to('/roles?terms=all')}>{terms.see}</a>
+      </p>
     </Section>
   );
 }

@@ -1,5 +1,12 @@
 // Look-ups for the party pages: representatives, lengths of appointment and possible affiliates.
-import { isActiveParty, privateBuyersOf, readParty, type PartyShown, type RepresentativeShown } from '#community';
+import {
+  isActiveParty,
+  privateBuyersOf,
+  readParty,
+  type PartyShown,
+  type RepresentativeShown,
+  type Representative,
+} from '#community';
 import { loadPartyNames } from '#custody/names/pages/known-names.ts';
 import { notFound } from '#http';
 import type { Duration, Instant } from '#kernel';
@@ -45,4 +52,11 @@ export const listOtherEntries = (visit: Visit, { party }: PartyShown): Named[] =
 /** @throws Rejection NameInDoubt */
 export async function assertPartyNameIsFree(visit: Visit, name: string, renamed?: string): Promise<void> {
   assertNameIsFree(visit, await loadPartyNames(visit), name, renamed);
+}
+
+/** What a representative may do, and until which day. */
+export function describeAppointment({ words, say }: Visit, { scope, until }: Omit<Representative, 'person'>): string {
+  const day = say.end.day(until);
+  const [first, second] = scope;
+  return first ? words.parties.mayDo({ scope: second ? 'both' : first, day }) : words.parties.readsOnly({ day });
 }

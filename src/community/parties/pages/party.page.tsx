@@ -1,6 +1,13 @@
 // A party's page: its kind, its representatives, and what it holds and has requested.
 import type { VNode } from 'preact';
-import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
+import {
+  isActiveParty,
+  SCOPES,
+  type InvitationShown,
+  type PartyShown,
+  findOutsidePartyOf,
+  officeKey,
+} from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { Sentence } from '#messages';
@@ -14,7 +21,7 @@ import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { InvitationList } from '../../people/pages/invitations.page.tsx';
-import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX } from './parties.ts';
+import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX, describeAppointment } from './parties.ts';
 import {
   AffiliatesSection,
   DoublesSection,
@@ -22,6 +29,7 @@ import {
   ProposedJoinSection,
   ProposedNameSection,
 } from './party-changes.page.tsx';
+import { readsCommunity } from '#kernel';
 
 /** A party's holdings, requests and reports. */
 export interface Dealings {
@@ -74,6 +82,7 @@ export function InviteRepresentativePage({ visit, party: { party, name } }: Pick
               {words.scopes[scope]}
             </label>
           ))}
+          <p class="hint">{words.noScope}</p>
         </fieldset>
         <Select
           visit={visit}
@@ -91,6 +100,22 @@ export function InviteRepresentativePage({ visit, party: { party, name } }: Pick
   );
 }
 
+/** Says that an outside party's representative is our auditor, and lets a member propose it or their recall. */
+function AuditRole({ visit, person }: { readonly visit: Visit; readonly person: string }) {
+  const { people, viewer, now, isPast, say } = visit;
+  if (!readsCommunity(viewer) || !findOutsidePartyOf(people, person, now)) return null;
+  const { audits, proposeAuditor, recallAuditor } = visit.words.parties;
+  const until = people.role.get(officeKey('auditor', person))?.until;
+  const query = new URLSearchParams({ kind: until ? 'recall-role' : 'grant-role', person, role: 'auditor' });
+  return (
+    <>
+      <br />
+      {until && <b>{audits({ day: say.end.day(until) })}. </b>}
+      {viewer.member && !isPast && <a href={`/proposals/new?${query}`}>{until ? recallAuditor : proposeAuditor}</a>}
+    </>
+  );
+}
+
 function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
   const { parties: words, joining } = visit.words;
   const mayAct = visit.actsAs('steward');
@@ -103,11 +128,17 @@ function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
           {acting.map(({ person, scope, until }) => (
             <ListItem
               title={visit.name(person)}
-              href={visit.viewer.member && visit.people.member.get(person) ? visit.to(`/members/${person}`) : undefined}
-              detail={words.mayDo({
-                scope: scope.length > 1 ? 'both' : (scope[0] ?? 'transfers'),
-                day: visit.say.end.day(until),
-              })}
+              href={
+                readsCommunity(visit.viewer) && visit.people.member.get(person)
+                  ? visit.to(`/members/${person}`)
+                  : undefined
+              }
+              detail={
+                <>
+                  {describeAppointment(visit, { scope, until })}
+                  <AuditRole visit={visit} person={person} />
+                </>
+              }
             >
               {mayAct && (
                 <ActionButton
@@ -179,7 +210,7 @@ function RequestsSection({
       )}
       <p class="foot">
         <a href={visit.to(`/requests?party=${party}`)}>{words.allAsked}</a>
-        {refused && visit.viewer.member && <a href={visit.to(partySummaryPath(party))}>{words.attempts}</a>}
+        {refused && readsCommunity(visit.viewer) && <a href={visit.to(partySummaryPath(party))}>{words.attempts}</a>}
       </p>
     </Section>
   );

@@ -11,6 +11,7 @@ import { listBreaches, listConfirmersOf, type Breach } from '../breaches.queries
 import { toFieldsOfReport } from './already-left.tsx';
 import { BreachList } from './lists.tsx';
 import type { PageSources } from './sources.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 export type BreachProps = PageSources & { readonly breach: Breach };
 
@@ -60,6 +61,7 @@ export function Answers(props: BreachProps) {
           {isAuthor && words.alone} {words.effect}
         </p>
       )}
+      {mayConfirm && <InPublishedReport visit={visit} at={[breach.occurredAt]} />}
       {!mayConfirm && names && <p>{corrections.whoCan({ names })}</p>}
       <div class="acts">
         {mayConfirm && <ActionButton action={`/breaches/${breach.key}/confirmation`}>{words.confirm}</ActionButton>}

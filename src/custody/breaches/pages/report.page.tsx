@@ -6,6 +6,7 @@ import { CurrencyAndTotal, LinesRefusal } from '../../trade/pages/line-fields.ts
 import { typedIn } from '../../trade/pages/lines.form.ts';
 import { BuyerField, Lots } from '../../trade/pages/sell.page.tsx';
 import type { SellForm } from '../../trade/pages/sell.ts';
+import { WhenField } from '#web/kit/backdate-field.tsx';
 
 export function ReportPage(form: SellForm) {
   const { visit, sales, buyers, chosen } = form;
@@ -28,7 +29,7 @@ export function ReportPage(form: SellForm) {
       />
       <PostForm id="priced" action="/breaches" autocomplete="off">
         <input type="hidden" name="attempts" value={typedIn(visit, 'attempts')} />
-        <Field {...field('when')} type="datetime-local" label={visit.words.custody.sales.when} />
+        <WhenField {...field('when')} label={visit.words.custody.sales.when} />
         <Field {...field('explanation')} rows={3} label={why} hint={whyHint} />
         <BuyerField {...form} buyers={withoutAccount} members={[]} />
         <Lots {...form} start={typedIn(visit, 'search') ? undefined : chosen[0]} searchAt="/breaches/new" />

@@ -5,10 +5,11 @@ import { Section } from '#web/kit/section.tsx';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { broughtView } from '../brought.view.ts';
 import { describeLoad } from './amounts.ts';
+import { readsCommunity } from '#kernel';
 
 export const broughtParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
-    if (!visit.viewer.member) return {};
+    if (!readsCommunity(visit.viewer)) return {};
     const tables = await visit.read(broughtView);
     const load = tables.load.get(lot);
     if (!load) return {};

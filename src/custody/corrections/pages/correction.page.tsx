@@ -8,7 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import { formatEntryTitle, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
-import { Load, type WithLedger } from './load.tsx';
+import { Load, type WithLedger, ReportOfEntry } from './load.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -107,7 +107,12 @@ export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sa
         </p>
       )}
       {sales}
-      {row.state === 'waiting' && !visit.isPast && <AnswerCorrectionForm visit={visit} row={row} />}
+      {row.state === 'waiting' && !visit.isPast && (
+        <>
+          <ReportOfEntry visit={visit} ledger={ledger} entry={row.entry} />
+          <AnswerCorrectionForm visit={visit} row={row} />
+        </>
+      )}
       {isUnread && !visit.isPast && (
         <PostForm action={`/corrections/${row.key}/acknowledgement`} class="yours">
           <h2>{words.concernsYou}</h2>

@@ -24,7 +24,10 @@ export function formatEntryTitle(
   { cause, material, lot, entry }: Pick<EntryRow, 'cause' | 'material' | 'lot' | 'entry'>,
 ): string {
   const { entryOf, kinds } = visit.words.custody.corrections;
-  const kind = kinds[cause === 'arrival' && isWeightOfSale(visit, custody, lot, entry) ? 'sale' : cause];
+  // A find is booked on a lot that exists. Opening stock starts its own.
+  const isOpeningStock = cause === 'found' && custody.link.get(`${entry}.0`)?.how === 'found';
+  const isOfSale = cause === 'arrival' && isWeightOfSale(visit, custody, lot, entry);
+  const kind = isOpeningStock ? kinds.openingStock : kinds[isOfSale ? 'sale' : cause];
   return entryOf({ kind, material: materialInSentence(visit, custody, material) });
 }
 

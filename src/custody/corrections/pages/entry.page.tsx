@@ -8,7 +8,7 @@ import { CheckedSalesField } from '../../trade/pages/reached-sales.tsx';
 import { formatEntryTitle, entryPath, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
-import { Load, type WithLedger } from './load.tsx';
+import { Load, type WithLedger, ReportOfEntry } from './load.tsx';
 
 const mayCorrectSource = ({ viewer }: Visit, { cause, by }: EntryRow): boolean =>
   cause === 'intake' && (viewer.roles.includes('keeper') || (viewer.member && viewer.person === by));
@@ -68,7 +68,12 @@ export function EntryPage({ entry, ledger, sales, ...shown }: Props) {
       <CorrectionErrors visit={visit} custody={custody} />
       <WaitingCorrections {...shown} />
       {sales}
-      {!visit.isPast && mayCorrect(visit.viewer, entry) && <EntryForms visit={visit} entry={entry} />}
+      {!visit.isPast && mayCorrect(visit.viewer, entry) && (
+        <>
+          <ReportOfEntry visit={visit} ledger={ledger} entry={entry.entry} />
+          <EntryForms visit={visit} entry={entry} />
+        </>
+      )}
       {!visit.isPast && mayCorrectSource(visit, entry) && (
         <p class="foot">
           <a href={`/lots/${entry.lot}/source`}>{visit.words.custody.names.source.title}</a>

@@ -1,12 +1,13 @@
 // The form that starts a stock count, and the list of earlier counts.
 import type { CountRow } from '../index.ts';
-import { Field, Select } from '#web/kit/form.tsx';
+import { Select } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { WhenField } from '#web/kit/backdate-field.tsx';
 
 interface Counts {
   readonly visit: Visit;
@@ -26,7 +27,7 @@ function StartCountForm({ visit, places }: Pick<Counts, 'visit' | 'places'>) {
       ) : (
         <form action="/counts/new">
           <Select visit={visit} name="place" label={words.place} options={places} />
-          <Field visit={visit} name="when" type="datetime-local" label={words.when} hint={words.whenHint} />
+          <WhenField visit={visit} label={words.when} hint={words.whenHint} />
           <div class="acts">
             <button class="btn">{words.act}</button>
           </div>

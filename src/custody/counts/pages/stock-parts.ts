@@ -3,6 +3,7 @@ import { stockCountsView } from '../counts.view.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { UnconfirmedCountNotice } from './count.page.tsx';
 import { mayConfirmCount } from './may-confirm.ts';
+import { readsCommunity } from '#kernel';
 
 export const countsParts: StockParts = {
   async tasks(visit) {
@@ -21,7 +22,7 @@ export const countsParts: StockParts = {
   },
 
   async onLot(visit, lot) {
-    if (!visit.viewer.member) return {};
+    if (!readsCommunity(visit.viewer)) return {};
     const [line] = (await visit.read(stockCountsView)).line.list({
       where: { lot: lot.key, outcome: 'waiting' },
       limit: 1,

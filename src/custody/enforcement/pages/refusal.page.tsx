@@ -8,6 +8,7 @@ import type { DecidingRule, RefusalExplained } from './refusal.ts';
 import { mayWrite } from '#chronicle/media';
 import { Folded } from '#web/kit/folded.tsx';
 import { RefusalGrounds, type Grounds } from '#web/kit/grounds.tsx';
+import { readsCommunity } from '#kernel';
 
 export function toGrounds({ words, viewer }: Visit, refusal: RefusalExplained): Grounds {
   const { refused } = words.materials;
@@ -29,7 +30,7 @@ export function toGrounds({ words, viewer }: Visit, refusal: RefusalExplained): 
     ...refusal.ways.map((text) => ({ text })),
     ...(lacksReport ? [{ href: '/reports', text: words.custody.reports.dueTitle }] : []),
   ];
-  const seenBy = viewer.member ? words.refused.onRecord : refused.seen;
+  const seenBy = readsCommunity(viewer) ? words.refused.onRecord : refused.seen;
   const next = { title: refused.now, lead: hasSeveralCauses ? refused.several : undefined, ways };
   return { title, barriers, rules, next, onRecord: isOnRecord ? seenBy : undefined };
 }

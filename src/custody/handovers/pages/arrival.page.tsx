@@ -16,6 +16,7 @@ import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeLoan } from '../../loans/pages/describe-loan.ts';
 import { parseArrivalAmounts } from './handovers.form.ts';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, type Load } from './load.tsx';
+import { WhenField } from '#web/kit/backdate-field.tsx';
 
 export interface ArrivalPageProps {
   readonly visit: Visit;
@@ -138,7 +139,7 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps
     <>
       <details open={isOpen}>
         <summary>{hasPlaces ? words.earlierOrElsewhere : words.earlier}</summary>
-        <Field visit={visit} name="when" label={words.when} type="datetime-local" />
+        <WhenField visit={visit} label={words.when} />
         {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} hint={whoSees} />}
       </details>
       {hasPlaces ? (

@@ -9,13 +9,14 @@ import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { loadDeniedOffers } from '../../enforcement/pages/recorded-refusals.ts';
 import { describeRoute } from './route.ts';
+import { readsCommunity } from '#kernel';
 
 const LATEST = 3;
 const LATEST_OF_LOT = 10;
 
 /** Only members see them. */
 export async function loadBlockedOffers(visit: Visit, lot?: string) {
-  if (!visit.viewer.member) return [];
+  if (!readsCommunity(visit.viewer)) return [];
   const governance = await visit.read(protocolStatusView);
   const rows = await loadDeniedOffers(visit, { lot, limit: lot === undefined ? LATEST : LATEST_OF_LOT });
   return rows.map((row) => ({

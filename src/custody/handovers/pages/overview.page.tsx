@@ -19,6 +19,7 @@ import { describeRoute } from './route.ts';
 import { saleLineOf, type SaleLine } from '#custody';
 import { dealOf } from '../../trade/pages/wording.ts';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
+import { readsCommunity } from '#kernel';
 
 /** A buyer who already holds the lot gets it from its owner. */
 const giverOf = ({ from, to, owner }: TransferRow): string => (from === to ? owner : from);
@@ -119,7 +120,7 @@ export function HandoversPage(seen: HandoversOverview) {
   const handsOver = canHandOver(seen);
   const asks = mayRequestMaterial(visit);
   const hasOffers = open.count + settled.rows.length > 0;
-  const isOutside = !visit.viewer.member && visit.viewer.person !== undefined;
+  const isOutside = !readsCommunity(visit.viewer) && visit.viewer.person !== undefined;
   const actions = (
     <>
       {handsOver && <ButtonLink href="/yard/hand-over">{custody.intake.offer.title}</ButtonLink>}

@@ -21,6 +21,7 @@ import type { TaskLine } from '../../lots/pages/waiting.tsx';
 import { loadBlockedOffers } from './blocked-offers.tsx';
 import { handoverTasks } from './stock-parts.tsx';
 import { joinOffersOfSales } from '../../trade/pages/offers.ts';
+import { readsCommunity } from '#kernel';
 
 /** The most offers, and the most requests, that wait for one of the reader's parties. */
 const MAX_TASKS = 20;
@@ -69,7 +70,7 @@ function listOwnTransfers({ viewer }: Visit, tables: CustodyTables, states: read
 
 function listSettledOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> {
   const { viewer, query } = visit;
-  if (!viewer.member)
+  if (!readsCommunity(viewer))
     return paginate(
       visit,
       listOwnTransfers(visit, tables, ['accepted', 'declined', 'withdrawn', 'lapsed', 'cancelled']),
@@ -83,7 +84,7 @@ function listSettledOffers(visit: Visit, tables: CustodyTables): Page<TransferRo
 function listOpenOffers(visit: Visit, tables: CustodyTables): Page<TransferRow> & { readonly count: number } {
   const { viewer, query } = visit;
   const after = query['open'] || undefined;
-  if (viewer.member) {
+  if (readsCommunity(viewer)) {
     const page = tables.onOffer.list({ order: 'newest', limit: OPEN_PER_PAGE, ...(after && { after }) });
     const rows = page.rows.flatMap(({ transfer }) => tables.transfer.get(transfer) ?? []);
     return { ...page, rows, count: tables.onOffer.count() };

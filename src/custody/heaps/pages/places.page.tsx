@@ -19,6 +19,7 @@ import { partyRelativeToReader } from '../../lots/pages/naming.ts';
 import { StockAndLots, type StockPageProps } from '../../lots/pages/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
 import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
+import { readsCommunity } from '#kernel';
 
 /** The parties that the reader can add a place for. */
 function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: string])[] {
@@ -82,7 +83,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
   const counts = !visit.isPast && isKeeper(visit);
   const describePlace = ({ key, name, party }: PlaceRow): string =>
     [
-      viewer.member && formatLotCount(visit, lotsAt(tables, { key, name })),
+      readsCommunity(viewer) && formatLotCount(visit, lotsAt(tables, { key, name })),
       visit.name(party) !== name && visit.name(party),
     ]
       .filter(Boolean)
@@ -92,7 +93,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
       {counts && <ButtonLink href="/counts">{words.custody.counts.start.title}</ButtonLink>}
       <More visit={visit}>
         {!counts && <a href={visit.to('/counts')}>{words.custody.counts.title}</a>}
-        {viewer.member && <a href={visit.to('/network')}>{words.network.onTheMap}</a>}
+        {readsCommunity(viewer) && <a href={visit.to('/network')}>{words.network.onTheMap}</a>}
       </More>
     </>
   );

@@ -1,7 +1,7 @@
 // Describes who ordered a hold and until when, for pages and for the `LotOnHold` rejection.
 import { holdsView } from '#custody';
 import type { Measure } from '#governance';
-import type { Instant } from '#kernel';
+import { readsCommunity, type Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 interface HoldDetails {
@@ -13,7 +13,7 @@ interface HoldDetails {
 
 export function describeHold(visit: Visit, { by, location, until }: HoldDetails): string {
   const { orderedBy, voted, withoutDetails } = visit.words.holds;
-  if (!visit.viewer.member) return withoutDetails;
+  if (!readsCommunity(visit.viewer)) return withoutDetails;
   const end = visit.say.end.moment(until);
   return by
     ? orderedBy({ name: visit.capitalisedName(by), place: location, until: end })
@@ -29,7 +29,7 @@ export const describeHoldRefusal = (visit: Visit, details: object): string =>
  * non-members get nothing.
  */
 export async function describeHoldLocation(visit: Visit, measure: Measure): Promise<readonly string[]> {
-  if (measure.kind !== 'repeat-hold' || !visit.viewer.member) return [];
+  if (measure.kind !== 'repeat-hold' || !readsCommunity(visit.viewer)) return [];
   const hold = (await visit.read(holdsView)).hold.get(measure.hold);
   return hold ? [visit.words.holds.covers({ place: hold.location })] : [];
 }

@@ -5,6 +5,7 @@ import { changePath } from '../../heaps/pages/change.form.ts';
 import { possibleChanges } from '../../heaps/pages/possible-changes.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeHold } from './hold-words.ts';
+import { readsCommunity } from '#kernel';
 
 /** Builds the hold notice and action links for a lot's page. Returns undefined if the lot is not on hold. */
 export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
@@ -20,7 +21,9 @@ export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<Lot
     <p class="wrong slim">
       <b>{words.onHold}</b> {describeHold(visit, hold)} {words.onlyMoved}{' '}
       {isHolder && lot.transfer !== null && `${words.withdrawFirst} `}
-      {visit.viewer.member && <a href={`${visit.to(`/incidents/${hold.incident}`)}#hold`}>{words.seeIncident}</a>}
+      {readsCommunity(visit.viewer) && (
+        <a href={`${visit.to(`/incidents/${hold.incident}`)}#hold`}>{words.seeIncident}</a>
+      )}
     </p>
   );
   return { notice, links, isOnHold: true };

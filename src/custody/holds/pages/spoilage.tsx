@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { holdsView, isCoveredByHold, type HoldRow, type LotRow } from '#custody';
 import { incidentsView, listIncidents } from '#defence/incidents';
 import type { Visit } from '#web/visit.ts';
+import { readsCommunity } from '#kernel';
 
 const MAX_INCIDENTS = 500;
 
@@ -11,7 +12,7 @@ export type FindExpiredHold = (lot: LotRow) => HoldRow | undefined;
 /** Undefined if there is none. A hold that a steward lifted has not run out: somebody has decided that its lots may go. */
 export async function loadExpiredHolds(visit: Visit): Promise<FindExpiredHold | undefined> {
   const tables = await visit.read(holdsView);
-  if (!visit.viewer.member || tables.hold.list({ limit: 1 }).rows.length === 0) return undefined;
+  if (!readsCommunity(visit.viewer) || tables.hold.list({ limit: 1 }).rows.length === 0) return undefined;
   const open = listIncidents(
     await visit.read(incidentsView),
     visit.viewer,

@@ -14,6 +14,7 @@ import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { MatterPage, MattersPage } from './matters.page.tsx';
 import { listTares, TaresPage } from './tares.page.tsx';
 import { YardMembersOnlyNotice } from './yard.page.tsx';
+import { readsCommunity } from '#kernel';
 
 class FilledTare {
   @IsText(100)
@@ -33,7 +34,7 @@ export class YardListPages {
   @Page('tares')
   async tares(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.intake.tares;
-    const main = visit.viewer.member
+    const main = readsCommunity(visit.viewer)
       ? TaresPage({ visit, yard: await visit.read(yardView) })
       : YardMembersOnlyNotice({ visit, title });
     return this.pages.show(visit, { title, main });
@@ -60,7 +61,7 @@ export class YardListPages {
   async matters(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.intake.matters;
     const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustodyView)]);
-    const main = visit.viewer.member
+    const main = readsCommunity(visit.viewer)
       ? MattersPage({ visit, yard, tables, sources: await loadBreachSources(visit) })
       : YardMembersOnlyNotice({ visit, title });
     return this.pages.show(visit, { title, main });
@@ -71,7 +72,7 @@ export class YardListPages {
     const { title } = visit.words.custody.intake.matters;
     const id = visit.params['matter'] ?? '';
     const matter = (await visit.read(yardView)).matter.get(id);
-    if (!visit.viewer.member || (visit.isPast && !matter)) return this.matters(visit);
+    if (!readsCommunity(visit.viewer) || (visit.isPast && !matter)) return this.matters(visit);
     const main = MatterPage({
       visit,
       matter: matter ?? notFound('matter', id),

@@ -11,7 +11,7 @@ import {
   type LotRow,
 } from '#custody';
 import { largestPlausibleLoad, medianRecentLoad } from '../improbable.ts';
-import { yardView, type YardTables } from '../yard.view.ts';
+import { yardView, type YardTables, readFirstEntryTime } from '../yard.view.ts';
 import { protocolStatusView } from '#governance';
 import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
@@ -40,6 +40,8 @@ import { linkToSignIns } from '#web/kit/without-sign-in.tsx';
 import { breachesView } from '../../breaches/breaches.view.ts';
 import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 import { describeSpoilage, loadExpiredHolds, type FindExpiredHold } from '../../holds/pages/spoilage.tsx';
+import { listPublishedNotes } from '#web/kit/published.tsx';
+import { isOpeningStockInTime } from '../load.ts';
 
 /** The limits on lots, offers and requests apply to each party that the keeper acts for. */
 const NEWEST_LOTS = 200;
@@ -154,7 +156,9 @@ function listOpenRequests(visit: Visit, tables: CustodyTables, parties: readonly
 async function readCorrectedLoadAmounts(visit: Visit): Promise<Yard['corrected']> {
   const tables = await visit.read(correctionsView);
   const { rows } = findCorrections(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
-  const loads = rows.filter(({ cause }) => cause === 'intake').flatMap(({ lot }) => tables.entry.get(lot) ?? []);
+  const loads = rows
+    .filter(({ cause }) => cause === 'intake' || cause === 'found')
+    .flatMap(({ lot }) => tables.entry.get(lot) ?? []);
   return Object.fromEntries(loads.map((load) => [load.lot, quantityOf(load)]));
 }
 
@@ -198,6 +202,12 @@ function listDeparted(visit: Visit): Named[] {
   const hasDeparted = (id: string) => (visit.people.member.get(id)?.status ?? 'member') !== 'member';
   return waiting.filter(hasDeparted).map((id) => ({ id, name: visit.capitalisedName(id) }));
 }
+
+const describePhotoField = (visit: Visit): NonNullable<Yard['photos']> => ({
+  limit: visit.evidenceLimit,
+  tooLarge: visit.words.form.file.tooLarge({ size: formatFileSize(visit, visit.evidenceLimit) }),
+  whoSees: visit.words.form.file.original,
+});
 
 /** Returns undefined unless the reader is a member and is viewing the present. */
 export async function loadYard(visit: Visit): Promise<Yard | undefined> {
@@ -273,11 +283,9 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     corrected: await readCorrectedLoadAmounts(visit),
     openMatters:
       yard.matter.count({ state: 'open' }) + (await visit.read(breachesView)).breach.count({ state: 'waiting' }),
-    photos: {
-      limit: visit.evidenceLimit,
-      tooLarge: words.form.file.tooLarge({ size: formatFileSize(visit, visit.evidenceLimit) }),
-      whoSees: words.form.file.original,
-    },
+    published: listPublishedNotes(visit),
+    takesOpeningStock: isOpeningStockInTime(readFirstEntryTime(yard), now),
+    photos: describePhotoField(visit),
   };
 }
 

@@ -10,7 +10,7 @@ import {
   type Term,
 } from '../index.ts';
 import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
-import { add } from '#kernel';
+import { add, subtract, readsCommunity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -59,10 +59,15 @@ function sumSide({ visit, accounts, sales, figures }: Books, terms: readonly Ter
     const shortfalls = counted.flatMap((one) => sales.shortfall.get(accountKey({ ...one, quantity: sum })) ?? []);
     if (term === 'lost') return { label: nameLosses(visit, shortfalls, [sum], kinds.lost), sum };
     // What we have sold stays on its buyer's account, but to a member it is no longer in stock.
-    const isSold = term === 'held' && !figures && visit.viewer.member && isOutsider(visit, owner);
+    const isSold = term === 'held' && !figures && readsCommunity(visit.viewer) && isOutsider(visit, owner);
     return { label: isSold ? books.ownedOutside : term === 'taken' ? measures.stolen : kinds[term], sum };
   }
-  const lines = terms.map(lineOf);
+  const opening = counted.map((one) => quantityInUnit(unit, one.openingStock)).reduce(add, quantityInUnit(unit));
+  const finds = [
+    { label: measures.openingStock, sum: opening },
+    { label: kinds.found, sum: subtract(sumOf('found'), opening) },
+  ];
+  const lines = terms.flatMap((term) => (term === 'found' ? finds : lineOf(term)));
   return { lines, total: lines.map(({ sum }) => sum).reduce(add) };
 }
 

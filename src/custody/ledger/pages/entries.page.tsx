@@ -1,11 +1,11 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, findTheftFromLot, type HeapTables } from '../../heaps/index.ts';
 import { chainOfCustody, findFirstRecipient, lotById, type LinkRow, type LoanTables } from '#custody';
-import { quantityInUnit, type LedgerEntryRow, type LedgerTables } from '../index.ts';
+import { quantityInUnit, type LedgerEntryRow, type LedgerTables, isOfOpeningStock } from '../index.ts';
 import { timingOfEntry } from '../ledger.queries.ts';
 import type { MovementFilter, MovementRow } from '../movements.queries.ts';
 import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
-import type { Quantity } from '#kernel';
+import { readsCommunity, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -67,11 +67,16 @@ function describeRecovery({ visit, row }: DescriptionProps) {
   return cameBack ? visit.words.dashboards.measures.cameBack : undefined;
 }
 
+const describeOpeningStock = (props: DescriptionProps) =>
+  isOfOpeningStock(props.ledger, props.row)
+    ? markIfCorrection(props, props.visit.words.dashboards.measures.openingStock)
+    : undefined;
+
 function describeCount(props: DescriptionProps) {
   const { visit, row } = props;
   if (row.count === null || (row.kind !== 'found' && row.kind !== 'lost')) return undefined;
   const text = markIfCorrection(props, visit.words.custody.ledger.movements.counted[row.kind]);
-  return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{text}</a> : text;
+  return readsCommunity(visit.viewer) ? <a href={visit.to(`/counts/${row.count}`)}>{text}</a> : text;
 }
 
 function describeRun(props: DescriptionProps) {
@@ -89,6 +94,7 @@ function EntryDescription(props: DescriptionProps) {
     describeCancelledSale(props) ??
     describeWeightOnArrival(props) ??
     describeRecovery(props) ??
+    describeOpeningStock(props) ??
     describeCount(props) ??
     describeRun(props) ??
     markIfCorrection(props, props.visit.words.custody.ledger.kinds[kind]);
@@ -136,10 +142,23 @@ function describeRecipient({
   return offeredTo ? movements.offeredTo({ name: visit.name(offeredTo) }) : undefined;
 }
 
+/** Who made a correction and who confirmed it. Undefined if one person did both. */
+function describeAuthors({ visit, row: { proposedBy, by } }: EntryProps): string | undefined {
+  const author = proposedBy === null ? undefined : visit.nameOf(proposedBy);
+  return author && visit.words.custody.ledger.movements.confirmed({ author, name: visit.name(by) });
+}
+
+interface SaidElsewhere {
+  /** Whether the entry's first line names its people or parties. */
+  readonly namesPeople: boolean;
+  readonly isDated: boolean;
+  /** In a list of later entries, every entry says who entered it, and when. */
+  readonly isLater: boolean;
+}
+
 function describeEntryDetails(
   entry: EntryProps & LedgerProps & WithHeaps,
-  namesPeople: boolean,
-  isDated: boolean,
+  { namesPeople, isDated, isLater }: SaidElsewhere,
 ): string {
   const { visit, row } = entry;
   const { say } = visit;
@@ -147,14 +166,17 @@ function describeEntryDetails(
   const { ledger, heaps } = visit.words.custody;
   const operations: Readonly<Record<string, string>> = heaps.operations;
   const by = visit.nameOf(row.by);
-  const people = [
-    row.kind === 'taken' && by ? ledger.reportedBy({ name: by }) : by,
+  const author = by && (row.kind === 'taken' ? ledger.reportedBy({ name: by }) : by);
+  const enteredBy = isLater && by ? ledger.movements.enteredBy({ name: by }) : undefined;
+  const parties = [
     row.formerCustodian && ledger.heldBy({ name: visit.name(row.custodian) }),
     row.formerOwner && ledger.ownedBy({ name: visit.name(row.owner) }),
   ];
   return [
-    !isDated && say.dayAndTime(row.at),
-    ...(namesPeople ? [] : people),
+    !isDated &&
+      (isLater ? ledger.movements.enteredOn({ day: say.dayAndTime(row.recordedAt) }) : say.dayAndTime(row.at)),
+    describeAuthors(entry) ?? enteredBy ?? (!namesPeople && author),
+    ...(namesPeople ? [] : parties),
     row.kind === 'moved' && row.location,
     ...describeSource(entry),
     describeRecipient(entry),
@@ -227,9 +249,11 @@ export function LedgerEntryList({
   loans,
   lot,
   measure,
+  afterPosition,
   page: { rows },
   heaps,
-}: Listing & Pick<MovementFilter, 'lot' | 'measure'>) {
+}: Listing & Pick<MovementFilter, 'lot' | 'measure' | 'afterPosition'>) {
+  const isLater = afterPosition !== undefined;
   const chain = lot ? chainOfCustody(custody, visit.viewer, lot) : [];
   return (
     <ol class="statement">
@@ -255,8 +279,7 @@ export function LedgerEntryList({
               <small>
                 {describeEntryDetails(
                   { visit, custody, heaps, row },
-                  (link ?? wayOut) !== undefined,
-                  timing !== undefined,
+                  { namesPeople: (link ?? wayOut) !== undefined, isDated: timing !== undefined, isLater },
                 )}
               </small>
               <HappenedAndRecordedDates visit={visit} timing={timing} />

@@ -3,9 +3,9 @@ import type { VNode } from 'preact';
 import { communityView, readAnyName } from '#community';
 import { materialCustodyView } from '#custody';
 import { findRetroactiveEntries, maySeeBooksOf, timingOfEntry, type RetroactiveFilter } from '../ledger.queries.ts';
-import { ledgerView, type LedgerEntryRow } from '../index.ts';
+import { ledgerView, type LedgerEntryRow, isOfOpeningStock } from '../index.ts';
 import { runInSteps, type Views } from '#http';
-import { defined } from '#kernel';
+import { defined, dayOf } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from './timing.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -51,7 +51,9 @@ export async function withLaterEntries(
     const kind =
       what === 'split' || what === 'merged'
         ? steps[side][what]({ lot: formatNonBreakingLotNumber(row.otherLot ?? '') })
-        : kinds[what];
+        : isOfOpeningStock(tables, row)
+          ? words.dashboards.measures.openingStock
+          : kinds[what];
     const corrected = row.reweighed === null ? movements.corrected({ kind }) : movements.reweighed;
     const holder = row.formerCustodian && readAnyName(people, row.custodian, viewer, visit.open);
     return [
@@ -64,7 +66,13 @@ export async function withLaterEntries(
       .filter(Boolean)
       .join(' · ');
   };
-  const query = new URLSearchParams(defined({ lot: filter.lot, party: filter.party, material: filter.material }));
+  const query = new URLSearchParams({
+    ...defined({ lot: filter.lot, party: filter.party, material: filter.material }),
+    ...(filter.changesFigures && { measure: 'inStock' }),
+    to: dayOf(visit.say.now, visit.say.timeZone),
+    after: String(position),
+    before: now,
+  });
   return (
     <>
       <Section class="later-entries" title={words.lateEntries.changed}>
@@ -77,7 +85,7 @@ export async function withLaterEntries(
             </li>
           ))}
         </ul>
-        {rows.length > MAX_SHOWN && <a href={`/movements?${query}`}>{words.lateEntries.more}</a>}
+        <a href={`/movements?${query}`}>{rows.length > MAX_SHOWN ? words.lateEntries.more : words.lateEntries.who}</a>
       </Section>
       {page}
     </>

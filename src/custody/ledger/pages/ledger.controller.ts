@@ -5,11 +5,11 @@ import { parseChoice } from '#web/kit/query.ts';
 import { heapsView } from '../../heaps/index.ts';
 import { loansView, materialCustodyView, salesView, sumShortfalls } from '#custody';
 import { collectAllPages, listLedgerAccounts, maySeeBooksOf } from '../ledger.queries.ts';
-import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES, materialKey, sumMaterials } from '../index.ts';
-import { listMovements, sumMovements } from '../movements.queries.ts';
+import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES, materialKey, sumMaterials, sumByUnit } from '../index.ts';
+import { listMovements, sumMovements, type MovementFilter } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
 import { parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
-import { ALL_TIME, isUuid } from '#kernel';
+import { ALL_TIME, isUuid, negated, type Quantity } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -18,16 +18,26 @@ import { parseLotFilters } from '../../lots/pages/stock.ts';
 import { BooksPage } from './books.page.tsx';
 import { LABELS_ON_A_SHEET, LabelsPage } from './labels.page.tsx';
 import { withLaterEntries } from './later.page.tsx';
-import type { LedgerProps } from './links.tsx';
 import { MovementsPage } from './movements.page.tsx';
 import { TracePage } from './trace.page.tsx';
 import { loadPricedOrWeighed } from '../../trade/pages/in-figures.tsx';
+import { parseLaterFilter, type LedgerProps } from './links.tsx';
 
 const ENTRIES_PER_PAGE = 12;
 
 const uuidParamOf = ({ query }: Visit, name: string): string | undefined =>
   isUuid(query[name]) ? query[name] : undefined;
 const cursorOf = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
+
+/** What the list adds up to. For later entries, that is the figure now, less what it was before them. */
+async function loadSums(visit: Visit, filter: MovementFilter): Promise<Quantity[] | undefined> {
+  const sumAt = async (position: number) =>
+    sumMovements(await visit.atPosition(position).read(ledgerView), visit.viewer, filter);
+  const sums = await sumAt(visit.position);
+  if (!sums || !filter.afterPosition) return sums;
+  const earlier = (await sumAt(Math.min(filter.afterPosition, visit.position))) ?? [];
+  return sumByUnit([...sums, ...earlier.map(negated)]);
+}
 
 @Controller()
 export class LedgerPages {
@@ -77,6 +87,7 @@ export class LedgerPages {
         period: parsePeriod(visit.query, visit.say.timeZone),
         measure: parseChoice(visit, 'measure', MATERIAL_MEASURES),
         unit: parseChoice(visit, 'unit', FIGURE_UNITS),
+        ...parseLaterFilter(visit),
       };
       const ledger = await visit.read(ledgerView);
       const heaps = await visit.read(heapsView);
@@ -85,9 +96,9 @@ export class LedgerPages {
         limit: ENTRIES_PER_PAGE,
         after: cursorOf(visit),
       });
-      const sums = sumMovements(ledger, visit.viewer, filter);
+      const sums = await loadSums(visit, filter);
       const loans = await visit.read(loansView);
-      const isOfLosses = filter.measure?.startsWith('lost') && !filter.materials;
+      const isOfLosses = filter.measure?.startsWith('lost') && !filter.materials && filter.afterPosition === undefined;
       const sold = isOfLosses ? await loadPricedOrWeighed(visit, filter.period ?? ALL_TIME, filter.material) : [];
       const main = MovementsPage({
         ...reader,

@@ -1,7 +1,7 @@
 // URL, label and paging functions that the ledger's pages share.
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
-import { defined } from '#kernel';
+import { defined, INSTANT, type Day } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -15,6 +15,15 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
   const text = new URLSearchParams(defined(query) as Record<string, string>).toString();
   return visit.to(text === '' ? path : `${path}?${text}`);
 }
+
+/** The list of what was entered after a log position, but changes the stock up to the end of a day. */
+export const laterEntriesPath = (after: number, to: Day): string =>
+  `/movements?measure=inStock&to=${to}&after=${after}`;
+
+export const parseLaterFilter = ({ query: { after = '', before = '' } }: Visit) => ({
+  afterPosition: /^\d{1,15}$/.test(after) ? Number(after) : undefined,
+  before: INSTANT.test(before) ? before : undefined,
+});
 
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 

@@ -1,6 +1,6 @@
 // The list of movements: all of them, those of a lot or a period, or those that add up to one of the community's figures.
 import { formatDay } from '#chronicle/dashboards/pages/time-axis.tsx';
-import { isNegative, LAST_DAY, negated, type Quantity } from '#kernel';
+import { isNegative, LAST_DAY, negated, type Quantity, readsCommunity } from '#kernel';
 import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -12,7 +12,7 @@ import { formatLotName } from '../../lots/pages/naming.ts';
 import { MaterialFilter, PartyFilter } from '../../lots/pages/stock-filters.tsx';
 import { isTrade, quantityInUnit } from '../index.ts';
 import { listedPeriod, type MovementFilter } from '../movements.queries.ts';
-import { LedgerEntryList, type Listing } from './entries.page.tsx';
+import { LedgerEntryList, type Listing, formatSignedAmount } from './entries.page.tsx';
 import { LedgerPager, materialName } from './links.tsx';
 import { nameLosses } from '../../trade/pages/in-figures.tsx';
 import { isOutsider } from '#web/kit/members.ts';
@@ -26,7 +26,7 @@ interface Props extends Listing {
 }
 
 /** The filters that come from a link, and have no field. */
-const KEPT_FILTERS = ['from', 'to', 'measure', 'unit', 'materials'];
+const KEPT_FILTERS = ['from', 'to', 'measure', 'unit', 'materials', 'after', 'before'];
 
 function MovementFilters({ visit, custody, filter: { material, party, measure } }: Props) {
   const { movements } = visit.words.custody.ledger;
@@ -51,32 +51,48 @@ function describeList({ visit, custody, filter, sums, shortfalls }: Props) {
   const { movements } = words.custody.ledger;
   const { lot, measure, material, party, unit = 'KGM' } = filter;
   const period = listedPeriod(filter);
+  const named = material === undefined ? filter.materials : [material];
+  const materials = named && say.list(named.map((code) => materialName(custody, code)));
+  if (filter.afterPosition !== undefined) {
+    const isStock = measure === undefined || measure === 'inStock';
+    return movements.figure({
+      what: isStock
+        ? movements.later({ isDated: filter.period !== undefined })
+        : movements.laterIn({ figure: words.dashboards.measures[measure] }),
+      material: materials,
+      party: party && visit.name(party),
+      when: describePeriod(visit, period),
+      sum: sums?.length ? say.list(sums.map((row) => formatSignedAmount({ visit, row }))) : undefined,
+    });
+  }
   if (measure === undefined)
     return movements.list({ what: lot ? movements.ofLot : movements.title, when: describePeriod(visit, period) });
   const cameBack = measure === 'stolen' && sums?.[0] && sums.every(isNegative) ? sums.map(negated) : undefined;
   const amounts = cameBack ?? (sums?.length === 0 ? [quantityInUnit(unit)] : sums);
-  const named = material === undefined ? filter.materials : [material];
   const name = words.dashboards.measures[cameBack ? 'cameBack' : measure];
   const isStockOnDay = measure === 'inStock' && period.to !== LAST_DAY;
   return movements.figure({
     what: isStockOnDay
       ? movements.stockOn({ day: formatDay(visit, period.to) })
       : nameLosses(visit, shortfalls, sums ?? [], name),
-    material: named && say.list(named.map((code) => materialName(custody, code))),
+    material: materials,
     party: isTrade(measure) ? party && visit.name(party) : undefined,
     when: isStockOnDay ? undefined : describePeriod(visit, period),
     sum: amounts && say.list(amounts.map((amount) => visit.formatQuantity(amount))),
   });
 }
 
-function explainList({ visit, filter: { measure, period, lot }, page, sums = [] }: Props): string {
+function explainList({ visit, filter, page, sums = [] }: Props): string {
+  const { measure, period, lot, afterPosition } = filter;
   const { movements, books } = visit.words.custody.ledger;
   if (page.rows.length === 0) return page.next === undefined ? movements.none : movements.noneYet;
   if (measure === undefined) return period && !lot ? movements.byDay : movements.order;
+  if (afterPosition !== undefined && measure === 'inStock') return `${movements.laterStock} ${movements.byDay}`;
   const exact = sums.map((sum) => formatExactQuantity(visit, sum));
-  const isRounded = sums.some((sum, index) => visit.formatQuantity(sum) !== exact[index]);
+  const isRounded =
+    afterPosition === undefined && sums.some((sum, index) => visit.formatQuantity(sum) !== exact[index]);
   return [
-    !visit.viewer.member && books.own,
+    !readsCommunity(visit.viewer) && books.own,
     measure === 'inStock' && movements.stockChanges,
     isRounded && movements.exactly({ sum: visit.say.list(exact) }),
     movements.byDay,
@@ -87,9 +103,10 @@ function explainList({ visit, filter: { measure, period, lot }, page, sums = [] 
 
 export function MovementsPage(props: Props) {
   const { visit, filter, page } = props;
-  const { lot, party, material, measure, period } = filter;
+  const { lot, party, material, measure, period, afterPosition } = filter;
   // An EPCIS document has the whole history, so it is not offered for a part of it.
-  const subject = !measure && !period && (lot ? `/lots/${lot}` : party && `/parties/${party}`);
+  const subject =
+    !measure && !period && afterPosition === undefined && (lot ? `/lots/${lot}` : party && `/parties/${party}`);
   const hasEntries = page.rows.length > 0;
   const downloads = hasEntries && (
     <More visit={visit}>
@@ -114,7 +131,7 @@ export function MovementsPage(props: Props) {
       {!lot && (hasEntries || (party ?? material) !== undefined) && <MovementFilters {...props} />}
       {hasEntries && (
         <section>
-          <LedgerEntryList {...props} lot={lot} measure={measure} />
+          <LedgerEntryList {...props} lot={lot} measure={measure} afterPosition={afterPosition} />
         </section>
       )}
       <LedgerPager visit={visit} page={page} />

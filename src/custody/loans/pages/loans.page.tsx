@@ -7,6 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LoanSection } from './loan-section.tsx';
+import { readsCommunity } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -18,9 +19,9 @@ const PER_SECTION = 50;
 
 /** Members page through every loan. Others get those of their own parties. */
 function listForReader({ visit: { viewer, query, now }, loans }: Props) {
-  const own = [viewer.person ?? '', ...(viewer.member ? [] : viewer.parties)];
+  const own = [viewer.person ?? '', ...(readsCommunity(viewer) ? [] : viewer.parties)];
   const borrowed = listLoansOf(loans, 'borrower', own, PER_SECTION);
-  const page = viewer.member
+  const page = readsCommunity(viewer)
     ? listLoans(loans, viewer, { after: query['cursor'] || undefined, limit: PER_SECTION })
     : { rows: listLoansOf(loans, 'lender', own, PER_SECTION), next: undefined };
   const overdue = listOverdueLoans(loans, viewer, now, PER_SECTION);
@@ -32,7 +33,7 @@ function listForReader({ visit: { viewer, query, now }, loans }: Props) {
     borrowed: isFirst ? borrowed : [],
     lent,
     next: page.next,
-    count: viewer.member ? loans.loan.count() : borrowed.length + lent.length,
+    count: readsCommunity(viewer) ? loans.loan.count() : borrowed.length + lent.length,
   };
 }
 

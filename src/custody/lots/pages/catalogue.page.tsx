@@ -21,6 +21,7 @@ import { MaterialNames } from '../../names/pages/material-names.page.tsx';
 import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
 import { inLargeUnits } from './stock.ts';
+import { readsCommunity } from '#kernel';
 
 export interface CatalogueData {
   readonly visit: Visit;
@@ -96,7 +97,7 @@ export function MaterialPage({ row, factors, barriers, ...props }: MaterialData)
   const bindings = protocolsOn(props, key);
   const facts = [
     // Outsiders see only their own lots, which says nothing about the community's stock.
-    inStock ?? (visit.viewer.member && catalogue.none),
+    inStock ?? (readsCommunity(visit.viewer) && catalogue.none),
     wasteCode === null ? productClass !== UNCLASSIFIED && productClass : catalogue.waste({ code: wasteCode }),
     bindings.length + barriers.length === 0 && catalogue.free,
   ];

@@ -1,12 +1,13 @@
 // Separates the community's stock from sold material, which stays on the books under its buyer's name.
 import { searchLots, type Balance, type Balances, type CustodyTables, type LotRow, type LotSearch } from '#custody';
-import { add, defined, massOf, quantityOf, subtract } from '#kernel';
+import { add, defined, massOf, quantityOf, subtract, readsCommunity } from '#kernel';
 import { mapPage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
 /** Whether a member is viewing the stock with no filter other than material. */
 const isOverview = ({ viewer }: Visit, asked: LotSearch): boolean =>
-  viewer.member && Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);
+  readsCommunity(viewer) &&
+  Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);
 
 const outsiderStockRows = (tables: CustodyTables, { material }: LotSearch, claim: 'owned' | 'held') =>
   [...tables.outside.scan({ claim })].filter((row) => (material ?? row.material) === row.material);
@@ -47,7 +48,7 @@ export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: Lot
  */
 export function stockHeadingPrefix(visit: Visit, tables: CustodyTables, asked: LotSearch): string {
   const { has, booked } = visit.words.materials.stock;
-  if (!visit.viewer.member) return has.you();
+  if (!readsCommunity(visit.viewer)) return has.you();
   return isOverview(visit, asked) || outsiderStockRows(tables, asked, 'owned').length === 0 ? has.us() : booked;
 }
 

@@ -32,6 +32,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
+import { readsCommunity } from '#kernel';
 
 export interface LotPageProps {
   readonly visit: Visit;
@@ -181,7 +182,7 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
   const isAsked = actions?.permissions.offer.may && actions.requests.some(({ state }) => state === 'open');
   // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.
   const hasChangedHands = chain.length > 1 || parts.some(({ isDivided }) => isDivided);
-  const hasCaseFile = (visit.viewer.member && hasChangedHands) || parts.some(({ isDisputed }) => isDisputed);
+  const hasCaseFile = (readsCommunity(visit.viewer) && hasChangedHands) || parts.some(({ isDisputed }) => isDisputed);
   return (
     <>
       {main && (

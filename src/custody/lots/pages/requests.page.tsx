@@ -24,6 +24,7 @@ import { More } from '#web/kit/more.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeRequestOutcome, isRequestPending, describeRequestedMaterial } from './requests.ts';
+import { readsCommunity } from '#kernel';
 
 export interface RequestsPageProps {
   readonly visit: Visit;
@@ -76,7 +77,7 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
     return say.list(titles.length > 0 ? titles : barriers.map((one) => one.words));
   };
   return (
-    <Section id="barred" title={visit.viewer.member ? words.attempts : words.barred}>
+    <Section id="barred" title={readsCommunity(visit.viewer) ? words.attempts : words.barred}>
       <p class="soft">{words.barredWhy}</p>
       <List>
         {barred.map((row) => (
@@ -117,7 +118,7 @@ export function RequestsPage(props: RequestsPageProps) {
   return (
     <>
       <Headline
-        detail={rows.length + barred.length === 0 && (visit.viewer.member ? words.none : words.ownNone)}
+        detail={rows.length + barred.length === 0 && (readsCommunity(visit.viewer) ? words.none : words.ownNone)}
         actions={actions}
       >
         <Phrase of={heading} />

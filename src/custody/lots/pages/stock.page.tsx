@@ -22,6 +22,7 @@ import { formatLotName, describeMaterialAmount, partyAsObject } from './naming.t
 import { StockSearchForm } from './stock-filters.tsx';
 import { hasFilters, stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
 import { isOutsider } from '#web/kit/members.ts';
+import { readsCommunity } from '#kernel';
 
 export interface StockPageProps {
   readonly visit: Visit;
@@ -137,9 +138,11 @@ function StockActions(props: StockPageProps) {
       {!member && mayRequestMaterial(visit) && (
         <ButtonLink href="/requests/new">{custody.handovers.asking.title}</ButtonLink>
       )}
-      {member && tables.material.count() > 0 && <WhatChanged visit={visit} material={asked.material} />}
+      {readsCommunity(visit.viewer) && tables.material.count() > 0 && (
+        <WhatChanged visit={visit} material={asked.material} />
+      )}
       <More visit={visit}>
-        {!member && listPagesWithoutTab(visit).map(({ href, text }) => <a href={href}>{text}</a>)}
+        {!readsCommunity(visit.viewer) && listPagesWithoutTab(visit).map(({ href, text }) => <a href={href}>{text}</a>)}
         {visit.actsAs('keeper') && <a href="/ticket-files">{custody.tickets.title}</a>}
         {(mayManageYard(visit) || tables.material.count() > 0) && (
           <a href={visit.to('/materials')}>{materials.stock.catalogue}</a>
@@ -159,7 +162,7 @@ function explainEmptyStock({ visit, asked }: StockPageProps) {
   const { stock } = visit.words.materials;
   if (visit.viewer.person === undefined) return [stock.closed, stock.closedWhy];
   if (hasFilters(asked)) return [stock.none, <a href={visit.to('/lots')}>{stock.all}</a>];
-  return visit.viewer.member ? [stock.empty, stock.emptyWhy] : [stock.ownEmpty, stock.ownEmptyWhy];
+  return readsCommunity(visit.viewer) ? [stock.empty, stock.emptyWhy] : [stock.ownEmpty, stock.ownEmptyWhy];
 }
 
 export function StockPage(props: StockPageProps, locked?: VNode) {

@@ -2,6 +2,7 @@
 import type { CustodyTables, MaterialRow } from '#custody';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { readsCommunity } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -12,7 +13,7 @@ interface Props {
 function ProposedName({ visit, tables, row }: Props) {
   const { viewer, words } = visit;
   const { names } = words.custody;
-  const proposed = viewer.member ? tables.renaming.get(row.key) : undefined;
+  const proposed = readsCommunity(viewer) ? tables.renaming.get(row.key) : undefined;
   if (!proposed) return null;
   return (
     <>

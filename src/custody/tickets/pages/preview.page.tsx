@@ -21,6 +21,7 @@ import {
 } from './step.tsx';
 import { sourceFieldName } from './upload.form.ts';
 import { ProtectedOutgoing } from './outgoing.tsx';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 const LOADS_SHOWN = 10;
 const HEAPS_SHOWN = 20;
@@ -168,6 +169,7 @@ export function PreviewPage(step: Step) {
               ([load]) => load && <HeapChoice step={step} load={load} />,
             )}
             <p>{words.heapsHow}</p>
+            <InPublishedReport visit={visit} at={intakes.map(({ occurredAt }) => occurredAt)} />
             <button class="btn wide" formaction="/ticket-files/record">
               {words.record({ loads })}
             </button>

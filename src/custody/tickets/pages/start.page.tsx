@@ -12,6 +12,7 @@ import { Section } from '#web/kit/section.tsx';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type Step } from './step.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { readsCommunity } from '#kernel';
 
 function ChooseFileForm({
   visit,
@@ -52,7 +53,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
   const { visit, custody } = seen;
   const { say } = visit;
   const words = visit.words.custody.tickets;
-  const latest = visit.viewer.member ? files.file.list({ order: 'newest', limit: 20 }).rows : [];
+  const latest = readsCommunity(visit.viewer) ? files.file.list({ order: 'newest', limit: 20 }).rows : [];
   const { line, material } = visit.refused?.rejection.details ?? {};
   return (
     <div class="slim">

@@ -3,7 +3,7 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
-import { patience } from '#kernel';
+import { patience, readsCommunity } from '#kernel';
 import { unlessLagging } from '#runtime';
 import { assertKeeper, TicketUploads, type CheckedUpload, type Upload } from '../ticket-uploads.service.ts';
 import { ticketFilesView } from '../ticket-files.view.ts';
@@ -104,7 +104,7 @@ export class TicketFilePages {
   async file(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const id = visit.params['file'] ?? '';
-    if (!visit.viewer.member) notFound('file', id);
+    if (!readsCommunity(visit.viewer)) notFound('file', id);
     const reading = Promise.all([visit.read(ticketFilesView), visit.read(materialCustodyView)]);
     const [files, custody] = (visit.isPast ? await reading : await unlessLagging(reading)) ?? [];
     const file = files?.file.get(id);

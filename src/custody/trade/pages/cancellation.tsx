@@ -10,7 +10,8 @@ import { toFieldsOfReport } from '../../breaches/pages/already-left.tsx';
 import { toFieldValue } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isCancelled, isOnOffer } from './lines.tsx';
-import { isRecordedForBuyer, needsSecondPerson, type SaleProps } from './sale.ts';
+import { isRecordedForBuyer, needsSecondPerson, type SaleProps, listTimesSold } from './sale.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 export interface WithLaterCounts {
   readonly laterCounts: readonly CountRow[];
@@ -49,6 +50,7 @@ export function CancelForm(props: Props) {
           <p class="hint">{words.when}</p>
           <Field visit={visit} name="reason" label={words.why} hint={words.whyHint} required autocomplete="off" />
           <LaterCounts {...props} />
+          <InPublishedReport visit={visit} at={listTimesSold(props)} />
           <p class="consequence">
             {words.effect} {needsSecondPerson(visit) && weights.second}
           </p>

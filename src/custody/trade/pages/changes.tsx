@@ -1,6 +1,6 @@
 // A sale's corrections on its page: the one that waits for a second person, and those that were made.
 import { possibleConfirmersOf } from '#custody';
-import { compare, type Quantity } from '#kernel';
+import { compare, type Quantity, readsCommunity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -13,6 +13,8 @@ import { isSold } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
 import { describeNewAmount, formatMoney, formatPrice, nameLine } from './wording.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
+import { listTimesSold } from './sale.ts';
 
 type Change = SaleProps['changes'][number];
 type Waiting = NonNullable<SaleProps['waiting']>;
@@ -56,7 +58,7 @@ function ProposedFigures({ visit, lines, waiting }: SaleProps & { readonly waiti
 
 /** Otherwise whoever asked would take the sale for corrected. */
 function DeclinedCorrection({ visit, sales, sale, cancellation }: SaleProps) {
-  const declined = visit.viewer.member && !cancellation ? sales.declined.get(sale) : undefined;
+  const declined = readsCommunity(visit.viewer) && !cancellation ? sales.declined.get(sale) : undefined;
   if (!declined) return null;
   const { at, by, proposedBy, isCancellation } = declined;
   const { declined: describe } = visit.words.custody.trade[isCancellation ? 'cancel' : 'weights'];
@@ -92,6 +94,7 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
       ) : (
         <ProposedFigures {...props} waiting={waiting} />
       )}
+      <InPublishedReport visit={visit} at={listTimesSold(props)} />
       {!mayConfirm && seconds.length > 0 && (
         <p>{corrections.whoCan({ names: formatNames(visit, seconds, 'disjunction') })}</p>
       )}

@@ -1,7 +1,7 @@
 // Routes for a sale's page, its delivery note, and the forms on it.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { defined } from '#kernel';
+import { defined, readsCommunity } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages, type Tab } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -37,7 +37,7 @@ import { describeWaitsAt } from '../../enforcement/pages/warnings.ts';
 import { isOutsider } from '#web/kit/members.ts';
 
 const tabOf = ({ visit, lines }: SaleProps): Tab =>
-  visit.viewer.member && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')
+  readsCommunity(visit.viewer) && lines.some((line) => (isSold(line) || isCancelled(line)) && line.kind !== 'other')
     ? 'sales'
     : 'handovers';
 

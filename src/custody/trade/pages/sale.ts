@@ -9,6 +9,7 @@ import { salesView } from '../sales.view.ts';
 import { findBreachOfSale } from '../../breaches/breaches.queries.ts';
 import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { isSold } from './lines.tsx';
+import { type Instant } from '#kernel';
 
 /** @throws Rejection NotFound */
 export async function loadSale(visit: Visit) {
@@ -36,5 +37,12 @@ export function isRecordedForBuyer({ custody, to, lines }: SaleProps): boolean {
   const sold = lines.filter(isSold);
   return sold.length > 0 && sold.every(({ key }) => custody.transfer.get(key)?.enteredFor?.includes(to));
 }
+
+/** When the sold lines changed hands. */
+export const listTimesSold = ({ custody, lines }: SaleProps): Instant[] =>
+  lines.filter(isSold).flatMap(({ key }) => {
+    const { arrivedAt, settledAt } = custody.transfer.require(key);
+    return arrivedAt ?? settledAt ?? [];
+  });
 
 export type SaleProps = Awaited<ReturnType<typeof loadSale>>;

@@ -6,14 +6,16 @@ import type { SaleLine } from '../sales.queries.ts';
 import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
-import { needsSecondPerson, type SaleProps } from './sale.ts';
+import { needsSecondPerson, type SaleProps, listTimesSold } from './sale.ts';
 import { formatPrice, nameLine } from './wording.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 /** What the line would have been accepted with, if this much had arrived. */
 export const acceptedWith = ({ amount, refused, unit }: SaleLine, arrived: Quantity | undefined): Quantity =>
   arrived ? subtract(arrived, { amount: refused, unit }) : { amount, unit };
 
-export function WeightsForm({ visit, sales, sale, lines, waiting }: SaleProps) {
+export function WeightsForm(props: SaleProps) {
+  const { visit, sales, sale, lines, waiting } = props;
   const { weights: words, columns } = visit.words.custody.trade;
   const sold = lines.filter(isSold);
   const isRefused = visit.refused?.typed.has('currency') === true;
@@ -40,6 +42,7 @@ export function WeightsForm({ visit, sales, sale, lines, waiting }: SaleProps) {
             );
           })}
           <CurrencyAndTotal visit={visit} currency={currency} />
+          <InPublishedReport visit={visit} at={listTimesSold(props)} />
           <p class="consequence">
             {words.shortfall} {needsSecondPerson(visit) && words.second}
           </p>

@@ -14,6 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import type { CallDetails } from '../index.ts';
 import { newCallPath, type CauseDetails } from './occasions.ts';
 import { CallLinkList } from './section.tsx';
+import { readsCommunity } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -78,7 +79,7 @@ export function CallListPage(props: Props) {
   );
   return (
     <>
-      <Headline detail={visit.viewer.member ? list.about : list.onlyVoted} actions={actions}>
+      <Headline detail={readsCommunity(visit.viewer) ? list.about : list.onlyVoted} actions={actions}>
         <Phrase of={list.heading({ count: running })} />
       </Headline>
       <div class="two">

@@ -17,7 +17,7 @@ import { More } from '#web/kit/more.tsx';
 import { findPartySpokenFor } from '#history/cases';
 import { newCasePath } from '#history/cases/pages/subject.ts';
 import { type LotRow } from '#custody';
-import { convert } from '#kernel';
+import { convert, readsCommunity } from '#kernel';
 import { formatExactNumber } from '#web/kit/amount.tsx';
 import { AlreadyLeftButton, mayReport, toFieldsOfHandover } from '#custody/breaches/pages/already-left.tsx';
 
@@ -123,7 +123,7 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
       </div>
       <More visit={visit}>
         <a href={visit.to(`/refused-requests?party=${row.party}`)}>{defence.allOf({ party })}</a>
-        {visit.viewer.member && row.lot !== null && <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>}
+        {readsCommunity(visit.viewer) && row.lot !== null && <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>}
         {mayWrite(visit) && <QuoteThisButton visit={visit} kind="refusal" subject={row.key} />}
         <CaseFileLink visit={visit} kind="refusal" id={row.key} />
       </More>

@@ -11,6 +11,7 @@ import { Section } from '#web/kit/section.tsx';
 import { describeGoods, theftPath } from './losses.tsx';
 import { incidentTitle } from './subject.ts';
 import type { TheftChoices, TheftForm } from './theft.ts';
+import { WhenField } from '#web/kit/backdate-field.tsx';
 
 function BookedThefts(props: TheftChoices) {
   const { visit, incident, booked } = props;
@@ -93,7 +94,7 @@ function TheftFields({ visit, lot, incidents, chosen }: TheftForm) {
     <PostForm action={theftPath(chosen?.key, lot.key)}>
       <AmountField visit={visit} name="amount" label={words.amount} unit={lot.unit} required />
       <Field visit={visit} name="reason" label={fields.reason} hint={known.noSuspect} rows={2} required />
-      <Field visit={visit} name="when" label={fields.when} hint={words.whenHint} type="datetime-local" />
+      <WhenField visit={visit} label={fields.when} hint={words.whenHint} />
       {listed.length > 0 && (
         <Select visit={visit} name="incident" label={words.incident} value={chosen?.key} options={options} />
       )}

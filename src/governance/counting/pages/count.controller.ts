@@ -12,6 +12,7 @@ import { BALLOTS_KEY } from '../../voting/secrecy.ts';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { proposalTabOf } from '../../proposals/pages/state.ts';
 import { CountPage } from './count.page.tsx';
+import { readsCommunity } from '#kernel';
 
 @Controller('proposals/:proposal/recount')
 export class CountPages {
@@ -30,7 +31,7 @@ export class CountPages {
     if (row.state === 'withdrawn') return new SeeOther(visit.to(`/proposals/${proposal}`));
     const certificate = row.certificate ?? undefined;
     const counted =
-      certificate && viewer.member && viewer.person !== undefined
+      certificate && readsCommunity(viewer) && viewer.person !== undefined
         ? await this.inquiries.answer(
             recountInquiry,
             { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) },

@@ -21,6 +21,7 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import { CountTable, recountToShow } from '../../counting/pages/count.page.tsx';
 import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
+import { readsCommunity } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -82,7 +83,7 @@ function RareActions(seen: Props) {
       {isBeingHeard(seen) && isReaderOnPanel(seen) && !ownOpinionOf(seen) && (
         <a href={`${disputePathOf(dispute)}/recusal`}>{words.stepAside.title}</a>
       )}
-      {visit.viewer.member && <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>{words.replies}</a>}
+      {readsCommunity(visit.viewer) && <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>{words.replies}</a>}
       <CaseFileLink visit={visit} kind="vote" id={vote.key} />
     </More>
   );
@@ -104,7 +105,7 @@ function Outcome(seen: Props) {
         {words.deadline({ until: visit.formatDeadline(dispute.until) })} {words.stands}{' '}
         {vote.state === 'contestable' && words.waits}
       </p>
-      {visit.viewer.member && dispute.answerBy !== null && isAwaitingAnswers(seen) && (
+      {readsCommunity(visit.viewer) && dispute.answerBy !== null && isAwaitingAnswers(seen) && (
         <p class="wait">{words.judges.wait({ parties: awaited, deadline: visit.formatDeadline(dispute.answerBy) })}</p>
       )}
     </>
@@ -139,7 +140,7 @@ const mayCorrectTextBy = (seen: Props, author: string): boolean =>
 function Statements(seen: Props) {
   const { visit, tables, dispute, stage, claims, own } = seen;
   const { disputes: words } = visit.words;
-  const { member } = visit.viewer;
+  const member = readsCommunity(visit.viewer);
   if (!member && !own) return <p class="soft">{words.membersOnly}</p>;
   return (
     <VoicesSection
@@ -227,7 +228,7 @@ function Judges({ visit, dispute, stage }: Props) {
 export function DisputePage(seen: Props) {
   const { visit, vote, dispute } = seen;
   const { disputes: words } = visit.words;
-  const { member } = visit.viewer;
+  const member = readsCommunity(visit.viewer);
   const given = ownOpinionOf(seen);
   return (
     <DisputeLayout

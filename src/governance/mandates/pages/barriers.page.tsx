@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
-import { seesAllDecisions } from '#kernel';
+import { seesAllDecisions, readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -99,7 +99,7 @@ export function BarrierPage({
           {liftedBy !== null && seesAllDecisions(visit.viewer) && (
             <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>
           )}
-          {isInForce(visit, barrier) && visit.viewer.member && (
+          {isInForce(visit, barrier) && readsCommunity(visit.viewer) && (
             <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
           )}
         </p>

@@ -1,7 +1,7 @@
 // The tabs Open and Decided, and the list of all proposals.
 import type { ComponentChildren } from 'preact';
 import type { Page } from '#runtime';
-import { seesAllDecisions } from '#kernel';
+import { seesAllDecisions, readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm } from '#web/kit/find.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -158,7 +158,7 @@ function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) 
   const { decisions } = visit.words;
   if (!seesAllDecisions(viewer)) return <PrivateHeadline visit={visit} />;
   const canPropose = viewer.member && !isPast;
-  const hasAny = tables.proposal.count(viewer.member ? {} : { shown: 'public' }) > 0;
+  const hasAny = tables.proposal.count(readsCommunity(viewer) ? {} : { shown: 'public' }) > 0;
   const actions = (
     <>
       {canPropose && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>}

@@ -14,6 +14,7 @@ import { mayPropose, newProposalPath } from './proposing/links.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
 import type { ComponentChildren } from 'preact';
 import { isOutsider } from '#web/kit/members.ts';
+import { readsCommunity } from '#kernel';
 
 export function WhoDecides({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
   const { council } = visit.words;
@@ -27,7 +28,7 @@ export function WhoDecides({ visit, row }: { readonly visit: Visit; readonly row
 
 /** For members, since ballots are theirs to read. */
 export function renderCouncilVotes(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
-  if (!row.councillors || !visit.viewer.member) return undefined;
+  if (!row.councillors || !readsCommunity(visit.viewer)) return undefined;
   const { notYet, didNot } = visit.words.council;
   const votes = row.councillors.map((person) => {
     const ballot = ballotOf(tables, row, person);

@@ -1,13 +1,17 @@
 // Says which candidates have left or are re-elected, and what an election could not do. Pure.
-import { hasLeft } from '#community';
+import { hasLeft, findOutsidePartyOf } from '#community';
 import type { Visit } from '#web/visit.ts';
 import type { Measure } from '../../proposal-state/measure.ts';
 import { grantsTo, type SeatOrder } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { readsCommunity } from '#kernel';
 
 /** Undefined unless the measure gives a role to somebody who has left. Visitors do not learn who is a member. */
 export const noteIfCandidateLeft = (visit: Visit, measure: Measure): string | undefined =>
-  measure.kind === 'grant-role' && visit.viewer.member && hasLeft(visit.people, measure.person)
+  measure.kind === 'grant-role' &&
+  readsCommunity(visit.viewer) &&
+  hasLeft(visit.people, measure.person) &&
+  !(measure.role === 'auditor' && findOutsidePartyOf(visit.people, measure.person, visit.now))
     ? visit.words.decisions.elections.hasLeft({ name: visit.capitalisedName(measure.person) })
     : undefined;
 

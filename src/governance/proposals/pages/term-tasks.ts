@@ -45,7 +45,10 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
   const { now, say, words } = visit;
   const { terms } = words.decisions.elections;
   const tables = await visit.read(protocolStatusView);
-  return listTermEnds(visit.people, visit.viewer)
+  // An outside auditor's term is meant to end, and she cannot call an election herself.
+  const isOfMembers = ({ holders }: TermEnd) => holders.some((one) => visit.people.member.get(one)?.roles.length);
+  return (visit.viewer.member ? listTermEnds(visit.people, visit.viewer) : [])
+    .filter(isOfMembers)
     .filter(
       (term) => term.until <= now || (term.until <= after(now, WARNING) && countOpenSeats(visit, tables, term) > 0),
     )

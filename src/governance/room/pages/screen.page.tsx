@@ -9,6 +9,7 @@ import { describeAttendance, describeMajorityOfAll, type RoomProps } from './roo
 import { Result, splitMotion, Turnout, Wording, type VoteProps } from './vote.tsx';
 import { isForCouncil } from '#community';
 import { compareWithProtocol } from '../../proposals/pages/protocol-changes.tsx';
+import { readsCommunity } from '#kernel';
 
 /** Above these many characters, a motion's type gets smaller, step by step. */
 const LONG = 120;
@@ -34,7 +35,7 @@ function VoteOnScreen(props: VoteProps) {
       {length > VERY_LONG && <p>{visit.words.room.screen.readOn}</p>}
       {!isOpen && <Result {...props} />}
       {isOpen && (row.rule?.ofAllMembers || isForCouncil(row)) && <p>{describeMajorityOfAll(visit, row)}</p>}
-      {isVotingOpen(row) && <Turnout {...props} isFollowed={visit.viewer.member} />}
+      {isVotingOpen(row) && <Turnout {...props} isFollowed={readsCommunity(visit.viewer)} />}
     </div>
   );
 }
@@ -75,7 +76,7 @@ export function ScreenPage({ address, ...room }: RoomProps & { readonly address:
             <b>{caption}</b>
           </p>
           {isAhead && <p>{describeAttendance(room)}</p>}
-          {isAhead && !visit.viewer.member && <p>{screen.signIn}</p>}
+          {isAhead && !readsCommunity(visit.viewer) && <p>{screen.signIn}</p>}
         </div>
       </div>
     </>

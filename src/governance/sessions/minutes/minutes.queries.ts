@@ -1,6 +1,6 @@
 // Queries for minutes and agreements.
 import { type CommunityTables, listCouncillors } from '#community';
-import { instantOf, msOf, type Viewer } from '#kernel';
+import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
 import type { Read } from '#runtime';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import type { AgendaItem } from '../session.events.ts';
@@ -41,7 +41,9 @@ export function findItemTitle(
   const position = titlePositionOf(text, item);
   if (!now || position === undefined) return now?.title;
   const then = governance.proposal.getAt(item.proposal, position);
-  return viewer.member || then?.shown === 'public' || then?.textRevision === now.textRevision ? then?.title : undefined;
+  return readsCommunity(viewer) || then?.shown === 'public' || then?.textRevision === now.textRevision
+    ? then?.title
+    : undefined;
 }
 
 /** The titles of a session's agenda, in order. */

@@ -1,4 +1,4 @@
-import { after, instantOf } from '#kernel';
+import { after, instantOf, readsCommunity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -184,7 +184,7 @@ function SessionHeader({ visit, seen }: Props) {
         )}
         <RoomStatus {...seen.room} />
       </div>
-      {row.secretary !== null && visit.viewer.member && (
+      {row.secretary !== null && readsCommunity(visit.viewer) && (
         <p>{minutes.secretary.is({ name: visit.nameNotingIfLeft(row.secretary) })}</p>
       )}
       <Apologies visit={visit} seen={seen} />

@@ -1,6 +1,6 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { ballotsNeededForQuorum } from '#community';
-import { seesAllDecisions } from '#kernel';
+import { seesAllDecisions, readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -94,7 +94,7 @@ export function HandsProgress({ visit, seen }: Props) {
           })}
         </p>
       )}
-      {viewer.member && (
+      {readsCommunity(viewer) && (
         <div class="no-print">
           <TellersStatus visit={visit} seen={seen} />
           <TellerCountsStatus visit={visit} seen={seen} />

@@ -7,6 +7,7 @@ import { summariseVoteDispute } from '#governance/disputes/pages/dispute.ts';
 import type { DisputeSummary } from '#governance/disputes/pages/layout.tsx';
 import type { Visit } from '#web/visit.ts';
 import { summariseCase, type SubjectTables } from './subject.ts';
+import { readsCommunity } from '#kernel';
 
 const ROWS = 15;
 const HANDOVERS = 5;
@@ -61,7 +62,7 @@ function startReading(read: Source, cursor = '') {
 export async function listDisputes(visit: Visit, tables: SubjectTables): Promise<DisputeList> {
   const { query, viewer } = visit;
   const cases = startReading(await readCases(visit, tables), query['cursor']);
-  const votes = startReading(await readDisputedVotes(visit), viewer.member ? query['votes'] : END);
+  const votes = startReading(await readDisputedVotes(visit), readsCommunity(viewer) ? query['votes'] : END);
   const rows = [...cases.rows, ...votes.rows].toSorted((a, b) => b.openedAt.localeCompare(a.openedAt)).slice(0, ROWS);
   const next = { cursor: cases.cursorAfter(rows), votes: votes.cursorAfter(rows) };
   return { rows, next: next.cursor === END && next.votes === END ? undefined : next };

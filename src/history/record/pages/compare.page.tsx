@@ -11,6 +11,7 @@ import type { Facts } from './facts.ts';
 import { recordPath, type HistoryLines } from './histories.ts';
 import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
+import { readsCommunity } from '#kernel';
 
 export interface State {
   readonly moment: Moment;
@@ -35,7 +36,7 @@ interface Props {
 
 function ChangedFacts({ visit, seen: { isNew, before, after } }: Props) {
   const { compare } = visit.words.record;
-  const seesAll = visit.viewer.member;
+  const seesAll = readsCommunity(visit.viewer);
   if (!after.facts) return <p>{compare.notYet({ seesAll })}</p>;
   const changed = after.facts
     .map(([label, text = '', isLong], index) => ({ label, text, isLong, replaces: before.facts?.[index]?.[1] ?? '' }))

@@ -2,7 +2,7 @@
 import { findLotUnchecked, findEmptyLotByNumber, searchLots } from '#custody';
 import { defenceLogView, findRefusedRequest } from '#defence/defence-log';
 import { listProposals, listProtocolVersions, mandatesView, textsView } from '#governance';
-import { isUuid } from '#kernel';
+import { isUuid, readsCommunity } from '#kernel';
 import { isolate } from '#messages';
 import { CHARTER_SUBJECT, materialSubjectKey, protocolSubjectKey, parseSubjectCode } from '../index.ts';
 import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
@@ -72,8 +72,8 @@ export async function searchSubjects(visit: Visit, search: string): Promise<Name
   const filterBySearch = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MAX_FOUND);
   const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
-  const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
-  const places = viewer.member
+  const parties = [...people.party.scan()].filter(({ key }) => readsCommunity(viewer) || viewer.parties.includes(key));
+  const places = readsCommunity(viewer)
     ? custody.place.find({ text: search, limit: MAX_FOUND }).rows
     : [viewer.person ?? '', ...viewer.parties].flatMap((party) => [...custody.place.scan({ party })]);
   // The index also matches a barrier's reasons, which the filter leaves out again.

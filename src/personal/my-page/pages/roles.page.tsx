@@ -6,8 +6,10 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 function isIndispensable({ community, people, viewer }: Visit, role: Office): boolean {
-  const others = listActiveHolders(people, role).filter((person) => person !== viewer.person);
-  return community !== undefined && needsSuccessor(community.rules, role, others);
+  const others = listActiveHolders(people, role).filter(
+    (person) => person !== viewer.person && people.member.get(person)?.status === 'member',
+  );
+  return viewer.member && community !== undefined && needsSuccessor(community.rules, role, others);
 }
 
 export function OwnRolesSection({ visit }: { readonly visit: Visit }) {

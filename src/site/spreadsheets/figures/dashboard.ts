@@ -150,7 +150,7 @@ function listStepColumns(visit: Visit, dashboard: Dashboard, lost: string): (rea
   const countOf = (counted: Counted | null, { index }: StepLine) =>
     index === undefined ? counted?.count : counted?.bySteps[index];
   const turnoutOf = ({ index }: StepLine) => (index === undefined ? votes?.turnout : votes?.turnoutBySteps[index]);
-  const amountColumn = (term: keyof ShownAmounts, unit: Unit): Column =>
+  const amountColumn = (term: keyof ShownAmounts | 'divertedAmount', unit: Unit): Column =>
     unit === 'KGM'
       ? {
           ...columnOf<StepLine>(`${names[term]} (${words.shortTonnes({ amount: '' }).trim()})`, 'number', (line) =>
@@ -165,6 +165,7 @@ function listStepColumns(visit: Visit, dashboard: Dashboard, lost: string): (rea
       share,
       columnOf<StepLine>(names[share], 'share', (line) => massesOf(line)?.[share]),
     ]),
+    custody && showsLosses(custody) ? ['divertedAmount', amountColumn('divertedAmount', custody.unit)] : null,
     ...COUNTS.filter((count) => dashboard[count]).map((count): [Figure, Column] => [
       count,
       columnOf<StepLine>(names[count], 'number', (line) => countOf(dashboard[count], line)),
@@ -252,9 +253,13 @@ function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefin
   if (!comparison || visit.query['compare'] === undefined) return undefined;
   const { names, firstDay, lastDay, compared } = visit.words.spreadsheets.figures;
   const column = columnOf<Comparison>;
+  const amountColumn = (figure: 'takenIn' | 'received' | 'divertedAmount'): Column =>
+    column(`${names[figure]} (${unitName(visit, custody?.unit ?? 'KGM')})`, 'number', (one) => one.custody?.[figure]);
   const outflows = [
     column(names.keptHere, 'share', (one) => one.custody?.keptHere),
     column(names.diverted, 'share', (one) => one.custody?.diverted),
+    amountColumn('divertedAmount'),
+    amountColumn('received'),
     column(names.co2e, 'number', (one) => one.custody?.co2e?.avoided),
   ];
   return {
@@ -262,7 +267,7 @@ function tabulateComparison(visit: Visit, dashboard: Dashboard): Table | undefin
     columns: [
       column(firstDay, 'day', ({ from }) => from),
       column(lastDay, 'day', ({ to }) => to),
-      column(`${names.takenIn} (${unitName(visit, custody?.unit ?? 'KGM')})`, 'number', (one) => one.custody?.takenIn),
+      amountColumn('takenIn'),
       ...(custody && showsLosses(custody) ? outflows : []),
       column(names.keptFromOutsiders, 'number', (one) => one.keptFromOutsiders?.count),
       column(names.turnout, 'share', (one) => one.turnout),

@@ -35,6 +35,7 @@ function dashboardCsvColumns(make: Columns): Column[] {
     make.materialCode(),
     ...PARTS.map(column),
     ...co2eColumns(make.words),
+    column('openingStock'),
   ];
 }
 

@@ -7,6 +7,8 @@ export const figures = {
     takenIn: 'Taken in',
     made: 'Made',
     found: 'Found',
+    openingStock: 'Stock that was already here',
+    otherFinds: 'Found',
     /** Net. Workbooks say so. */
     wentOut: 'Went to outsiders',
     used: 'Used',
@@ -22,6 +24,7 @@ export const figures = {
     lostOrStolen: 'Lost or stolen',
     keptHere: 'Kept here',
     diverted: 'Diverted from disposal',
+    divertedAmount: 'Diverted from disposal',
     co2e: 'CO₂e avoided (kg)',
     keptFromOutsiders: 'Kept from outsiders',
     siphonAttempts: 'Siphon attempts',
@@ -36,6 +39,8 @@ export const figures = {
     takenIn: 'Reclaimed material that came in for the community, its facilities or its members.',
     made: 'What production turned out.',
     found: 'What turned up beyond the books, such as in a stock count.',
+    openingStock: 'What the yard held before its books began. It is not counted as taken in.',
+    otherFinds: 'What turned up beyond the books, such as in a stock count.',
     wentOut: 'What was sold or given to outside parties, less what came from them.',
     used: 'What was used up, or went into production.',
     disposed: 'What was got rid of as waste.',
@@ -52,6 +57,8 @@ export const figures = {
       '1 − (went to outsiders + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
+    divertedAmount:
+      'Taken in + came from outsiders − burnt or landfilled − lost − stolen. What is still in stock counts as diverted. Material that was sold and taken back counts twice, so take off what came from outsiders to count it once.',
     co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. A buyer’s return counts as coming in. The estimate does not follow material into what we make of it.',
     keptFromOutsiders: 'Siphon attempts, and those of our blocked offers that were meant for an outside party.',
     siphonAttempts: 'Requests and acceptances by outside parties that a protocol or a barrier refused.',

@@ -2,8 +2,9 @@
 import { useState } from 'preact/hooks';
 import type { Entry } from '../screens/index.ts';
 import type { OutboxProps } from './entries.tsx';
+import { PublishedNotes } from '../screens/controls.tsx';
 
-export function AlreadyLeftForm({ say, outbox, commit, entry }: OutboxProps & { readonly entry: Entry }) {
+export function AlreadyLeftForm({ yard, say, outbox, commit, entry }: OutboxProps & { readonly entry: Entry }) {
   const { draft, order } = entry;
   const { left: words, offer } = say.words;
   const [isOpen, setOpen] = useState(draft.leftWhen !== undefined);
@@ -35,6 +36,7 @@ export function AlreadyLeftForm({ say, outbox, commit, entry }: OutboxProps & { 
           onInput={(event) => setLeftWhen(event.currentTarget.value)}
         />
       </div>
+      <PublishedNotes yard={yard} when={leftWhen} />
       <div class="field">
         <label for={`why-${order}`}>{words.why}</label>
         <span class="hint">{words.whyHint}</span>

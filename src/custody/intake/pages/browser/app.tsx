@@ -113,7 +113,7 @@ const STAYS_CHOSEN_MS = 30 * 60_000;
 function findMemberAtScale(outbox: Outbox): string | undefined {
   const last = outbox.entries.filter(({ draft }) => draft.kind === 'intake').pop();
   // Nobody is at the scale for a load that came earlier.
-  const member = last && !last.draft.when && last.fields['broughtBy'];
+  const member = last && !last.draft.when && !last.fields['opening'] && last.fields['broughtBy'];
   return member && outbox.now - last.at < STAYS_CHOSEN_MS ? member : undefined;
 }
 

@@ -27,8 +27,11 @@ type EntryProps = OutboxProps & { readonly entry: Entry };
 export function describeEntry({ say, entry: { draft, fields, at, status } }: EntryProps): string {
   const went = status.state === 'recorded' ? status.went : undefined;
   const party = say.name(went?.to ?? draft.party, draft.newParty);
-  const { broughtBy } = fields;
-  const did = broughtBy ? say.words.lots.from({ giver: say.member(broughtBy) }) : say.words.did[draft.kind]({ party });
+  const { broughtBy, opening } = fields;
+  const moved = broughtBy
+    ? say.words.lots.from({ giver: say.member(broughtBy) })
+    : say.words.did[draft.kind]({ party });
+  const did = opening ? say.words.takeIn.opening : moved;
   return `${did}, ${draft.when ? say.moment(draft.when) : say.timeOrMoment(at)}`;
 }
 

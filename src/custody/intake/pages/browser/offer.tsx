@@ -137,7 +137,7 @@ export function OfferForm({
         <CheckboxInput form={form} name="hasMoved" label={words.hasLeft} />
         <span class="hint">{words.hasLeftHint}</span>
       </div>
-      <BackdateInput form={form} summary={words.earlier} label={words.when} />
+      <BackdateInput yard={yard} form={form} summary={words.earlier} label={words.when} />
       <YardSubmitButton text={quantity ? words.act({ goods: say.what({ material, quantity }) }) : words.title} />
       <p class="foot">
         <a href={`/yard/take-in?material=${material}&into=${id}`}>

@@ -152,13 +152,23 @@ export function CheckboxInput({ form, name, label, value = 'yes' }: Control & { 
   );
 }
 
+/** Names the published reports that a local time falls into. */
+export const PublishedNotes = ({ yard, when = '' }: Pick<Screen, 'yard'> & { readonly when: string | undefined }) => (
+  <div role="status">
+    {yard.published?.map(
+      ({ from, to, text }) => from <= when && when.slice(0, 10) <= to && <p class="published">{text}</p>,
+    )}
+  </div>
+);
+
 /** The field for backdating an entry. It starts open only if it has a value. Later renders do not open or close it. */
 export function BackdateInput({
+  yard,
   form,
   summary,
   label,
   children,
-}: Omit<Control, 'name'> & { readonly summary: string }) {
+}: Omit<Control, 'name'> & Pick<Screen, 'yard'> & { readonly summary: string }) {
   const [startsOpen] = useState(Boolean(form.fields['when']));
   return (
     <details open={startsOpen}>
@@ -167,6 +177,7 @@ export function BackdateInput({
         {children}
         <input class="f" type="datetime-local" {...inputProps(form, 'when')} />
       </LabelledField>
+      <PublishedNotes yard={yard} when={form.fields['when']} />
     </details>
   );
 }

@@ -25,6 +25,7 @@ const LINKED_FIELDS = [
   'custodian',
   'owner',
   'when',
+  'opening',
 ];
 
 export const readLinkedFields = (query: Fields): Fields =>
@@ -150,8 +151,9 @@ function checkMaterial({ yard, say }: Screen, fields: Fields) {
   return { faults, material, newMaterial };
 }
 
-/** A load that a member brought needs no source. */
-function checkSource({ say }: Screen, { source: listed, newSource = '', broughtBy }: Fields) {
+/** A load that a member brought needs no source, and opening stock has neither. */
+function checkSource({ say }: Screen, { source: listed, newSource = '', broughtBy, opening }: Fields) {
+  if (opening) return { faults: {}, body: { isOpeningStock: true } };
   const source = listed || newSource.trim();
   const provenance = broughtBy && [UNCHOSEN, ''].includes(source) ? undefined : source;
   const faults = {

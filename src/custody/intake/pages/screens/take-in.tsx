@@ -140,6 +140,42 @@ const TareFields = ({
   </div>
 );
 
+function SourceFields({ yard, say, form }: SectionProps) {
+  const { takeIn: words } = say.words;
+  const { broughtBy, lastMember } = form.fields;
+  const recent = yard.sources.map((name) => ({ id: name, name }));
+  const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
+  return (
+    <>
+      <SelectOrNewInput
+        form={form}
+        say={say}
+        name="source"
+        textName="newSource"
+        label={broughtBy ? words.optionalSource : words.source}
+        hint={words.sourceHint}
+        known={sources}
+      />
+      <div aria-live="polite">
+        {lastMember && broughtBy === undefined && (
+          <p class="yard-note">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
+        )}
+      </div>
+    </>
+  );
+}
+
+function OpeningStockChoice({ yard, say, form }: SectionProps) {
+  const { opening, openingHint } = say.words.takeIn;
+  if (!yard.takesOpeningStock && !form.fields['opening']) return null;
+  return (
+    <div class="field">
+      <CheckboxInput form={form} name="opening" label={opening} />
+      {form.fields['opening'] && <p class="hint">{openingHint}</p>}
+    </div>
+  );
+}
+
 function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
   const heaps = heapsThatCanTakeLoad(yard, form.fields);
@@ -195,13 +231,13 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
     (fields) => checkIntake(screen, fields),
   );
   const { unit, isWeighed, net } = calculateWeights(screen, form.fields);
-  const { material, broughtBy, lastMember } = form.fields;
+  const { material, broughtBy, opening } = form.fields;
   const goods = screen.save && net && material && material !== NEW_NAME_OPTION && say.what({ quantity: net, material });
-  const act =
-    goods && (broughtBy ? say.words.members.act({ goods, name: say.member(broughtBy) }) : words.act({ goods }));
+  const describeAct = (what: string): string => {
+    if (opening) return words.openingAct({ goods: what });
+    return broughtBy ? say.words.members.act({ goods: what, name: say.member(broughtBy) }) : words.act({ goods: what });
+  };
   const part = { yard, say, form };
-  const recent = yard.sources.map((name) => ({ id: name, name }));
-  const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
   const heading = <YardScreenHeading say={say} title={words.title} />;
   if (yard.materials.length === 0 && !yard.mayAdd)
     return (
@@ -222,28 +258,16 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       <div aria-live="polite">
         <ConfirmLargeAmount {...part} />
       </div>
-      <MemberPicker {...part} canSearch={screen.save !== undefined} />
+      {!opening && <MemberPicker {...part} canSearch={screen.save !== undefined} />}
       <MaterialPicker {...part} />
-      <SelectOrNewInput
-        form={form}
-        say={say}
-        name="source"
-        textName="newSource"
-        label={broughtBy ? words.optionalSource : words.source}
-        hint={words.sourceHint}
-        known={sources}
-      />
-      <div aria-live="polite">
-        {lastMember && broughtBy === undefined && (
-          <p class="yard-note">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
-        )}
-      </div>
+      <OpeningStockChoice {...part} />
+      {!opening && <SourceFields {...part} />}
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
       <DestinationFields {...part} />
-      <BackdateInput form={form} summary={words.earlier} label={words.when}>
+      <BackdateInput yard={yard} form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
       </BackdateInput>
-      <YardSubmitButton text={act || words.title} />
+      <YardSubmitButton text={goods ? describeAct(goods) : words.title} />
     </form>
   );
 }

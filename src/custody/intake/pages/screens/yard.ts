@@ -115,6 +115,10 @@ export interface Yard {
   /** The amounts of recently corrected loads, by lot id. Zero if the load was struck out. */
   readonly corrected: Readonly<Record<string, Quantity>>;
   readonly openMatters: number;
+  /** What to say of a time in the period of each published report. */
+  readonly published?: readonly { readonly from: string; readonly to: string; readonly text: string }[];
+  /** Whether stock that was already here can still be entered. */
+  readonly takesOpeningStock?: boolean;
   /** The size limit for photos in bytes, and the messages shown with the photo field. */
   readonly photos?: { readonly limit: number; readonly tooLarge: string; readonly whoSees: string };
 }

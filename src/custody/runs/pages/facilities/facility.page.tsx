@@ -1,6 +1,6 @@
 import { NO_MASS, sumLinesByMaterial, totalMass, type Batch } from '../../balance.ts';
 import type { FacilityShown, RunShown } from '../../index.ts';
-import { compare, inBaseUnit, massOf, quantityOf } from '#kernel';
+import { compare, inBaseUnit, massOf, quantityOf, readsCommunity } from '#kernel';
 import type { Page } from '#runtime';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -83,7 +83,7 @@ export function FacilitiesPage({
 }: ProductionPageProps & { readonly facilities: readonly FacilityShown[] }) {
   const { visit } = seen;
   const { facilities: words, yields, membersOnly } = visit.words.custody.runs;
-  const { member } = visit.viewer;
+  const member = readsCommunity(visit.viewer);
   if (!member && facilities.length === 0) return <Headline>{membersOnly}</Headline>;
   const stock = facilities.flatMap((facility) => listFacilityStock({ ...seen, facility }));
   const adds = visit.actsAs('steward');

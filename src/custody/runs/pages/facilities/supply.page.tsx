@@ -3,7 +3,7 @@ import { listOpenOffersTo, type LotRow } from '#custody';
 import type { FacilityShown } from '../../index.ts';
 import { whyFacilityCannotTake } from '../../../lot-state/facility.ts';
 import type { Recipe } from '../../balance.ts';
-import { massOf, quantityOf, type Quantity } from '#kernel';
+import { massOf, quantityOf, type Quantity, readsCommunity } from '#kernel';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
@@ -78,7 +78,7 @@ export function BringStockForm({
 export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacility) {
   const { supply } = visit.words.custody.runs;
   const mayAnswer = mayMoveMaterialFor(visit, facility);
-  const offers = visit.viewer.member || mayAnswer ? listOpenOffersTo(custody, facility, MAX_WAITING) : [];
+  const offers = readsCommunity(visit.viewer) || mayAnswer ? listOpenOffersTo(custody, facility, MAX_WAITING) : [];
   if (offers.length === 0) return null;
   return (
     <Section class={mayAnswer ? 'yours' : undefined} title={supply.waiting}>

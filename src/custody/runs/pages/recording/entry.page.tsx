@@ -30,6 +30,7 @@ import { ExpandableFormLines, isLineFilledIn } from './form-lines.tsx';
 import { RejectsFields } from './rejects.tsx';
 import type { RunPageProps } from './run.page.tsx';
 import { formatLotName } from '#custody/lots/pages/naming.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 interface NewRun extends FacilityPageProps, Pick<RunPageProps, 'refusal'> {
   readonly protectedHint: string | undefined;
@@ -348,6 +349,7 @@ export function RunCorrectionPage(seen: RunPageProps) {
           <LossFields visit={visit} run={run} />
           <p class="hint">{words.correction.rejects}</p>
           <Field visit={visit} name="reason" label={words.fields.reason} required />
+          <InPublishedReport visit={visit} at={[run.at]} />
           <div class="acts">
             <button class="btn">{words.correction.act}</button>
             <button class="btn line" name="strike:boolean" value="true">

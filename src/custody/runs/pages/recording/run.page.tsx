@@ -22,6 +22,7 @@ import { mayEditRecipes, mayMoveMaterialFor, mayConfirmRun } from '../permission
 import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
 import { formatLotName } from '#custody/lots/pages/naming.ts';
 import { Headline } from '#web/kit/headline.tsx';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
@@ -122,6 +123,7 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
           {name}: {before} → <b>{after}</b>
         </p>
       ))}
+      <InPublishedReport visit={visit} at={[run.at]} />
       <div class="acts">
         {isSecond && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
         {mayDrop && (

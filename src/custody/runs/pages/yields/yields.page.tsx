@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
 import type { Delivery, YieldShare } from '../../yields/yields.queries.ts';
-import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
+import { isPositive, isUuid, massOf, quantityOf, readsCommunity } from '#kernel';
 import type { Page } from '#runtime';
 import { AmountField } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -88,7 +88,7 @@ export function YieldsPage(seen: YieldsPageProps) {
   if (shares.length === 0)
     return (
       <Headline actions={member && !visit.isPast && propose}>
-        {member ? words.none : visit.words.custody.runs.membersOnly}
+        {readsCommunity(visit.viewer) ? words.none : visit.words.custody.runs.membersOnly}
       </Headline>
     );
   return (
@@ -117,7 +117,7 @@ export function YieldsPage(seen: YieldsPageProps) {
 
 /** The community's lots that could be used to deliver what this account has not yet received of its allocation. */
 function listDeliverableLots({ visit, custody, shares }: AccountPageProps): LotRow[] {
-  if (!visit.viewer.member || !visit.community) return [];
+  if (!readsCommunity(visit.viewer) || !visit.community) return [];
   const owner = visit.community.community;
   const open = shares.filter(({ left }) => isPositive(left)).map(({ materials }) => materials);
   const filters = open.includes('all')
@@ -192,7 +192,7 @@ export function AccountPage(seen: AccountPageProps) {
       </h1>
       {refusal}
       {shares.length === 0 && (
-        <p class="big">{visit.viewer.member ? words.noShare : visit.words.custody.runs.membersOnly}</p>
+        <p class="big">{readsCommunity(visit.viewer) ? words.noShare : visit.words.custody.runs.membersOnly}</p>
       )}
       {shares.map((share) => (
         <section class="lead">

@@ -1,5 +1,5 @@
 // The fields of each kind of measure that can stand alone, or be one of several options.
-import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office } from '#community';
+import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office, findOutsidePartyOf } from '#community';
 import type { SingleMeasure } from '../../../proposal-state/measure.ts';
 import { clauseListInput } from './clauses.fields.tsx';
 import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/groups.tsx';
@@ -30,7 +30,9 @@ export const officeAndTermInputs = (sheet: Sheet, standing: EditMode) => ({
   role: standing === 'settled' ? lockedInput(officeInput(sheet, standing)) : officeInput(sheet, standing),
   until: lastDayInput(sheet, {
     label: sheet.words.measures.term,
-    hint: sheet.words.measures.untilAVote,
+    hint: findOutsidePartyOf(sheet.visit.people, sheet.get('person'), sheet.visit.now)
+      ? sheet.visit.words.parties.auditEnds
+      : sheet.words.measures.untilAVote,
     isOptional: true,
   }),
 });

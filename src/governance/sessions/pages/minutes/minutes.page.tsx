@@ -14,6 +14,7 @@ import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { PaperFoot, PaperHead } from '../paper.tsx';
 import { WhatFollows } from '../series.page.tsx';
 import { Lines } from './lines.tsx';
+import { readsCommunity } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -89,7 +90,7 @@ function MinutesActions({ visit, row, tables }: Props) {
       <More visit={visit}>
         {mayWrite && <a href={`${at}/attendance`}>{words.attendance.title}</a>}
         {mayWrite && <a href={`${at}/title`}>{words.retitle.title}</a>}
-        {viewer.member && <CaseFileLink visit={visit} kind="meeting" id={row.key} />}
+        {readsCommunity(viewer) && <CaseFileLink visit={visit} kind="meeting" id={row.key} />}
       </More>
     </>
   );

@@ -1,0 +1,89 @@
+// A vote makes an outside party's representative an auditor. The tours check what she can read and do.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { journey } from '../../support/journey.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { openTown } from '../../support/town-builders.ts';
+import type { Invitation, TestTown } from '../../support/town.ts';
+import { inviteReader } from '../../tours/outside-auditor.ts';
+
+journey();
+
+let town: TestTown;
+let city: string;
+beforeAll(async () => {
+  town = await openTown();
+  city = await town.party('external', 'The City');
+});
+afterAll(() => town.close());
+
+const grantTo = ({ id: person }: Townsperson, more: object = { until: town.in({ days: 60 }) }) => ({
+  kind: 'grant-role',
+  role: 'auditor',
+  person,
+  ...more,
+});
+const draft = (measure: object) => ({ title: 'Audit', prose: 'For our funder.', measure });
+const readsMembers = async (who: Townsperson) =>
+  (await town.reads<{ rows: unknown[] }>(who, '/members')).rows.length >= 3;
+const textOf = async (who: Townsperson, path: string) => {
+  await town.passes({});
+  return (await (await browserOf(town.service, who.id)).open(path)).text;
+};
+
+test('she needs a last day, gets no other role, and must represent an outside party', async () => {
+  const ada = await inviteReader(town, city, 'Ada');
+  await town.refuses('AuditNeedsLastDay', town.zara, 'POST /proposals', draft(grantTo(ada, {})));
+  await town.refuses('NotAMember', town.zara, 'POST /proposals', draft({ ...grantTo(ada), role: 'steward' }));
+  const ofOurs = await inviteReader(town, await town.party('facility', 'Loom'), 'Fay');
+  for (const other of [ofOurs, await town.applicant('New')])
+    await town.refuses('NotAMember', town.zara, 'POST /proposals', draft(grantTo(other)));
+});
+
+test('the ballot says what she will read, she is on no roll, and her term is listed after it has ended', async () => {
+  const bea = await inviteReader(town, city, 'Bea');
+  const { page } = await town.decides(grantTo(bea));
+  expect(await textOf(town.oren, `/proposals/${String(page.key)}`)).toMatch(
+    /represents The City.*names, open ballots, suspensions and storage places/,
+  );
+  expect(await readsMembers(bea)).toBe(true);
+  expect(await textOf(town.oren, '/members')).toContain('Bea (from outside)');
+  expect(await textOf(town.oren, `/parties/${city}`)).toMatch(/Bea May not ask for.*Our auditor until/);
+
+  const vote = await town.proposal('any', [{ kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' }]);
+  await town.passes({ days: 3 });
+  expect((await town.tries(bea, `PUT /proposals/${vote}/ballot`, { choice: 'yes' })).body['name']).toBe('NotOnRoll');
+
+  await town.passes({ days: 61 });
+  expect(await readsMembers(bea)).toBe(false);
+  const termsIn = async (query: string) =>
+    (await town.reads<{ rows: { name: string }[] }>(town.oren, `/roles?role=auditor${query}`)).rows.filter(
+      ({ name }) => name === 'Bea',
+    );
+  expect(await termsIn('')).toEqual([]);
+  const { until } = page.measure;
+  expect(await termsIn('&terms=all')).toMatchObject([{ until, endedAt: until }]);
+  expect(await textOf(town.oren, '/roles?terms=all')).toMatch(/Bea \d+ \w+ 2147 to \d+ \w+ 2147/);
+});
+
+test('a recall ends it, and so does stepping down, but a steward cannot', async () => {
+  const [cem, dee] = [await inviteReader(town, city, 'Cem'), await inviteReader(town, city, 'Dee')];
+  for (const one of [cem, dee]) await town.decides(grantTo(one));
+  await (await browserOf(town.service, town.zara.id)).send(`/parties/${city}/representatives/${cem.id}/end`);
+  expect(await readsMembers(cem)).toBe(true);
+  await town.decides({ kind: 'recall-role', role: 'auditor', person: cem.id });
+  await town.does(dee, 'POST /roles/auditor/resignation');
+  expect([await readsMembers(cem), await readsMembers(dee)]).toEqual([false, false]);
+});
+
+test('if she joins during her term, it runs out as before', async () => {
+  const eva = await inviteReader(town, city, 'Eva');
+  await town.decides(grantTo(eva));
+  const { invitation, code } = (await town.does(town.zara, 'POST /invitations', {})).body as Invitation;
+  await eva.accepts(invitation, code, 'Eva');
+  await town.passes({});
+  await town.does(town.zara, `POST /members/${eva.id}/admission`, {});
+  expect((await town.reads(eva, `/members/${eva.id}`))['roles']).toEqual(['member', 'auditor']);
+  await town.passes({ days: 61 });
+  expect((await town.reads(eva, `/members/${eva.id}`))['roles']).toEqual(['member']);
+});
