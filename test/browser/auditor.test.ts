@@ -39,7 +39,7 @@ inBrowser('an outside auditor', (browser) => {
 
       const keeper = await signIn(await browser.page(PHONE), service, town.kim.id);
       await keeper.goto(`${town.url}/lots/${lot}/change/used`);
-      const warning = keeper.getByText('published report “Our year 2146”').first();
+      const warning = keeper.getByText('falls in the period of the published report “Our year 2146”');
       await keeper.locator('summary', { hasText: /earlier/i }).click();
       expect(await warning.isVisible()).toBe(false);
       await keeper.locator('[name=when]').fill('2146-12-01T10:00');

@@ -124,7 +124,9 @@ const outflow = {
   made: 'Made here, beyond what was used',
   diverted: 'Diverted from disposal',
   divertedWeight: 'Weight diverted from disposal',
-  divertedAmount: sentence<{ amount: string }>('That is <b>{amount}</b>, including what is still in stock.'),
+  divertedAmount: sentence<{ amount: string }>(
+    'That is <b>{amount}</b> of what came in, including what is still in stock.',
+  ),
   withoutReceived: message<{ received: string; rest: string }>(
     'Without the {received} that came from outsiders, it is {rest}.',
   ),

@@ -1,6 +1,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import type { Act, Fold } from '#kernel';
+import { charter, CHARTER_STREAM } from '#community';
+import { dayOf, msOf, type Act, type Fold } from '#kernel';
 import { loadWritingRights } from '../media/index.ts';
 import type { Load } from '#runtime';
 import { storyStream, type StoryEvent } from '../stories/index.ts';
@@ -11,7 +12,7 @@ import {
   RestateDocumentary,
 } from './documentary.commands.ts';
 import { documentaryStream } from './documentary.events.ts';
-import { publishDocumentaryDecider, withdrawDocumentaryDecider } from './documentary.ts';
+import { publishDocumentaryDecider, withdrawDocumentaryDecider, restateDocumentaryDecider } from './documentary.ts';
 
 const storyPublishedFold: Fold<StoryEvent, boolean> = {
   name: 'story-is-published',
@@ -21,7 +22,7 @@ const storyPublishedFold: Fold<StoryEvent, boolean> = {
 
 const streamForCommand = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
 
-const loadPublishContext = ({ stories = [] }: Pick<PublishDocumentary, 'stories'>, load: Load, act: Act) => ({
+const loadPublishContext = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
   ...loadWritingRights(load, act),
   areStoriesPublished: stories.every((story) => load(storyPublishedFold, storyStream(story))),
 });
@@ -39,9 +40,15 @@ export class ChangeDocumentaryHandler extends DeciderHandler(publishDocumentaryD
 }) {}
 
 @CommandHandler(RestateDocumentary)
-export class RestateDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, RestateDocumentary, {
+export class RestateDocumentaryHandler extends DeciderHandler(restateDocumentaryDecider, RestateDocumentary, {
   stream: streamForCommand,
-  context: (_, load, act) => loadPublishContext({}, load, act),
+  context(_, load, act) {
+    const self = load(charter, CHARTER_STREAM);
+    return {
+      ...loadWritingRights(load, act),
+      today: dayOf(msOf(act.now), self.status === 'absent' ? 'UTC' : self.timeZone),
+    };
+  },
 }) {}
 
 @CommandHandler(WithdrawDocumentary)

@@ -10,6 +10,7 @@ import {
   type Decision,
   type Fold,
   type Rejection,
+  type Day,
 } from '#kernel';
 import { dashboardRejections, isSamePeriod, MAX_YEARS } from '../dashboards/index.ts';
 import { mediaRejections } from '../media/index.ts';
@@ -94,15 +95,20 @@ export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>(
         data: { documentary: command.documentary, ...toContents(command, contents?.period) },
       });
     },
+  },
+});
 
+export const restateDocumentaryDecider = decider<DocumentaryEvent, Documentary>()({
+  ...documentaryFold,
+  decide: {
     RestateDocumentary(
       { documentary }: RestateDocumentary,
       { contents, hasFigures }: Documentary,
-      { mayWrite }: WriterContext,
+      { mayWrite, today }: WriterContext & { readonly today: Day },
     ): Decision<DocumentaryEvent> {
       if (!contents) return refuse(rejections.NoSuchDocumentary());
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
-      if (!hasFigures) return refuse(rejections.NothingToRestate());
+      if (!hasFigures || today <= (contents.period?.to ?? today)) return refuse(rejections.NothingToRestate());
       const data = { ...contents, documentary, countsByDay: true, isGross: true, isRestated: true } as const;
       return accept({ type: 'DocumentaryChanged', data });
     },

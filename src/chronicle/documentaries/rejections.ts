@@ -21,7 +21,11 @@ export const documentaryRejections = defineRejections({
     'a period needs a first day, and a last day that is not before it',
     'Correct the days, or leave both empty.',
   ],
-  NothingToRestate: [409, 'this report has no figures that can be restated', 'Publish a new report for the period.'],
+  NothingToRestate: [
+    409,
+    'this report has no fixed figures that can be restated',
+    'If its period is not over, it follows the books by itself. Otherwise publish a new report.',
+  ],
   ChapterNotPublished: [409, 'one of these stories is not published', 'Publish it first, or leave it out.'],
   DocumentaryTooLarge: [
     422,

@@ -49,10 +49,12 @@ export const documentaries = {
     title: 'Later entries have changed this period',
     kept: 'The report keeps the figures that it was published with.',
     figure: 'Figure',
-    published: 'When published',
-    now: 'Now',
+    published: 'At publication',
+    now: message<{ day: string }>('On {day}'),
+    replaced: message<{ day: string }>('These figures were replaced on {day}.'),
+    seeCurrent: 'See the current report',
     onlyMaterials: 'The totals are the same, but the figures of some materials are not.',
-    onlyFactors: 'No amount has changed, only a CO₂e factor.',
+    factorTitle: 'A CO₂e factor for this period has changed',
     none: 'No figure has changed since it was published.',
     seeEntries: 'See the later entries',
     seeDashboard: 'See these days as they are now',
@@ -62,12 +64,15 @@ export const documentaries = {
     gap: sentence<{ difference: string; title: string; report: Link }>(
       'The stock at the start is <b>{difference}</b> than <report>“{title}”</report> gives for its end.',
     ),
-    gapByEntries: 'Entries for earlier days were made after one of the two was published, and before the other.',
+    gapByEntries: 'Entries for earlier days were made between the two publications.',
     gapByDays: 'The days between the two periods are in neither report.',
     task: message<{ title: string }>('Later entries have changed the report “{title}”'),
     look: 'See what changed',
     beforehand: message<{ title: string }>(
       'This falls in the period of the published report “{title}”. You can go on. If a figure changes, the report will say so.',
+    ),
+    beforehandStock: message<{ title: string }>(
+      'This is before the period of the published report “{title}”. You can go on. If its stock changes, the report will say so.',
     ),
     beforehandAny: message<{ title: string; when: string }>(
       'What happened {when} is in the published report “{title}”. An entry for those days shows there as a later change.',

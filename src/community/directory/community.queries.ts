@@ -227,13 +227,10 @@ export function listRoleHolders(
   }));
 }
 
-/** The outside party that somebody represents who is no member. */
-export function findOutsidePartyOf(tables: CommunityTables, person: string, now: Instant): string | undefined {
-  const status = tables.member.get(person)?.status;
-  if (status === 'member' || status === 'suspended') return undefined;
-  return [...tables.representative.scan({ person })].find(
-    ({ party, until }) => now < until && tables.party.get(party)?.kind !== 'facility',
-  )?.party;
+/** The outside party that somebody represents, or last did. Undefined if they were a member at that log position. */
+export function findOutsidePartyOf(tables: CommunityTables, person: string, position = Infinity): string | undefined {
+  const status = tables.member.getAt(person, position)?.status;
+  return status === 'member' || status === 'suspended' ? undefined : tables.sentBy.get(person)?.party;
 }
 
 const createPartyMapper =

@@ -202,6 +202,8 @@ export const communityTables = {
     ['party'],
     ['person'],
   ]),
+  /** Keyed by person: the outside party that they represent, or last did. */
+  sentBy: temporal({ party: 'text' }, [['party']]),
   /** Open invitations only. A row is closed when its invitation is accepted or revoked. */
   invitation: temporal(
     {

@@ -62,7 +62,7 @@ export const communityView = view<
   RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
 >()({
   name: 'community',
-  version: 20,
+  version: 21,
   tables: communityTables,
   parts: [partyProjection],
   project: {

@@ -14,7 +14,7 @@ import {
 } from '#kernel';
 import type { Load } from '#runtime';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
-import { holdsRole, membership, memberStream, type Membership } from './membership.ts';
+import { holdsRole, membership, memberStream, type Membership, outsideAuditTermOf } from './membership.ts';
 import { OFFICES, type Office } from '../charter/offices.ts';
 import type { KeepOffice } from '../membership/office.commands.ts';
 import type { PersonId } from './person.ts';
@@ -46,7 +46,8 @@ export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
       _: OfficeRegister,
       { holder }: { readonly holder: Membership } & Act,
     ): Decision<OfficeEvent> {
-      return accept({ type: holdsRole(holder, role) ? 'OfficeEntered' : 'OfficeVacated', data: { role, person } });
+      const isHeld = holdsRole(holder, role) || (role === 'auditor' && outsideAuditTermOf(holder) !== undefined);
+      return accept({ type: isHeld ? 'OfficeEntered' : 'OfficeVacated', data: { role, person } });
     },
   },
   evolve(state: OfficeRegister, { type, data: { person } }: Recorded<OfficeEvent>): OfficeRegister {

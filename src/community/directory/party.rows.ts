@@ -59,6 +59,7 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
   },
   RepresentativeAppointed({ data: { party, person, scope, until } }, rows) {
     rows.representative.put(representativeKey(party, person), { party, person, scope, until });
+    if (rows.party.current(party)?.kind !== 'facility') rows.sentBy.put(person, { party });
   },
   RepresentativeRemoved: ({ data: { party, person } }, rows) =>
     rows.representative.close(representativeKey(party, person)),

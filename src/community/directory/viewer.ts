@@ -54,10 +54,18 @@ export interface Candidate extends Membership {
   readonly isOutsideRepresentative?: boolean;
 }
 
-export function loadCandidate(id: string, load: LoadNow, now: Instant): Candidate {
+/**
+ * @param now Leave it out after the vote, so that a past appointment counts too. Otherwise a steward could undo the vote
+ * by removing the representative.
+ */
+export function loadCandidate(id: string, load: LoadNow, now?: Instant): Candidate {
   const standing = load(membership, memberStream(id));
   if (isMemberOrSuspended(standing)) return standing;
-  return { ...standing, isOutsideRepresentative: loadRepresentedParties(id, load, now).some(isExternal) };
+  const parties =
+    now === undefined
+      ? partiesEverRepresented(load(person, personStream(id))).map((one) => load(party, partyStream(one)))
+      : loadRepresentedParties(id, load, now);
+  return { ...standing, isOutsideRepresentative: parties.some(isExternal) };
 }
 
 export function loadViewer(id: string | undefined, load: LoadNow, now: Instant): Viewer {

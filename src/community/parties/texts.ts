@@ -115,10 +115,11 @@ export const parties = {
     'Tick neither for somebody who is only to read, such as a funder’s auditor. A vote can then make them an auditor.',
   audits: message<{ day: string }>('Our auditor until {day}'),
   onlyAsAuditor: message<{ name: string; party: string }>('{name} of {party} (only as auditor)'),
-  outsideAuditor: message<{ party: string }>(
-    'This person represents {party}, and does not become a member. They will read everything that auditors read, including names, open ballots, suspensions and storage places. They cannot vote or change anything.',
+  outsideAuditor: message<{ name: string | undefined; party: string }>(
+    '{hasName, select, true {{name} represents {party}} other {The candidate is from outside}}, and does not become a member. As auditor, they will read everything that auditors read, including names, open ballots, suspensions and storage places. They cannot vote or change anything.',
   ),
   auditEnds: 'An auditor from outside always needs a last day.',
+  formerRepresentative: 'No longer represents it',
   proposeAuditor: 'Propose as auditor',
   recallAuditor: 'Propose a recall',
   nobodyAsks:

@@ -97,7 +97,9 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @Min(0)
   readonly after?: number;
 
-  @Doc('Only entries that happened by this time, and their corrections. With `after`, what has changed that moment.')
+  @Doc(
+    'Only entries that happened by this time, and their corrections. With `after`, what has changed that moment. With `lot`, only late entries and corrections.',
+  )
   @Optional()
   @IsInstant()
   readonly before?: string;

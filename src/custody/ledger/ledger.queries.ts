@@ -36,20 +36,24 @@ export interface EntryFilter extends FigureFilter {
   readonly period?: Period | undefined;
   /** Only entries after this log position. */
   readonly afterPosition?: number | undefined;
-  /** Only entries that happened by this time, and their corrections. */
+  /** Only entries that happened by this time, and their corrections. With `lot`, only late entries and corrections. */
   readonly before?: Instant | undefined;
 }
 
 function listByBestIndex(
-  { entry, mention }: LedgerTables,
-  { lot, party, material }: EntryFilter,
+  { belated, entry, mention }: LedgerTables,
+  { lot, party, material, before }: EntryFilter,
   page: RequestedPage,
 ): Page<LedgerEntryRow> {
   const options = { ...toPageOptions(page), order: 'newest' } as const;
+  const toEntries = ({ rows, ...rest }: Page<{ readonly entry: string }>) => ({
+    ...rest,
+    rows: rows.flatMap((row) => entry.get(row.entry) ?? []),
+  });
+  if (lot !== undefined && before !== undefined) return toEntries(belated.list({ ...options, where: { lot } }));
   if (lot !== undefined) return entry.list({ ...options, where: { lot } });
   if (party === undefined) return entry.list({ ...options, where: defined({ material }) });
-  const mentions = mention.list({ ...options, where: { party } });
-  return { ...mentions, rows: mentions.rows.flatMap((row) => entry.get(row.entry) ?? []) };
+  return toEntries(mention.list({ ...options, where: { party } }));
 }
 
 /** Hides the former owner in a correction from an outsider who may not see that owner's books. */
@@ -95,7 +99,8 @@ export function listLedgerEntries(
   filter: EntryFilter & RequestedPage,
 ): Page<LedgerEntryRow> {
   const { afterPosition = 0 } = filter;
-  const fits = entryMatcher(tables, filter);
+  // A load's correction may be booked on its heap, so only the index decides which lot an entry concerns.
+  const fits = entryMatcher(tables, { ...filter, lot: undefined });
   return readVisiblePage(viewer, whoMaySeeLedgerEntry, (later) => {
     const page = listByBestIndex(tables, filter, toPageOptions(filter, later));
     const recent = page.rows.filter(({ since }) => since > afterPosition);

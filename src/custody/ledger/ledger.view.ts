@@ -327,7 +327,7 @@ type Projected = CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorr
 
 export const ledgerView = view<Projected>()({
   name: 'ledger',
-  version: 15,
+  version: 16,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),

@@ -29,15 +29,13 @@ import {
   personOrderDecider,
 } from './orders.ts';
 import { createExternalCheck } from '../proposal-state/council.context.ts';
-import { type Act } from '#kernel';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
 const loadOrderContext = (
   { proposal: id, person }: { readonly proposal: string; readonly person?: string },
   load: Load,
-  { now }: Act,
 ) => ({
-  concerned: loadOrderTargets(id, load, now).find(({ order }) => !('person' in order) || order.person === person),
+  concerned: loadOrderTargets(id, load).find(({ order }) => !('person' in order) || order.person === person),
   proposal: load(proposalFold, proposalStream(id)),
 });
 
@@ -77,7 +75,7 @@ export const serviceCommands = [
     stream: (command) => proposalStream(command.proposal),
     context({ proposal }, load, { now }, state) {
       if (state.status === 'absent') return { found: {} };
-      const targets = loadOrderTargets(proposal, load, now);
+      const targets = loadOrderTargets(proposal, load);
       const outcomes = targets.map((one) => orderOutcomeOf(one, proposal, { now, since: state.passedAt ?? now }));
       return {
         found: enactmentResultOf(load(charter, CHARTER_STREAM), proposal, () => combineOutcomes(outcomes)),

@@ -76,9 +76,9 @@ function rolesLostBy(order: OrderOnPerson, standing: Membership): readonly strin
   return order.kind === 'recall-role' ? [order.role] : standing.roles;
 }
 
-function loadOrderTarget(order: Order, load: Load, now: Instant): OrderTarget {
+function loadOrderTarget(order: Order, load: Load): OrderTarget {
   if (!('person' in order)) return { order, party: load(party, partyStream(order.party)) };
-  const standing = loadCandidate(order.person, load, now);
+  const standing = loadCandidate(order.person, load);
   return {
     order,
     membership: standing,
@@ -98,12 +98,12 @@ export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPer
   `${proposal} ${kind} ${person}`;
 
 /** Loads the orders that the charter recorded for a proposal, with their targets. Only an election has several. */
-export function loadOrderTargets(proposal: string, load: Load, now: Instant): OrderTarget[] {
+export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
   const self = load(charter, CHARTER_STREAM);
   if (!isInForce(self)) return [];
   const { ordered, orders } = findEnactmentResult(self, proposal) ?? {};
-  if (!orders) return ordered ? [loadOrderTarget(ordered, load, now)] : [];
-  const seats = orders.map((order) => ({ order, membership: loadCandidate(order.person, load, now) }));
+  if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
+  const seats = orders.map((order) => ({ order, membership: loadCandidate(order.person, load) }));
   const winners = seats.filter(({ order }) => order.kind === 'grant-role');
   const vote = load(proposalFold, proposalStream(proposal));
   const leaversCount = vote.status !== 'absent' && vote.roll?.replacesDespiteLeavers;

@@ -7,7 +7,6 @@ import {
   type Quota,
   type ResolutionTerms,
   type Untouchable,
-  findOutsidePartyOf,
 } from '#community';
 import { generateTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration } from '#kernel';
@@ -224,12 +223,9 @@ export function measureInWords(
     case 'grant-role':
     case 'recall-role': {
       const until = 'until' in measure ? measure.until : undefined;
-      const isAudit = measure.kind === 'grant-role' && measure.role === 'auditor';
-      const party = isAudit && findOutsidePartyOf(visit.people, measure.person, visit.now);
       return [
         `${generateTitle(measure, say.language, visit.nameOf(measure.person))}.`,
         ...(until === undefined ? [] : [words.term({ day: say.end.day(until) })]),
-        ...(party ? [visit.words.parties.outsideAuditor({ party: visit.name(party) })] : []),
       ];
     }
     case 'expel-member':

@@ -1,11 +1,23 @@
 // Says that an entry falls into the period of a published report. It blocks nothing.
-import { dayOf, isInPeriod, msOf, type Instant, type Period } from '#kernel';
+import { dayOf, isInPeriod, msOf, type Instant, type Period, addDays, FIRST_DAY } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { describePeriod } from './period.ts';
 
-/** What to say of each report, for a script that knows the chosen day. */
-export const listPublishedNotes = ({ reports, words }: Visit): (Period & { readonly text: string })[] =>
-  reports.map(({ title, period }) => ({ ...period, text: words.documentaries.changes.beforehand({ title }) }));
+type Note = Period & { readonly text: string };
+
+/** What to say of the days of each report, and of the unreported days before it, which change its stock. */
+export function listPublishedNotes({ reports, words }: Visit): Note[] {
+  const { beforehand, beforehandStock } = words.documentaries.changes;
+  const notes: Note[] = [];
+  let unreported = FIRST_DAY;
+  for (const { title, period } of reports.toSorted((a, b) => a.period.from.localeCompare(b.period.from))) {
+    if (unreported < period.from)
+      notes.push({ from: unreported, to: addDays(period.from, -1), text: beforehandStock({ title }) });
+    notes.push({ ...period, text: beforehand({ title }) });
+    if (unreported <= period.to) unreported = addDays(period.to, 1);
+  }
+  return notes;
+}
 
 /** For a form that corrects, cancels or confirms what happened at these times. */
 export function InPublishedReport({ visit, at }: { readonly visit: Visit; readonly at: readonly Instant[] }) {

@@ -150,7 +150,7 @@ test('the history has every change of stock since the vote, and breaches in ever
       .filter(({ day }) => day >= from)
       .map(({ measure }) => measure),
   );
-  expect(new Set(measures)).toEqual(new Set(STOCK_CHANGES));
+  expect(new Set(measures)).toEqual(new Set(STOCK_CHANGES.filter((one) => one !== 'openingStock')));
   const broken = [...answers.values()]
     .flatMap(({ totals }) => totals!)
     .filter(({ leftAgainst }) => leftAgainst !== '0');

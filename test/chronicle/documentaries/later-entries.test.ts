@@ -86,7 +86,7 @@ describe('a report on a month in which 10 t came in, and 4 t went to landfill un
   test('leads a member to the later entry, with who entered it, when and why', async () => {
     const list = hrefOf((await open(town.mara, path)).html, 'See the later entries');
     const { text } = await open(town.mara, list);
-    expect(text).toMatch(/Entered later, but dated on or before .*−4,000\skg/);
+    expect(text).toMatch(/Entered later but dated on or before .*−4,000\skg/);
     expect(text).toMatch(/Entered by Kim .*It was wet.*Late entry: happened on .* recorded on/);
     expect(text).not.toContain('Kiln Road');
   });
@@ -142,9 +142,8 @@ describe('a report on a month in which 10 t came in, and 4 t went to landfill un
     const { text, html } = await visitor().open(`${path}/report`);
     expect(text).toMatch(/Restated on .*Diverted from disposal 60%/);
     expect(text).not.toContain('Later entries');
-    expect((await visitor().open(hrefOf(html, 'See the earlier figures'))).text).toContain(
-      'Diverted from disposal 100% That is',
-    );
+    const earlier = await visitor().open(hrefOf(html, 'See the earlier figures'));
+    expect(earlier.text).toMatch(/These figures were replaced on .*Diverted from disposal 100% That is/);
     expect(await reportIn()).toMatch(/Restated on.*60%/s);
     expect((await open(town.zara, '/')).text).not.toContain('have changed the report');
     expect((await open(town.zara, '/record')).text).toContain('restated the figures of the report');
@@ -165,6 +164,34 @@ test('a report whose period is changed and changed back is marked too, but not o
   ]).toEqual([0, 1, 2]);
   expect((await visitor().open(path)).text).toContain('Restated on');
   await town.does(town.zara, `DELETE ${path}`);
+});
+
+test('a report whose period is running cannot be restated', async () => {
+  const path = await publish('So far', addDays(today(), -5), today());
+  await town.refuses('NothingToRestate', town.zara, `POST ${path}/restatement`);
+  await town.does(town.zara, `DELETE ${path}`);
+});
+
+test('no report names one that was withdrawn, even on a page of the past', async () => {
+  const day = (n: number) => addDays(today(), n - 700);
+  const first = await publish('Withdrawn title', day(0), day(9));
+  await takeIn(await town.material(), 50, day(5));
+  const second = await publish('Second', day(10), day(19));
+  const past = `${second}/report?asOf=${await town.passes({})}`;
+  expect((await visitor().open(past)).text).toContain('Withdrawn title');
+  await town.does(town.zara, `DELETE ${first}`);
+  expect((await visitor().open(past)).text).not.toContain('Withdrawn title');
+  await town.does(town.zara, `DELETE ${second}`);
+});
+
+test('a load’s page of the past leads to its correction, though that was booked on its heap', async () => {
+  const material = await town.material();
+  const day = addDays(today(), -2);
+  const load = await takeIn(material, 500, day, { into: await takeIn(material, 10, day) });
+  const position = await town.passes({});
+  await correctIntake(town, load, 400);
+  const { html } = await open(town.mara, `/lots/${load}?asOf=${position}`);
+  expect((await open(town.mara, hrefOf(html, 'See who entered'))).text).toMatch(/Taken in \(correction\).*−100\skg/);
 });
 
 test('a correction and a cancelled sale name who made them, and who confirmed', async () => {

@@ -1,8 +1,10 @@
 // A vote makes an outside party's representative an auditor. The tours check what she can read and do.
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { journey } from '../../support/journey.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { browserOf } from '../../support/plain-browser.ts';
+import { addSentinel, readUpTo } from '../../support/published.ts';
+import { bearer, follow } from '../../support/sse.ts';
 import { openTown } from '../../support/town-builders.ts';
 import type { Invitation, TestTown } from '../../support/town.ts';
 import { inviteReader } from '../../tours/outside-auditor.ts';
@@ -11,11 +13,11 @@ journey();
 
 let town: TestTown;
 let city: string;
-beforeAll(async () => {
+beforeEach(async () => {
   town = await openTown();
   city = await town.party('external', 'The City');
 });
-afterAll(() => town.close());
+afterEach(() => town.close());
 
 const grantTo = ({ id: person }: Townsperson, more: object = { until: town.in({ days: 60 }) }) => ({
   kind: 'grant-role',
@@ -54,7 +56,16 @@ test('the ballot says what she will read, she is on no roll, and her term is lis
   await town.passes({ days: 3 });
   expect((await town.tries(bea, `PUT /proposals/${vote}/ballot`, { choice: 'yes' })).body['name']).toBe('NotOnRoll');
 
+  expect(await textOf(town.oren, '/record')).not.toContain('left office');
+  const feed = await follow(`${town.url}/feed?after=${await town.head()}`, bearer(bea));
+  const namesHeard = async (name: string) => {
+    await town.member(name);
+    const seen = await readUpTo(feed, await addSentinel(town));
+    return seen.filter(({ type }) => type === 'community.member-admitted.v1').length;
+  };
+  expect(await namesHeard('During')).toBe(1);
   await town.passes({ days: 61 });
+  expect(await namesHeard('After').finally(feed.close)).toBe(1);
   expect(await readsMembers(bea)).toBe(false);
   const termsIn = async (query: string) =>
     (await town.reads<{ rows: { name: string }[] }>(town.oren, `/roles?role=auditor${query}`)).rows.filter(
@@ -63,7 +74,34 @@ test('the ballot says what she will read, she is on no roll, and her term is lis
   expect(await termsIn('')).toEqual([]);
   const { until } = page.measure;
   expect(await termsIn('&terms=all')).toMatchObject([{ until, endedAt: until }]);
-  expect(await textOf(town.oren, '/roles?terms=all')).toMatch(/Bea \d+ \w+ 2147 to \d+ \w+ 2147/);
+  expect(await textOf(town.oren, '/roles?terms=all')).toMatch(/Bea \(from outside\) \d+ \w+ 2147 to \d+ \w+ 2147/);
+});
+
+test('an election warns of a candidate from outside, and a steward cannot undo it by removing her', async () => {
+  const gil = await inviteReader(town, city, 'Gil');
+  const until = town.in({ days: 60 });
+  const options = [gil, town.iva].map((one, n) => ({
+    option: `o${n}`,
+    title: `Candidate ${n}`,
+    prose: 'Willing.',
+    measure: grantTo(one, { until }),
+  }));
+  const election = await town.makes(
+    town.oren,
+    'POST /proposals',
+    draft({ kind: 'choose-one', method: 'approval', tie: 'status-quo', options }),
+  );
+  const path = `/proposals/${await town.makes(town.oren, 'POST /proposals', draft(grantTo(gil)))}`;
+  await town.does(town.oren, `POST ${path}/submission`);
+  for (const step of ['admission', 'freeze']) await town.does(town.zara, `POST ${path}/${step}`);
+  await (await browserOf(town.service, town.zara.id)).send(`/parties/${city}/representatives/${gil.id}/end`);
+  await town.passes({ days: 3 });
+  for (const page of [path, `/proposals/${election}`])
+    expect(await textOf(town.oren, page)).toMatch(/Gil represents The City.*open ballots/);
+  for (const founder of town.founders) await town.does(founder, `PUT ${path}/ballot`, { choice: 'yes' });
+  await town.passes({ days: 7 });
+  expect(await readsMembers(gil)).toBe(true);
+  expect(await textOf(town.oren, `/parties/${city}`)).toMatch(/Gil No longer represents it Our auditor until/);
 });
 
 test('a recall ends it, and so does stepping down, but a steward cannot', async () => {

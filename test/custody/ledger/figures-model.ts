@@ -24,7 +24,7 @@ export const rowOfLot = (lot: HeldLot): string => `${lot.material} ${baseOf(lot)
 export const amountIn = (lot: HeldLot | undefined): bigint =>
   lot ? toBillionths(lot.quantity.amount) * baseOf(lot)[1] : 0n;
 
-const MEASURES: Readonly<Record<string, StockChange>> = { intake: 'takenIn', taken: 'stolen' };
+const MEASURES: Readonly<Record<string, StockChange>> = { intake: 'takenIn', found: 'otherFinds', taken: 'stolen' };
 
 interface StockEffect {
   readonly day: string;

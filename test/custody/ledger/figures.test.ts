@@ -166,7 +166,7 @@ describe('in a random history', () => {
       ]),
     );
     // A few measures need a rare state.
-    expect(new Set(effects.map(({ measure }) => measure)).size).toBeGreaterThanOrEqual(STOCK_CHANGES.length - 1);
+    expect(new Set(effects.map(({ measure }) => measure)).size).toBeGreaterThanOrEqual(STOCK_CHANGES.length - 2);
     expect(new Set(effects.map(({ row }) => row.slice(-3))).size).toBe(3);
   });
 

@@ -1,7 +1,7 @@
 // Where the period's material went, and the two figures that funders ask for.
 import type { MaterialMeasure } from '#custody';
 import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
-import { isPositive, negated, subtractAmounts, type Quantity } from '#kernel';
+import { isPositive, negated, subtractAmounts, type Quantity, addAmounts } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { leavesOutUnits, showsLosses, sumInAllUnits, type CustodyShown } from '../index.ts';
@@ -25,17 +25,20 @@ interface Line {
 function listLines({ words }: Visit, custody: CustodyShown): Line[] {
   const { measures, outflow } = words.dashboards;
   const { unit, usedHere, inStock, stockAtStart } = custody;
+  // Opening stock did not come in, so it went nowhere either.
+  const held = addAmounts(stockAtStart, custody.openingStock ?? '0');
   const cameBack = sumInAllUnits(custody, 'cameBack');
   // What came back must not cancel a loss.
   const losses = cameBack.length > 0 ? (['lost', 'stolen'] as const) : (['lostOrStolen'] as const);
   const lines: Line[] = [
-    { name: outflow.stocked, amounts: [{ amount: subtractAmounts(inStock, stockAtStart), unit }], paint: 'takenIn' },
+    { name: outflow.stocked, amounts: [{ amount: subtractAmounts(inStock, held), unit }], paint: 'takenIn' },
     ...(['usedHere', 'passedOn', 'recovered', 'destroyed', ...losses] as const).map((measure) => ({
       name: measures[measure],
       amounts: sumInAllUnits(custody, measure),
       paint: measure,
       measure,
     })),
+    { name: measures.openingStock, amounts: sumInAllUnits(custody, 'openingStock'), measure: 'openingStock' },
     { name: measures.cameBack, amounts: cameBack, measure: 'stolen' },
     { name: outflow.made, amounts: [negated({ amount: usedHere ?? '0', unit })], measure: 'usedHere' },
   ];

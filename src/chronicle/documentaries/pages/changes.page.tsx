@@ -17,22 +17,19 @@ interface ChangesProps {
   readonly changes: Changes;
 }
 
-export function ChangedFigures({ visit, changes: { figures, areByEntries } }: Omit<ChangesProps, 'report'>) {
+export function ChangedFigures({ visit, changes: { figures } }: Omit<ChangesProps, 'report'>) {
   const { changes: words } = visit.words.documentaries;
   const { none } = visit.words.dashboards.comparison;
   if (figures.length === 0) return <p>{words.onlyMaterials}</p>;
   return (
-    <>
-      <FiguresTable
-        rows={figures}
-        columns={[
-          { heading: words.figure, of: ({ name }) => name },
-          { heading: words.published, of: ({ published }) => published ?? none },
-          { heading: words.now, of: ({ now }) => <b>{now ?? none}</b> },
-        ]}
-      />
-      {!areByEntries && <p>{words.onlyFactors}</p>}
-    </>
+    <FiguresTable
+      rows={figures}
+      columns={[
+        { heading: words.figure, of: ({ name }) => name },
+        { heading: words.published, of: ({ published }) => published ?? none },
+        { heading: words.now({ day: visit.say.dayAndYear(visit.now) }), of: ({ now }) => <b>{now ?? none}</b> },
+      ]}
+    />
   );
 }
 
@@ -40,7 +37,7 @@ export function ChangesNotice({ visit, report, changes }: ChangesProps) {
   const { changes: words, restate } = visit.words.documentaries;
   const { key, period } = report;
   return (
-    <Section id="changes" class="later-entries" title={words.title}>
+    <Section id="changes" class="later-entries" title={changes.areByEntries ? words.title : words.factorTitle}>
       <p>{words.kept}</p>
       <ChangedFigures visit={visit} changes={changes} />
       <p class="foot no-print">

@@ -3,7 +3,7 @@ import { sumByUnit } from '#custody';
 import { addDays, dayOf, negated, type Quantity, defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, readPeriodFigures, sumInAllUnits, type PeriodFigures } from '../../dashboards/index.ts';
-import { documentariesView, listFixedReports, type ReportRow } from '../index.ts';
+import { documentariesView, listFixedReports, type ReportRow, type DocumentaryTables } from '../index.ts';
 import { findFiguresPosition, listMainFigures, listMainTerms } from './figures.ts';
 
 export interface Changes {
@@ -50,11 +50,18 @@ export async function findChanges(visit: Visit, report: ReportRow): Promise<Chan
   return areByEntries || figures.length > 0 ? { position, figures, areByEntries } : undefined;
 }
 
-/** Undefined for the first report, and if the two stocks agree. */
-export async function findStockGap(visit: Visit, report: ReportRow): Promise<StockGap | undefined> {
+/**
+ * Undefined for the first report, and if the two stocks agree.
+ * @param present hides a report that was withdrawn after the visit's moment
+ */
+export async function findStockGap(
+  visit: Visit,
+  report: ReportRow,
+  present: DocumentaryTables,
+): Promise<StockGap | undefined> {
   if (!visit.viewer.totalsArePublic) return undefined;
   const reports = listFixedReports(await visit.read(documentariesView), dayOf(visit.say.now, visit.say.timeZone));
-  const previous = reports.find(({ key, period }) => key !== report.key && period.to < report.period.from);
+  const previous = reports.find(({ key, period }) => present.documentary.get(key) && period.to < report.period.from);
   if (!previous) return undefined;
   const closedAt = findFiguresPosition(visit, previous);
   const openedAt = findFiguresPosition(visit, report);

@@ -8,6 +8,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { TableOfContents, VerificationInstructions, DocumentaryIntroduction } from './documentary.page.tsx';
 import { listProofClaims } from './proven.ts';
+import { RestatementNotes } from './changes.page.tsx';
 
 export const FIRST_PAGE = 'index.html';
 export const REPORT_PAGE = 'report.html';
@@ -35,6 +36,7 @@ export function OfflineFirstPage(copy: OfflineCopy) {
   return (
     <>
       <DocumentaryIntroduction {...copy} />
+      <RestatementNotes {...copy} />
       <div class="lead">
         <TableOfContents {...copy} links={{ chapter: (_, index) => chapterFileName(index), report: REPORT_PAGE }} />
       </div>

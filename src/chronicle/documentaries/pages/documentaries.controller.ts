@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { listDocumentaries, documentariesView } from '../index.ts';
+import { listDocumentaries, documentariesView, type DocumentaryRow } from '../index.ts';
 import { SeeOther, type Html } from '#http';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Pages } from '#web/pages.ts';
@@ -37,7 +37,7 @@ export class DocumentaryPages {
     return this.pages.show(visit, {
       title,
       ...(readsCommunity(visit.viewer) && { replay: await this.histories.loadReplayControls(visit, key) }),
-      main: DocumentaryPage({ ...shown, notes: await renderReportNotes(visit, shown.documentary) }),
+      main: DocumentaryPage({ ...shown, notes: await this.renderNotes(visit, shown.documentary) }),
     });
   }
 
@@ -46,7 +46,11 @@ export class DocumentaryPages {
     const { documentary } = await this.documentaries.loadFromPath(visit);
     const report = await this.documentaries.buildReport(visit, documentary);
     if (!report) return new SeeOther(visit.to(`/documentaries/${documentary.key}`));
-    const main = OnlineReportPage({ visit, documentary, report, notes: await renderReportNotes(visit, documentary) });
+    const main = OnlineReportPage({ visit, documentary, report, notes: await this.renderNotes(visit, documentary) });
     return this.pages.show(visit, { title: visit.words.documentaries.report.title, main });
+  }
+
+  private async renderNotes(visit: Visit, documentary: DocumentaryRow) {
+    return renderReportNotes(visit, documentary, await this.documentaries.currentTables());
   }
 }

@@ -140,7 +140,7 @@ export class Documentaries {
           visit,
           report,
           link: toAbsoluteUrl,
-          notes: await renderReportNotes(visit, documentary, site),
+          notes: await renderReportNotes(visit, documentary, await this.currentTables(), site),
         }),
       });
     pages.push({ path: CHECK_PAGE, title: words.copy.check, main: VerificationHelpPage(copy) });

@@ -37,7 +37,7 @@ export class MemberStandingPages {
     const id = params['person'] ?? '';
     if (viewer.person !== id) assertMembersOnly(viewer);
     // An outside auditor is named like any officer, but only her party has a page.
-    const [appointed] = people.member.get(id) ? [] : people.representative.scan({ person: id });
+    const appointed = !people.member.get(id) && people.sentBy.get(id);
     if (appointed) return new SeeOther(visit.to(`/parties/${appointed.party}`));
     const member = readMember(people, viewer, open, id) ?? notFound('member', id);
     const striking = readStrikingOff(people, viewer, id);

@@ -43,7 +43,11 @@ export function TermsPage({ visit }: { readonly visit: Visit }) {
           <List>
             {byRole.get(role)?.map((term) => (
               <ListItem
-                title={visit.name(term.person)}
+                title={
+                  people.member.get(term.person)
+                    ? visit.name(term.person)
+                    : `${visit.name(term.person)} (${words.membership.terms.fromOutside})`
+                }
                 href={term.proposal === null ? undefined : visit.to(`/proposals/${term.proposal}`)}
                 detail={describeTerm(visit, term)}
               />

@@ -102,8 +102,8 @@ export function InviteRepresentativePage({ visit, party: { party, name } }: Pick
 
 /** Says that an outside party's representative is our auditor, and lets a member propose it or their recall. */
 function AuditRole({ visit, person }: { readonly visit: Visit; readonly person: string }) {
-  const { people, viewer, now, isPast, say } = visit;
-  if (!readsCommunity(viewer) || !findOutsidePartyOf(people, person, now)) return null;
+  const { people, viewer, isPast, say } = visit;
+  if (!readsCommunity(viewer) || !findOutsidePartyOf(people, person)) return null;
   const { audits, proposeAuditor, recallAuditor } = visit.words.parties;
   const until = people.role.get(officeKey('auditor', person))?.until;
   const query = new URLSearchParams({ kind: until ? 'recall-role' : 'grant-role', person, role: 'auditor' });
@@ -120,11 +120,21 @@ function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
   const { parties: words, joining } = visit.words;
   const mayAct = visit.actsAs('steward');
   const acting = currentRepresentativesOf(party, visit.now);
-  if (acting.length + invitations.length === 0) return null;
+  // An auditor keeps her role when her appointment ends.
+  const auditors = [...(readsCommunity(visit.viewer) ? visit.people.sentBy.scan({ party: party.party }) : [])]
+    .map(({ key }) => key)
+    .filter((id) => visit.people.role.get(officeKey('auditor', id)) && !acting.some(({ person }) => person === id));
+  if (acting.length + auditors.length + invitations.length === 0) return null;
   return (
     <Section title={words.whoActs}>
-      {acting.length > 0 && (
+      {acting.length + auditors.length > 0 && (
         <List>
+          {auditors.map((person) => (
+            <ListItem
+              title={visit.name(person)}
+              detail={[words.formerRepresentative, <AuditRole visit={visit} person={person} />]}
+            />
+          ))}
           {acting.map(({ person, scope, until }) => (
             <ListItem
               title={visit.name(person)}

@@ -10,6 +10,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { mayConfirmCount } from './may-confirm.ts';
+import { InPublishedReport } from '#web/kit/published.tsx';
 
 interface CountPageProps {
   readonly visit: Visit;
@@ -99,6 +100,7 @@ function CountDifferenceSection(props: CountLineProps) {
         {revised ? <b>{revised}</b> : state}{' '}
         {line.reviewedBy !== null && words.reviewed({ who: visit.name(line.reviewedBy) })}
       </p>
+      {confirms && <InPublishedReport visit={visit} at={[count.occurredAt]} />}
       {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
         <div class="acts">
           {confirms && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}

@@ -110,7 +110,7 @@ export class LedgerPages {
         sums,
         shortfalls: sumShortfalls(sold),
       });
-      return withLaterEntries(visit, this.views, filter, main);
+      return withLaterEntries(visit, this.views, { ...filter, ...(filter.measure && { changesFigures: true }) }, main);
     });
   }
 

@@ -54,14 +54,13 @@ function describeList({ visit, custody, filter, sums, shortfalls }: Props) {
   const named = material === undefined ? filter.materials : [material];
   const materials = named && say.list(named.map((code) => materialName(custody, code)));
   if (filter.afterPosition !== undefined) {
+    const when = describePeriod(visit, period);
     const isStock = measure === undefined || measure === 'inStock';
     return movements.figure({
-      what: isStock
-        ? movements.later({ isDated: filter.period !== undefined })
-        : movements.laterIn({ figure: words.dashboards.measures[measure] }),
+      what: isStock ? movements.later : movements.laterIn({ figure: words.dashboards.measures[measure] }),
       material: materials,
       party: party && visit.name(party),
-      when: describePeriod(visit, period),
+      when: when && movements.butDated({ when }),
       sum: sums?.length ? say.list(sums.map((row) => formatSignedAmount({ visit, row }))) : undefined,
     });
   }
@@ -85,7 +84,8 @@ function describeList({ visit, custody, filter, sums, shortfalls }: Props) {
 function explainList({ visit, filter, page, sums = [] }: Props): string {
   const { measure, period, lot, afterPosition } = filter;
   const { movements, books } = visit.words.custody.ledger;
-  if (page.rows.length === 0) return page.next === undefined ? movements.none : movements.noneYet;
+  const own = readsCommunity(visit.viewer) ? '' : ` ${books.own}`;
+  if (page.rows.length === 0) return (page.next === undefined ? movements.none : movements.noneYet) + own;
   if (measure === undefined) return period && !lot ? movements.byDay : movements.order;
   if (afterPosition !== undefined && measure === 'inStock') return `${movements.laterStock} ${movements.byDay}`;
   const exact = sums.map((sum) => formatExactQuantity(visit, sum));

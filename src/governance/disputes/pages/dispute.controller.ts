@@ -14,6 +14,7 @@ import { BALLOTS_KEY } from '../../voting/secrecy.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { DisputePage } from './dispute.page.tsx';
 import { findOwnDisputeClaim, disputePathOf, disputeStageOf, mayDisputeVote } from './dispute.ts';
+import { readsCommunity } from '#kernel';
 
 const CLAIMS_PER_PAGE = 20;
 
@@ -79,10 +80,10 @@ export class DisputePages {
   }
 
   /**
-   * Recounts the vote as of a log position. Returns undefined for non-members, because only members may read ballots.
+   * Recounts the vote as of a log position. Undefined for all but members and auditors, who alone may read ballots.
    */
   private async recountAt({ viewer }: Visit, proposal: string, asOf: number): Promise<Recount | undefined> {
-    if (!viewer.member || viewer.person === undefined) return undefined;
+    if (!readsCommunity(viewer) || viewer.person === undefined) return undefined;
     const asked = { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) };
     return this.inquiries.answer(recountInquiry, asked, { by: viewer.person, asOf });
   }

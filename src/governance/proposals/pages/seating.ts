@@ -11,7 +11,7 @@ export const noteIfCandidateLeft = (visit: Visit, measure: Measure): string | un
   measure.kind === 'grant-role' &&
   readsCommunity(visit.viewer) &&
   hasLeft(visit.people, measure.person) &&
-  !(measure.role === 'auditor' && findOutsidePartyOf(visit.people, measure.person, visit.now))
+  !(measure.role === 'auditor' && findOutsidePartyOf(visit.people, measure.person))
     ? visit.words.decisions.elections.hasLeft({ name: visit.capitalisedName(measure.person) })
     : undefined;
 

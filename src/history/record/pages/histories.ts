@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { LogReader, createPositionTimeLookup } from '#http';
 import { timingOf, type Timing } from '#custody';
-import { defined, instantOf, type Recorded } from '#kernel';
+import { defined, instantOf, type Recorded, type Instant } from '#kernel';
 import type { Sentence } from '#messages';
 import type { Replay } from '#web/pages.ts';
 import { groupEntries, type EntryGroup, type BallotRun, type RecordQuery } from '../index.ts';
@@ -58,11 +58,17 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
 const entriesOf = ({ main, steps }: EntryGroup): Recorded[] =>
   [...main, ...steps].toSorted((a, b) => a.position - b.position);
 
+/** When the entry at a log position happened. That is before it was recorded, if it was backdated. */
+function readDateOfEntry(log: LogReader, position: number): Instant {
+  const { data, time = 0 } = log.readAll(position - 1, 1)[0] ?? {};
+  return (data as { readonly occurredAt?: Instant } | undefined)?.occurredAt ?? instantOf(time);
+}
+
 function describeGroup(
   visit: Visit,
   group: EntryGroup,
   tell: DescribeEvent,
-  timeAt: (position: number) => number,
+  dateAt: (position: number) => Instant,
 ): Line {
   const [event] = group.main;
   const entries = entriesOf(group);
@@ -74,7 +80,7 @@ function describeGroup(
     time: event.time,
     sentence: [...tell(event), ...rest],
     event,
-    timing: timingOf(event, (at) => instantOf(timeAt(at))),
+    timing: timingOf(event, dateAt),
     ...(entries.length > 1 && { entries: entries.map((one) => ({ position: one.position, sentence: tell(one) })) }),
   };
 }
@@ -112,7 +118,9 @@ export class Histories {
     const things = await RecordNames.of(visit);
     const timeAt = createPositionTimeLookup(this.log);
     const lines: Line[] = [
-      ...groups.filter(({ main }) => isOnPage(main[0])).map((group) => describeGroup(visit, group, tell, timeAt)),
+      ...groups
+        .filter(({ main }) => isOnPage(main[0]))
+        .map((group) => describeGroup(visit, group, tell, (at) => readDateOfEntry(this.log, at))),
       ...page.runs.filter(isOnPage).map((run) => ({
         position: run.position,
         time: timeAt(run.position),

@@ -30,7 +30,7 @@ export const officeAndTermInputs = (sheet: Sheet, standing: EditMode) => ({
   role: standing === 'settled' ? lockedInput(officeInput(sheet, standing)) : officeInput(sheet, standing),
   until: lastDayInput(sheet, {
     label: sheet.words.measures.term,
-    hint: findOutsidePartyOf(sheet.visit.people, sheet.get('person'), sheet.visit.now)
+    hint: findOutsidePartyOf(sheet.visit.people, sheet.get('person'))
       ? sheet.visit.words.parties.auditEnds
       : sheet.words.measures.untilAVote,
     isOptional: true,
