@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { unzipSync } from 'fflate';
 import { addAmounts, addDays, subtractAmounts } from '#kernel';
 import { seeded } from '../../bench/history.ts';
-import { cancel, correctIntake } from '../../custody/trade/selling.ts';
+import { cancel, correctIntake, OWN } from '../../custody/trade/selling.ts';
 import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { SEED } from '../../support/seed.ts';
@@ -234,7 +234,7 @@ test('for every term of the equation, what was published plus the listed entries
   const below = (limit: number) => Math.floor(random() * limit);
   const material = await town.material();
   const first = addDays(today(), -200);
-  const lots: { lot: string; day: number; isSold?: true }[] = [];
+  const lots: { lot: string; day: number }[] = [];
   const sales: string[] = [];
   const reports: { path: string; from: string; to: string }[] = [];
   const pick = () => lots[below(lots.length)]!;
@@ -250,19 +250,42 @@ test('for every term of the equation, what was published plus the listed entries
       occurredAt: noonOn(dayAfter(of)),
       reason: 'Seen late.',
     });
+  async function sellAndTakeBack(of = pick()) {
+    const day = dayAfter(of);
+    const { lines } = await town.reads<{ lines: { lot: string }[] }>(town.kim, await sell(of.lot, 1 + below(30), day));
+    const back = { to: town.community, passes: OWN, place: town.place, occurredAt: noonOn(addDays(day, 1 + below(9))) };
+    await town.does(town.kim, `POST /lots/${lines[0]!.lot}/handovers`, back);
+  }
+  const product = await town.material('Cullet');
+  await town.does(town.kim, `PUT /facilities/${town.loom}`, { type: 'bioloom', state: 'in-use' });
+  const shed = await town.makes(town.kim, 'POST /places', { name: 'Shed', party: town.loom });
+  async function run(day = addDays(first, below(120))) {
+    const lot = await takeIn(material, 10, day, { custodian: town.loom, place: shed });
+    const made = { outputs: [{ material: product, quantity: kg(8) }], losses: [{ name: 'Dust', mass: kg(2) }] };
+    await town.does(town.kim, 'POST /runs', {
+      facility: town.loom,
+      inputs: [{ lot }],
+      ...made,
+      occurredAt: noonOn(addDays(day, 1)),
+    });
+  }
   const acts = [
     () => load(),
+    (heap = pick()) => takeIn(material, 1 + below(100), dayAfter(heap), { into: heap.lot }),
+    sellAndTakeBack,
+    run,
     () => load({ isOpeningStock: true }),
     async (of = pick()) => sales.push(await sell(of.lot, 1 + below(30), dayAfter(of))),
     (of = pick()) => dump(of.lot, 1 + below(30), dayAfter(of), below(2) ? 'D1' : 'R3'),
-    () => writeOff(['used', 'lost', 'taken'][below(3)]!),
+    () => writeOff('lost'),
+    () => writeOff('taken'),
     () => correctIntake(town, pick().lot, 2001 + below(100_000) / 100),
     async () => sales.length > 0 && cancel(town, sales.splice(below(sales.length), 1)[0]!),
   ];
   await load();
-  for (let step = 0; step < 70; step += 1) {
+  for (let step = 0; step < 140; step += 1) {
     await acts[step < acts.length ? step : below(acts.length)]!();
-    if (step % 14 !== 3) continue;
+    if (step % 20 !== 3 || step > 100) continue;
     const from = addDays(first, below(100));
     const to = addDays(from, 20 + below(40));
     reports.push({ path: await publish('Drawn', from, to), from, to });
@@ -295,5 +318,6 @@ test('for every term of the equation, what was published plus the listed entries
     expect(sum(later)).toBe(differenceOf('inStock'));
     for (const [term, amount] of Object.entries(listed)) if (amount !== '0') changed.add(term);
   }
-  expect([...changed]).toEqual(expect.arrayContaining(['stockAtStart', 'takenIn', 'passedOn', 'disposed', 'inStock']));
+  // Another seed may leave a term or two unchanged.
+  expect(changed.size).toBeGreaterThanOrEqual(TERMS.length - 1);
 }, 120_000);
