@@ -102,7 +102,11 @@ async function expectOutsideAuditorToReadAndNoMore(town: TestTown, inside: Towns
   expect(during.tried).toBeGreaterThan(30);
   expect(await listAllowedCommands(contract, town, ada)).toEqual(await listAllowedCommands(contract, town, colleague));
   await town.passes({ days: 2 });
-  expect((await findDifferentReads(contract, town, ada, colleague)).different).toEqual([]);
+  // Each of them sees her own name in her party, and her own events.
+  const { different } = await findDifferentReads(contract, town, ada, colleague);
+  expect(different.filter((read) => !/^GET \/(parties|events) /.test(read))).toEqual([]);
+  const { events } = await exportedTo(town, ada);
+  expect(events.filter(({ type }) => type === 'community.member-admitted.v1')).toEqual([]);
 }
 
 const hasOwnTown = ([, { rules, found }]: readonly [string, CastTour]) => Boolean(rules ?? found);

@@ -125,7 +125,7 @@ const outflow = {
   diverted: 'Diverted from disposal',
   divertedWeight: 'Weight diverted from disposal',
   divertedAmount: sentence<{ amount: string }>(
-    'That is <b>{amount}</b> of what came in, including what is still in stock.',
+    'That is <b>{amount}</b>. What came in and is still in stock counts too.',
   ),
   withoutReceived: message<{ received: string; rest: string }>(
     'Without the {received} that came from outsiders, it is {rest}.',

@@ -186,7 +186,7 @@ describe('a report', () => {
     await town.decides({ kind: 'change-rules', rules: { publicity: { totals: true, outflows: true } } });
     const text = await textOf(report, visitor);
     expect(text).toMatch(
-      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% CO₂e avoided −196 kg/,
+      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% That is 1,020 kg .* Without the 2,000 kg that came from outsiders, it is 0 kg. CO₂e avoided −196 kg/,
     );
     expect(text).toContain(
       '+ Taken in + Came from outsiders − Went to outsiders − Used − Disposed of − Stolen = Stock at the end ' +

@@ -153,6 +153,7 @@ function createModel(position: number) {
       keptFromOutsiders: refusals.filter(({ time }) => isInPeriod(dayOf(time, ZONE), period)).length,
       keptHere: 1 - (of('passedOn') + of('disposed') + of('lostOrStolen')) / incoming,
       diverted: 1 - (of('destroyed') + of('lostOrStolen')) / incoming,
+      divertedAmount: incoming - of('destroyed') - of('lostOrStolen'),
       stolen: of('stolen', (amount) => Math.max(amount, 0)),
       cameBack: of('stolen', (amount) => Math.max(-amount, 0)),
       stocked: of('inStock') - of('stockAtStart'),

@@ -39,6 +39,7 @@ const NAMES = {
   'Stock at the end': 'inStock',
   'Added to the stock': 'stocked',
   'Other changes': 'others',
+  'Weight diverted from disposal': 'divertedAmount',
 };
 const MEASURES: readonly string[] = Object.values(NAMES);
 

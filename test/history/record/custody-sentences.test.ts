@@ -72,7 +72,7 @@ const CASES: readonly (readonly [type: string, data: object, sentence: string])[
   ['QuantityBooked', booked('found', 20, partOf('transfer')), 'Lot L was 20 kg over on arrival, as reported by Kim.'],
   ['LotRegistered', {}, 'Rivermouth took in 100 kg of glass as lot L. Entered by Kim.'],
   ['LotRegistered', { cause: 'made' }, 'Rivermouth made 100 kg of glass as lot L.'],
-  ['LotRegistered', { cause: 'found' }, 'Rivermouth found 100 kg of glass, which became lot L.'],
+  ['LotRegistered', { cause: 'found' }, 'Rivermouth entered 100 kg of glass as stock that was already here, in lot L.'],
   ['LotRegistered', { owner: '$mara' }, 'as lot L. The lot belonged to Mara.'],
   ['LotPacked', { container: null }, 'Lot L was taken out of its container.'],
   ['CustodyOffered', {}, 'Rivermouth offered 100 kg of glass (lot L) to Meridian. Entered by Kim.'],

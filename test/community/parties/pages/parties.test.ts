@@ -58,10 +58,10 @@ test('revoking an invitation returns to the party’s page, and the link stops w
   expect((await new Browser(here.url).open(page.replace('/invitations', '/join'))).status).toBe(410);
 });
 
-test('an invitation needs at least one permission ticked, and only a steward can end an appointment', async () => {
+test('an invitation needs no permission ticked, and only a steward can end an appointment', async () => {
   const { html } = await zara.open(meridian);
-  const refused = await zara.send(`${meridian}/invitations`, { until: await usualTerm() });
-  expect([refused.status, refused.text]).toEqual([400, expect.stringContaining('What may they do for Meridian?')]);
+  const invited = await zara.send(`${meridian}/invitations`, { until: await usualTerm() });
+  expect(invited.location).toMatch(/^\/invitations\//);
   const end = /action="(\/parties\/[^"]+\/representatives\/[^"]+\/end)"/.exec(html)?.[1] ?? '';
   expect((await member.open(meridian)).html).not.toContain(end);
   expect((await member.send(end)).status).toBe(403);
