@@ -1,5 +1,5 @@
 // Commands for calls for help. Helpers need no account, so their commands carry the secret code from the call's link.
-import { ArrayMinSize, IsIn, IsInt, IsString, IsUUID, Max, MaxLength, Min } from 'class-validator';
+import { ArrayMinSize, IsIn, IsInt, IsString, IsUUID, Max, MaxLength, Min, IsBoolean } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 import { NEED_KINDS, OCCASIONS, type NeedKind, type Occasion } from './call.events.ts';
@@ -60,6 +60,11 @@ export class WrittenAppeal {
   @ArrayMinSize(1)
   @PublicText('link')
   readonly needs!: readonly NeedAsked[];
+
+  @Doc('Set this to show the needs and the call’s link on its gathering’s public page, until the call ends.')
+  @Optional()
+  @IsBoolean()
+  readonly isPublic?: boolean;
 }
 
 export class OpenCallForHelp extends WrittenAppeal {
@@ -133,9 +138,13 @@ export class PledgeHelp extends ByLink {
   readonly name?: string;
 }
 
-export class WithdrawPledge extends ByLink {
+class ByReceipt extends ByLink {
   @Doc('The receipt that you got for the pledge.')
   @IsString()
   @MaxLength(100)
   readonly receipt!: string;
 }
+
+export class WithdrawPledge extends ByReceipt {}
+
+export class ConfirmPledge extends ByReceipt {}

@@ -29,14 +29,15 @@ interface OrganiserContext extends Act {
   readonly isCalledOff: boolean;
 }
 
-type PreviousCall = Pick<KnownCall, 'needs' | 'lastNeed' | 'pledges'>;
+type PreviousCall = Pick<KnownCall, 'occasion' | 'needs' | 'lastNeed' | 'pledges'>;
 
 /** Builds the text and list of needs to store for a call for help, and gives each new need a number. */
-function toAppeal({ title, message, where, until, needs }: WrittenAppeal, lastNeed: number): Appeal {
+function toAppeal({ title, message, where, until, needs, isPublic }: WrittenAppeal, lastNeed: number): Appeal {
   let last = lastNeed;
   return {
     title,
     ...defined({ message }),
+    ...(isPublic && { isPublic }),
     where,
     until: instantOf(msOf(until)),
     needs: needs.map(({ need, kind, what, amount, unit }) => ({
@@ -49,8 +50,13 @@ function toAppeal({ title, message, where, until, needs }: WrittenAppeal, lastNe
   };
 }
 
-function checkAppeal({ until, needs }: WrittenAppeal, before: PreviousCall, { now }: Act): Rejection | undefined {
+function checkAppeal(
+  { until, needs, isPublic }: WrittenAppeal,
+  before: PreviousCall,
+  { now }: Act,
+): Rejection | undefined {
   if (msOf(until) <= msOf(now)) return rejections.CallEndsTooEarly();
+  if (isPublic && before.occasion !== 'gathering') return rejections.OnlyGatheringShowsCall();
   const kept = needs.flatMap(({ need }) => need ?? []);
   // This check also rejects a need number that appears twice.
   if (before.needs.filter(({ need }) => kept.includes(need)).length < kept.length) return rejections.NoSuchNeed();
@@ -67,7 +73,9 @@ export const openCallDecider = decider<CallEvent, Call>()({
       _,
       context: Act & { readonly obstacle: Rejection | undefined },
     ): Decision<CallEvent> {
-      const fault = context.obstacle ?? checkAppeal(command, { needs: [], lastNeed: 0, pledges: {} }, context);
+      const fault =
+        context.obstacle ??
+        checkAppeal(command, { occasion: command.occasion, needs: [], lastNeed: 0, pledges: {} }, context);
       if (fault) return refuse(fault);
       const { occasion, subject } = command;
       const data = { call: context.newId(), occasion, subject, by: context.actor, ...toAppeal(command, 0) };

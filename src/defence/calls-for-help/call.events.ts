@@ -28,6 +28,8 @@ export interface Appeal {
   readonly where: string;
   readonly until: Instant;
   readonly needs: readonly Need[];
+  /** Set if its gathering's public page shows its needs and its link, until it ends. */
+  readonly isPublic?: true;
 }
 
 interface OfCall {
@@ -58,6 +60,8 @@ export type CallEvent =
     >
   /** `amount` is how much actually arrived. */
   | Event<'PledgeArrived', OfPledge & { readonly amount: number; readonly by: string }>
+  /** The gathering has moved, and the helper still comes. */
+  | Event<'PledgeConfirmed', OfPledge & { readonly dueAt: Instant }>
   | Event<'PledgeWithdrawn', OfPledge>
   | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;
 
@@ -67,6 +71,7 @@ export const callEvents = describeEvents<CallEvent>({
   CallForHelpEnded: { wire: 'calls-for-help.call-ended.v1', visibility: 'community' },
   HelpPledged: { wire: 'calls-for-help.help-pledged.v1', visibility: 'community' },
   PledgeArrived: { wire: 'calls-for-help.pledge-arrived.v1', visibility: 'community' },
+  PledgeConfirmed: { wire: 'calls-for-help.pledge-confirmed.v1', visibility: 'community' },
   PledgeWithdrawn: { wire: 'calls-for-help.pledge-withdrawn.v1', visibility: 'community' },
   PledgeRemoved: { wire: 'calls-for-help.pledge-removed.v1', visibility: 'community' },
 });

@@ -11,19 +11,25 @@ import {
   PledgeHelp,
   RemovePledge,
   WithdrawPledge,
+  ConfirmPledge,
 } from './call.commands.ts';
 import { callStream } from './call.events.ts';
 import type { Call } from './call.ts';
 import { openCallDecider, organiseCallDecider } from './call.decider.ts';
 import { isCallCode, pledgeIdFromReceipt } from './links.ts';
-import { isCalledOff, whyCannotCallForHelp } from './occasion.ts';
-import { pledgeDecider, withdrawPledgeDecider } from './pledge.decider.ts';
+import { isCalledOff, whyCannotCallForHelp, loadMoves } from './occasion.ts';
+import { pledgeDecider, withdrawPledgeDecider, confirmPledgeDecider } from './pledge.decider.ts';
 
 const streamForCommand = ({ call }: { readonly call: string }): string => callStream(call);
 
 const loadOrganiserContext = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
   viewer: loadViewer(actor, load, now),
   isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
+});
+
+const loadOccasionContext = (state: Call, load: Load) => ({
+  isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
+  moves: loadMoves(state, load),
 });
 
 @CommandHandler(OpenCallForHelp)
@@ -64,7 +70,17 @@ export class PledgeHelpHandler extends DeciderHandler(pledgeDecider, PledgeHelp,
   context: ({ call, code }, load, { actor, now }, state) => ({
     hasLink: isCallCode(load, call, code),
     hasAccount: isUuid(actor) && loadViewer(actor, load, now).linked,
-    isCalledOff: state.status !== 'absent' && isCalledOff(state, load),
+    ...loadOccasionContext(state, load),
+  }),
+}) {}
+
+@CommandHandler(ConfirmPledge)
+export class ConfirmPledgeHandler extends DeciderHandler(confirmPledgeDecider, ConfirmPledge, {
+  stream: streamForCommand,
+  context: ({ call, code, receipt }, load, _, state) => ({
+    hasLink: isCallCode(load, call, code),
+    pledge: pledgeIdFromReceipt(load, receipt),
+    ...loadOccasionContext(state, load),
   }),
 }) {}
 

@@ -2,7 +2,8 @@
 import { ignoreUnknown, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CallEvent, Need, Occasion } from './call.events.ts';
 
-export const PLEDGE_STATES = ['on-its-way', 'late', 'here', 'withdrawn', 'removed'] as const;
+/** A pledge is `unconfirmed` from when its gathering moves until its helper says that they still come. */
+export const PLEDGE_STATES = ['on-its-way', 'late', 'here', 'withdrawn', 'removed', 'unconfirmed'] as const;
 export type PledgeState = (typeof PLEDGE_STATES)[number];
 
 export interface Pledge {
@@ -19,36 +20,43 @@ export interface KnownCall {
   readonly subject: string;
   readonly by: string;
   readonly until: Instant;
+  /** The log position at which `until` was set. Its gathering's later moves apply to it, and likewise to a pledge. */
+  readonly since: number;
   readonly needs: readonly Need[];
   /** The highest need number assigned so far. */
   readonly lastNeed: number;
   /** Pledges by id, excluding withdrawn and removed ones. */
-  readonly pledges: Readonly<Record<string, Pledge>>;
+  readonly pledges: Readonly<Record<string, Pledge & { readonly since: number }>>;
 }
 
 export type Call = { readonly status: 'absent' } | KnownCall;
 
-function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
+function evolve(state: Call, { type, data, position: since }: Recorded<CallEvent>): Call {
   if (type === 'CallForHelpOpened') {
     const { occasion, subject, by, until, needs } = data;
-    return { status: 'open', occasion, subject, by, until, needs, lastNeed: needs.length, pledges: {} };
+    return { status: 'open', occasion, subject, by, until, since, needs, lastNeed: needs.length, pledges: {} };
   }
   if (state.status === 'absent') return state;
   switch (type) {
     case 'CallForHelpChanged': {
       const { until, needs } = data;
-      return { ...state, until, needs, lastNeed: Math.max(state.lastNeed, ...needs.map(({ need }) => need)) };
+      return { ...state, until, since, needs, lastNeed: Math.max(state.lastNeed, ...needs.map(({ need }) => need)) };
     }
     case 'CallForHelpEnded':
       return { ...state, status: 'ended' };
     case 'HelpPledged': {
       const { pledge, need, amount, dueAt } = data;
-      return { ...state, pledges: { ...state.pledges, [pledge]: { need, amount, dueAt, state: 'on-its-way' } } };
+      return { ...state, pledges: { ...state.pledges, [pledge]: { need, amount, dueAt, since, state: 'on-its-way' } } };
+    }
+    case 'PledgeConfirmed': {
+      const pledged = state.pledges[data.pledge];
+      if (!pledged) throw new Error(`pledge ${data.pledge} was confirmed, but never made`);
+      return { ...state, pledges: { ...state.pledges, [data.pledge]: { ...pledged, dueAt: data.dueAt, since } } };
     }
     case 'PledgeArrived': {
       const pledged = state.pledges[data.pledge];
       if (!pledged) throw new Error(`pledge ${data.pledge} arrived, but was never made`);
-      const arrived: Pledge = { ...pledged, amount: data.amount, state: 'here' };
+      const arrived = { ...pledged, amount: data.amount, state: 'here' } as const;
       return { ...state, pledges: { ...state.pledges, [data.pledge]: arrived } };
     }
     case 'PledgeWithdrawn':
@@ -66,13 +74,16 @@ export const callFold: Fold<CallEvent, Call> = { name: 'call-for-help', initial:
 export const pledgeStateAt = ({ state, dueAt }: Pledge, now: Instant): PledgeState =>
   state === 'on-its-way' && dueAt < now ? 'late' : state;
 
+export const isOutstanding = ({ state }: Pledge): boolean =>
+  state === 'on-its-way' || state === 'late' || state === 'unconfirmed';
+
 export interface Tally extends Need {
   readonly here: number;
   readonly onItsWay: number;
   readonly missing: number;
 }
 
-/** Adds up how much of a need has arrived, is on its way and is missing. Late pledges count as missing. */
+/** Adds up how much of a need has arrived, is on its way and is missing. Late and unconfirmed pledges count as missing. */
 export function tallyNeed(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
   const sumPledgesInState = (state: PledgeState): number =>
     pledges

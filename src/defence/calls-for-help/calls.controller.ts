@@ -46,7 +46,7 @@ class CallListing extends Paging {
 }
 
 const NOT_ORGANISING = ['NoSuchCall', 'NotAnOrganiser'];
-const BAD_APPEAL = ['CallEndsTooEarly', 'NoSuchNeed'];
+const BAD_APPEAL = ['CallEndsTooEarly', 'OnlyGatheringShowsCall', 'NoSuchNeed'];
 
 @Controller('calls-for-help')
 export class CallsController {

@@ -39,6 +39,7 @@ export const callRow = rowOf(
     subject: 'Id of the incident, the gathering, or the proposal that called the rally.',
     by: 'Id of the member who called for help.',
     message,
+    isPublic: 'Whether its gathering’s public page shows its needs and its link while it runs.',
     openedAt: 'When help was called for.',
     endedAt: 'When an organiser ended it, its incident was closed or its gathering was cancelled; otherwise null.',
   },
@@ -49,7 +50,10 @@ const pledged = {
   need: integer('The number of the need.'),
   amount: integer('How much was pledged; once it is here, how much came.'),
   dueAt: { type: 'string', format: 'date-time', description: 'When the helper said they would be there.' },
-  state: { enum: PLEDGE_STATES, description: 'The status of the pledge.' },
+  state: {
+    enum: PLEDGE_STATES,
+    description: 'The status of the pledge. It is `unconfirmed`, and does not count, after its gathering has moved.',
+  },
 };
 
 export const ownPledge = objectOf<Pledge>(pledged);

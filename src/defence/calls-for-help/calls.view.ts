@@ -1,11 +1,12 @@
 // The view of calls for help and their pledges.
 import type { CharterEvent } from '#community';
-import type { GatheringEvent } from '../gatherings/index.ts';
+import { isSamePlace, moveOf, type GatheringEvent, type RecordedMove } from '../gatherings/index.ts';
 import type { IncidentEvent } from '../incidents/index.ts';
 import { instantOf } from '#kernel';
 import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
 import type { Appeal, CallEvent, Need, Occasion } from './call.events.ts';
 import type { PledgeState } from './call.ts';
+import { endAfterMove, pledgeAfterMove } from './following.ts';
 
 const tables = {
   call: temporal(
@@ -21,6 +22,7 @@ const tables = {
       openedAt: 'instant',
       /** When the call was ended early. Stays null if the call simply passes its deadline. */
       endedAt: 'instant?',
+      isPublic: 'boolean',
     },
     [['subject']],
   ),
@@ -39,16 +41,19 @@ const tables = {
   ),
   /** The ids of the calls for each incident, gathering or rally, and whether an ordinary vote has ratified that rally. */
   calls: temporal({ ids: json<readonly string[]>(), isRatified: 'boolean' }),
+  /** The ids of the pledges for each call of a gathering, which move with it. */
+  pledges: temporal({ ids: json<readonly string[]>() }),
 };
 
 type Rows = RowsOf<typeof tables>;
 
-const toAppealColumns = ({ title, message, where, until, needs }: Appeal) => ({
+const toAppealColumns = ({ title, message, where, until, needs, isPublic }: Appeal) => ({
   title,
   message: message ?? null,
   where,
   until,
   needs,
+  isPublic: isPublic === true,
 });
 
 function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number): void {
@@ -56,9 +61,19 @@ function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number
     if (rows.call.cell(call, 'endedAt') === null) rows.call.change(call, { endedAt: instantOf(time) });
 }
 
+function moveCall(rows: Rows, call: string, move: RecordedMove): void {
+  const { endedAt, until, where } = rows.call.require(call);
+  if (endedAt !== null) return;
+  // A call that names a place of its own, such as a side entrance, keeps it.
+  const place = isSamePlace(where, move.from.where) ? move.to.where : where;
+  if (move.at < until) rows.call.change(call, { until: endAfterMove(until, move), where: place });
+  for (const id of rows.pledges.cell(call, 'ids') ?? [])
+    rows.pledge.change(id, pledgeAfterMove(rows.pledge.require(id), move));
+}
+
 export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | CharterEvent>()({
   name: 'calls-for-help',
-  version: 2,
+  version: 3,
   tables,
   project: {
     CallForHelpOpened({ data, time }, rows) {
@@ -77,6 +92,10 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | Chart
     CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, toAppealColumns(data)),
     CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),
     IncidentClosed: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.incident, 'ids'), time),
+    GatheringChanged(event, rows) {
+      const move = moveOf(event);
+      if (move) for (const call of rows.calls.cell(event.data.gathering, 'ids') ?? []) moveCall(rows, call, move);
+    },
     GatheringCancelled: ({ data, time }, rows) => endCalls(rows, rows.calls.cell(data.gathering, 'ids'), time),
     EmergencyRatified({ data: { decision, stands } }, { calls }) {
       if (stands?.kind === 'rally') calls.put(decision, { ids: calls.cell(decision, 'ids') ?? [], isRatified: true });
@@ -85,8 +104,12 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | Chart
       const rally = rows.calls.current(data.proposal);
       if (!rally?.isRatified) endCalls(rows, rally?.ids, time);
     },
-    HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
-      rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
+    HelpPledged({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) {
+      rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' });
+      if (rows.call.cell(call, 'occasion') === 'gathering')
+        rows.pledges.put(call, { ids: [...(rows.pledges.cell(call, 'ids') ?? []), pledge] });
+    },
+    PledgeConfirmed: ({ data: { pledge, dueAt } }, rows) => rows.pledge.change(pledge, { dueAt, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),
     PledgeWithdrawn: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'withdrawn' }),
     PledgeRemoved: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'removed' }),

@@ -20,7 +20,7 @@ import {
   timeDependentAnswer,
   Views,
 } from '#http';
-import { PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import { PledgeHelp, WithdrawPledge, ConfirmPledge } from './call.commands.ts';
 import { toPublicBoard, callByLink, pledgeByReceipt } from './calls.queries.ts';
 import { board, ownPledge, PledgeAnswer } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
@@ -93,6 +93,14 @@ export class CallLinkController {
     if (!found || !isCallCode(this.secrets, call, code)) throw callRejections.NoSuchPledge();
     const { need, amount, dueAt, state } = found;
     return timeDependentAnswer(position, { need, amount, dueAt, state });
+  }
+
+  @Post('pledges/:receipt/confirmation')
+  @Public()
+  @Describes('Say that you still come', 'For a pledge that is `unconfirmed`, because its gathering has moved.')
+  @Rejects('NoSuchCall', 'NoSuchPledge', 'CallEnded', 'PledgeCountsAlready')
+  confirm(@Command(ConfirmPledge) command: ConfirmPledge, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
   }
 
   @Post('pledges/:receipt/withdrawal')

@@ -1,9 +1,10 @@
 // Checks whether a call's incident, gathering or rally still needs help.
 import { CHARTER_STREAM, type CharterEvent, type LoadNow } from '#community';
-import { gatheringFold, gatheringStream, whyCannotOrganise } from '../gatherings/index.ts';
+import { gatheringFold, gatheringStream, whyCannotOrganise, type RecordedMove } from '../gatherings/index.ts';
 import { incidentFold, incidentStream } from '../incidents/index.ts';
 import type { Fold, Instant, Rejection, Viewer } from '#kernel';
 import type { Occasion } from './call.events.ts';
+import type { Call } from './call.ts';
 import { callRejections } from './rejections.ts';
 
 interface Cause {
@@ -49,4 +50,11 @@ export function isCalledOff({ occasion, subject }: Cause, load: LoadNow): boolea
   if (occasion === 'incident') return load(incidentFold, incidentStream(subject)).status !== 'open';
   if (occasion === 'rally') return load(ralliesFold, CHARTER_STREAM)[subject] === undefined;
   return load(gatheringFold, gatheringStream(subject)).status === 'cancelled';
+}
+
+/** The moves of the call's gathering, if it is for one. */
+export function loadMoves(call: Call, load: LoadNow): readonly RecordedMove[] {
+  if (call.status === 'absent' || call.occasion !== 'gathering') return [];
+  const gathering = load(gatheringFold, gatheringStream(call.subject));
+  return gathering.status === 'absent' ? [] : gathering.moves;
 }

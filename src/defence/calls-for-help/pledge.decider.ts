@@ -1,24 +1,31 @@
-// Deciders for helpers: making and withdrawing pledges. A helper needs only the call's link.
+// Deciders for helpers: making, confirming and withdrawing pledges. A helper needs only the call's link.
 import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
-import type { PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import type { RecordedMove } from '../gatherings/index.ts';
+import type { ConfirmPledge, PledgeHelp, WithdrawPledge } from './call.commands.ts';
 import type { CallEvent } from './call.events.ts';
 import { callFold, tallyNeed, type Call } from './call.ts';
 import { callRejections as rejections, MAX_PLEDGES } from './rejections.ts';
+import { followMoves } from './following.ts';
 
 interface LinkContext extends Act {
   /** Whether the command carries the correct link code for the call. */
   readonly hasLink: boolean;
 }
 
-interface PledgeContext extends LinkContext {
-  readonly hasAccount: boolean;
+interface OccasionContext extends LinkContext {
   readonly isCalledOff: boolean;
+  readonly moves: readonly RecordedMove[];
+}
+
+interface PledgeContext extends OccasionContext {
+  readonly hasAccount: boolean;
 }
 
 export const pledgeDecider = decider<CallEvent, Call>()({
   ...callFold,
   decide: {
-    PledgeHelp(command: PledgeHelp, state, context: PledgeContext): Decision<CallEvent> {
+    PledgeHelp(command: PledgeHelp, stored, context: PledgeContext): Decision<CallEvent> {
+      const state = followMoves(stored, context.moves);
       const { hasLink, hasAccount, isCalledOff, now } = context;
       if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
       if (state.status === 'ended' || isCalledOff || now >= state.until) return refuse(rejections.CallEnded());
@@ -51,6 +58,27 @@ export const withdrawPledgeDecider = decider<CallEvent, Call>()({
       if (pledge === undefined || !state.pledges[pledge]) return refuse(rejections.NoSuchPledge());
       if (state.pledges[pledge].state === 'here') return refuse(rejections.PledgeArrivedAlready());
       return accept({ type: 'PledgeWithdrawn', data: { call, pledge } });
+    },
+  },
+});
+
+export const confirmPledgeDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    /** Allowed even if others have covered the need since, because this helper was asked. */
+    ConfirmPledge(
+      { call }: ConfirmPledge,
+      stored,
+      context: OccasionContext & { readonly pledge: string | undefined },
+    ): Decision<CallEvent> {
+      const { hasLink, isCalledOff, pledge = '', now } = context;
+      const state = followMoves(stored, context.moves);
+      if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
+      const pledged = state.pledges[pledge];
+      if (!pledged) return refuse(rejections.NoSuchPledge());
+      if (state.status === 'ended' || isCalledOff || now >= state.until) return refuse(rejections.CallEnded());
+      if (pledged.state !== 'unconfirmed') return refuse(rejections.PledgeCountsAlready());
+      return accept({ type: 'PledgeConfirmed', data: { call, pledge, dueAt: pledged.dueAt } });
     },
   },
 });

@@ -31,6 +31,12 @@ export const callRejections = defineRejections({
   ],
   HelperNeedsName: [422, 'the organisers need a name to know who to expect', 'A first name is enough.'],
   TooManyPledges: [409, 'this call cannot take any more pledges', 'Please speak to the organisers.'],
+  PledgeCountsAlready: [409, 'this pledge needs no confirming', 'You do not need to do anything.'],
+  OnlyGatheringShowsCall: [
+    422,
+    'only a gathering has a public page that can show a call',
+    'Share the call’s link instead.',
+  ],
   NoSuchPledge: [404, 'this pledge could not be found', 'It may have been withdrawn or removed.'],
   PledgeArrivedAlready: [
     409,

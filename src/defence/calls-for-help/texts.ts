@@ -19,8 +19,10 @@ export const callsForHelp = {
   section: {
     about: 'Ask everybody for what is needed. You get a link that also works for people without an account.',
     go: 'Help or spread the word',
+    offer: 'Offer help',
   },
   task: { title: message<{ title: string }>('Help is needed: {title}'), action: 'See what is missing' },
+  movedTask: { title: message<{ title: string }>('Moved: {title}. Do you still come?'), action: 'Answer' },
   whereAndWhen: message<{ where: string; until: string }>('{where}. Until {until}.'),
   needed: 'What is needed',
   wasNeeded: 'What was needed',
@@ -56,6 +58,7 @@ export const callsForHelp = {
   pledgeStates: {
     'on-its-way': message<{ when: string }>('On the way. Expected {when}.'),
     late: message<{ when: string }>('Late: expected {when}. It counts as missing until it arrives.'),
+    unconfirmed: message<{ when: string }>('Moved to {when}. It does not count until it is confirmed.'),
     here: message('Here. Thank you!'),
     withdrawn: message('Withdrawn.'),
     removed: message('An organiser removed this pledge.'),
@@ -63,6 +66,9 @@ export const callsForHelp = {
   noLongerNeeded: 'No longer needed: the call has ended.',
   own: {
     title: 'What you pledged',
+    asked: 'Do you still come?',
+    moved: message<{ when: string; where: string }>('The gathering has moved. It now starts on {when}, at {where}.'),
+    confirm: 'I’m still coming',
     withdraw: 'I can’t come after all',
     link: 'Link to this pledge',
     keep: 'This browser remembers your pledge. To find it on another device, keep the address of this page.',
@@ -72,6 +78,7 @@ export const callsForHelp = {
     afterwards: 'Who offered help',
     came: 'Amount that arrived',
     arrived: 'Has arrived',
+    stillComes: 'Still comes',
     remove: 'Remove',
     whoCan: message<{ name: string }>(
       '{name} organises this call, together with the stewards and keepers. They mark arrivals.',
@@ -93,6 +100,10 @@ export const callsForHelp = {
     where: { label: 'Where should people go?' },
     until: { label: 'When does the call end?' },
     message: { label: 'Anything else they should know?' },
+    isPublic: {
+      label: 'Show it on the gathering’s page',
+      hint: 'This publishes the call’s link until the call ends. Anybody can then read the call and offer help, but sees no names.',
+    },
   },
   open: {
     title: 'Call for help',

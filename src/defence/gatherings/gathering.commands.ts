@@ -1,5 +1,5 @@
 // Commands for gatherings. All their contents become public.
-import { IsUUID } from 'class-validator';
+import { IsUUID, IsBoolean } from 'class-validator';
 import { Doc, IsInstant, IsText, ListOf, Optional, PublicText } from '#validation';
 
 const MAX_ITEMS = 100;
@@ -22,6 +22,11 @@ export class PlannedItem {
   @Optional()
   @IsText(120)
   readonly where?: string;
+
+  @Doc('Set this if it is called off. It stays in the programme, struck through.')
+  @Optional()
+  @IsBoolean()
+  readonly isCancelled?: boolean;
 }
 
 export class PlanGathering {

@@ -9,6 +9,8 @@ export interface ProgrammeItem {
   /** If omitted, the item lasts until the next one starts. */
   readonly endsAt?: Instant;
   readonly where?: string;
+  /** A cancelled item stays in the programme, so that nobody looks for it. */
+  readonly isCancelled?: true;
 }
 
 export interface Plan {
@@ -26,13 +28,22 @@ export interface Plan {
   readonly programme: readonly ProgrammeItem[];
 }
 
+export type Setting = Pick<Plan, 'startsAt' | 'endsAt' | 'where'>;
+
 interface OfGathering {
   readonly gathering: string;
 }
 
 export type GatheringEvent =
   | Event<'GatheringPlanned', OfGathering & Plan>
-  | Event<'GatheringChanged', OfGathering & Plan>
+  | Event<
+      'GatheringChanged',
+      OfGathering &
+        Plan & {
+          /** Its times and place before, if they have changed. Its open calls for help then follow it. */
+          readonly movedFrom?: Setting;
+        }
+    >
   | Event<'GatheringCancelled', OfGathering & { readonly reason: string }>
   | Event<'AnnouncementPosted', OfGathering & { readonly announcement: string; readonly text: string }>
   | Event<'AnnouncementTakenDown', OfGathering & { readonly announcement: string }>;

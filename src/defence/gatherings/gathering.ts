@@ -23,25 +23,43 @@ import type {
   PostAnnouncement,
   TakeDownAnnouncement,
 } from './gathering.commands.ts';
-import type { GatheringEvent, Plan } from './gathering.events.ts';
+import type { GatheringEvent, Plan, Setting } from './gathering.events.ts';
 import { gatheringRejections as rejections, MAX_GATHERING_DURATION, MAX_ANNOUNCEMENTS } from './rejections.ts';
+import { settingOf, type Move } from './move.ts';
+
+export interface RecordedMove extends Move {
+  readonly position: number;
+  readonly at: Instant;
+}
+
+/** Undefined for a change that keeps the times and the place. */
+export const moveOf = ({
+  data,
+  position,
+  time,
+}: Recorded<Extract<GatheringEvent, { type: 'GatheringChanged' }>>): RecordedMove | undefined =>
+  data.movedFrom && { from: data.movedFrom, to: settingOf(data), position, at: instantOf(time) };
 
 export type Gathering =
   | { readonly status: 'absent' }
   | {
       readonly status: 'planned' | 'cancelled';
       readonly by: string;
-      readonly endsAt: Instant;
+      readonly setting: Setting;
+      /** Oldest first. */
+      readonly moves: readonly RecordedMove[];
       /** The ids of the announcements currently displayed. */
       readonly announcements: readonly string[];
     };
 
-function evolve(state: Gathering, { type, data, actor }: Recorded<GatheringEvent>): Gathering {
-  if (type === 'GatheringPlanned') return { status: 'planned', by: actor, endsAt: data.endsAt, announcements: [] };
+function evolve(state: Gathering, event: Recorded<GatheringEvent>): Gathering {
+  const { type, data, actor } = event;
+  if (type === 'GatheringPlanned')
+    return { status: 'planned', by: actor, setting: settingOf(data), moves: [], announcements: [] };
   if (state.status === 'absent') return state;
   switch (type) {
     case 'GatheringChanged':
-      return { ...state, endsAt: data.endsAt };
+      return { ...state, setting: settingOf(data), moves: state.moves.concat(moveOf(event) ?? []) };
     case 'GatheringCancelled':
       return { ...state, status: 'cancelled' };
     case 'AnnouncementPosted':
@@ -75,7 +93,7 @@ interface PlanningContext extends OrganiserContext {
 export function whyCannotOrganise(state: Gathering, viewer: Viewer, now: Instant): Rejection | undefined {
   if (state.status === 'absent') return rejections.NoSuchGathering();
   if (!isOrganiser(viewer, state)) return rejections.NotAnOrganiser();
-  return state.status === 'planned' && now < state.endsAt ? undefined : rejections.GatheringOver();
+  return state.status === 'planned' && now < state.setting.endsAt ? undefined : rejections.GatheringOver();
 }
 
 function decideIfOrganiser(
@@ -94,6 +112,7 @@ function toPlan({ title, description, where, site, startsAt, endsAt, programme =
     title: item.title,
     startsAt: toUtc(item.startsAt),
     ...defined({ endsAt: item.endsAt && toUtc(item.endsAt), where: item.where }),
+    ...(item.isCancelled && { isCancelled: true as const }),
   }));
   return {
     title,
@@ -134,7 +153,10 @@ export const planGatheringDecider = decider<GatheringEvent, Gathering>()({
         const { gathering } = command;
         const plan = toPlan(command);
         const fault = checkPlan(plan, context);
-        return fault ? refuse(fault) : accept({ type: 'GatheringChanged', data: { gathering, ...plan } });
+        if (fault) return refuse(fault);
+        const from = state.status === 'absent' ? plan : state.setting;
+        const hasMoved = from.startsAt !== plan.startsAt || from.endsAt !== plan.endsAt || from.where !== plan.where;
+        return accept({ type: 'GatheringChanged', data: { gathering, ...plan, ...(hasMoved && { movedFrom: from }) } });
       }),
   },
 });

@@ -71,7 +71,11 @@ export class GatheringsController {
 
   @Put(':gathering')
   @ForLinkedPersons()
-  @Describes('Change a gathering', 'For its organisers. Replaces the whole plan, including the programme.')
+  @Describes(
+    'Change a gathering',
+    'For its organisers. Replaces the whole plan, including the programme, whose times are absolute. If its start or ' +
+      'place changes, its open calls for help follow, and their helpers must confirm their pledges.',
+  )
   @Rejects(...NOT_ORGANISING, ...BAD_PLAN)
   change(@Command(ChangeGathering) command: ChangeGathering, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -35,11 +35,11 @@ function gatheringStateAt({ startsAt, endsAt, cancelledBecause }: Row, now: Inst
  */
 function withTimings(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
   const nextStartAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
-  const next = nextStartAfter(now);
+  const next = items.find(({ startsAt, isCancelled }) => startsAt > now && !isCancelled)?.startsAt;
   return items.map((item) => {
     const { startsAt, endsAt = nextStartAfter(startsAt) ?? end } = item;
-    if (now < startsAt) return { ...item, timing: startsAt === next ? 'next' : 'later' };
-    return { ...item, timing: now < endsAt ? 'now' : 'over' };
+    if (now < startsAt) return { ...item, timing: startsAt === next && !item.isCancelled ? 'next' : 'later' };
+    return { ...item, timing: now < endsAt && !item.isCancelled ? 'now' : 'over' };
   });
 }
 

@@ -4,7 +4,7 @@ import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.
 import { gatheringsView, type Announcement } from './gatherings.view.ts';
 import type { MaterialReport, MaterialTotal } from './material-report.ts';
 
-const item = objectOf<TimedItem, 'endsAt' | 'where'>(
+const item = objectOf<TimedItem, 'endsAt' | 'where' | 'isCancelled'>(
   {
     title: { type: 'string', description: 'What happens.' },
     startsAt: instant('When it starts.'),
@@ -13,6 +13,7 @@ const item = objectOf<TimedItem, 'endsAt' | 'where'>(
   {
     endsAt: instant('When it ends. Without it, the item lasts until the next one starts.'),
     where: { type: 'string', description: 'The room or stall.' },
+    isCancelled: { type: 'boolean', description: 'True if it is called off. It is then never `now` or `next`.' },
   },
 );
 

@@ -8,6 +8,7 @@ export * from './gathering.ts';
 export * from './gatherings.queries.ts';
 export * from './gatherings.view.ts';
 export type { MaterialReport, MaterialTotal } from './material-report.ts';
+export * from './move.ts';
 export { gatheringRejections } from './rejections.ts';
 
 export const gatheringsRegistry: Registered = { events: [gatheringEvents], views: [gatheringsView] };

@@ -58,6 +58,7 @@ export const gatherings = {
         startsAt: { label: 'From' },
         endsAt: { label: 'Until' },
         where: { label: 'Room or stall' },
+        isCancelled: { label: 'Cancelled: show it struck through' },
       },
     },
   },
@@ -68,8 +69,19 @@ export const gatherings = {
   },
   change: {
     title: 'Change the plan',
-    consequence: 'The public page changes at once. If you move the gathering, post an announcement too.',
+    consequence:
+      'The public page changes at once. If you move the gathering, its programme and its call for help move with it.',
     submit: 'Save the changes',
+  },
+  moving: {
+    to: message<{ when: string; where: string }>('The gathering moves to {when}, at {where}.'),
+    programme: message<{ count: number; title: string; when: string }>(
+      '{count, plural, =1 {“{title}” moves to {when}.} other {{count} items of the programme move with it, beginning with “{title}” on {when}.}}',
+    ),
+    call: 'Its call for help moves too.',
+    helpers: message<{ count: number }>(
+      '{count, plural, =1 {One pledge counts again only once its helper says} other {{count} pledges count again only once their helpers say}} that they still come. Only members get an email.',
+    ),
   },
   cancel: {
     title: 'Cancel the gathering',

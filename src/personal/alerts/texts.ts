@@ -38,6 +38,7 @@ export const alerts = {
       'vote-closes': 'A vote closes soon',
       'incident-closed': 'End of an incident',
       'gathering-cancelled': 'Cancelled gathering',
+      'gathering-moved': 'Moved gathering',
       relinking: 'Warning of a new sign-in',
       'call-ended': 'End of a call for help',
       emergency: 'Emergency meeting',

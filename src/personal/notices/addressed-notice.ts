@@ -27,7 +27,7 @@ export interface Facts {
     | undefined;
   /** Set for a veto that no vote can override. */
   readonly isFinal?: true;
-  /** Set if a session was moved: its place from now on. */
+  /** Set if a session or a gathering was moved: its place from now on. */
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */
   readonly alarm?: IncidentKind;

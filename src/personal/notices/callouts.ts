@@ -1,6 +1,6 @@
 // Addresses the notices that ask people to come, and the endings that tell the same people that it is over.
 import type { CommunityTables } from '#community';
-import { callById, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
+import { callById, listCallsCutShort, type CallTables, listCalls, listPledges } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
   hasNewerOpenIncident,
@@ -89,6 +89,30 @@ export function addressCallForHelp(
   if (!call || call.state === 'ended') return undefined;
   const { concerns, path } = calloutOfCall(call, tables);
   return { concerns, facts: { title: call.title, at: call.until, path } };
+}
+
+/** Goes to the members whose own pledges wait for their word. A pledge that they entered for somebody else has a name. */
+export function addressGatheringMove(
+  { subject }: PendingNotice,
+  tables: CalloutTables,
+  now: Instant,
+): AddressedNotice | undefined {
+  const gathering = tables.gatherings.gathering.get(subject);
+  const asked = listCalls(tables.calls, now, { subject })
+    .rows.filter(({ state }) => state !== 'ended')
+    .flatMap(({ key }) => listPledges(tables.calls, key, now))
+    .filter(({ state, name }) => state === 'unconfirmed' && name === null);
+  if (!gathering || !asked[0]) return undefined;
+  const helpers = new Set(asked.map(({ by }) => by));
+  return {
+    concerns: (person) => helpers.has(person) && isMember(tables, person),
+    facts: {
+      title: gathering.title,
+      at: gathering.startsAt,
+      movedTo: gathering.where,
+      path: `/calls-for-help/${asked[0].call}`,
+    },
+  };
 }
 
 /** Concerns everybody who was alerted to an incident, or said that they were on their way. */

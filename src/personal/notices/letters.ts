@@ -18,6 +18,7 @@ export const toSubjectLine = (text: string): string =>
 
 /** The notices whose time is when something happens or begins. In all other notices, the time is a deadline. */
 const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
+  'gathering-moved',
   'emergency',
   'relinking',
   'freeze',
@@ -55,7 +56,7 @@ export function composeNoticeText(
     (alarm.isAnotherOpen && phrases.anotherOpen) ??
     (alarm.isFalseAlarm && phrases.falseAlarm) ??
     (isOverdue && phrases.overdueLoan) ??
-    (movedTo === undefined ? phrases.of[kind] : phrases.movedSession);
+    (kind === 'session' && movedTo !== undefined ? phrases.movedSession : phrases.of[kind]);
   const [subject, text] = wording({
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,

@@ -139,6 +139,10 @@ export const letterWordsIn = translatable('letters', {
       'All clear: {alarm}',
       'The incident was closed on {at}. You no longer need to come.',
     ),
+    'gathering-moved': pair<{ title: string; at: string; place: string }>(
+      'Moved: {title}',
+      'The gathering now starts on {at}, at {place}. You offered to help. Please say whether you still come: until then, your pledge does not count.',
+    ),
     'gathering-cancelled': pair<{ title: string }>(
       'Cancelled: {title}',
       'The gathering has been cancelled, so help is no longer needed.',

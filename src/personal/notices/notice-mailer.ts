@@ -79,6 +79,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'objection',
   'alarm',
   'loan-due',
+  'gathering-moved',
   ...ENDINGS,
 ];
 

@@ -22,7 +22,12 @@ export const ENDINGS = ['incident-closed', 'gathering-cancelled', 'call-ended'] 
 export type Ending = (typeof ENDINGS)[number];
 
 /** `confirmation` asks the owner of a new address to confirm it. */
-export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | Ending | 'confirmation';
+export type NoticeKind =
+  | (typeof BINDING_NOTICES)[number]
+  | OptionalNotice
+  | Ending
+  | 'gathering-moved'
+  | 'confirmation';
 
 export const isEnding = (kind: NoticeKind): kind is Ending => ENDINGS.some((ending) => ending === kind);
 

@@ -43,7 +43,7 @@ import {
 } from './notices.queries.ts';
 import { noticesView, SERVICE_STATES } from './notices.view.ts';
 
-const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'confirmation'];
+const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, ...ENDINGS, 'gathering-moved', 'confirmation'];
 
 const service = rowOf(noticesView.tables.service, {
   kind: { enum: KINDS, description: 'The kind of notice.' },

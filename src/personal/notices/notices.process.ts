@@ -14,7 +14,7 @@ import type {
   SessionEvent,
   UndertakingsEvent,
 } from '#governance';
-import type { GatheringEvent } from '#defence/gatherings';
+import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
 import { defined, instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
@@ -97,6 +97,17 @@ export function scheduleSessionNotice<Kind extends 'emergency' | 'session' | 'se
 ) {
   const { session, by, title, beginsAt: at, endsAt: until } = event.data;
   return scheduleNotice(event, kind, session, { facts: { title, at, until, by } });
+}
+
+/** Each move has its own key, or finishing the notice of one would discharge the next unsent. */
+function scheduleGatheringMove(event: Parameters<typeof moveOf>[0]): Scheduled | undefined {
+  const move = moveOf(event);
+  if (!move || !unsettlesHelpers(move)) return undefined;
+  const { gathering } = event.data;
+  return {
+    ...scheduleNotice(event, 'gathering-moved', gathering),
+    key: noticeKey('gathering-moved', `${gathering}.${move.position}`),
+  };
 }
 
 /** It has its own key, or finishing the invitation would discharge it unsent. */
@@ -185,7 +196,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 14,
+  version: 15,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -328,6 +339,7 @@ export const noticesProcess = process<
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
     CallForHelpOpened: scheduleCallForHelpNotice,
     IncidentClosed: (event) => scheduleEnding(event, 'incident-closed', event.data.incident),
+    GatheringChanged: scheduleGatheringMove,
     GatheringCancelled: (event) => scheduleEnding(event, 'gathering-cancelled', event.data.gathering),
     CallForHelpEnded: (event) => scheduleEnding(event, 'call-ended', event.data.call),
     EmergencyAnnulled: (event) => scheduleEnding(event, 'call-ended', event.data.proposal),

@@ -40,6 +40,7 @@ import {
   isShownAgain,
   PREVIEW_BUTTON,
   type Subject,
+  type Meaning,
 } from './form.page.tsx';
 
 type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
@@ -101,8 +102,8 @@ interface FormSpec<C, P extends string, S, H> {
   readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
   readonly preview?: (filled: C, subject: S, visit: Visit, providers: ModuleRef) => Promise<VNode>;
-  /** Says what the filled form means. It takes effect only once the sender has read that, and sends it again. */
-  readonly meaning?: (filled: C, subject: S, visit: Visit) => string;
+  /** Says what the filled form means. It takes effect only once the sender has read that, if there is anything to say. */
+  readonly meaning?: (filled: C, subject: S, visit: Visit) => Meaning | undefined;
   /** Where to go afterwards. By default, back to the subject. */
   readonly next?: (command: C, done: Acknowledgement) => string;
 }
@@ -202,7 +203,8 @@ export function commandForm<
       const typed = new Map(submittedFieldsOf(request));
       if (typed.has(SEARCH_BUTTON)) throw showAgain();
       const filled = await readCommand(visit, typed, hidden);
-      const isUnconfirmed = spec.meaning && typed.get(CONFIRMED) !== spec.meaning(filled, subject, visit);
+      const meaning = spec.meaning?.(filled, subject, visit);
+      const isUnconfirmed = meaning !== undefined && typed.get(CONFIRMED) !== [meaning].flat().join(' ');
       if (typed.has(PREVIEW_BUTTON) || isUnconfirmed)
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);

@@ -95,6 +95,12 @@ const booleanKind: FieldKind = {
   read: (typed, name) => typed.has(name),
 };
 
+/** A checkbox that is shown only if `initial` is set. */
+export const offeredCheckboxKind: FieldKind = {
+  ...booleanKind,
+  Input: (props) => (props.initial === undefined ? <></> : <booleanKind.Input {...props} />),
+};
+
 const localTimeKind: FieldKind = {
   Input: ({ field, initial }) => (
     <Field {...field} type="datetime-local" value={typeof initial === 'string' ? field.visit.say.local(initial) : ''} />

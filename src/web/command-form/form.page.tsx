@@ -34,6 +34,9 @@ export interface FormText<Fields = Readonly<Record<string, FieldText>>> {
   readonly submit: string;
 }
 
+/** One sentence, or a heading and what follows from it. */
+export type Meaning = string | readonly string[];
+
 interface Props {
   readonly visit: Visit;
   readonly subject: Subject;
@@ -48,7 +51,7 @@ interface Props {
   readonly obstacle: Rejection | undefined;
   readonly needsSignIn?: SignInNeed | undefined;
   /** What the filled form means, for the sender to confirm. */
-  readonly meaning?: string | undefined;
+  readonly meaning?: Meaning | undefined;
   readonly hasPreview?: boolean;
   readonly preview?: ComponentChildren;
 }
@@ -154,8 +157,8 @@ export function FormPage(props: Props) {
           )}
           {meaning && (
             <div class="yours" role="status">
-              <input type="hidden" name={CONFIRMED} value={meaning} />
-              <h2>{meaning}</h2>
+              <input type="hidden" name={CONFIRMED} value={[meaning].flat().join(' ')} />
+              {[meaning].flat().map((text, index) => (index === 0 ? <h2>{text}</h2> : <p>{text}</p>))}
               <p>{visit.words.form.confirm.note}</p>
               <div class="acts">
                 <button class="btn">{visit.words.form.confirm.act}</button>

@@ -67,7 +67,7 @@ function RowInputs({ visit, prefix, fields, texts, values }: RowProps) {
     const field = {
       visit,
       name: `${prefix}.${name}`,
-      label: required ? label : visit.words.form.optional({ label }),
+      label: required || schema.type === 'boolean' ? label : visit.words.form.optional({ label }),
       hint,
       required: isChoice(column),
       ...(column === lead && { placeholder: ' ' }),

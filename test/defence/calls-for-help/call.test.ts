@@ -35,7 +35,7 @@ test('a pledge counts as on its way until it is due, and then as missing', () =>
 });
 
 describe('pledging', () => {
-  const stranger = { hasLink: true, hasAccount: false, isCalledOff: false };
+  const stranger = { hasLink: true, hasAccount: false, isCalledOff: false, moves: [] };
   const pledge = { call, code: 'code', need: 1, amount: 40, dueAt: SOON };
 
   test.each([
@@ -69,6 +69,7 @@ describe('organising', () => {
   const as = (person: string, ...roles: Role[]) => ({
     viewer: { person, linked: true, member: true, roles, parties: [] },
     isCalledOff: false,
+    moves: [],
   });
 
   test('is for the member who called, and for stewards and keepers', () => {

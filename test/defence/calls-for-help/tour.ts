@@ -9,6 +9,7 @@ export const callsForHelp: YardTour = {
     CallForHelpEnded: MEMBERS,
     HelpPledged: MEMBERS,
     PledgeArrived: MEMBERS,
+    PledgeConfirmed: MEMBERS,
     PledgeWithdrawn: MEMBERS,
     PledgeRemoved: MEMBERS,
   },
@@ -32,6 +33,8 @@ export const callsForHelp: YardTour = {
     await does(mara, `POST ${path}/pledges/${pledge}/arrival`, { amount: 50 });
     for (const read of [link, own]) await reads(stranger, read);
     for (const read of [path, `/calls-for-help?subject=${subject}`]) await reads(mara, read);
+    await does(mara, `PUT /gatherings/${subject}`, { ...fair, where: 'The hall' });
+    await does(stranger, `POST ${own}/confirmation`);
     await does(stranger, `POST ${own}/withdrawal`);
     await does(mara, `DELETE ${path}/pledges/${pledge}`);
     await does(mara, `POST ${path}/end`);

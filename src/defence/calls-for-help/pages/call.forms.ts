@@ -12,6 +12,7 @@ import { pledgerName } from './call.page.tsx';
 import { loadOccasionDetails } from './occasions.ts';
 import { CallLinkList, listCallsForSubject } from './section.tsx';
 import { describePledge } from './wording.ts';
+import { offeredCheckboxKind } from '#web/command-form/fields.tsx';
 
 export async function requireCall(visit: Visit): Promise<CallDetails & { readonly href: string }> {
   assertMembersOnly(visit.viewer);
@@ -20,7 +21,10 @@ export async function requireCall(visit: Visit): Promise<CallDetails & { readonl
   return { ...call, href: `/calls-for-help/${id}` };
 }
 
-const lists = { needs: objectListKind(NeedAsked, ['kind', 'what', 'amount', 'unit'], 'need') };
+const lists = {
+  needs: objectListKind(NeedAsked, ['kind', 'what', 'amount', 'unit'], 'need'),
+  isPublic: offeredCheckboxKind,
+};
 
 const sampleAppeal = ({ now }: Visit, needs: readonly NeedAsked[]) => ({
   title: '?',
@@ -49,7 +53,12 @@ const openingForm = commandForm(OpenCallForHelp, {
   },
   text: ({ callsForHelp: { open, fields } }) => ({ ...open, fields }),
   lists,
-  initial: ({ occasion, title, where, until }) => ({ where, until, ...(occasion !== 'incident' && { title }) }),
+  initial: ({ occasion, title, where, until }) => ({
+    where,
+    until,
+    ...(occasion !== 'incident' && { title }),
+    ...(occasion === 'gathering' && { isPublic: false }),
+  }),
   sample: (_, visit) => sampleAppeal(visit, [{ kind: 'hands', what: '?', amount: 1 }]),
   next: (_, { id }) => `/calls-for-help/${id}`,
 });
@@ -59,8 +68,9 @@ const changingForm = commandForm(ChangeCallForHelp, {
   subject: requireCall,
   text: ({ callsForHelp: { change, fields } }) => ({ ...change, fields }),
   lists,
-  saved: ({ title, message, where, until, needs }) => ({
+  saved: ({ title, message, where, until, needs, occasion, isPublic }) => ({
     title,
+    ...(occasion === 'gathering' && { isPublic }),
     ...defined({ message: message ?? undefined }),
     where,
     until,

@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Board, CallDetails, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
-import type { Instant } from '#kernel';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -14,6 +13,7 @@ import { OwnPledges, PledgeForm, PledgeErrorSummary, type OwnPledge } from './pl
 import { describePledge, describePledgeState } from './wording.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
 
 interface BoardProps {
   readonly visit: Visit;
@@ -21,7 +21,7 @@ interface BoardProps {
   /** The path of the secret link that is shared with helpers. */
   readonly link: string;
   readonly own: readonly OwnPledge[];
-  readonly from: Instant | undefined;
+  readonly cause: CauseDetails | undefined;
 }
 
 interface Parts {
@@ -42,7 +42,7 @@ function ShareCallSection({ visit, board, link }: BoardProps) {
 }
 
 function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & Parts) {
-  const { visit, board, own } = props;
+  const { visit, board } = props;
   const words = visit.words.callsForHelp;
   const hasEnded = board.state === 'ended';
   return (
@@ -61,7 +61,7 @@ function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & 
       <PledgeErrorSummary visit={visit} />
       <div class="two">
         <div>
-          <OwnPledges visit={visit} board={board} own={own} />
+          <OwnPledges {...props} />
           <Section class="all-needs" title={hasEnded ? words.wasNeeded : words.needed}>
             <NeedList visit={visit} board={board} />
           </Section>
@@ -89,29 +89,42 @@ export function PublicCallPage(props: BoardProps) {
 
 interface CallProps extends BoardProps {
   readonly board: CallDetails;
-  readonly cause: CauseDetails | undefined;
   readonly pledges: readonly PledgeRow[];
+  /** The path of a pledge's own page. */
+  readonly pathOf: (pledge: PledgeRow) => string;
 }
 
 export const pledgerName = (visit: Visit, { by, name }: PledgeRow): string =>
   (name === null ? undefined : visit.open(name)) ?? visit.capitalisedName(by ?? '');
 
-function PledgeActions({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'> & { readonly pledge: PledgeRow }) {
+function PledgeActions({
+  visit,
+  board,
+  pledge,
+  pathOf,
+}: Pick<CallProps, 'visit' | 'board' | 'pathOf'> & { readonly pledge: PledgeRow }) {
   const { pledges: words } = visit.words.callsForHelp;
   const path = `/calls-for-help/${board.key}/pledges/${pledge.key}`;
   const remove = <a href={`${path}/removal`}>{words.remove}</a>;
   if (pledge.state === 'here') return <p class="acts">{remove}</p>;
   return (
-    <PostForm class="acts" action={`${path}/arrival`}>
-      <input class="f" type="number" name="amount:number" min={1} value={pledge.amount} aria-label={words.came} />
-      <button class="btn line">{words.arrived}</button>
-      {remove}
-    </PostForm>
+    <>
+      {pledge.state === 'unconfirmed' && board.state !== 'ended' && (
+        <ActionButton class="acts" action={`${pathOf(pledge)}/confirmation`} variant="secondary">
+          {words.stillComes}
+        </ActionButton>
+      )}
+      <PostForm class="acts" action={`${path}/arrival`}>
+        <input class="f" type="number" name="amount:number" min={1} value={pledge.amount} aria-label={words.came} />
+        <button class="btn line">{words.arrived}</button>
+        {remove}
+      </PostForm>
+    </>
   );
 }
 
 /** Lists a call's pledges, starting with those that have not yet arrived. */
-function PledgesSection({ visit, board, pledges, organises }: CallProps & { readonly organises: boolean }) {
+function PledgesSection({ visit, board, pledges, organises, pathOf }: CallProps & { readonly organises: boolean }) {
   const { pledges: words } = visit.words.callsForHelp;
   const hasEnded = board.state === 'ended';
   const arrivalSortKey = ({ state }: PledgeRow): number => Number(state === 'here');
@@ -123,7 +136,7 @@ function PledgesSection({ visit, board, pledges, organises }: CallProps & { read
           <li>
             <b>{pledgerName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
             <span class={hasEnded ? undefined : pledge.state}>{describePledgeState(visit, board, pledge)}</span>
-            {organises && <PledgeActions visit={visit} board={board} pledge={pledge} />}
+            {organises && <PledgeActions visit={visit} board={board} pledge={pledge} pathOf={pathOf} />}
           </li>
         ))}
       </ul>

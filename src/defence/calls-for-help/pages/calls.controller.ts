@@ -11,6 +11,7 @@ import {
   listPledges,
   listRunningCalls,
   createPledgeReceipt,
+  type PledgeRow,
 } from '../index.ts';
 import { mandatesView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
@@ -73,14 +74,15 @@ export class CallPages {
     const link = callLinkPath(this.secrets, board.key);
     const cause = await loadOccasionDetails(visit, board);
     const pledges = listPledges(await visit.read(callsView), board.key, visit.now);
+    const pathOf = ({ key }: PledgeRow): string => `${link}/pledges/${createPledgeReceipt(this.secrets, key)}`;
     const own = pledges
       .filter((pledge) => isOwnPledge(visit, pledge))
-      .map((pledge) => ({ pledge, path: `${link}/pledges/${createPledgeReceipt(this.secrets, pledge.key)}` }));
+      .map((pledge) => ({ pledge, path: pathOf(pledge) }));
     return this.pages.show(visit, {
       title: board.title,
       scripts: ['share'],
       replay: await this.histories.loadReplayControls(visit, board.key),
-      main: CallPage({ visit, board, link, cause, from: cause?.from, pledges, own }),
+      main: CallPage({ visit, board, link, cause, pledges, own, pathOf }),
     });
   }
 

@@ -1,7 +1,7 @@
 // The page behind a call's link. It needs no account: a cookie remembers the receipts of this browser's pledges.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { WithdrawPledge } from '../call.commands.ts';
+import { WithdrawPledge, ConfirmPledge } from '../call.commands.ts';
 import {
   toPublicBoard,
   callByLink,
@@ -63,11 +63,11 @@ export class CallLinkPages {
       if (!pledge && receipt === asked) throw callRejections.NoSuchPledge();
       return pledge ? [{ pledge, path: `${link}/pledges/${receipt}` }] : [];
     });
-    // People with the link may not be members. They are told a gathering's start time, which is public, and nothing
+    // People with the link may not be members. They are told a gathering's start and place, which are public, and nothing
     // else about the incident, gathering or rally.
-    const from = seen.occasion === 'gathering' ? (await loadOccasionDetails(visit, seen))?.from : undefined;
+    const gathering = seen.occasion === 'gathering' ? await loadOccasionDetails(visit, seen) : undefined;
     const board = toPublicBoard(seen);
-    const main = PublicCallPage({ visit, board, link, own, from });
+    const main = PublicCallPage({ visit, board, link, own, cause: gathering });
     const preview = { url: this.site.url + link, description: describeCallStatus(visit, board) };
     return this.pages.show(visit, { title: seen.title, scripts: ['share'], preview, main });
   }
@@ -100,8 +100,20 @@ export class CallLinkPages {
     @Acting() acting: Acting,
     @Visiting() { viewer }: Visit,
   ): Promise<SeeOther> {
-    const { call, receipt } = command;
-    const next = viewer.member ? `/calls-for-help/${call}` : `${callLinkPath(this.secrets, call)}/pledges/${receipt}`;
-    return this.forms.carryOut(command, acting, next);
+    return this.forms.carryOut(command, acting, this.pathAfterAnswer(viewer, command));
+  }
+
+  @Form('pledges/:receipt/confirmation', 'own')
+  @Public()
+  confirm(
+    @Command(ConfirmPledge) command: ConfirmPledge,
+    @Acting() acting: Acting,
+    @Visiting() { viewer }: Visit,
+  ): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, this.pathAfterAnswer(viewer, command));
+  }
+
+  private pathAfterAnswer({ member }: Visit['viewer'], { call, receipt }: WithdrawPledge | ConfirmPledge): string {
+    return member ? `/calls-for-help/${call}` : `${callLinkPath(this.secrets, call)}/pledges/${receipt}`;
   }
 }

@@ -1,13 +1,14 @@
 // The pledge form, and the list of the reader's own pledges.
 import { PledgeHelp } from '../call.commands.ts';
-import type { Board, Link, PledgeRow } from '../index.ts';
+import { isOutstanding, type Board, type Link, type PledgeRow } from '../index.ts';
 import { submittedFieldsOf, toValidatedCommand } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatNeedAmount, describePledge, describePledgeState, isOutstanding } from './wording.ts';
+import { formatNeedAmount, describePledge, describePledgeState } from './wording.ts';
+import type { CauseDetails } from './occasions.ts';
 
 const FIELDS = deriveFormFields(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
 
@@ -35,14 +36,14 @@ interface Props {
   readonly visit: Visit;
   readonly board: Board;
   readonly action: string;
-  /** When helpers are first needed. Undefined if they are needed now. */
-  readonly from: Instant | undefined;
+  readonly cause: CauseDetails | undefined;
   /** Adds a name field, so that an organiser can enter a pledge for somebody who turns up or phones. */
   readonly forOthers?: boolean;
 }
 
 /** Shows a list of times if help is needed within a day, and otherwise a date picker. */
-function ArrivalTimeField({ visit, board: { until }, from }: Props) {
+function ArrivalTimeField({ visit, board: { until }, cause }: Props) {
+  const from = cause?.from;
   const { say, now } = visit;
   const field = { visit, name: 'dueAt', label: visit.words.callsForHelp.pledge.dueAt };
   const times = listArrivalTimes(visit, until);
@@ -112,18 +113,31 @@ export interface OwnPledge {
 export const isOwnPledge = ({ viewer }: Visit, { by, name }: PledgeRow): boolean =>
   by === viewer.person && name === null;
 
-export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'> & { own: readonly OwnPledge[] }) {
+export function OwnPledges({
+  visit,
+  board,
+  cause,
+  own,
+}: Pick<Props, 'visit' | 'board' | 'cause'> & { own: readonly OwnPledge[] }) {
   const { own: words } = visit.words.callsForHelp;
   if (own.length === 0) return null;
+  const isOpen = board.state !== 'ended' && !visit.isPast;
+  const isAsked = isOpen && own.some(({ pledge }) => pledge.state === 'unconfirmed');
   return (
-    <Section class="own-pledges no-print" title={words.title}>
+    <Section class={`own-pledges no-print ${isAsked ? 'yours' : ''}`} title={isAsked ? words.asked : words.title}>
+      {isAsked && cause?.from && <p>{words.moved({ when: visit.say.moment(cause.from), where: cause.where })}</p>}
       <ul class="news">
         {own.map(({ pledge, path }) => (
           <li>
             <b>{describePledge(visit, board, pledge)}</b>
             <span>{describePledgeState(visit, board, pledge)}</span>
-            {isOutstanding(pledge) && board.state !== 'ended' && !visit.isPast && (
+            {isOutstanding(pledge) && isOpen && (
               <PostForm class="acts" action={`${path}/withdrawal`}>
+                {pledge.state === 'unconfirmed' && (
+                  <button class="btn" formaction={`${path}/confirmation`}>
+                    {words.confirm}
+                  </button>
+                )}
                 <button class="btn line">{words.withdraw}</button>
                 {!visit.viewer.linked && visit.path !== path && <a href={path}>{words.link}</a>}
               </PostForm>

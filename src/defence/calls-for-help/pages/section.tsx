@@ -1,6 +1,6 @@
-// The members-only section on an incident's or gathering's page that lists its calls for help and links to opening one.
+// The section on an incident's or gathering's page that lists its calls for help, and lets members open one.
 import type { VNode } from 'preact';
-import { callsView, listCalls, type CallDetails } from '../index.ts';
+import { callsView, listCalls, type CallDetails, callLinkPath, type Keys } from '../index.ts';
 import { maySee } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -29,6 +29,27 @@ export const CallLinkList = ({ visit, calls }: { readonly visit: Visit; readonly
 
 export const listCallsForSubject = async (visit: Visit, subject: string): Promise<readonly CallDetails[]> =>
   listCalls(await visit.read(callsView), visit.now, { subject, limit: 10 }).rows;
+
+/** What outsiders see of a gathering's calls. A page of the past has none, or it would publish their links for ever. */
+export async function renderPublicCalls(visit: Visit, gathering: string, keys: Keys): Promise<VNode[]> {
+  const calls = visit.isPast ? [] : await listCallsForSubject(visit, gathering);
+  return calls
+    .filter(({ isPublic, state }) => isPublic && state !== 'ended')
+    .map((call) => (
+      <Section class="help" title={call.title}>
+        <NeedList visit={visit} board={call} />
+        <p class="acts">
+          <ButtonLink
+            href={callLinkPath(keys, call.key)}
+            variant={call.state === 'open' ? 'primary' : 'secondary'}
+            rel="nofollow"
+          >
+            {visit.words.callsForHelp.section[call.state === 'open' ? 'offer' : 'go']}
+          </ButtonLink>
+        </p>
+      </Section>
+    ));
+}
 
 export async function renderCallsForHelpSection(
   visit: Visit,

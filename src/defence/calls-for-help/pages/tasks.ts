@@ -1,4 +1,4 @@
-// Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
+// Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged, unless the gathering moves.
 import type { JoinableTask } from '#web/task.ts';
 import { callsView, listPledges, listRunningCalls, type CallDetails } from '../index.ts';
 import { after } from '#kernel';
@@ -14,8 +14,22 @@ export async function callTasks(visit: Visit): Promise<JoinableTask[]> {
   const { now, words } = visit;
   const tables = await visit.read(callsView);
   async function buildTasksForCall(call: CallDetails): Promise<JoinableTask[]> {
-    if (call.state !== 'open' || listPledges(tables, call.key, now).some((one) => isOwnPledge(visit, one))) return [];
-    const { from = now } = (await loadOccasionDetails(visit, call)) ?? {};
+    const own = listPledges(tables, call.key, now).filter((one) => isOwnPledge(visit, one));
+    const isAsked = own.some(({ state }) => state === 'unconfirmed');
+    if (!isAsked && (call.state !== 'open' || own.length > 0)) return [];
+    const { from = now, title = '' } = (await loadOccasionDetails(visit, call)) ?? {};
+    const href = `/calls-for-help/${call.key}`;
+    const { movedTask } = words.callsForHelp;
+    if (isAsked)
+      return [
+        {
+          kind: 'moved-gatherings',
+          urgency: 'normal',
+          title: movedTask.title({ title }),
+          action: movedTask.action,
+          href,
+        },
+      ];
     if (from > after(now, LEAD_TIME)) return [];
     return [
       {
@@ -23,7 +37,7 @@ export async function callTasks(visit: Visit): Promise<JoinableTask[]> {
         urgency: call.occasion === 'gathering' ? 'low' : 'high',
         title: words.callsForHelp.task.title({ title: call.title }),
         action: words.callsForHelp.task.action,
-        href: `/calls-for-help/${call.key}`,
+        href,
         partOf: call.occasion === 'incident' ? `/incidents/${call.subject}` : undefined,
         deadline: call.until,
       },

@@ -1,6 +1,6 @@
 // Formats needs and pledges as text.
 import { isolate } from '#messages';
-import type { Board, Need, Pledge } from '../index.ts';
+import { isOutstanding, type Board, type Need, type Pledge } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** For example `200 kg`, or `3` if the need has no unit. */
@@ -19,8 +19,6 @@ export function describePledge(visit: Visit, { needs }: Board, pledge: Pledge): 
   const need = needs.find((one) => one.need === pledge.need);
   return need ? describeNeed(visit, need, pledge.amount) : '';
 }
-
-export const isOutstanding = ({ state }: Pledge): boolean => state === 'on-its-way' || state === 'late';
 
 /** Nobody is expected once the call has ended, however it ended. */
 export function describePledgeState(visit: Visit, board: Board, pledge: Pledge): string {

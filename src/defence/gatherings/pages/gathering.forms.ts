@@ -9,11 +9,21 @@ import { objectListKind } from '#web/command-form/rows.tsx';
 import { filterByName, listActiveParties, type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
+import { describeMove, withProgrammeMoved, type Movable } from './moving.ts';
+import { callsView, isOutstanding, listCalls, listPledges } from '../../calls-for-help/index.ts';
 
 export async function requireGathering(visit: Visit): Promise<GatheringDetails & { readonly href: string }> {
   const id = visit.params['gathering'] ?? '';
   const gathering = gatheringById(await visit.read(gatheringsView), id, visit.now) ?? notFound('gathering', id);
   return { ...gathering, href: `/gatherings/${id}` };
+}
+
+async function requireMovable(visit: Visit): Promise<Movable & { readonly href: string }> {
+  const gathering = await requireGathering(visit);
+  const tables = await visit.read(callsView);
+  const calls = listCalls(tables, visit.now, { subject: gathering.key }).rows.filter(({ state }) => state !== 'ended');
+  const pledges = calls.flatMap(({ key }) => listPledges(tables, key, visit.now)).filter(isOutstanding);
+  return { ...gathering, hasOpenCall: calls.length > 0, pledges: pledges.length };
 }
 
 async function listSiteOptions(visit: Visit, search: string | undefined): Promise<Named[]> {
@@ -42,7 +52,10 @@ const planningForm = commandForm(PlanGathering, {
 const changingForm = commandForm(ChangeGathering, {
   ...sharedFormOptions,
   path: 'gatherings/:gathering/change',
-  subject: requireGathering,
+  subject: requireMovable,
+  lists: { programme: objectListKind(PlannedItem, ['title', 'startsAt', 'endsAt', 'where', 'isCancelled']) },
+  sends: withProgrammeMoved,
+  meaning: describeMove,
   text: ({ gatherings: { change, fields } }) => ({ ...change, fields }),
   saved: ({ title, description, where, site, startsAt, endsAt, programme }) => ({
     title,

@@ -65,15 +65,15 @@ function ProgrammeItemsByDay({ visit, items, isOn }: { visit: Visit; items: read
     <>
       <h3>{day}</h3>
       <ol class="programme">
-        {ofDay.map(({ title, startsAt, endsAt, where, timing }) => (
+        {ofDay.map(({ title, startsAt, endsAt, where, timing, isCancelled }) => (
           <li class={timing === 'now' ? 'on-now' : undefined}>
             <span>
               {isOn && (timing === 'now' || timing === 'next') && <b>{words.gatherings.timings[timing]} · </b>}
               {say.time(startsAt)}
               {endsAt !== undefined && ` – ${say.end.time(endsAt)}`}
             </span>
-            <b>{title}</b>
-            {where}
+            <b>{isCancelled ? <s>{title}</s> : title}</b>
+            {isCancelled ? words.gatherings.states.cancelled : where}
           </li>
         ))}
       </ol>
@@ -94,7 +94,7 @@ function ProgrammeSection({ visit, gathering: { programme, state } }: Props) {
       </section>
     );
   const isOn = state === 'on';
-  const earlier = isOn ? programme.filter(({ timing }) => timing === 'over') : [];
+  const earlier = isOn ? programme.filter(({ timing, isCancelled }) => timing === 'over' && !isCancelled) : [];
   return (
     <Section title={words.programme}>
       <ProgrammeItemsByDay visit={visit} items={programme.filter((item) => !earlier.includes(item))} isOn={isOn} />

@@ -1,12 +1,12 @@
-// The pages for gatherings. They are public, except for the calls for help and the material report.
+// The pages for gatherings. They are public, except for the material report, and calls for help that are not shown to all.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
 import { PostAnnouncement, TakeDownAnnouncement } from '../gathering.commands.ts';
 import { listGatherings, listUpcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
 import { MaterialReports } from '../material.service.ts';
-import { Acting, Command, ForLinkedPersons, PublicUrl, type Html, type SeeOther } from '#http';
+import { Acting, Command, ForLinkedPersons, PublicUrl, type Html, type SeeOther, Secrets } from '#http';
 import { maySee } from '#kernel';
-import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
+import { renderCallsForHelpSection, renderPublicCalls } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
 import { renderLivePageSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
@@ -25,6 +25,7 @@ export class GatheringPages {
     private readonly histories: Histories,
     private readonly pages: Pages,
     private readonly reports: MaterialReports,
+    private readonly secrets: Secrets,
     private readonly site: PublicUrl,
   ) {}
 
@@ -42,7 +43,9 @@ export class GatheringPages {
     const gathering = await requireGathering(visit);
     const { key, title, state } = gathering;
     const organises = isOrganiser(visit.viewer, gathering) && isUpcomingOrRunning(gathering) && !visit.isPast;
-    const help = await renderCallsForHelpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises });
+    const help = maySee(visit.viewer, ['community'])
+      ? await renderCallsForHelpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises })
+      : await renderPublicCalls(visit, key, this.secrets);
     const live = await renderLivePageSection(visit, {
       occasion: 'gathering',
       page: key,

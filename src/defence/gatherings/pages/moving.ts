@@ -1,0 +1,59 @@
+// The form moves a gathering's programme with it, and says what else will move. The API's times are absolute.
+import { instantOf, msOf } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import { ChangeGathering, type PlannedItem } from '../gathering.commands.ts';
+import { shiftedBy, shiftOf, unsettlesHelpers, type GatheringDetails } from '../index.ts';
+import { formatGatheringTimes } from './list.page.tsx';
+
+export interface Movable extends GatheringDetails {
+  readonly hasOpenCall: boolean;
+  /** How many pledges are still expected. */
+  readonly pledges: number;
+}
+
+/** The form has no seconds, so a time that was left alone may come back without them. */
+const isSameMinute = (a: string, b: string): boolean => a.slice(0, 16) === b.slice(0, 16);
+
+/** Whoever changes only the start, to after the old end, means to keep the length. */
+function findEnd({ startsAt, endsAt }: ChangeGathering, before: GatheringDetails): string {
+  const isLeftBehind = isSameMinute(endsAt, before.endsAt) && endsAt <= startsAt;
+  return isLeftBehind ? instantOf(msOf(startsAt) + msOf(before.endsAt) - msOf(before.startsAt)) : endsAt;
+}
+
+/** Moves the times that the organiser has left as they were. */
+export function withProgrammeMoved(filled: ChangeGathering, before: GatheringDetails): ChangeGathering {
+  const endsAt = findEnd(filled, before);
+  const shift = shiftOf({ from: before, to: { ...filled, endsAt } });
+  const oldTimes = before.programme.flatMap((item) => [item.startsAt, item.endsAt ?? []].flat());
+  const move = (at: string): string => (oldTimes.some((old) => isSameMinute(old, at)) ? shiftedBy(at, shift) : at);
+  const moveItem = (item: PlannedItem): PlannedItem => ({
+    ...item,
+    startsAt: move(item.startsAt),
+    ...(item.endsAt && { endsAt: move(item.endsAt) }),
+  });
+  return Object.assign(new ChangeGathering(), filled, { endsAt, programme: filled.programme?.map(moveItem) ?? [] });
+}
+
+/** Undefined if nothing but the gathering itself changes. */
+export function describeMove(filled: ChangeGathering, before: Movable, visit: Visit): string[] | undefined {
+  const { moving } = visit.words.gatherings;
+  const moved = withProgrammeMoved(filled, before);
+  const items = (moved.programme ?? []).filter(
+    ({ startsAt }, index) => startsAt !== filled.programme?.[index]?.startsAt,
+  );
+  const [first] = items.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt));
+  const isUnsettling = unsettlesHelpers({ from: before, to: moved });
+  const effects = [
+    first && moving.programme({ count: items.length, title: first.title, when: visit.say.moment(first.startsAt) }),
+    isUnsettling && before.hasOpenCall && moving.call,
+    isUnsettling && before.pledges > 0 && moving.helpers({ count: before.pledges }),
+  ].flatMap((text) => text || []);
+  if (effects.length === 0 && moved.endsAt === filled.endsAt) return undefined;
+  return [
+    moving.to({
+      when: formatGatheringTimes(visit, { ...before, startsAt: moved.startsAt, endsAt: moved.endsAt }),
+      where: moved.where,
+    }),
+    ...effects,
+  ];
+}
