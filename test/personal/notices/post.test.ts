@@ -24,7 +24,7 @@ const mailTo = ({ port }: SmtpServer): string[] => ['--mail', `smtp://127.0.0.1:
 const got = (to: string): string[] =>
   server.taken
     .filter((one) => one.to === to)
-    .map(({ message }) => /^Message-ID: <([a-z-]+)-[0-9a-f]{12}\./m.exec(message)?.[1] ?? '');
+    .map(({ message }) => /^Message-ID:\s+<([a-z-]+)-[0-9a-f]{12}\./m.exec(message)?.[1] ?? '');
 const codeFor = (to: string): string =>
   /: ([0-9a-f]{12})$/m.exec(server.taken.findLast((one) => one.to === to)?.message ?? '')?.[1] ?? '';
 
@@ -149,9 +149,34 @@ describe('given a mail server', () => {
       expect(await calendar(`${path}/calendar`)).toContain('STATUS:CANCELLED');
   });
 
+  test('when a gathering that she helps with moves, then she is asked each time, but not for a later end', async () => {
+    const plan = (days: number, hours = 6) => ({
+      title: 'Fair',
+      where: 'Depot',
+      startsAt: town.in({ days }),
+      endsAt: town.in({ days, hours }),
+    });
+    const first = plan(5);
+    const subject = await town.makes(town.zara, 'POST /gatherings', first);
+    const needs = [{ kind: 'hands', what: 'People', amount: 2 }];
+    const appeal = { occasion: 'gathering', subject, title: 'Hands', where: 'Depot', until: first.endsAt, needs };
+    const call = await town.makes(town.zara, 'POST /calls-for-help', appeal);
+    const { code } = await town.reads<{ code: string }>(town.zara, `/calls-for-help/${call}`);
+    await town.does(mara, `POST /help/${call}/${code}/pledges`, { need: 1, amount: 1, dueAt: first.startsAt });
+    const lettersAfter = async (changed: object) => {
+      await town.does(town.zara, `PUT /gatherings/${subject}`, changed);
+      await town.passes({ minutes: 1 });
+      return got(address).filter((kind) => kind === 'gathering-moved').length;
+    };
+    expect(await lettersAfter({ ...first, endsAt: plan(5, 8).endsAt })).toBe(0);
+    expect(await lettersAfter(plan(12))).toBe(1);
+    expect(await lettersAfter({ ...plan(19), where: 'Hall' })).toBe(2);
+    expect(server.taken.at(-1)?.message).toMatch(/^Subject: Moved: Fair.*Hall/ms);
+  });
+
   test('when a letter bounces days later, then the operator reports it by its id, once, and she sees it', async () => {
     const letter =
-      /^Message-ID: (.*)$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
+      /^Message-ID:\s+(.*)$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
     const operator = await town.operator();
     const report = (who: Person, id = letter) => who.posts('/notices/returns', { letter: id, status: '5.1.1' });
     // Whoever moves her relinking could else keep her from hearing of it.
