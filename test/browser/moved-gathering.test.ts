@@ -55,6 +55,7 @@ inBrowser('a gathering that moves', (browser) => {
 
       await pim.reload();
       expect(await textOf(pim)).toMatch(/Do you still come\?.*13 March/s);
+      expect(await textOf(pim)).not.toContain('How can you help?');
       await inspect(pim, 'moved-pledge');
       await press(pim, 'button', 'I’m still coming');
       await mara.reload();

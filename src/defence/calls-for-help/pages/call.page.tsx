@@ -84,7 +84,10 @@ export function PublicCallPage(props: BoardProps) {
       <a href={visit.to(`/calls-for-help/${visit.params['call']}`)}>{visit.words.callsForHelp.membersPage}</a>
     </p>
   );
-  return <CallPageLayout {...props} above={members} form={<PledgeForm {...props} action={`${link}/pledges`} />} />;
+  // Somebody who is asked whether they still come would otherwise answer with a second pledge.
+  const isAsked = props.own.some(({ pledge }) => pledge.state === 'unconfirmed');
+  const form = !isAsked && <PledgeForm {...props} action={`${link}/pledges`} />;
+  return <CallPageLayout {...props} above={members} form={form} />;
 }
 
 interface CallProps extends BoardProps {
