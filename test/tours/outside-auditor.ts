@@ -11,6 +11,9 @@ import { join, type Invitation, type TestTown } from '../support/town.ts';
 /** These are about the reader, or say what the reader may do. */
 const ABOUT_THE_READER = /^\/(my-page|sign-ins|tokens|disclosures)|\/(permissions|ballot)$/;
 
+/** This does not wait for the views, and says how far they have got, so two answers may differ. */
+const READINESS = 'GET /health/ready';
+
 const KEPT_OUT = /Only members (can )?see|Members can have it|Members also see/g;
 
 export async function inviteReader(town: TestTown, party: string, name: string): Promise<Townsperson> {
@@ -52,7 +55,9 @@ const requestsOf = (contract: Contract, town: TestTown, isRead: boolean) =>
 /** The reads, as JSON or as a page, that give the two different answers. */
 export async function findDifferentReads(contract: Contract, town: TestTown, one: Townsperson, other: Townsperson) {
   const different = [];
-  const reads = requestsOf(contract, town, true).filter(([, { url }]) => !ABOUT_THE_READER.test(url.pathname));
+  const reads = requestsOf(contract, town, true).filter(
+    ([route, { url }]) => route !== READINESS && !ABOUT_THE_READER.test(url.pathname),
+  );
   for (const [route, success] of reads) {
     const url = new URL(success.url);
     url.searchParams.set('waitFor', String(await town.passes({})));
