@@ -83,7 +83,7 @@ export interface VisitFacts {
   readonly materialName?: ((code: string) => string | undefined) | undefined;
   /** The last log position at a time, in milliseconds since the epoch. */
   readonly positionAt: (time: number) => number;
-  readonly read: <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
+  readonly read: <T extends Tables>(view: View<T>, position: number | 'present') => Promise<ReaderOf<T>>;
 }
 
 export class Visit {
@@ -264,6 +264,11 @@ export class Visit {
       (person) => this.nameOf(person),
       this.say.language,
     ) as ReaderOf<T>;
+  }
+
+  /** Reads a view as it is now, even for a page of the past, which must hide what has been withdrawn since. */
+  readPresent<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
+    return this.facts.read(view, 'present');
   }
 
   /**

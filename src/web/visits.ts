@@ -154,7 +154,8 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       open: (sealed) => this.secrets.open(sealed),
       names: this.names,
       positionAt: (time) => this.log.positionAt(time),
-      read: async (view, at) => (await this.views.read(view, { asOf: at, waitFor: at })).tables,
+      read: async (view, at) =>
+        (await this.views.read(view, at === 'present' ? PRESENT : { asOf: at, waitFor: at })).tables,
     });
   }
 

@@ -84,6 +84,7 @@ export const documentaries = {
     start: 'Start reading',
     next: message<{ title: string }>('Next: {title}'),
     online: 'See the current version online',
+    chapterWithdrawn: message<{ day: string }>('One of its stories was withdrawn on {day}.'),
     check: 'How to check this copy',
     run: 'Then run this command on the zip, or on the folder that you unpacked:',
     recall:

@@ -1,10 +1,11 @@
 // The route that serves our bulletin to neighbouring communities.
 import { Controller, Get } from '@nestjs/common';
-import { readCommunity, communityView } from '#community';
+import { communityView, PUBLIC, readCommunity } from '#community';
 import { mandatesView, protocolStatusView } from '#governance';
 import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views, Viewing } from '#http';
 import { msOf, type Viewer } from '#kernel';
-import { listPublishedStories, storiesView } from '../stories/index.ts';
+import { PRESENT } from '#runtime';
+import { PublishedStories, storiesView } from '../stories/index.ts';
 import { MAX_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
 import { bulletin } from './neighbours.schemas.ts';
 
@@ -37,7 +38,8 @@ export class BulletinController {
       title: row.title,
       at: row.enactedAt,
     }));
-    const { rows: stories } = listPublishedStories(storyTables, { limit: MAX_ITEMS });
+    const { tables: storiesNow } = await this.views.read(storiesView, PRESENT);
+    const { rows: stories } = new PublishedStories(storyTables, storiesNow, PUBLIC).list({ limit: MAX_ITEMS });
     const rallies = decisionsArePublic ? mandates.rally.list({ order: 'newest', limit: MAX_ITEMS }).rows : [];
     return answer(position, {
       name,

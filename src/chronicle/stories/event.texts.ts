@@ -10,6 +10,8 @@ export const storiesEvents = {
     StoryDraftDiscarded: 'Discarded a draft of a story',
     StoryPublished: 'Published a story',
     StoryCorrected: 'Corrected a story',
+    StoryWithdrawn: 'Withdrew a story',
+    EarlierVersionsWithdrawn: 'Withdrew the earlier versions of a story',
   },
   recordSentences: {
     StoryDrafted: '{actor} started a story: “{title}”.',
@@ -24,5 +26,7 @@ export const storiesEvents = {
     StoryDraftDiscarded: '{actor} discarded a draft of a story.',
     StoryPublished: '{actor} published the story [“{title}”](/stories/{story}).',
     StoryCorrected: '{actor} corrected the story [“{title}”](/stories/{story}): “{note}”',
+    StoryWithdrawn: '{actor} withdrew the story {story}: “{reason}”',
+    EarlierVersionsWithdrawn: '{actor} withdrew the earlier versions of the story {story}: “{reason}”',
   },
 };

@@ -26,6 +26,8 @@ export const storyRejections = defineRejections({
   ],
   StoryAlreadyPublished: [409, 'this story is already published', 'To change it, publish a correction.'],
   StoryNotPublished: [409, 'this story is not published yet', 'Change the draft, and publish it.'],
+  NothingToWithdraw: [409, 'this is not public, or has been withdrawn already', 'You do not need to do anything.'],
+  StoryIsWithdrawn: [410, 'this version of the story has been withdrawn', 'Members can still find it in the record.'],
   StoryUnchanged: [409, 'this story has no unpublished changes', 'Edit the story first.'],
   StoryChangedMeanwhile: [409, 'the draft has changed since you read it', 'Read it again before you publish it.'],
 });

@@ -22,14 +22,8 @@ import {
   ForAccessKeys,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { mapPage } from '#runtime';
-import {
-  listPublishedStories,
-  findPublishedStory,
-  findStoryDraft,
-  listStoryDrafts,
-  type PublishedStory,
-} from './stories.queries.ts';
+import { mapPage, PRESENT } from '#runtime';
+import { findStoryDraft, listStoryDrafts, PublishedStories, type PublishedStory } from './stories.queries.ts';
 import { draftRow, storyRow, resolvedDraftSchema, resolvedStorySchema, totalsSchema } from './stories.schemas.ts';
 import { storiesView } from './stories.view.ts';
 import { StoryResolver } from './story-resolver.service.ts';
@@ -42,7 +36,10 @@ import {
   QuoteInStory,
   RemoveStoryItem,
   SaveStoryDraft,
+  WithdrawEarlierVersions,
+  WithdrawStory,
 } from './story.commands.ts';
+import { storyRejections } from './rejections.ts';
 
 const NOT_WRITING = ['NotAChronicler', 'NoSuchStory'];
 const NOT_QUOTABLE = ['TotalsNotPublic', 'NothingToQuote', 'PositionBeyondHead'];
@@ -124,7 +121,7 @@ export class StoriesController {
 
   @Post('stories/:story/publication')
   @ForLinkedPersons()
-  @Describes('Publish a story', 'Its text stays public for good. It can be corrected, but not removed.')
+  @Describes('Publish a story', 'Also publishes a withdrawn story again. What was withdrawn stays hidden.')
   @Rejects(...NOT_WRITING, ...NOT_READY, 'StoryAlreadyPublished')
   publish(@Command(PublishStory) command: PublishStory, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -138,15 +135,35 @@ export class StoriesController {
     return this.commands.run(command, acting);
   }
 
+  @Post('stories/:story/withdrawal')
+  @ForLinkedPersons()
+  @Describes(
+    'Withdraw a story',
+    'It becomes a draft again. Only members can then read its versions, also with `asOf`, in `/events` and in `/feed`.',
+  )
+  @Rejects(...NOT_WRITING, 'NothingToWithdraw')
+  withdraw(@Command(WithdrawStory) command: WithdrawStory, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post('stories/:story/earlier-versions/withdrawal')
+  @ForLinkedPersons()
+  @Describes(
+    'Withdraw a story’s earlier versions',
+    'Only members can then read them. The current version stays public.',
+  )
+  @Rejects(...NOT_WRITING, 'NothingToWithdraw')
+  withdrawEarlier(@Command(WithdrawEarlierVersions) command: WithdrawEarlierVersions, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Get('stories')
   @Public()
   @Describes('List published stories', 'The most recently published first.')
   @Answers('StorySummary', storyRow, 'page')
-  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
-    const { position, tables } = await this.views.read(storiesView, at);
-    const page = mapPage(listPublishedStories(tables, { after: cursor, limit }), (story) =>
-      this.withDecryptedByline(story),
-    );
+  async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
+    const { position, stories } = await this.readStories(at, viewer);
+    const page = mapPage(stories.list({ after: cursor, limit }), (story) => this.withDecryptedByline(story));
     return answer(position, page);
   }
 
@@ -154,9 +171,11 @@ export class StoriesController {
   @Public()
   @Describes('Get a story, with its quoted figures then and now')
   @Answers('Story', resolvedStorySchema)
-  async one(@StoryIdParam() id: string, @Reading() at: Reading) {
-    const { position, tables } = await this.views.read(storiesView, at);
-    const story = findPublishedStory(tables, id) ?? notFound('story', id);
+  @Rejects('StoryIsWithdrawn')
+  async one(@StoryIdParam() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
+    const { position, stories } = await this.readStories(at, viewer);
+    if (stories.findWithdrawal(id)) throw storyRejections.StoryIsWithdrawn();
+    const story = stories.get(id) ?? notFound('story', id);
     const { quotes } = await this.teller.resolve(story, position);
     return answer(position, { ...this.withDecryptedByline(story), quotes });
   }
@@ -192,6 +211,12 @@ export class StoriesController {
   async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position } = await this.views.read(storiesView, at);
     return answer(position, await this.teller.readTotals(viewer, position));
+  }
+
+  private async readStories(at: Reading, viewer: Viewer) {
+    const { position, tables } = await this.views.read(storiesView, at);
+    const present = await this.views.read(storiesView, PRESENT);
+    return { position, stories: new PublishedStories(tables, present.tables, viewer) };
   }
 
   private withDecryptedByline(story: PublishedStory): PublishedStory {

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideFinder } from '#web/finder.ts';
 import { MediaModule } from '#chronicle/media/media.module.ts';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
 import { StoryResolver } from './story-resolver.service.ts';
@@ -10,6 +11,7 @@ import { finder } from './pages/finder.ts';
 import { StoryPages } from './pages/stories.controller.ts';
 import { storyForms } from './pages/story.forms.ts';
 import { StoryWritingPages } from './pages/writing.controller.ts';
+import { withdrawnPictureTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
@@ -18,7 +20,7 @@ import { StoryWritingPages } from './pages/writing.controller.ts';
     handlers: [handlers],
     controllers: [StoriesController],
     pages: [StoryPages, StoryWritingPages, ...storyForms],
-    providers: [provideFinder(finder), StoryResolver],
+    providers: [provideFinder(finder), provideTasks(withdrawnPictureTasks), StoryResolver],
   }),
 )
 export class StoriesModule {}

@@ -1,7 +1,7 @@
 import { CLAUSES } from '#governance/proposal-state/clause.commands.ts';
 import { FIGURE_UNITS } from '#custody';
 import { FINDINGS } from '#governance';
-import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
+import { instant, integer, listOf, objectOf, rowOf, text, textOrNull, withProperties } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { QUOTED_TOTALS, type QuotedTotal } from './quoted-totals.ts';
 import type { QuotedProtocol, QuotedRefusal, QuotedVote } from './quotes.ts';
@@ -9,6 +9,7 @@ import { storiesView, type Correction } from './stories.view.ts';
 import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
 import type { MaterialTotals, Totals } from './totals.ts';
+import { type PublishedStory } from './stories.queries.ts';
 
 const quoteKindSchema = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
 const quantitySchema = (description: string) => ({
@@ -144,7 +145,7 @@ const resolvedQuotes = { quotes: listOf(resolvedQuoteSchema, 'Its quotes, as a v
 const published = {
   ...content,
   byline: 'The name that its author chose to show, if any.',
-  publishedAt: 'When it was first published.',
+  publishedAt: 'When it was published. A correction keeps this.',
   corrections: listOf(
     objectOf<Correction>({
       note: text('What was wrong, and what has changed.'),
@@ -156,7 +157,16 @@ const published = {
 };
 const drafted = { ...content, savedAt: 'When it was last changed.' };
 
-export const storyRow = rowOf(storiesView.tables.story, published);
-export const resolvedStorySchema = rowOf(storiesView.tables.story, { ...published, ...resolvedQuotes });
+const withdrawn = objectOf<NonNullable<PublishedStory['withdrawal']>>({
+  at: instant('When they were withdrawn.'),
+  before: integer('Only members can read the versions before this log position.'),
+});
+const withdrawal = { anyOf: [withdrawn, { type: 'null' }], description: 'Set if versions of it have been withdrawn.' };
+
+export const storyRow = withProperties(rowOf(storiesView.tables.story, published), { withdrawal });
+export const resolvedStorySchema = withProperties(
+  rowOf(storiesView.tables.story, { ...published, ...resolvedQuotes }),
+  { withdrawal },
+);
 export const draftRow = rowOf(storiesView.tables.draft, drafted);
 export const resolvedDraftSchema = rowOf(storiesView.tables.draft, { ...drafted, ...resolvedQuotes });

@@ -33,6 +33,10 @@ const tables = {
     [],
     { text: ['title', 'text'] },
   ),
+  /** A story's latest withdrawal, which covers everything that was published before the log position `before`. */
+  withdrawal: temporal({ before: 'integer', at: 'instant', title: 'text', reason: 'text' }),
+  /** Who started or published a story. */
+  author: temporal({ person: 'text', story: 'text' }, [['person']]),
 };
 
 type Rows = RowsOf<typeof tables>;
@@ -54,13 +58,20 @@ function changeDraft(
   rows.draft.put(story, { ...changed, savedAt: instantOf(time) });
 }
 
+function addAuthor({ data: { story }, actor: person }: Recorded<StoryEvent>, { author }: Rows): void {
+  author.put(`${story} ${person}`, { person, story });
+}
+
 export const storiesView = view<StoryEvent>()({
   name: 'stories',
-  version: 2,
+  version: 3,
   tables,
   project: {
-    StoryDrafted: ({ data, time }, rows) =>
-      rows.draft.open(data.story, { ...toWordingColumns(data), quotes: [], media: [], savedAt: instantOf(time) }),
+    StoryDrafted(event, rows) {
+      const { data, time } = event;
+      rows.draft.open(data.story, { ...toWordingColumns(data), quotes: [], media: [], savedAt: instantOf(time) });
+      addAuthor(event, rows);
+    },
     StoryDraftSaved: (event, rows) => changeDraft(event, rows, () => toWordingColumns(event.data)),
     QuoteAdded: (event, rows) => changeDraft(event, rows, ({ quotes }) => ({ quotes: [...quotes, event.data.quote] })),
     StoryMediumAdded(event, rows) {
@@ -69,17 +80,29 @@ export const storiesView = view<StoryEvent>()({
     },
     StoryItemRemoved: (event, rows) => changeDraft(event, rows, (items) => withoutItem(items, event.data.number)),
     StoryDraftDiscarded: ({ data }, rows) => rows.draft.close(data.story),
-    StoryPublished({ data, time }, rows) {
+    StoryPublished(event, rows) {
+      const { data, time } = event;
       const { story, quotes, media, byline = null } = data;
       const publishedAt = instantOf(time);
       rows.draft.close(story);
       rows.story.open(story, { ...toWordingColumns(data), quotes, media, byline, publishedAt, corrections: [] });
+      addAuthor(event, rows);
     },
     StoryCorrected({ data, time, position }, rows) {
       const { story, quotes, media, note } = data;
       const corrections = [...rows.story.require(story).corrections, { note, at: instantOf(time), position }];
       rows.draft.close(story);
       rows.story.change(story, { ...toWordingColumns(data), quotes, media, corrections });
+    },
+    StoryWithdrawn(event, rows) {
+      const { story, reason } = event.data;
+      const { title } = rows.story.require(story);
+      changeDraft(event, rows, () => ({}));
+      rows.story.close(story);
+      rows.withdrawal.put(story, { before: event.position, at: instantOf(event.time), title, reason });
+    },
+    EarlierVersionsWithdrawn({ data: { story, before, reason }, time }, rows) {
+      rows.withdrawal.put(story, { before, at: instantOf(time), title: rows.story.require(story).title, reason });
     },
   },
 });

@@ -135,3 +135,13 @@ export class CorrectStory extends OnDraftAsRead {
   @PublicText()
   readonly note!: string;
 }
+
+class StoryWithdrawal extends OnStory {
+  @Doc('Why it is withdrawn. Only members can read this.')
+  @IsText(1_000)
+  readonly reason!: string;
+}
+
+export class WithdrawStory extends StoryWithdrawal {}
+
+export class WithdrawEarlierVersions extends StoryWithdrawal {}

@@ -1,4 +1,5 @@
-// The events of a story. Only publications and corrections are public, and each contains the story's full content.
+// The events of a story. Only publications and corrections are public, until they are withdrawn. Each contains
+// the story's full content.
 import type { FigureUnit } from '#custody';
 import { describeEvents, type Audience, type Event } from '#kernel';
 import type { Encrypted } from '#runtime';
@@ -81,7 +82,16 @@ export type StoryEvent =
   | Event<'StoryDraftDiscarded', OfStory>
   /** The byline is encrypted, so that erasing its author also removes it. */
   | Event<'StoryPublished', OfStory & Content & { readonly byline?: Encrypted }>
-  | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>;
+  | Event<'StoryCorrected', OfStory & Content & { readonly note: string }>
+  /** Only members can read what was published before. The story is a draft again. */
+  | Event<'StoryWithdrawn', OfStory & { readonly reason: string }>
+  /** Only members can read what was published before the log position `before`, which is the current version's. */
+  | Event<'EarlierVersionsWithdrawn', OfStory & { readonly before: number; readonly reason: string }>;
+
+function isWithdrawnBy(later: Event, position: number): boolean {
+  const { type, data } = later as StoryEvent;
+  return type === 'StoryWithdrawn' || (type === 'EarlierVersionsWithdrawn' && position < data.before);
+}
 
 export const DRAFT_READERS: readonly Audience[] = [{ role: 'chronicler' }, { role: 'steward' }];
 const draftReaders = () => DRAFT_READERS;
@@ -93,6 +103,8 @@ export const storyEvents = describeEvents<StoryEvent>({
   StoryMediumAdded: { wire: 'stories.medium-added.v1', visibility: draftReaders },
   StoryItemRemoved: { wire: 'stories.item-removed.v1', visibility: draftReaders },
   StoryDraftDiscarded: { wire: 'stories.draft-discarded.v1', visibility: draftReaders },
-  StoryPublished: { wire: 'stories.story-published.v1', visibility: 'public' },
-  StoryCorrected: { wire: 'stories.story-corrected.v1', visibility: 'public' },
+  StoryPublished: { wire: 'stories.story-published.v1', visibility: 'public', isWithdrawnBy },
+  StoryCorrected: { wire: 'stories.story-corrected.v1', visibility: 'public', isWithdrawnBy },
+  StoryWithdrawn: { wire: 'stories.story-withdrawn.v1', visibility: 'community' },
+  EarlierVersionsWithdrawn: { wire: 'stories.earlier-versions-withdrawn.v1', visibility: 'community' },
 });

@@ -13,6 +13,8 @@ import {
   QuoteInStory,
   RemoveStoryItem,
   SaveStoryDraft,
+  WithdrawEarlierVersions,
+  WithdrawStory,
 } from './story.commands.ts';
 import { storyStream, type Reference } from './story.events.ts';
 import { storyMediumDecider, quoteDecider, storyDecider } from './story.ts';
@@ -74,6 +76,18 @@ export class PublishStoryHandler extends DeciderHandler(storyDecider, PublishSto
 
 @CommandHandler(CorrectStory)
 export class CorrectStoryHandler extends DeciderHandler(storyDecider, CorrectStory, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
+
+@CommandHandler(WithdrawStory)
+export class WithdrawStoryHandler extends DeciderHandler(storyDecider, WithdrawStory, {
+  stream: streamForCommand,
+  context: loadWriterContext,
+}) {}
+
+@CommandHandler(WithdrawEarlierVersions)
+export class WithdrawEarlierVersionsHandler extends DeciderHandler(storyDecider, WithdrawEarlierVersions, {
   stream: streamForCommand,
   context: loadWriterContext,
 }) {}

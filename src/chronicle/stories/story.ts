@@ -31,13 +31,17 @@ import type {
   QuoteInStory,
   RemoveStoryItem,
   SaveStoryDraft,
+  WithdrawEarlierVersions,
+  WithdrawStory,
 } from './story.commands.ts';
 import { withoutItem, type Content, type Reference, type StoryEvent, type Wording } from './story.events.ts';
 
 interface Story {
   /** Unpublished work: the whole story, or a correction. */
   readonly draft?: Content;
-  readonly published?: Content;
+  readonly published?: Content | undefined;
+  /** The log position of the latest correction, while anybody can read the versions before it. */
+  readonly correctedAt?: number | undefined;
   /** The highest quote or medium number assigned so far. */
   readonly lastNumber: number;
   /** The log position of the story's latest change. */
@@ -54,6 +58,7 @@ const toWording = ({ title, text = '', claim }: Omit<Wording, 'text'> & { readon
 
 function evolve(state: Story, { type, data, position }: Recorded<Events>): Story {
   if (type === 'MediaPlaced') return state;
+  if (type === 'EarlierVersionsWithdrawn') return { ...state, correctedAt: undefined };
   const { draft, ...rest } = { ...state, since: position };
   if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
   const before = draft ?? state.published;
@@ -73,8 +78,11 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
     case 'StoryDraftDiscarded':
       return rest;
     case 'StoryPublished':
-    case 'StoryCorrected':
       return { ...rest, published: before };
+    case 'StoryCorrected':
+      return { ...rest, published: before, correctedAt: position };
+    case 'StoryWithdrawn':
+      return { ...rest, draft: before, published: undefined, correctedAt: undefined };
     default:
       return ignoreUnknown(state, type);
   }
@@ -205,5 +213,21 @@ export const storyDecider = decider<Events, Story>()({
           ...buildMediaPlacedEvents(story, content, state, context),
         );
       }),
+
+    WithdrawStory: ({ story, reason }: WithdrawStory, state, context: WritingRights & Act) =>
+      decideIfWriter(state, context, (content) =>
+        acceptUnless(
+          state.published ? undefined : rejections.NothingToWithdraw(),
+          { type: 'StoryWithdrawn', data: { story, reason } },
+          ...buildMediaPlacedEvents(story, { ...content, media: [] }, state, context),
+        ),
+      ),
+
+    WithdrawEarlierVersions: ({ story, reason }: WithdrawEarlierVersions, state, context: WritingRights) =>
+      decideIfWriter(state, context, () =>
+        state.correctedAt === undefined
+          ? refuse(rejections.NothingToWithdraw())
+          : accept({ type: 'EarlierVersionsWithdrawn', data: { story, before: state.correctedAt, reason } }),
+      ),
   },
 });

@@ -44,6 +44,8 @@ export const stories = {
     offered: message<{ party: string | null; day: string }>(
       'This was to be sold or handed over to {hasParty, select, true {{party}} other {somebody}} on {day}.',
     ),
+    nobodyNamed: 'The record has the name, but the community’s charter does not allow publishing it.',
+    onlyOutsidersNamed: 'The record has the name, but only outside parties are named in public.',
     refusedUnder: message<{ rules: string }>('It was refused under {rules}.'),
     findings: {
       upheld: 'A complaint about this refusal was upheld.',
@@ -105,6 +107,8 @@ export const stories = {
     sourceHint: 'For example, a newspaper and its date, or a link.',
     consequence: 'Saving publishes nothing. Never say where material is stored.',
     noNames: 'The charter does not allow naming outside parties, so leave their names out.',
+    askerNotNamed:
+      'A quoted refusal will not say who asked, because the charter does not allow naming outside parties. A vote can change that.',
     save: 'Save and preview',
     restored: 'You had unsaved changes on this device. They are back in the form.',
     dropRestored: 'Discard these changes',
@@ -129,13 +133,14 @@ export const stories = {
     title: 'Publish the story',
     fields: { byline: { label: 'Author’s name', hint: 'Leave it empty to publish without a name.' } },
     consequence:
-      'Anybody can read the story straight away, even without an account. You can correct it later, but you cannot take the text back.',
+      'Anybody can read the story straight away, even without an account. You can correct or withdraw it later, but copies that people have made stay.',
     submit: 'Publish now',
   },
   correcting: {
     title: 'Publish the correction',
     fields: { note: { label: 'What did you correct?', hint: 'This is shown at the top of the story.' } },
-    consequence: 'The story is marked as corrected. Readers can still open the earlier version.',
+    consequence:
+      'The story is marked as corrected. Readers can still open the earlier version, until you withdraw that under “More”.',
     submit: 'Publish now',
   },
   discarding: {
@@ -143,6 +148,34 @@ export const stories = {
     fields: {},
     consequence: 'The draft disappears from the list. Anything that is already published stays as it is.',
     submit: 'Discard the draft',
+  },
+  withdrawalFields: { reason: { label: 'Why?', hint: 'Only members can read this.' } },
+  withdrawing: {
+    title: 'Withdraw this story',
+    consequence:
+      'Visitors then see only that it was withdrawn, and when. Members still find it in the record. Copies that were already made stay. You can change it, and publish it again.',
+    submit: 'Withdraw it',
+  },
+  withdrawingEarlier: {
+    title: 'Withdraw the earlier versions',
+    consequence:
+      'Visitors can then read only the current version, with the note of its correction. If that note says too much, withdraw the whole story instead. Members still find everything in the record. Copies that were already made stay.',
+    submit: 'Withdraw them',
+  },
+  withdrawn: {
+    story: message<{ day: string }>('This story was withdrawn on {day}.'),
+    version: message<{ day: string }>('This version of the story was withdrawn on {day}.'),
+    earlier: message<{ day: string }>('What was published here before was withdrawn on {day}.'),
+    membersOnly: message<{ day: string }>('This version was withdrawn on {day}. Only members can read it.'),
+    forMembers: message<{ title: string }>('Only members can still read “{title}”, and why it was withdrawn:'),
+    read: 'Read it as it was',
+    record: 'See it in the record',
+    current: 'Read the current version',
+    reopen: 'Change it and publish again',
+  },
+  pictureTask: {
+    title: message<{ title: string }>('Somebody withdrew a picture or recording from “{title}”'),
+    action: 'Check the story',
   },
   ...storiesEvents,
 };

@@ -61,7 +61,9 @@ export class WrittenAppeal {
   @PublicText('link')
   readonly needs!: readonly NeedAsked[];
 
-  @Doc('Set this to show the needs and the call’s link on its gathering’s public page, until the call ends.')
+  @Doc(
+    'Set this to show the needs and the call’s link on its gathering’s public page, until the call ends. A change keeps the setting if it is left out.',
+  )
   @Optional()
   @IsBoolean()
   readonly isPublic?: boolean;

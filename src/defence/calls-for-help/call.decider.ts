@@ -29,11 +29,12 @@ interface OrganiserContext extends Act {
   readonly isCalledOff: boolean;
 }
 
-type PreviousCall = Pick<KnownCall, 'occasion' | 'needs' | 'lastNeed' | 'pledges'>;
+type PreviousCall = Pick<KnownCall, 'occasion' | 'needs' | 'pledges'>;
 
 /** Builds the text and list of needs to store for a call for help, and gives each new need a number. */
-function toAppeal({ title, message, where, until, needs, isPublic }: WrittenAppeal, lastNeed: number): Appeal {
-  let last = lastNeed;
+function toAppeal(written: WrittenAppeal, before?: KnownCall): Appeal {
+  const { title, message, where, until, needs, isPublic = before?.isPublic } = written;
+  let last = before?.lastNeed ?? 0;
   return {
     title,
     ...defined({ message }),
@@ -74,11 +75,10 @@ export const openCallDecider = decider<CallEvent, Call>()({
       context: Act & { readonly obstacle: Rejection | undefined },
     ): Decision<CallEvent> {
       const fault =
-        context.obstacle ??
-        checkAppeal(command, { occasion: command.occasion, needs: [], lastNeed: 0, pledges: {} }, context);
+        context.obstacle ?? checkAppeal(command, { occasion: command.occasion, needs: [], pledges: {} }, context);
       if (fault) return refuse(fault);
       const { occasion, subject } = command;
-      const data = { call: context.newId(), occasion, subject, by: context.actor, ...toAppeal(command, 0) };
+      const data = { call: context.newId(), occasion, subject, by: context.actor, ...toAppeal(command) };
       return accept({ type: 'CallForHelpOpened', data });
     },
   },
@@ -104,7 +104,7 @@ export const organiseCallDecider = decider<CallEvent, Call>()({
       decideIfOrganiser(state, context, (before) => {
         const fault = isEnded(before, context) ? rejections.CallEnded() : checkAppeal(command, before, context);
         if (fault) return refuse(fault);
-        const data = { call: command.call, by: context.actor, ...toAppeal(command, before.lastNeed) };
+        const data = { call: command.call, by: context.actor, ...toAppeal(command, before) };
         return accept({ type: 'CallForHelpChanged', data });
       }),
 

@@ -22,6 +22,7 @@ export interface KnownCall {
   readonly until: Instant;
   /** The log position at which `until` was set. Its gathering's later moves apply to it, and likewise to a pledge. */
   readonly since: number;
+  readonly isPublic: boolean;
   readonly needs: readonly Need[];
   /** The highest need number assigned so far. */
   readonly lastNeed: number;
@@ -34,13 +35,15 @@ export type Call = { readonly status: 'absent' } | KnownCall;
 function evolve(state: Call, { type, data, position: since }: Recorded<CallEvent>): Call {
   if (type === 'CallForHelpOpened') {
     const { occasion, subject, by, until, needs } = data;
-    return { status: 'open', occasion, subject, by, until, since, needs, lastNeed: needs.length, pledges: {} };
+    const appeal = { until, since, needs, lastNeed: needs.length, isPublic: data.isPublic === true };
+    return { status: 'open', occasion, subject, by, ...appeal, pledges: {} };
   }
   if (state.status === 'absent') return state;
   switch (type) {
     case 'CallForHelpChanged': {
       const { until, needs } = data;
-      return { ...state, until, since, needs, lastNeed: Math.max(state.lastNeed, ...needs.map(({ need }) => need)) };
+      const lastNeed = Math.max(state.lastNeed, ...needs.map(({ need }) => need));
+      return { ...state, until, since, needs, lastNeed, isPublic: data.isPublic === true };
     }
     case 'CallForHelpEnded':
       return { ...state, status: 'ended' };

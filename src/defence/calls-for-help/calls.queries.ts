@@ -2,7 +2,7 @@
 // their own pledge.
 import type { Instant } from '#kernel';
 import { mapPage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
-import { pledgeStateAt, tallyNeed, type Tally } from './call.ts';
+import { isOutstanding, pledgeStateAt, tallyNeed, type Tally } from './call.ts';
 import type { callsView } from './calls.view.ts';
 import { isCallCode, pledgeIdFromReceipt, type Keys } from './links.ts';
 import { callRejections } from './rejections.ts';
@@ -71,6 +71,12 @@ export const listRunningCalls = (tables: CallTables, now: Instant): CallDetails[
     .list({ order: 'newest', limit: RECENT_CALLS })
     .rows.filter((row) => isRunning(row, now))
     .map((row) => toCallDetails(tables, row, now));
+
+/** The running calls for an incident, gathering or rally, and the pledges that they still expect. */
+export function findExpectedHelp(tables: CallTables, subject: string, now: Instant) {
+  const calls = [...tables.call.scan({ subject })].filter((row) => isRunning(row, now));
+  return { calls, pledges: calls.flatMap(({ key }) => listPledges(tables, key, now)).filter(isOutstanding) };
+}
 
 /** The calls that were still running when they were ended at `at`. `subject` is a call, or its occasion. */
 export function listCallsCutShort({ call }: CallTables, subject: string, at: Instant): CallRow[] {

@@ -50,13 +50,22 @@ const pledged = {
   need: integer('The number of the need.'),
   amount: integer('How much was pledged; once it is here, how much came.'),
   dueAt: { type: 'string', format: 'date-time', description: 'When the helper said they would be there.' },
-  state: {
-    enum: PLEDGE_STATES,
-    description: 'The status of the pledge. It is `unconfirmed`, and does not count, after its gathering has moved.',
-  },
+  state: { enum: PLEDGE_STATES.filter((one) => one !== 'unconfirmed'), description: 'The status of the pledge.' },
 };
 
-export const ownPledge = objectOf<Pledge>(pledged);
+const isUnconfirmed = {
+  type: 'boolean',
+  description:
+    'Its gathering has moved. It is `late`, and counts as missing, until its helper says that they still come.',
+};
+
+/** Released programs know no state `unconfirmed`. They get `late`, which also counts as missing. */
+export const toPublishedState = ({ state }: Pledge) => ({
+  state: state === 'unconfirmed' ? 'late' : state,
+  isUnconfirmed: state === 'unconfirmed',
+});
+
+export const ownPledge = withProperties(objectOf<Pledge>(pledged), { isUnconfirmed });
 
 const pledgeRow = rowOf(callsView.tables.pledge, {
   ...pledged,
@@ -68,7 +77,11 @@ const pledgeRow = rowOf(callsView.tables.pledge, {
 
 export const callWithPledges = withProperties(callRow, {
   code: { type: 'string', description: 'The secret part of the link to share, which is `/help/{call}/{code}`.' },
-  pledges: { type: 'array', items: pledgeRow, description: 'Oldest first, without withdrawn and removed ones.' },
+  pledges: {
+    type: 'array',
+    items: withProperties(pledgeRow, { isUnconfirmed }),
+    description: 'Oldest first, without withdrawn and removed ones.',
+  },
 });
 
 export class PledgeAnswer extends Acknowledgement {

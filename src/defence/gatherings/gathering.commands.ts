@@ -23,7 +23,9 @@ export class PlannedItem {
   @IsText(120)
   readonly where?: string;
 
-  @Doc('Set this if it is called off. It stays in the programme, struck through.')
+  @Doc(
+    'Set this if it is called off. It stays in the programme, struck through. If left out, an item with the same title stays as it was.',
+  )
   @Optional()
   @IsBoolean()
   readonly isCancelled?: boolean;

@@ -46,20 +46,27 @@ export type Gathering =
       readonly status: 'planned' | 'cancelled';
       readonly by: string;
       readonly setting: Setting;
+      /** The titles of the programme's cancelled items. */
+      readonly cancelled: readonly string[];
       /** Oldest first. */
       readonly moves: readonly RecordedMove[];
       /** The ids of the announcements currently displayed. */
       readonly announcements: readonly string[];
     };
 
+const toPlanState = (plan: Plan) => ({
+  setting: settingOf(plan),
+  cancelled: plan.programme.filter(({ isCancelled }) => isCancelled).map(({ title }) => title),
+});
+
 function evolve(state: Gathering, event: Recorded<GatheringEvent>): Gathering {
   const { type, data, actor } = event;
   if (type === 'GatheringPlanned')
-    return { status: 'planned', by: actor, setting: settingOf(data), moves: [], announcements: [] };
+    return { status: 'planned', by: actor, ...toPlanState(data), moves: [], announcements: [] };
   if (state.status === 'absent') return state;
   switch (type) {
     case 'GatheringChanged':
-      return { ...state, setting: settingOf(data), moves: state.moves.concat(moveOf(event) ?? []) };
+      return { ...state, ...toPlanState(data), moves: state.moves.concat(moveOf(event) ?? []) };
     case 'GatheringCancelled':
       return { ...state, status: 'cancelled' };
     case 'AnnouncementPosted':
@@ -107,12 +114,14 @@ function decideIfOrganiser(
 
 const toUtc = (at: string): Instant => instantOf(msOf(at));
 
-function toPlan({ title, description, where, site, startsAt, endsAt, programme = [] }: PlanGathering): Plan {
+/** An item stays cancelled unless the command says otherwise, because released programs cannot say. */
+function toPlan(command: PlanGathering, cancelled: readonly string[] = []): Plan {
+  const { title, description, where, site, startsAt, endsAt, programme = [] } = command;
   const items = programme.map((item) => ({
     title: item.title,
     startsAt: toUtc(item.startsAt),
     ...defined({ endsAt: item.endsAt && toUtc(item.endsAt), where: item.where }),
-    ...(item.isCancelled && { isCancelled: true as const }),
+    ...((item.isCancelled ?? cancelled.includes(item.title)) && { isCancelled: true as const }),
   }));
   return {
     title,
@@ -151,7 +160,7 @@ export const planGatheringDecider = decider<GatheringEvent, Gathering>()({
     ChangeGathering: (command: ChangeGathering, state, context: PlanningContext) =>
       decideIfOrganiser(state, context, () => {
         const { gathering } = command;
-        const plan = toPlan(command);
+        const plan = toPlan(command, state.status === 'absent' ? [] : state.cancelled);
         const fault = checkPlan(plan, context);
         if (fault) return refuse(fault);
         const from = state.status === 'absent' ? plan : state.setting;

@@ -1,5 +1,5 @@
 // What a change of a gathering's times or place means for the things that hang on it.
-import { instantOf, msOf, type Instant } from '#kernel';
+import { instantOf, msOf, msOfDuration, type Instant } from '#kernel';
 import type { Setting } from './gathering.events.ts';
 
 export interface Move {
@@ -7,7 +7,7 @@ export interface Move {
   readonly to: Setting;
 }
 
-const DAY = 86_400_000;
+const DAY = msOfDuration({ days: 1 });
 
 export const settingOf = ({ startsAt, endsAt, where }: Setting): Setting => ({ startsAt, endsAt, where });
 

@@ -50,6 +50,8 @@ export interface EventDescription<Data> {
   /** `<module>.<what-happened>.v<n>`, never changed once released. */
   readonly wire: string;
   readonly visibility: Visibility<Data>;
+  /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
+  readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
   /** Other streams whose folds also see this event. The command's binding must load each of them. */

@@ -18,6 +18,7 @@ export * from './personal.ts';
 export * from './process.ts';
 export * from './published-files.ts';
 export * from './recently-used.ts';
+export * from './current-audience.ts';
 export * from './recorded.ts';
 export type { Rehearsal } from './rehearsal.ts';
 export * from './rejections.ts';

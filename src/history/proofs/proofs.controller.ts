@@ -23,7 +23,7 @@ import {
   waitForLogPosition,
 } from '#http';
 import { EventCatalogue, maySee, type Viewer } from '#kernel';
-import { toRecordedEvent } from '#runtime';
+import { currentAudienceOf, toRecordedEvent } from '#runtime';
 import { Doc } from '#validation';
 import { formatPublicKey } from './note.ts';
 import { Proofs } from './proofs.service.ts';
@@ -128,7 +128,7 @@ export class ProofsController {
     const position = /^[1-9]\d{0,14}$/.test(asked) ? Number(asked) : Infinity;
     const [stored] = position <= size ? this.log.readAll(position - 1, 1, 'proven') : [];
     const event = (stored && toRecordedEvent(this.catalogue, stored)) ?? notFound('entry', asked);
-    const audience = this.catalogue.audienceOf(event);
+    const audience = currentAudienceOf(this.catalogue, this.log, event);
     if (!maySee(viewer, audience)) notFound('entry', asked);
 
     const proof = await this.proofs.proveEntry(

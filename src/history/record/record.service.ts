@@ -3,7 +3,7 @@
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
 import { defined, EventCatalogue, isUuid, maySee, type Recorded, type Viewer } from '#kernel';
-import { toRecordedEvent } from '#runtime';
+import { currentAudienceOf, toRecordedEvent } from '#runtime';
 import {
   findBallotRuns,
   findNextEntryPosition,
@@ -67,10 +67,10 @@ export class RecordReader {
     const events = positions
       .flatMap((position) => log.readAll(position - 1, 1))
       .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? [])
-      // The index has already filtered by audience, but check again because the event catalogue is authoritative.
-      .filter((event) => maySee(viewer, catalogue.audienceOf(event)));
+      // The index has already filtered by audience, but it does not know what has been withdrawn since.
+      .filter((event) => maySee(viewer, currentAudienceOf(catalogue, log, event)));
     const outOfOffice = { ...viewer, roles: [] };
-    if (events.some((event) => !maySee(outOfOffice, catalogue.audienceOf(event))))
+    if (events.some((event) => !maySee(outOfOffice, currentAudienceOf(catalogue, log, event))))
       await this.disclosures.record(viewer, 'log');
     return events.map((event) => ({ ...event, data: catalogue.visibleDataOf(event) }));
   }

@@ -1,6 +1,6 @@
 // Addresses the notices that ask people to come, and the endings that tell the same people that it is over.
 import type { CommunityTables } from '#community';
-import { callById, listCallsCutShort, type CallTables, listCalls, listPledges } from '#defence/calls-for-help';
+import { callById, findExpectedHelp, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
   hasNewerOpenIncident,
@@ -98,10 +98,8 @@ export function addressGatheringMove(
   now: Instant,
 ): AddressedNotice | undefined {
   const gathering = tables.gatherings.gathering.get(subject);
-  const asked = listCalls(tables.calls, now, { subject })
-    .rows.filter(({ state }) => state !== 'ended')
-    .flatMap(({ key }) => listPledges(tables.calls, key, now))
-    .filter(({ state, name }) => state === 'unconfirmed' && name === null);
+  const { pledges } = findExpectedHelp(tables.calls, subject, now);
+  const asked = pledges.filter(({ state, name }) => state === 'unconfirmed' && name === null);
   if (!gathering || !asked[0]) return undefined;
   const helpers = new Set(asked.map(({ by }) => by));
   return {

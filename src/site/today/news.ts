@@ -1,5 +1,5 @@
 // What happened since a member's last visit.
-import { listPublishedStories, storiesView } from '#chronicle/stories';
+import { readStories } from '#chronicle/stories';
 import { listActsOfPerson, listSoleAdmissions, OFFICES, type ActsTables, type CommunityTables } from '#community';
 import { COMMENTS_PER_PAGE, findVisibleProposal, listRepliesTo, listUnanswered, presenceKey } from '#governance';
 import { listSharedIdeas } from '#governance/proposals/pages/ideas/shared.ts';
@@ -142,7 +142,8 @@ function listChangedMeetings({ words, say, now }: Visit, { sessions }: MyPageTab
 }
 
 const listNewStories = async (visit: Visit, since: Instant): Promise<DatedEntry[]> =>
-  listPublishedStories(await visit.read(storiesView), { limit: LATEST.limit })
+  (await readStories(visit))
+    .list({ limit: LATEST.limit })
     .rows.filter(({ publishedAt }) => publishedAt > since)
     .map(({ key, publishedAt, title }) => entryAt(`/stories/${key}`, publishedAt, title, visit.words.today.news.story));
 

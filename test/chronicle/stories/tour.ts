@@ -13,6 +13,8 @@ export const stories: YardTour = {
     'StoryDraftDiscarded',
     'StoryPublished',
     'StoryCorrected',
+    'StoryWithdrawn',
+    'EarlierVersionsWithdrawn',
   ],
   async walk(town) {
     const { zara, service, does, makes, reads } = town;
@@ -30,6 +32,9 @@ export const stories: YardTour = {
     await does(zara, `DELETE ${path}/draft`);
     await does(zara, `DELETE ${path}/draft/items/2`);
     await does(zara, `POST ${path}/corrections`, { note: 'The refusals did not belong here.' });
+    await does(zara, `POST ${path}/earlier-versions/withdrawal`, { reason: 'It had the wrong figure.' });
+    await does(zara, `POST ${path}/withdrawal`, { reason: 'The buyer has asked us to.' });
+    await does(zara, `POST ${path}/publication`);
     for (const read of ['/stories', path, '/stories.atom', '/totals']) await reads(zara, read);
   },
 };

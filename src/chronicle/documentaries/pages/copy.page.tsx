@@ -6,6 +6,7 @@ import type { PublishedStory } from '../../stories/index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { type Instant } from '#kernel';
 import { TableOfContents, VerificationInstructions, DocumentaryIntroduction } from './documentary.page.tsx';
 import { listProofClaims } from './proven.ts';
 import { RestatementNotes } from './changes.page.tsx';
@@ -22,6 +23,8 @@ export interface OfflineCopy {
   readonly visit: Visit;
   readonly documentary: DocumentaryRow;
   readonly chapters: readonly PublishedStory[];
+  /** When each of the chapters that are missing was withdrawn. */
+  readonly withdrawnAt: readonly Instant[];
   /** The service's public URL. */
   readonly site: string;
 }

@@ -11,7 +11,7 @@ import { createPositionTimeLookup, readAssetBytes, LogReader, PublicUrl, Views }
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/library.service.ts';
 import { Proofs } from '#history/proofs/proofs.service.ts';
-import { findPublishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
+import { readStories, type PublishedStory } from '../../stories/index.ts';
 import { StoryResolver, type Resolved } from '../../stories/story-resolver.service.ts';
 import { renderStoryBody } from '../../stories/pages/story.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -73,10 +73,11 @@ export class Documentaries {
    */
   async loadFromPath(visit: Visit): Promise<OfflineCopy> {
     const tables = await visit.read(documentariesView);
-    const stories = await visit.read(storiesView);
+    const stories = await readStories(visit.asVisitor());
     const documentary = documentaryById(tables, await this.currentTables(), visit.params['documentary'] ?? '');
-    const chapters = documentary.stories.flatMap((id) => findPublishedStory(stories, id) ?? []);
-    return { visit, documentary, chapters, site: this.site.url };
+    const chapters = documentary.stories.flatMap((id) => stories.get(id) ?? []);
+    const withdrawnAt = documentary.stories.flatMap((id) => stories.findWithdrawal(id)?.at ?? []);
+    return { visit, documentary, chapters, withdrawnAt, site: this.site.url };
   }
 
   /**
@@ -101,12 +102,12 @@ export class Documentaries {
       period && before && isSamePeriod(period, before.period)
         ? await this.buildReport(visit, before)
         : period && (await buildPeriodReport(visit, period, { published: now, isGross: true }));
-    const tables = await visit.read(storiesView);
+    const published = await readStories(visit);
     return ReportPreview({
       visit,
       typed,
       report,
-      chapters: stories.flatMap((id) => findPublishedStory(tables, id) ?? []),
+      chapters: stories.flatMap((id) => published.get(id) ?? []),
     });
   }
 

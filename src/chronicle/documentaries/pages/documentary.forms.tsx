@@ -7,7 +7,7 @@ import {
 } from '../documentary.commands.ts';
 import { documentariesView, documentaryById, isReport } from '../index.ts';
 import { defined } from '#kernel';
-import { listPublishedStories, findPublishedStory, storiesView } from '../../stories/index.ts';
+import { readStories } from '../../stories/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { dayKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { Checkbox, FieldGroup } from '#web/kit/form.tsx';
@@ -56,9 +56,9 @@ const orderedStoriesField: FieldKind = {
 
 /** The stories to offer: the chosen ones in chapter order, then the others, oldest first. */
 async function listStoryOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
-  const tables = await visit.read(storiesView);
-  const others = listPublishedStories(tables, { limit: MAX_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
-  const stories = [...chosen.flatMap((id) => findPublishedStory(tables, id) ?? []), ...others.toReversed()];
+  const published = await readStories(visit);
+  const others = published.list({ limit: MAX_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
+  const stories = [...chosen.flatMap((id) => published.get(id) ?? []), ...others.toReversed()];
   return stories.map(({ key, title }) => ({ id: key, name: title }));
 }
 

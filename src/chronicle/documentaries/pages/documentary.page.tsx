@@ -15,11 +15,13 @@ import { formatReportPeriod } from './period.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
+import { type Instant } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
   readonly documentary: DocumentaryRow;
   readonly chapters: readonly PublishedStory[];
+  readonly withdrawnAt: readonly Instant[];
 }
 
 interface Links {
@@ -31,6 +33,7 @@ export function TableOfContents({
   visit,
   documentary: { period },
   chapters,
+  withdrawnAt,
   links,
 }: Props & { readonly links: Links }) {
   const { copy, report } = visit.words.documentaries;
@@ -52,11 +55,16 @@ export function TableOfContents({
           </li>
         )}
       </ol>
+      {withdrawnAt.map((at) => (
+        <p class="small">{copy.chapterWithdrawn({ day: visit.say.full(at) })}</p>
+      ))}
     </Section>
   );
 }
 
-export function DocumentaryIntroduction(props: Omit<Props, 'chapters'> & { readonly actions?: ComponentChildren }) {
+export function DocumentaryIntroduction(
+  props: Pick<Props, 'visit' | 'documentary'> & { readonly actions?: ComponentChildren },
+) {
   const { visit, documentary, actions } = props;
   const { title, introduction, publishedAt, changedAt } = documentary;
   const { published, changed } = visit.words.documentaries;

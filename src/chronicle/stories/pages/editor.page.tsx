@@ -42,6 +42,12 @@ const StoryFormHeading = ({ title }: { readonly title: string }) => (
   </h1>
 );
 
+const UnnamedAskerNote = ({ visit: { words } }: { readonly visit: Visit }) => (
+  <p class="hint">
+    {words.stories.editing.askerNotNamed} <a href="/charter#publicity">{words.media.seeRule}</a>
+  </p>
+);
+
 export const NotAWriterPage = ({ visit, title }: { readonly visit: Visit; readonly title: string }) => (
   <div class="slim">
     <StoryFormHeading title={title} />
@@ -111,6 +117,7 @@ export function EditorPage(props: EditorProps) {
         <details open={hasClaim}>
           <summary>{editing.claim}</summary>
           <p class="hint">{editing.claimHint}</p>
+          {!namesParties && <UnnamedAskerNote visit={visit} />}
           <Field {...fieldProps('claim.by')} value={claim?.by} autocomplete="off" />
           <Field {...fieldProps('claim.text')} value={claim?.text} rows={3} />
           <Field {...fieldProps('claim.source')} hint={editing.sourceHint} value={claim?.source} autocomplete="off" />
@@ -130,12 +137,13 @@ interface QuotingProps {
   readonly visit: Visit;
   readonly action: string;
   readonly card: VNode;
+  readonly hidesWhoAsked: boolean;
   /** The stories that the quote can be added to: drafts first, then published stories. */
   readonly stories: readonly (readonly [id: string, label: string])[];
   readonly latestDraft: string | undefined;
 }
 
-export function QuotingPage({ visit, action, card, stories, latestDraft }: QuotingProps) {
+export function QuotingPage({ visit, action, card, hidesWhoAsked, stories, latestDraft }: QuotingProps) {
   const { title, about, into, other, newTitle, submit } = visit.words.stories.quoting;
   return (
     <div class="slim">
@@ -143,6 +151,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
       <ErrorSummary visit={visit} labels={{ story: into, title: newTitle }} />
       <p class="quote">{about}</p>
       {card}
+      {hidesWhoAsked && <UnnamedAskerNote visit={visit} />}
       <PostForm action={action}>
         <SelectOrNew
           visit={visit}

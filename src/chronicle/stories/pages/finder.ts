@@ -1,6 +1,6 @@
 // Finds published stories, and drafts for those who may read them.
 import type { Finder } from '#web/finder.ts';
-import { listStoryDrafts, storiesView } from '../index.ts';
+import { listStoryDrafts, readStories, storiesView } from '../index.ts';
 import { parsePassages, passageToPlainText } from './markdown.tsx';
 
 /** A story's paragraphs, without formatting. Quotes and pictures are left out. */
@@ -11,7 +11,7 @@ export const finder: Finder = {
   async stories(visit, wanted) {
     const { say, words } = visit;
     const tables = await visit.read(storiesView);
-    const published = tables.story.find(wanted).rows.map(({ key, title, text, publishedAt }) => ({
+    const published = (await readStories(visit)).search(wanted).map(({ key, title, text, publishedAt }) => ({
       href: `/stories/${key}`,
       title,
       texts: toPlainTexts(text),

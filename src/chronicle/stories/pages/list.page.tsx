@@ -1,7 +1,7 @@
 // The list of stories, with the drafts and what is live now.
 import type { ComponentChildren, VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
-import { listPublishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
+import { readStories, type PublishedStory, type StoryDraft } from '../index.ts';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -35,7 +35,7 @@ function StoryList({ visit, stories }: { readonly visit: Visit; readonly stories
 }
 
 export async function renderLatestStoriesSection(visit: Visit): Promise<VNode | null> {
-  const { rows } = listPublishedStories(await visit.read(storiesView), { limit: MAX_ON_TODAY });
+  const { rows } = (await readStories(visit)).list({ limit: MAX_ON_TODAY });
   const { title, list } = visit.words.stories;
   return rows.length === 0 ? null : (
     <Section title={title}>

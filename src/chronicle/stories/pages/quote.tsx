@@ -59,7 +59,11 @@ function QuotedVoteResult({ visit, vote }: { readonly visit: Visit; readonly vot
   );
 }
 
-function QuotedRefusalDetails({ visit, refusal }: { readonly visit: Visit; readonly refusal: QuotedRefusal }) {
+function QuotedRefusalDetails({
+  visit,
+  refusal,
+  namesParties,
+}: Pick<Props, 'visit' | 'namesParties'> & { readonly refusal: QuotedRefusal }) {
   const { words, say } = visit;
   const { quote } = words.stories;
   const { isOffer, partyName, quantity, materialName, at, rules, finding } = refusal;
@@ -72,13 +76,19 @@ function QuotedRefusalDetails({ visit, refusal }: { readonly visit: Visit; reado
           quote.refusedUnder({ rules: say.list(rules.map(({ title }) => words.people.said({ text: title }))) })}{' '}
         {finding !== null && quote.findings[finding]}
       </p>
+      {partyName === null && <p class="small">{namesParties ? quote.onlyOutsidersNamed : quote.nobodyNamed}</p>}
     </>
   );
 }
 
-function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quoted }) {
+function QuoteBody({
+  visit,
+  quoted,
+  namesParties,
+}: Pick<Props, 'visit' | 'namesParties'> & { readonly quoted: Quoted }) {
   if (quoted.kind === 'vote') return <QuotedVoteResult visit={visit} vote={quoted} />;
-  if (quoted.kind === 'refusal') return <QuotedRefusalDetails visit={visit} refusal={quoted} />;
+  if (quoted.kind === 'refusal')
+    return <QuotedRefusalDetails visit={visit} refusal={quoted} namesParties={namesParties} />;
   if (quoted.kind === 'total') return <p class="figure">{formatExactFigure(visit, quoted.figure)}</p>;
   const { words, say } = visit;
   return (
@@ -110,11 +120,12 @@ interface Props {
    */
   readonly visit: Visit;
   readonly quote: ResolvedQuote;
+  readonly namesParties: boolean;
   readonly id?: string;
   readonly link?: (path: string) => string;
 }
 
-export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
+export function QuoteCard({ visit, quote, namesParties, id, link = (path) => path }: Props) {
   const { words, say } = visit;
   const { original, latest, at, position, kind } = quote;
   const { since, quote: text } = words.stories;
@@ -127,7 +138,7 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
         <b>{formatQuoteTitle(visit, quote)}</b>
         <span>{text.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, entry: say.number(position) })}</span>
       </figcaption>
-      {original ? <QuoteBody visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
+      {original ? <QuoteBody visit={visit} quoted={original} namesParties={namesParties} /> : <p>{text.withheld}</p>}
       {original && (
         <div class="since">
           {change ? (

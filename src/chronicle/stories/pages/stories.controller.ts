@@ -2,13 +2,7 @@
 import { Controller, Get } from '@nestjs/common';
 import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type Html } from '#http';
 import { mediumPath } from '../../media/index.ts';
-import {
-  listPublishedStories,
-  findPublishedStory,
-  storiesView,
-  listStoryDrafts,
-  type PublishedStory,
-} from '../index.ts';
+import { listStoryDrafts, readStories, storiesView, type PublishedStory } from '../index.ts';
 import { StoryResolver } from '../story-resolver.service.ts';
 import { liveView } from '../../live/index.ts';
 import { renderRunningLivePages } from '../../live/pages/section.tsx';
@@ -20,6 +14,7 @@ import { ATOM, renderAtomFeed } from './feed.ts';
 import { FEED_PATH, StoryListPage, type StoryWithSummary } from './list.page.tsx';
 import { StoryPage } from './story.page.tsx';
 import { firstParagraphOf, renderStoryBody, summariseStory } from './story.tsx';
+import { WithdrawnStoryPage } from './withdrawn.page.tsx';
 
 const STORIES_PER_PAGE = 10;
 const STORIES_IN_FEED = 20;
@@ -37,7 +32,7 @@ export class StoryPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
     const tables = await visit.read(storiesView);
-    const { rows, next } = listPublishedStories(tables, {
+    const { rows, next } = (await readStories(visit)).list({
       limit: STORIES_PER_PAGE,
       after: query['cursor'] || undefined,
     });
@@ -55,7 +50,14 @@ export class StoryPages {
   @Page('stories/:story')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const id = visit.params['story'] ?? '';
-    const published = findPublishedStory(await visit.read(storiesView), id) ?? notFound('story', id);
+    const stories = await readStories(visit);
+    const withdrawal = stories.findWithdrawal(id);
+    if (withdrawal) {
+      const hasNewer = (await visit.readPresent(storiesView)).story.get(id) !== undefined;
+      const main = WithdrawnStoryPage({ visit, withdrawal, hasNewer });
+      return this.pages.show(visit, { title: visit.words.stories.title, status: 410, main });
+    }
+    const published = stories.get(id) ?? notFound('story', id);
     const story = await this.teller.resolve(published, visit.position, visit.say.language);
     const url = `${this.site.url}/stories/${id}`;
     const [picture] = story.media.flatMap((one) => (one.state === 'available' && one.kind === 'picture' ? one : []));
@@ -69,7 +71,7 @@ export class StoryPages {
         ...(picture && { picture: { url: this.site.url + mediumPath(picture.medium), alt: picture.description } }),
       },
       replay: await this.histories.loadReplayControls(visit, id),
-      main: StoryPage({ visit, id, url, body: await renderStoryBody(visit, story) }),
+      main: StoryPage({ visit, story: published, url, body: await renderStoryBody(visit, story) }),
     });
   }
 
@@ -78,7 +80,7 @@ export class StoryPages {
   @Describes('Get published stories as an Atom feed', `The latest ${STORIES_IN_FEED}, with their corrections.`)
   @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
   async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
-    const { rows } = listPublishedStories(await visit.read(storiesView), { limit: STORIES_IN_FEED });
+    const { rows } = (await readStories(visit.asVisitor())).list({ limit: STORIES_IN_FEED });
     return answer(
       visit.position,
       await renderAtomFeed(visit, this.site.url, await this.addSummaries(visit, rows)),

@@ -1,8 +1,14 @@
-// The forms for publishing a draft, publishing it as a correction, or discarding it.
+// The forms for publishing a draft, publishing it as a correction, or discarding it, and for withdrawing a story.
 import { notFound } from '#http';
-import { defined } from '#kernel';
-import { CorrectStory, DiscardStoryDraft, PublishStory } from '../story.commands.ts';
-import { storiesView, findStoryDraft, type StoryDraft } from '../index.ts';
+import { defined, readsCommunity } from '#kernel';
+import {
+  CorrectStory,
+  DiscardStoryDraft,
+  PublishStory,
+  WithdrawEarlierVersions,
+  WithdrawStory,
+} from '../story.commands.ts';
+import { findStoryDraft, readStories, storiesView, type StoryDraft } from '../index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -44,4 +50,27 @@ const discardingForm = commandForm(DiscardStoryDraft, {
   next: () => '/stories',
 });
 
-export const storyForms = [publishingForm, correctingForm, discardingForm];
+const withdrawalOptions = {
+  async subject(visit: Visit) {
+    const id = visit.params['story'] ?? '';
+    const stories = await readStories(visit);
+    const withdrawn = readsCommunity(visit.viewer) ? stories.findWithdrawal(id) : undefined;
+    const { title } = stories.get(id) ?? withdrawn ?? notFound('story', id);
+    return { title, href: `/stories/${id}` };
+  },
+  sample: () => ({ reason: '?' }),
+} as const;
+
+const withdrawingForm = commandForm(WithdrawStory, {
+  ...withdrawalOptions,
+  path: 'stories/:story/withdrawal',
+  text: ({ stories: { withdrawing, withdrawalFields: fields } }) => ({ ...withdrawing, fields }),
+});
+
+const withdrawingEarlierForm = commandForm(WithdrawEarlierVersions, {
+  ...withdrawalOptions,
+  path: 'stories/:story/earlier-versions/withdrawal',
+  text: ({ stories: { withdrawingEarlier, withdrawalFields: fields } }) => ({ ...withdrawingEarlier, fields }),
+});
+
+export const storyForms = [publishingForm, correctingForm, discardingForm, withdrawingForm, withdrawingEarlierForm];

@@ -6,16 +6,27 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '../../media/index.ts';
-import type { StoryDraft } from '../index.ts';
+import type { PublishedStory, StoryDraft, Withdrawal } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
 import { MediumFields, mediumFieldLabels } from '../../media/pages/fields.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { listDraftItems } from './editor.page.tsx';
 import { formatCitationMarker } from './markdown.tsx';
 import { More } from '#web/kit/more.tsx';
+import { UserText } from '#web/kit/written.tsx';
 
-export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; url: string; body: VNode }) {
-  const { share, copied, editing } = visit.words.stories;
+interface StoryProps {
+  readonly visit: Visit;
+  readonly story: PublishedStory;
+  readonly url: string;
+  readonly body: VNode;
+}
+
+export function StoryPage({ visit, story: { key, corrections, withdrawal }, url, body }: StoryProps) {
+  const { share, copied, editing, withdrawing, withdrawingEarlier } = visit.words.stories;
+  const path = `/stories/${key}`;
+  const writes = mayWrite(visit) && !visit.isPast;
+  const hasEarlier = corrections.some(({ position }) => position !== withdrawal?.before);
   return (
     <>
       {body}
@@ -29,7 +40,9 @@ export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; 
           {share}
         </ButtonLink>
         <More visit={visit}>
-          {mayWrite(visit) && !visit.isPast && <a href={`/stories/${id}/edit`}>{editing.correct}</a>}
+          {writes && <a href={`${path}/edit`}>{editing.correct}</a>}
+          {writes && hasEarlier && <a href={`${path}/earlier-versions/withdrawal`}>{withdrawingEarlier.title}</a>}
+          {writes && <a href={`${path}/withdrawal`}>{withdrawing.title}</a>}
         </More>
       </div>
     </>
@@ -41,6 +54,7 @@ interface Props {
   readonly draft: Resolved<StoryDraft>;
   readonly body: VNode;
   readonly isPublished: boolean;
+  readonly withdrawal: Withdrawal | undefined;
   /** Whether there is anything to publish. False for a published story that nobody has edited. */
   readonly hasChanges: boolean;
   readonly allowsPictures: boolean;
@@ -98,7 +112,7 @@ function AddMediumSection({ visit, draft, allowsPictures }: Props) {
 }
 
 export function DraftPage(props: Props) {
-  const { visit, draft, body, isPublished, hasChanges } = props;
+  const { visit, draft, body, isPublished, hasChanges, withdrawal } = props;
   const { draft: words, publishing, correcting, discarding } = visit.words.stories;
   const at = `/stories/${draft.key}`;
   const writes = mayWrite(visit) && !visit.isPast;
@@ -111,6 +125,12 @@ export function DraftPage(props: Props) {
           <b>{words.saved({ when: visit.formatDayAndTime(draft.savedAt) })}</b>{' '}
           {isPublished ? words.ofCorrection : words.notPublic}
         </p>
+        {withdrawal && (
+          <p>
+            {visit.words.stories.withdrawn.story({ day: visit.say.full(withdrawal.at) })}{' '}
+            <UserText as="span">{visit.words.people.said({ text: withdrawal.reason })}</UserText>
+          </p>
+        )}
         {writes ? (
           <div class="acts">
             {hasChanges && draft.text !== '' && (

@@ -66,15 +66,18 @@ function CorrectionNotices({
   readonly story: Resolved<PublishedStory>;
   readonly link: (path: string) => string;
 }) {
-  const { corrected, before } = visit.words.stories;
+  const { corrected, before, withdrawn } = visit.words.stories;
+  const { withdrawal } = story;
+  const describeWithdrawal = withdrawal && story.since < withdrawal.before ? withdrawn.membersOnly : withdrawn.earlier;
   return (
     <>
       {story.corrections.toReversed().map(({ note, at, position }) => (
         <p class="correction">
           <b>{corrected({ day: visit.say.day(at) })}</b> <UserText as="span">{note}</UserText>{' '}
-          <a href={link(`/stories/${story.key}?asOf=${position - 1}`)}>{before}</a>
+          {position !== withdrawal?.before && <a href={link(`/stories/${story.key}?asOf=${position - 1}`)}>{before}</a>}
         </p>
       ))}
+      {withdrawal && <p class="correction">{describeWithdrawal({ day: visit.say.full(withdrawal.at) })}</p>}
     </>
   );
 }
@@ -115,13 +118,14 @@ function ClaimComparison({
  */
 export async function renderStoryBody(reader: Visit, story: ResolvedStory, addresses: Addresses = {}): Promise<VNode> {
   const { link = (path: string) => path, file } = addresses;
-  const { key, quotes, media, claim } = story;
-  const visit = withPublicNames(reader, story.namesParties);
+  const { key, quotes, media, claim, namesParties } = story;
+  const visit = withPublicNames(reader, namesParties);
   if (quotes.some(({ kind }) => kind === 'protocol')) await visit.read(protocolStatusView);
   const quoteAnchorId = (number: number): string => `quote-${key}-${number}`;
   const items = new Map<number, VNode>([
     ...quotes.map(
-      (one) => [one.number, QuoteCard({ visit, quote: one, id: quoteAnchorId(one.number), link })] as const,
+      (one) =>
+        [one.number, QuoteCard({ visit, quote: one, namesParties, id: quoteAnchorId(one.number), link })] as const,
     ),
     ...media.map(
       (one) =>

@@ -12,15 +12,7 @@ import {
   RemoveStoryItem,
   SaveStoryDraft,
 } from '../story.commands.ts';
-import {
-  toNewQuote,
-  whyCannotQuote,
-  listPublishedStories,
-  findPublishedStory,
-  storiesView,
-  listStoryDrafts,
-  type Reference,
-} from '../index.ts';
+import { listStoryDrafts, readStories, storiesView, toNewQuote, whyCannotQuote, type Reference } from '../index.ts';
 import { StoryResolver, type ResolvedQuote } from '../story-resolver.service.ts';
 import { Forms } from '#web/forms.ts';
 import { refusalText } from '#web/refused.tsx';
@@ -80,7 +72,7 @@ export class StoryWritingPages {
       visit.say.language,
       visit.viewer,
     );
-    const title = findPublishedStory(await visit.read(storiesView), draft.key) ? editing.correct : words.edit;
+    const title = (await readStories(visit)).get(draft.key) ? editing.correct : words.edit;
     return this.showEditorPage({ visit, title, draft, namesParties: draft.namesParties });
   }
 
@@ -109,7 +101,8 @@ export class StoryWritingPages {
       visit,
       draft,
       body: await renderStoryBody(visit, draft),
-      isPublished: findPublishedStory(tables, draft.key) !== undefined,
+      isPublished: tables.story.get(draft.key) !== undefined,
+      withdrawal: (await readStories(visit)).findWithdrawal(draft.key),
       hasChanges: tables.draft.get(draft.key) !== undefined,
       allowsPictures: (await this.teller.readPublicityRules()).pictures,
     });
@@ -152,15 +145,16 @@ export class StoryWritingPages {
     const drafts = listStoryDrafts(tables, visit.viewer);
     const stories = new Map([
       ...drafts.map((draft) => [draft.key, draft.title] as const),
-      ...listPublishedStories(tables).rows.map((story) => [story.key, published({ title: story.title })] as const),
+      ...(await readStories(visit)).list().rows.map((story) => [story.key, published({ title: story.title })] as const),
     ]);
     const seen = withPublicNames(visit, publicity.names);
     await seen.read(protocolStatusView);
-    const card = QuoteCard({ visit: seen, quote });
+    const card = QuoteCard({ visit: seen, quote, namesParties: publicity.names });
     const main = QuotingPage({
       visit,
       action: quoteThisPath(reference),
       card,
+      hidesWhoAsked: quote.kind === 'refusal' && !publicity.names,
       stories: [...stories],
       latestDraft: drafts[0]?.key,
     });

@@ -10,7 +10,7 @@ import { filterByName, listActiveParties, type Named } from '#web/kit/members.ts
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeMove, withProgrammeMoved, type Movable } from './moving.ts';
-import { callsView, isOutstanding, listCalls, listPledges } from '../../calls-for-help/index.ts';
+import { callsView, findExpectedHelp } from '../../calls-for-help/index.ts';
 
 export async function requireGathering(visit: Visit): Promise<GatheringDetails & { readonly href: string }> {
   const id = visit.params['gathering'] ?? '';
@@ -20,9 +20,7 @@ export async function requireGathering(visit: Visit): Promise<GatheringDetails &
 
 async function requireMovable(visit: Visit): Promise<Movable & { readonly href: string }> {
   const gathering = await requireGathering(visit);
-  const tables = await visit.read(callsView);
-  const calls = listCalls(tables, visit.now, { subject: gathering.key }).rows.filter(({ state }) => state !== 'ended');
-  const pledges = calls.flatMap(({ key }) => listPledges(tables, key, visit.now)).filter(isOutstanding);
+  const { calls, pledges } = findExpectedHelp(await visit.read(callsView), gathering.key, visit.now);
   return { ...gathering, hasOpenCall: calls.length > 0, pledges: pledges.length };
 }
 

@@ -1,5 +1,5 @@
 // The form moves a gathering's programme with it, and says what else will move. The API's times are absolute.
-import { instantOf, msOf } from '#kernel';
+import { msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { ChangeGathering, type PlannedItem } from '../gathering.commands.ts';
 import { shiftedBy, shiftOf, unsettlesHelpers, type GatheringDetails } from '../index.ts';
@@ -17,7 +17,7 @@ const isSameMinute = (a: string, b: string): boolean => a.slice(0, 16) === b.sli
 /** Whoever changes only the start, to after the old end, means to keep the length. */
 function findEnd({ startsAt, endsAt }: ChangeGathering, before: GatheringDetails): string {
   const isLeftBehind = isSameMinute(endsAt, before.endsAt) && endsAt <= startsAt;
-  return isLeftBehind ? instantOf(msOf(startsAt) + msOf(before.endsAt) - msOf(before.startsAt)) : endsAt;
+  return isLeftBehind ? shiftedBy(startsAt, msOf(before.endsAt) - msOf(before.startsAt)) : endsAt;
 }
 
 /** Moves the times that the organiser has left as they were. */

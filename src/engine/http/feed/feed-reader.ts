@@ -150,7 +150,7 @@ export class FeedReader {
   }
 
   private isNews({ audience, routineOf }: FeedEntry): boolean {
-    return (routineOf === undefined || routineOf === this.options.quiet?.person) && this.sight.maySee(audience);
+    return (routineOf === undefined || routineOf === this.options.quiet?.person) && this.sight.maySee(audience());
   }
 
   private send({ entries, upTo }: FeedBatch): void {
@@ -163,7 +163,7 @@ export class FeedReader {
     }
     let text = '';
     for (const { position, type, audience, json } of entries) {
-      if ((types === undefined || types.has(type)) && this.sight.maySee(audience)) {
+      if ((types === undefined || types.has(type)) && this.sight.maySee(audience())) {
         text += `id: ${position}\nevent: ${type}\ndata: ${json}\n\n`;
         this.told = position;
       }

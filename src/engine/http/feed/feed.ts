@@ -1,6 +1,7 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
 import { instantOf, type Audience, type EventCatalogue, type Instant } from '#kernel';
+import { currentAudienceOf } from '#runtime';
 
 /** An event as clients see it. Personal texts stay encrypted. */
 interface PublishedEvent {
@@ -19,7 +20,8 @@ interface PublishedEvent {
 export interface FeedEntry {
   readonly position: number;
   readonly type: string;
-  readonly audience: readonly Audience[];
+  /** Ask it when sending: the event may have been withdrawn since it was buffered. */
+  readonly audience: () => readonly Audience[];
   /** Whose ballot, check-in or joining it is, if it is one. */
   readonly routineOf: string | undefined;
   /** The published event as one line of JSON. */
@@ -40,7 +42,7 @@ const RECENT_LENGTH = 4 * 1024 * 1024;
 /** Events read from the log at a time. */
 const PAGE = 256;
 
-type LogOfFeed = Pick<EventLog, 'head' | 'readAll' | 'subscribe'>;
+type LogOfFeed = Pick<EventLog, 'head' | 'readAll' | 'readStream' | 'subscribe'>;
 
 export class Feed {
   /** Increases whenever an event may have changed what somebody is allowed to see. */
@@ -125,10 +127,12 @@ export class Feed {
       commandId: stored.commandId,
       data: this.catalogue.visibleDataOf(event),
     };
+    const placed = { ...event, stream: stored.stream, revision: stored.revision, position: stored.position };
+    const fixed = this.catalogue.describe(event.type).isWithdrawnBy ? undefined : this.catalogue.audienceOf(event);
     return {
       position: stored.position,
       type,
-      audience: this.catalogue.audienceOf(event),
+      audience: () => fixed ?? currentAudienceOf(this.catalogue, this.log, placed),
       routineOf: this.catalogue.routineOf(event),
       json: JSON.stringify(published),
     };

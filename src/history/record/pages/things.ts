@@ -1,5 +1,5 @@
 // The names and pages of the things that events refer to by id, as far as the reader may see them.
-import { findPublishedStory, findStoryDraft, storiesView } from '#chronicle/stories';
+import { findStoryDraft, readStories, storiesView } from '#chronicle/stories';
 import { documentariesView } from '#chronicle/documentaries';
 import { containersView, materialCustodyView, maySeePlace } from '#custody';
 import { callsView } from '#defence/calls-for-help';
@@ -41,6 +41,7 @@ export async function loadThings(visit: Visit) {
       visit.read(sessionsView),
       visit.read(storiesView),
     ]);
+  const publishedStories = await readStories(visit);
   const { poll } = await visit.read(pollsView);
   return {
     barrier: (id) => thingAt(`/barriers/${id}`, mandates.barrier.get(id)?.title),
@@ -75,8 +76,10 @@ export async function loadThings(visit: Visit) {
       return thingAt(`/sabotage/${id}`, site && words.record.sabotageAt({ site }));
     },
     story(id) {
-      const published = findPublishedStory(stories, id);
+      const published = publishedStories.get(id);
       if (published) return { name: published.title, path: `/stories/${id}`, since: published.since };
+      const withdrawn = maySee(viewer, ['community']) && publishedStories.findWithdrawal(id);
+      if (withdrawn) return thingAt(`/stories/${id}`, withdrawn.title);
       const draft = findStoryDraft(stories, viewer, id);
       return draft && { name: draft.title };
     },

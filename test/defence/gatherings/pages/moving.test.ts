@@ -64,7 +64,7 @@ test('its call follows, and pledges count again only once their helpers say that
   const { call, link, board, change, pims } = await planFair();
   expect((await board()).state).toBe('enough');
   await change({ where: 'Town hall', startsAt: at(12), endsAt: at(12, 6) });
-  const asked = { state: 'unconfirmed', dueAt: at(12) };
+  const asked = { state: 'late', isUnconfirmed: true, dueAt: at(12) };
   expect(await board()).toMatchObject({ until: at(12, 6), where: 'Town hall', state: 'open', pledges: [asked, asked] });
 
   expect((await visit(pims)).text).toMatch(
@@ -94,7 +94,7 @@ test('after two moves, others can take the places, and a confirmation is for the
     until: at(19, 1),
     where: 'Side door',
     pledges: [
-      { state: 'unconfirmed', dueAt: at(19) },
+      { state: 'late', isUnconfirmed: true, dueAt: at(19) },
       { state: 'on-its-way', dueAt: at(19) },
       { state: 'on-its-way', dueAt: at(19, 1) },
     ],
@@ -138,6 +138,19 @@ test('the form says what will move before it moves the programme, and a cancelle
     ],
   });
   expect((await visit(path)).html).toMatch(/<s>.?Kettles.?<\/s><\/b>Cancelled/);
+});
+
+test('a program that knows neither setting leaves a call public and an item cancelled', async () => {
+  const { plan, path, call, board, change } = await planFair({ isPublic: true });
+  await change({ programme: [{ ...plan.programme[0], isCancelled: true }] });
+  await change({ programme: plan.programme });
+  expect(await town.reads(town.mara, path)).toMatchObject({ programme: [{ isCancelled: true }, { timing: 'next' }] });
+  await change({ programme: [{ ...plan.programme[0], isCancelled: false }] });
+  expect(await town.reads(town.mara, path)).toMatchObject({ programme: [{ timing: 'next' }] });
+
+  const needs = [{ need: 1, kind: 'hands', what: 'People', amount: 2 }];
+  await town.does(town.mara, `PUT /calls-for-help/${call}`, { title: 'Hands', where: 'Depot', until: at(6), needs });
+  expect(await board()).toMatchObject({ isPublic: true });
 });
 
 test.each([
