@@ -243,3 +243,4 @@ export { readRoll } from './voting/roll.ts';
 export { FRACTION, parseRuleParts, THRESHOLD } from './voting/rule-asked.ts';
 export { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from './voting/sealing.ts';
 export { BALLOTS_KEY } from './voting/secrecy.ts';
+export { toldOutcomeOf } from './proposal-state/certificate.ts';

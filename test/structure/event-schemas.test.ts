@@ -22,7 +22,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   3: '4c6bf1a2bdb7582c',
   4: '348144af2748d640',
   5: '20249830c53cb3e8',
-  6: '2a50e4c92d0b1670',
+  6: 'f168dc703b07f854',
 };
 
 test('the events are those of their format', () => {

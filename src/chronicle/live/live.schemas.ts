@@ -11,7 +11,12 @@ const heading = {
   key: { type: 'string', format: 'uuid', description: 'The id of the gathering or incident.' },
   occasion: { enum: LIVE_OCCASIONS, description: 'What the page reports on.' },
   title: textOrNull('The gathering’s name; null for an incident.'),
-  state: { enum: LIVE_STATES, description: 'A page is `starting` until it has been open for as long as its delay.' },
+  isCancelled: { type: 'boolean', description: 'Whether its gathering is cancelled.' },
+  state: {
+    enum: LIVE_STATES,
+    description:
+      'A page is `starting` until it has been open for as long as its delay. One that has fallen quiet is `ended`, until the next post.',
+  },
   sentence: textOrNull('How things stand; null while the page is starting.'),
   delayMinutes: { type: 'integer', description: 'How many minutes the page runs behind.' },
 };

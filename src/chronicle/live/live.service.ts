@@ -6,7 +6,7 @@ import { readCommunity, communityView, PUBLIC, publicityOf } from '#community';
 import { gatheringsView } from '#defence/gatherings';
 import { LogReader, Views } from '#http';
 import { incidentsView } from '#defence/incidents';
-import { msOf, type Instant, type Viewer } from '#kernel';
+import { after, msOf, type Instant, type Viewer } from '#kernel';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
 import { mapPage, PRESENT, toPageOptions, type Page, type RequestedPage } from '#runtime';
@@ -15,6 +15,7 @@ import { computeLiveFigures, type LiveFigures } from './figures.ts';
 import type { LiveOccasion } from './live.events.ts';
 import { liveView } from './live.view.ts';
 import { liveRejections } from './rejections.ts';
+import { findQuietEnd } from './quiet.ts';
 
 /** A page is `starting` until it has been open for as long as its delay. */
 export const LIVE_STATES = ['starting', 'on', 'ended'] as const;
@@ -24,6 +25,8 @@ export interface LiveHeading {
   readonly occasion: LiveOccasion;
   /** The gathering's title. Null for an incident, whose title would reveal its location. */
   readonly title: string | null;
+  /** Whether its gathering is cancelled. */
+  readonly isCancelled: boolean;
   readonly state: (typeof LIVE_STATES)[number];
   readonly sentence: string | null;
   readonly delayMinutes: number;
@@ -96,11 +99,11 @@ export class LiveReports {
     page: string,
     position: number,
     viewer: Viewer,
-    { after, limit = LINES_SHOWN }: RequestedPage,
+    { limit = LINES_SHOWN, ...asked }: RequestedPage,
   ): Promise<Page<LiveLine>> {
     const then = await this.viewReaderAt(position)(liveView);
     const { tables: today } = await this.views.read(liveView, PRESENT);
-    const posted = then.line.list({ where: { page }, order: 'newest', ...toPageOptions({ after, limit }) });
+    const posted = then.line.list({ where: { page }, order: 'newest', ...toPageOptions({ ...asked, limit }) });
     const rows = posted.rows.filter(({ key }) => today.line.get(key)?.isUp);
     const media = await this.library.find(
       rows.flatMap(({ medium }) => medium ?? []),
@@ -125,12 +128,21 @@ export class LiveReports {
     const delayed = delayMinutes === 0 ? Infinity : this.log.positionAt(msOf(moment.now) - delayMinutes * MINUTE);
     const position = Math.min(moment.position, delayed);
     const row = (await this.viewReaderAt(position)(liveView)).page.get(key);
-    const title = (await this.viewReaderAt(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
-    const state = row?.isOn ? 'on' : row ? 'ended' : 'starting';
+    const gathering = (await this.viewReaderAt(moment.position)(gatheringsView)).gathering.get(key);
+    const quietEnd = row?.isOn
+      ? await findQuietEnd(row, this.viewReaderAt(position), after(moment.now, { minutes: -delayMinutes }))
+      : undefined;
+    const state = !row ? 'starting' : row.isOn && !quietEnd ? 'on' : 'ended';
+    const about = {
+      occasion,
+      title: gathering?.title ?? null,
+      isCancelled: typeof gathering?.cancelledBecause === 'string',
+    };
+    const lastCounted = quietEnd ? Math.min(position, this.log.positionAt(msOf(quietEnd))) : position;
     return {
-      heading: { key, occasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
+      heading: { key, ...about, state, sentence: row?.sentence ?? null, delayMinutes },
       position,
-      countedTo: row?.isOn === false ? row.since : position,
+      countedTo: row?.isOn === false ? row.since : lastCounted,
     };
   }
 

@@ -18,11 +18,15 @@ export type PublishedStory = RowIn<'story'> & {
 
 /** The stories of one moment, as one reader may see them today. */
 export class PublishedStories {
-  constructor(
-    private readonly tables: StoryTables,
-    private readonly present: StoryTables,
-    private readonly viewer: Viewer,
-  ) {}
+  private readonly tables: StoryTables;
+  private readonly present: StoryTables;
+  private readonly viewer: Viewer;
+
+  constructor(tables: StoryTables, present: StoryTables, viewer: Viewer) {
+    this.tables = tables;
+    this.present = present;
+    this.viewer = viewer;
+  }
 
   get(id: string): PublishedStory | undefined {
     const row = this.tables.story.get(id);

@@ -3,6 +3,7 @@ import { bringerEvents } from './bringer.ts';
 import { broughtView } from './brought.view.ts';
 
 export { broughtView };
+export type { LoadRow } from './brought.view.ts';
 export type { BroughtSum } from './brought.queries.ts';
 export type { SharedAmount } from './sharing.queries.ts';
 

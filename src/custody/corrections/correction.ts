@@ -45,6 +45,7 @@ import {
 } from './correction.events.ts';
 import { findArrivalDetails, currentChangeOf, entryPartyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
+import { type Correctors } from './remedy.ts';
 
 /**
  * The context of an intake, loaded for the correction's proposer and for the lot that holds the material now. So
@@ -58,11 +59,9 @@ export interface TrailContext extends IntakeContext {
   readonly share?: IntakeContext['reckoning']['allotted'];
 }
 
-export interface CorrectionContext extends TrailContext {
+export interface CorrectionContext extends TrailContext, Correctors {
   /** The party that held the lot when the entry was made. For an arrival, the receiver. */
   readonly heldBy: Holder;
-  /** Ids of the people who may confirm the correction. */
-  readonly seconds: readonly string[];
   /** Makes the receiver's ration count the corrected arrival, instead of what was sent. */
   readonly shortfallEnd: readonly AccountEvent[];
 }
@@ -238,13 +237,19 @@ export function requireWaitingCorrection(state: Correction): CorrectionTerms {
   throw state.status === 'absent' ? rejections.NoSuchCorrection() : rejections.CorrectionSettled();
 }
 
+export function whyCannotDrop(proposedBy: string, { actor, seconds, decliners }: Act & Correctors) {
+  if (actor === proposedBy || decliners.includes(actor)) return undefined;
+  return seconds.includes(actor) ? rejections.InvolvedCannotDecline() : rejections.MayNotSecondCorrection();
+}
+
 export const correctionDecider = decider<Events, Correction>()({
   ...correctionFold,
   decide: {
     CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
-      const { membership, heldBy } = context;
-      const may = holdsRole(membership, 'keeper') || actsFor(heldBy, { act: context, membership }, 'transfers');
-      if (!may) return refuse(rejections.MayNotCorrect());
+      const { membership, heldBy, empowered, actor } = context;
+      const isHolder = actsFor(heldBy, { act: context, membership }, 'transfers');
+      if (!holdsRole(membership, 'keeper') && !isHolder && !empowered.includes(actor))
+        return refuse(rejections.MayNotCorrect());
       if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
       const terms = buildCorrectionTerms(command, context);
       // Work out the events even if confirmation is needed, so that nobody is asked to confirm an impossible
@@ -266,7 +271,8 @@ export const correctionDecider = decider<Events, Correction>()({
 
     DropCorrection(_: DropCorrection, state, context: CorrectionContext) {
       const { correction, custodian, proposedBy } = requireWaitingCorrection(state);
-      if (![proposedBy, ...context.seconds].includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
+      const obstacle = whyCannotDrop(proposedBy, context);
+      if (obstacle) return refuse(obstacle);
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
       return accept<Events>({ type: 'CorrectionDropped', data: { correction, custodian } });
     },

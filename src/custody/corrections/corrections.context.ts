@@ -1,5 +1,4 @@
 // Loads the state that the decisions in corrections.handlers.ts need.
-import { loadEligibleConfirmers } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { accountFold } from '../limits/account.events.ts';
@@ -14,6 +13,7 @@ import type { CorrectionContext, TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 import { loadAccountSummary } from '../limits/account.ts';
+import { loadCorrectors } from './remedy.ts';
 
 type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
 
@@ -48,6 +48,6 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const isOthersWord = heldBy.kind === 'member' && heldBy.id !== (target.proposedBy ?? act.actor);
   const arrival = isOthersWord ? findArrivalDetails(context.trail) : undefined;
   const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
-  const seconds = loadEligibleConfirmers(target.proposedBy ?? act.actor, load);
-  return { ...context, heldBy, shortfallEnd, seconds, share: loadShareOfArrival(context, load) };
+  const correctors = loadCorrectors(target.proposedBy ?? act.actor, [target.lot], load);
+  return { ...context, ...correctors, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
 }

@@ -89,7 +89,7 @@ export class CorrectionsController {
   @Post('corrections/:correction/refusal')
   @ForLinkedPersons()
   @Describes('Decline or withdraw a correction', 'For anyone who could confirm it, and for its proposer.')
-  @Rejects(...REVIEW_REJECTIONS)
+  @Rejects(...REVIEW_REJECTIONS, 'InvolvedCannotDecline')
   drop(@Command(DropCorrection) command: DropCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

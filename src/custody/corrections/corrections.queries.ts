@@ -4,6 +4,7 @@ import { maySee, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
+import { findCorrectors, type Correctors, type Roster } from './remedy.ts';
 
 type Tables = typeof correctionsView.tables;
 export type CorrectionTables = ReaderOf<Tables>;
@@ -73,8 +74,31 @@ export const listUnreadCorrections = (tables: CorrectionTables, viewer: Viewer):
 export const isUnread = ({ unread }: CorrectionTables, viewer: Viewer, correction: string): boolean =>
   partiesViewerActsFor(viewer).some((party) => unread.get(unreadKey(correction, party)));
 
-export const mayCorrect = (viewer: Viewer, { custodian }: EntryRow): boolean =>
-  viewer.roles.includes('keeper') || partiesViewerActsFor(viewer).includes(custodian);
+export const rosterOf = (people: CommunityTables): Roster => ({
+  holdersOf: (role) => listActiveHolders(people, role),
+  isMember: (person) => people.member.get(person)?.status === 'member',
+});
+
+/** Who may answer a correction of these lots, with regard to upheld disputes about them. */
+export function correctorsOf(
+  people: CommunityTables,
+  { remedy }: CorrectionTables,
+  proposedBy: string,
+  lots: readonly string[],
+): Correctors {
+  const remedies = lots.flatMap((lot) => Array.from(remedy.scan({ lot }), ({ terms }) => terms));
+  return findCorrectors(proposedBy, remedies, rosterOf(people));
+}
+
+export function mayCorrect(
+  { viewer, people }: { readonly viewer: Viewer; readonly people: CommunityTables },
+  tables: CorrectionTables,
+  { lot, custodian }: EntryRow,
+): boolean {
+  const { person = '', roles } = viewer;
+  if (roles.includes('keeper') || partiesViewerActsFor(viewer).includes(custodian)) return true;
+  return viewer.member && correctorsOf(people, tables, person, [lot]).empowered.includes(person);
+}
 
 export const possibleConfirmersOf = (
   people: CommunityTables,

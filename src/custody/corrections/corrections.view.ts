@@ -5,6 +5,7 @@ import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { quantitiesAfter, type QuantityEvent } from '../lot-state/quantities.ts';
 import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
 import type { CorrectionEvent, CorrectionTerms, ConfirmationReason, EntryCause } from './correction.events.ts';
+import type { Remedy, RemedyEvent } from './remedy.ts';
 
 export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
 export type CorrectionState = (typeof CORRECTION_STATES)[number];
@@ -54,6 +55,8 @@ const tables = {
   /** The corrections that needed a second person, keyed by their entry's log position. */
   proposed: temporal({ corrections: json<readonly string[]>() }),
   unread: temporal({ party: 'text', correction: 'text' }, [['party']]),
+  /** The open remedies, keyed by dispute. */
+  remedy: temporal({ lot: 'text', terms: json<Remedy>() }, [['lot']]),
 };
 
 export const unreadKey = (correction: string, party: string): string => `${correction} ${party}`;
@@ -97,11 +100,13 @@ function updateHeldAmounts(event: QuantityEvent, { held }: RowsOf<typeof tables>
   for (const [lot, quantity] of quantitiesAfter(event)) held.put(lot, quantity);
 }
 
-export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
+export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>()({
   name: 'corrections',
-  version: 4,
+  version: 5,
   tables,
   project: {
+    RemedyOpened: ({ data }, rows) => rows.remedy.open(data.case, { lot: data.lot, terms: data }),
+    RemedyClosed: ({ data }, rows) => rows.remedy.close(data.case),
     LotRegistered(event, rows) {
       const { lot, cause = 'intake', quantity } = event.data;
       if (cause === 'made') rows.held.open(lot, quantity);

@@ -44,6 +44,11 @@ export const correctionRejections = defineRejections({
     'a second keeper must check this correction',
     'Ask another keeper or, if there is none, a steward.',
   ],
+  InvolvedCannotDecline: [
+    403,
+    'you were involved in the dispute about this, so you cannot decline its correction',
+    'Confirm it, or tell the judges why it is wrong.',
+  ],
   NoCorrectionToAcknowledge: [
     409,
     'this correction is not waiting for you to read it',

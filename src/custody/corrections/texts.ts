@@ -74,6 +74,7 @@ export const corrections = {
   whoCan: message<{ names: string }>('Who can confirm: {names}.'),
   asks: message<{ name: string }>('{name} asks you to confirm a correction.'),
   check: 'Check',
+  involved: 'You were involved in the upheld dispute about this, so you cannot decline it.',
   isItRight: 'Is this correction right?',
   confirm: 'Confirm',
   decline: 'Decline',

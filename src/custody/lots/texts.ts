@@ -285,6 +285,9 @@ export const materials = {
     answer: 'Your answer',
     others: 'Who is asking for it',
     taken: 'It is offered to somebody else at the moment.',
+    notOnHand: message<{ isEmpty: boolean }>(
+      '{isEmpty, select, true {Nothing is left of this lot.} other {This lot cannot be offered at the moment.}}',
+    ),
     since: message<{ day: string }>('since {day}'),
     offer: message<{ party: string }>('Offer it to {party}'),
     decline: 'Decline',
@@ -376,6 +379,7 @@ export const materials = {
         '{hasRule, select, true {Expired when “{rule}” came into force} other {Expired}}',
       ),
     },
+    unanswerable: message<{ holder: string }>('{holder} has the lot now, and has no account to answer with'),
     asked: message<{ who: string }>('{who} asked for it.'),
     story: 'History',
     mark: 'The request',

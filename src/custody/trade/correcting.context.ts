@@ -1,6 +1,6 @@
 // Loads the lines of a sale that is to be corrected. They are found in their lots' streams, so that a handover which
 // was not made with `Sell` can be corrected too.
-import { loadCharterAndMembership, loadEligibleConfirmers, type PartyId } from '#community';
+import { loadCharterAndMembership, type PartyId } from '#community';
 import type { Act, Fold } from '#kernel';
 import type { Load } from '#runtime';
 import { correctionFold, correctionStream } from '../corrections/correction.events.ts';
@@ -11,6 +11,7 @@ import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { type LineChange, type OnLine, type Sale } from './sale.events.ts';
 import { assertDifferentLots } from './selling.context.ts';
+import { loadCorrectors } from '../corrections/remedy.ts';
 
 export interface OfferedLine extends OnLine {
   readonly sale: string;
@@ -70,5 +71,6 @@ export function loadSaleCorrectionContext(
     const context = loadCorrectionContext({ lot, entry: line.entry, proposedBy }, load, { ...act, newId });
     return { line, change, context };
   });
-  return { ...standing, lines, seconds: loadEligibleConfirmers(proposedBy, load) };
+  const lots = [...state.lines, ...changes].map(({ lot }) => lot);
+  return { ...standing, ...loadCorrectors(proposedBy, lots, load), lines };
 }

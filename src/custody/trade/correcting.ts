@@ -14,7 +14,12 @@ import {
   type Event,
   type Quantity,
 } from '#kernel';
-import { buildCorrectionTerms, carryOutCorrection, currentEntryAmount } from '../corrections/correction.ts';
+import {
+  buildCorrectionTerms,
+  carryOutCorrection,
+  currentEntryAmount,
+  whyCannotDrop,
+} from '../corrections/correction.ts';
 import { currentChangeOf, findArrivalDetails } from '../corrections/history.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
@@ -160,7 +165,8 @@ function assertInOwnName(context: Context): void {
 }
 
 function assertMayPropose(sale: Sale, context: Context): void {
-  if (!holdsRole(context.membership, 'keeper')) throw rejections.OnlyKeepersCorrectSales();
+  const { membership, empowered, actor } = context;
+  if (!holdsRole(membership, 'keeper') && !empowered.includes(actor)) throw rejections.OnlyKeepersCorrectSales();
   assertInOwnName(context);
   if (sale.isCancelled) throw rejections.SaleIsCancelled();
   if (sale.waiting) throw rejections.SaleCorrectionWaits();
@@ -170,12 +176,6 @@ function assertMayPropose(sale: Sale, context: Context): void {
 function carryOutOrPropose(correction: SaleCorrection, events: readonly Event[], context: Context) {
   if (isOnlyEligibleConfirmer(context)) return accept(...events);
   return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data: correction });
-}
-
-/** @param people those who may give this answer */
-function assertMayAnswer(people: readonly string[], context: Context): void {
-  if (!people.includes(context.actor)) throw correctionRejections.MayNotSecondCorrection();
-  assertInOwnName(context);
 }
 
 export const saleCorrectionDecider = decider<Event, Sale>()({
@@ -201,14 +201,17 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
 
     ConfirmSaleCorrection(command: ConfirmSaleCorrection, state, context: Context) {
       const { lines: _, cancellation, ...terms } = requireWaiting(command, state);
-      assertMayAnswer(context.seconds, context);
+      if (!context.seconds.includes(context.actor)) throw correctionRejections.MayNotSecondCorrection();
+      assertInOwnName(context);
       if (cancellation) return accept(...cancelSale({ ...terms, ...cancellation }, context.toCancel ?? []));
       return accept(...correctSale(terms, context.lines, state));
     },
 
     DropSaleCorrection(command: DropSaleCorrection, state, context: Context) {
       const { sale, to, correction, proposedBy } = requireWaiting(command, state);
-      assertMayAnswer([proposedBy, ...context.seconds], context);
+      const obstacle = whyCannotDrop(proposedBy, context);
+      if (obstacle) throw obstacle;
+      assertInOwnName(context);
       return accept<SaleEvent>({ type: 'SaleCorrectionDropped', data: { sale, to, correction } });
     },
   },

@@ -225,7 +225,7 @@ export class TradeController {
     'Decline or withdraw a sale’s correction or cancellation',
     'For anyone who could confirm it, and its author.',
   )
-  @Rejects('CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName')
+  @Rejects('CorrectionSettled', 'MayNotSecondCorrection', 'InvolvedCannotDecline', 'InAnotherName')
   dropCorrection(@Command(DropSaleCorrection) command: DropSaleCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

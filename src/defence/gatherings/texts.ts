@@ -73,6 +73,7 @@ export const gatherings = {
       'The public page changes at once. If you move the gathering, its programme and its call for help move with it.',
     submit: 'Save the changes',
   },
+  isCancelled: 'The gathering is cancelled.',
   moving: {
     to: message<{ when: string; where: string }>('The gathering moves to {when}, at {where}.'),
     programme: message<{ count: number; title: string; when: string }>(

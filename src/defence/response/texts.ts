@@ -11,6 +11,7 @@ export const response = {
     heading: message<{ count: number }>(
       '{count, plural, =0 {Nobody is on their way yet} =1 {One person is coming} other {{count} people are coming}}',
     ),
+    earlier: 'Who set out earlier',
     since: message<{ name: string; when: string }>('{name} (since {when})'),
     setOut: {
       title: 'Say that you are coming',

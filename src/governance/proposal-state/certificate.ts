@@ -1,6 +1,14 @@
 // The terms fixed when a proposal is frozen, and the certificate that records the result of its vote.
 import type { Duration, Instant } from '#kernel';
-import type { DecisionRule, Fraction, Outcome, VoteClass, DisputeRule, VetoGround } from '#community';
+import {
+  hasQuorum,
+  type DecisionRule,
+  type Fraction,
+  type Outcome,
+  type VoteClass,
+  type DisputeRule,
+  type VetoGround,
+} from '#community';
 import type { ClosedPrivacy } from './privacy.ts';
 import type { Sealing } from '../voting/sealing.ts';
 import type { Election } from '../voting/election.ts';
@@ -118,6 +126,21 @@ export type Certificate = Certified & Counted;
 /** These outcomes return a proposal to discussion, because a thin room must not be able to kill it. */
 export const isUndecidedInRoom = (outcome: Outcome | null): boolean =>
   outcome === 'NoQuorum' || outcome === 'NoMajorityOfAll';
+
+/** How many papers and sealed ballots of people on the roll are in none of a certificate's figures. */
+export function countUnread({ paper, spoiled = 0 }: Certificate): number {
+  const { marked = 0, invalid = 0, differences = [] } = paper ?? {};
+  const missing = differences.reduce((sum, station) => sum + Math.max(0, station.marked - station.papers), 0);
+  return spoiled + Math.min(marked, invalid + missing);
+}
+
+/** `Uncounted` is a quorum that was missed although enough people voted. */
+export function toldOutcomeOf(certificate: Certificate, uncounted = countUnread(certificate)): Outcome | 'Uncounted' {
+  const { outcome, rule, roll } = certificate;
+  if (outcome !== 'NoQuorum' || 'unopened' in certificate) return outcome;
+  const decisive = ('election' in certificate ? certificate.ballots : certificate.yes + certificate.no) + uncounted;
+  return hasQuorum(rule, { decisive, any: decisive + certificate.abstain, roll }) ? 'Uncounted' : outcome;
+}
 
 export interface PlainCounts {
   /** The number of votes in favour. */

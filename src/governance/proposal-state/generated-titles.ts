@@ -50,10 +50,16 @@ export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, lang
     return { ...text, measure: { ...measure, options } };
   }
   if (!('person' in measure)) return text;
-  const generatedIn = LANGUAGES.find((one) => text.title.endsWith(generateTitle(measure, one, '')));
+  const generatedIn = findTitleLanguage(text);
   if (!generatedIn) return text;
   return { ...text, title: generateTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
 }
+
+function findTitleLanguage({ title, measure }: Titled): Language | undefined {
+  return 'person' in measure ? LANGUAGES.find((one) => title.endsWith(generateTitle(measure, one, ''))) : undefined;
+}
+
+export const hasGeneratedTitle = (text: Titled): boolean => findTitleLanguage(text) !== undefined;
 
 /** Removes names from generated titles, so that anyone may read the text. */
 export const withoutNames = <T extends Titled>(text: T): T => regenerateTitles(text, () => undefined);

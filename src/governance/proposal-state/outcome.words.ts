@@ -5,8 +5,9 @@ import { translatable } from '#messages';
 export const outcomeWordsIn = translatable('papers.outcome', {
   passed: 'passed',
   NoQuorum: 'failed, as too few took part',
+  Uncounted: 'failed, as too few of the ballots could be counted',
   NotApproved: 'not approved',
   Tied: 'tied, so nothing changes',
   Unopened: 'void, as its ballots were not opened in time',
   NoMajorityOfAll: 'not carried, as it lacked the majority of all members',
-} satisfies Record<Outcome, string>);
+} satisfies Record<Outcome | 'Uncounted', string>);

@@ -72,7 +72,7 @@ export const decisionsEvents = {
     'ProposalCertified outcome=passed': '{proposal} passed: {yes} yes, {no} no, {abstain} abstained.',
     'ProposalCertified outcome=NotApproved': '{proposal} was rejected: {yes} yes, {no} no, {abstain} abstained.',
     'ProposalCertified outcome=NoQuorum':
-      '{proposal} failed because too few voted: {yes} yes, {no} no, {abstain} abstained.',
+      '{proposal} failed because too few votes were counted: {yes} yes, {no} no, {abstain} abstained.',
     'ProposalCertified outcome=NoMajorityOfAll':
       '{proposal} lacked the majority of all members: {yes} yes, {no} no, {abstain} abstained.',
     ProposalContestable: 'The result of {proposal} could be disputed until {until}.',

@@ -156,6 +156,7 @@ export const decisions = {
   outcome: {
     passed: 'It passed.',
     NoQuorum: 'Too few people voted.',
+    Uncounted: 'Enough people voted, but too few of their ballots could be counted.',
     NotApproved: 'It failed.',
     Tied: 'It was a tie, so nothing changes.',
     Unopened: 'The ballots could not be opened.',

@@ -14,7 +14,7 @@ import {
 import { communityRejections, isInForce, type Charter, hasCouncil } from '#community';
 import { commandToRun, process } from '#runtime';
 import { sessionRejections } from './rejections.ts';
-import { followingSession, moveSeries } from './series.ts';
+import { announcedIdOf, followingSession, moveSeries } from './series.ts';
 import type { ConveneFollowingSession, MoveSession, StopRepeating } from './session.commands.ts';
 import { sessions, type SessionEvent, type Sessions } from './session.events.ts';
 import {
@@ -89,6 +89,7 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
       const missed = open || wasAttended || wasCalledOff ? 0 : (last.missed ?? 0) + 1;
       if (missed >= MAX_MISSED || (council && !hasCouncil(charter.rules)))
         return accept({ type: 'RepeatingStopped', data: { session: follows } });
+      const next = followingSession(last.series, now, charter.timeZone);
       return accept({
         type: 'SessionConvened',
         data: {
@@ -96,7 +97,8 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
           kind,
           by,
           title,
-          ...followingSession(last.series, now, charter.timeZone),
+          ...next,
+          calendarId: announcedIdOf(title, by, next, last.calendarId),
           // What members wanted to discuss is not lost with a session that did not take place.
           agenda: open ? [] : last.agenda.filter((item) => 'words' in item),
           follows,

@@ -1,5 +1,15 @@
 // When a repeating session is held. It keeps its local time across changes of the clocks.
-import { addDays, instantOf, localTimeOf, msOf, msOfLocalTime, stepAround, type Day, type Instant } from '#kernel';
+import {
+  addDays,
+  contentHash,
+  instantOf,
+  localTimeOf,
+  msOf,
+  msOfLocalTime,
+  stepAround,
+  type Day,
+  type Instant,
+} from '#kernel';
 
 export const RHYTHMS = ['weekly', 'fortnightly', 'monthly'] as const;
 export type Rhythm = (typeof RHYTHMS)[number];
@@ -53,4 +63,13 @@ export function followingSession(series: Series, now: Instant, timeZone: string)
   if (begins < msOf(now)) return followingSession(next, now, timeZone);
   const ends = begins + series.minutes * MINUTE;
   return { beginsAt: instantOf(begins), endsAt: instantOf(ends), place: series.place, series: next };
+}
+
+/**
+ * The id under which calendars are told of a later date. It is the same in the file of every session of the series.
+ * @param taken the id of the latest session, which may have moved away from that very date
+ */
+export function announcedIdOf(title: string, convener: string, date: TimeAndPlace, taken?: string | null): string {
+  const id = contentHash([title, convener, date.place, date.beginsAt]).slice(0, 32);
+  return id === taken ? `${id}.again` : id;
 }

@@ -1,7 +1,7 @@
 // Deadlines of sessions, as calendars show them.
-import { after, contentHash, seesAllDecisions, type Viewer } from '#kernel';
+import { after, seesAllDecisions, type Viewer } from '#kernel';
 import type { Deadline } from '../calendar/deadline.words.ts';
-import { followingSession } from './series.ts';
+import { announcedIdOf, followingSession } from './series.ts';
 import { announcedEndOf } from './session.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
 
@@ -31,14 +31,12 @@ export function deadlinesOfSession(row: SessionRow, timeZone: string): Deadline[
   if (row.enteredAt !== null) return [];
   const about = { what: kind === 'emergency' ? kind : 'session', title, path: `/sessions/${key}`, since } as const;
   const entries: Deadline[] = [
-    { ...about, ...timeAndPlaceOf(row), id: `${key}.begins`, isCalledOff: state === 'called-off' },
+    { ...about, ...timeAndPlaceOf(row), id: row.calendarId ?? `${key}.begins`, isCalledOff: state === 'called-off' },
   ];
   if (!series || row.followedBy !== null) return entries;
   let next = followingSession(series, row.endsAt, timeZone);
   while (next.beginsAt <= after(beginsAt, SERIES_SHOWN)) {
-    // The same in every session's file, so that adding a later one does not double these dates.
-    const id = contentHash([title, row.convenedBy, next.place, next.beginsAt]).slice(0, 32);
-    entries.push({ ...about, ...timeAndPlaceOf(next), id });
+    entries.push({ ...about, ...timeAndPlaceOf(next), id: announcedIdOf(title, row.convenedBy, next, row.calendarId) });
     next = followingSession(next.series, next.beginsAt, timeZone);
   }
   return entries;

@@ -50,6 +50,8 @@ export type SessionEvent =
         readonly series?: Series;
         /** Id of the previous session of the series. The service convened this one, and `by` began the series. */
         readonly follows?: string;
+        /** The id under which calendars were told of this date of the series. Unset before 1.4. */
+        readonly calendarId?: string;
         /** How many sessions in a row before this one nobody attended or opened. */
         readonly missed?: number;
         /** Id of the member who takes the minutes of the series. */
@@ -162,6 +164,7 @@ export interface Session {
   /** Who takes the minutes of the following sessions. */
   readonly regularSecretary?: string | undefined;
   readonly follows?: string;
+  readonly calendarId?: string;
   readonly series?: Series | undefined;
   /** How many sessions in a row before this one nobody attended or opened. */
   readonly missed?: number;
@@ -236,7 +239,14 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
         open: false,
         ...defined({ council }),
       };
-      const repeated = defined({ series, follows, missed, secretary, regularSecretary: secretary });
+      const repeated = defined({
+        series,
+        follows,
+        calendarId: event.data.calendarId,
+        missed,
+        secretary,
+        regularSecretary: secretary,
+      });
       return { ...forgetEnded(state, follows), present: [...state.present, { ...convened, ...repeated }] };
     }
     case 'SessionMoved': {

@@ -66,6 +66,7 @@ export const sessionRow = rowOf(
       description: 'How it repeats, if it does.',
     },
     followedBy: 'Id of the next session of its series, once that is convened.',
+    calendarId: 'The start of its UID in calendars, if the previous session’s file had already announced its date.',
     seriesEnded: 'If it is the last of a series: `stopped` by a steward, or `abandoned` because nobody came.',
     movedAt: 'When its time or place was last changed, if ever.',
     movedBy: 'Id of the steward who last changed them.',

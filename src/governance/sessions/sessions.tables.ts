@@ -29,6 +29,7 @@ export const sessionTables = {
       series: nullable(json<Series>()),
       /** The id of the next session of its series, once that is convened. */
       followedBy: 'text?',
+      calendarId: 'text?',
       seriesEnded: nullable(oneOf<'stopped' | 'abandoned'>()),
       movedAt: 'instant?',
       movedBy: 'text?',

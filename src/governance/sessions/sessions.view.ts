@@ -48,6 +48,7 @@ const NOTHING_YET = {
   idle: false,
   series: null,
   followedBy: null,
+  calendarId: null,
   seriesEnded: null,
   movedAt: null,
   movedBy: null,
@@ -58,7 +59,7 @@ const NOTHING_YET = {
 
 export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 9,
+  version: 10,
   tables,
   parts: [textProjection, minutesProjection],
   project: {
@@ -67,7 +68,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
       replaceItems(rows, session, agenda, time);
       rows.session.open(session, {
         ...NOTHING_YET,
-        ...defined({ reasons, series, secretary, council: data.council }),
+        ...defined({ reasons, series, secretary, council: data.council, calendarId: data.calendarId }),
         state: 'convened',
         kind,
         title,

@@ -121,6 +121,7 @@ export const sessions = {
       consequence: 'This meeting still takes place, but none follows it. To begin again, call a new one.',
       submit: 'Stop repeating',
     },
+    part: 'One of a series',
     stopped: 'It no longer repeats',
     abandoned: 'It has stopped repeating, because nobody came three times in a row.',
   },

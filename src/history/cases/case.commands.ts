@@ -74,6 +74,12 @@ export class GiveCaseOpinion extends OnCase {
   readonly reasons!: string;
 }
 
+export class CloseRemedy extends OnCase {
+  @Doc('What was done, or why nothing is left to do. Members and the parties to the case can read it.')
+  @IsText(2_000)
+  readonly note!: string;
+}
+
 export class WithdrawCase extends OnCase {}
 
 export class StepAsideFromCase extends OnCase {}

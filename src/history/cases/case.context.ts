@@ -1,6 +1,6 @@
 // Loads the state that the decisions in case.handlers.ts need.
 import { charter, CHARTER_STREAM, evidenceStream, loadViewer } from '#community';
-import { broughtView } from '#custody';
+import { broughtView, remediesFold, remediesStream } from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
@@ -19,6 +19,12 @@ export const caseStreamForCommand = (command: { readonly case: string }): string
  */
 export function loadDocketStream(state: Case, load: Load): object {
   if (state.status !== 'absent') load(docketFold, docketStream(state));
+  return {};
+}
+
+/** Opening or closing a remedy also writes to its lot's stream of remedies, which must be loaded for that. */
+export function loadRemediesStream(state: Case, load: Load): object {
+  if (state.status !== 'absent' && state.lot !== undefined) load(remediesFold, remediesStream(state.lot));
   return {};
 }
 

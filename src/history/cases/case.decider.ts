@@ -18,6 +18,7 @@ import {
   refuse,
   type Act,
   type Decision,
+  type Event,
   type Fold,
   type Instant,
   type Rejection,
@@ -109,11 +110,11 @@ export const caseEventFields = ({ case: id, subject, isLoad, parties }: KnownCas
   parties,
 });
 
-export function decideIfOpen(
+export function decideIfOpen<E extends Event = CaseEvent>(
   state: Case,
   now: Instant,
-  decide: (open: KnownCase) => Decision<CaseEvent>,
-): Decision<CaseEvent> {
+  decide: (open: KnownCase) => Decision<E>,
+): Decision<E> {
   if (state.status === 'absent') return refuse(rejections.NoSuchCase());
   return state.status === 'open' && now < state.until ? decide(state) : refuse(rejections.CaseClosed());
 }

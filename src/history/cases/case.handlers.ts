@@ -3,9 +3,11 @@ import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, load
 import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
+import { loadRoster } from '#custody';
 import { listBarred } from './bench.ts';
 import {
   AddCaseStatement,
+  CloseRemedy,
   CorrectCaseStatement,
   DrawCaseJudges,
   FileCaseEvidence,
@@ -16,12 +18,13 @@ import {
   WithdrawCase,
 } from './case.commands.ts';
 import {
+  caseStreamForCommand,
   loadComplaint,
   loadDocketStream,
   loadEarlierCases,
+  loadRemediesStream,
   loadSpeaker,
   loadStatementContext,
-  caseStreamForCommand,
 } from './case.context.ts';
 import {
   caseCorrectionDecider,
@@ -32,7 +35,7 @@ import {
 } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, firstNamesFold } from './case.ts';
-import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
+import { caseOpinionDecider, closeRemedyDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
 import { loadCaseMatter, toNamedSubject } from './matter.ts';
 
 @CommandHandler(OpenCase)
@@ -74,10 +77,21 @@ export class CorrectCaseStatementHandler extends DeciderHandler(caseCorrectionDe
 @CommandHandler(GiveCaseOpinion)
 export class GiveCaseOpinionHandler extends DeciderHandler(caseOpinionDecider, GiveCaseOpinion, {
   stream: caseStreamForCommand,
-  context: (_, load, { actor }, state) => ({
-    ...loadDocketStream(state, load),
-    membership: load(membership, memberStream(actor)),
-  }),
+  context(_, load, { actor, now }, state) {
+    const matter = state.status === 'absent' ? undefined : loadCaseMatter(toNamedSubject(state), load);
+    return {
+      ...loadDocketStream(state, load),
+      ...loadRemediesStream(state, load),
+      membership: load(membership, memberStream(actor)),
+      barred: matter && state.status !== 'absent' ? listBarred(matter, state.parties, load, now) : [],
+    };
+  },
+}) {}
+
+@CommandHandler(CloseRemedy)
+export class CloseRemedyHandler extends DeciderHandler(closeRemedyDecider, CloseRemedy, {
+  stream: caseStreamForCommand,
+  context: (_, load, _act, state) => ({ ...loadRemediesStream(state, load), roster: loadRoster(load) }),
 }) {}
 
 @CommandHandler(WithdrawCase)

@@ -1,5 +1,6 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
 import type { Correctable } from '#community';
+import type { Remedy, RemedyEvent } from '#custody';
 import { answerDeadline, type Finding, type DrawPool } from '#governance';
 import { defined, ignoreUnknown, type Fold, type Instant, type Recorded } from '#kernel';
 import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
@@ -36,6 +37,8 @@ export interface KnownCase extends OfCase {
   readonly steppedAside: readonly string[];
   /** Each judge's latest finding. */
   readonly opinions: Readonly<Record<string, Finding>>;
+  /** Set from when a complaint about material is upheld until its remedy is closed. */
+  readonly remedy?: Remedy | undefined;
 }
 
 export type Case = { readonly status: 'absent' } | KnownCase;
@@ -60,7 +63,7 @@ export const heardAfter = (
   { party, by }: { readonly party?: string; readonly by: string },
 ): string[] => [...new Set([...heard, ...(party === undefined ? [] : [party]), ...named.filter((one) => one === by)])];
 
-function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>): Case {
+function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent | RemedyEvent>): Case {
   if (type === 'CaseOpened') {
     const { subject, isLoad, parties, about, lot, party, answeredBy, panel, until, by, named = [] } = data;
     const terms = {
@@ -103,6 +106,10 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
       return { ...state, opinions: { ...state.opinions, [data.judge]: data.finding } };
     case 'CaseRuled':
       return { ...state, status: data.finding };
+    case 'RemedyOpened':
+      return { ...state, remedy: data };
+    case 'RemedyClosed':
+      return { ...state, remedy: undefined };
     case 'CaseWithdrawn':
       return { ...state, status: 'withdrawn' };
     case 'CaseLapsed':
@@ -112,7 +119,7 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
   }
 }
 
-export const caseFold: Fold<CaseEvent, Case> = { name: 'case', initial: { status: 'absent' }, evolve };
+export const caseFold: Fold<CaseEvent | RemedyEvent, Case> = { name: 'case', initial: { status: 'absent' }, evolve };
 
 /**
  * The latest case about one handover, lot or refusal. Null if there is none, or if it was withdrawn or lapsed.

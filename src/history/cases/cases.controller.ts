@@ -31,6 +31,7 @@ import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import {
   AddCaseStatement,
+  CloseRemedy,
   CorrectCaseStatement,
   FileCaseEvidence,
   GiveCaseOpinion,
@@ -151,6 +152,18 @@ export class CasesController {
   )
   @Rejects(...NOT_OPEN, 'NotAJudgeOfTheCase', 'TooLateToStepAside', 'NobodyToStepIn')
   stepAside(@Command(StepAsideFromCase) command: StepAsideFromCase, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':case/remedy/closure')
+  @ForLinkedPersons()
+  @Describes(
+    'Say that a ruling has been carried out',
+    'For the judges of an upheld case about a handover or a lot. Until then, they and the uninvolved stewards can ' +
+      'propose and confirm corrections of that lot and its sales, and whoever was involved cannot decline one.',
+  )
+  @Rejects('NoSuchCase', 'NoRemedyOpen', 'NotAJudgeOfTheCase')
+  closeRemedy(@Command(CloseRemedy) command: CloseRemedy, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

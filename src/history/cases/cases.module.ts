@@ -7,7 +7,13 @@ import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
 import { CaseOutlooks } from './pages/outlook.service.ts';
-import { CasePages, correctionForm, stepAsideForm, withdrawalForm } from './pages/cases.controller.ts';
+import {
+  CasePages,
+  correctionForm,
+  remedyClosingForm,
+  stepAsideForm,
+  withdrawalForm,
+} from './pages/cases.controller.ts';
 import { finder } from './pages/finder.ts';
 import { caseTasks } from './pages/tasks.ts';
 
@@ -17,7 +23,7 @@ import { caseTasks } from './pages/tasks.ts';
     registry: casesRegistry,
     handlers: [handlers],
     controllers: [CasesController],
-    pages: [CasePages, correctionForm, stepAsideForm, withdrawalForm],
+    pages: [CasePages, correctionForm, remedyClosingForm, stepAsideForm, withdrawalForm],
     providers: [CaseOutlooks, provideTasks(caseTasks), provideFinder(finder)],
   }),
 )

@@ -1,9 +1,9 @@
 import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
 import { FINDINGS, JUDGE_ROLES } from '#governance';
-import { objectOf, rowOf, uuids, withProperties } from '#http';
+import { instant, objectOf, rowOf, text, uuids, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';
 import { CASE_STATES } from './case.ts';
-import { casesView, type CaseOpinion } from './cases.view.ts';
+import { casesView, type CaseOpinion, type RemedyClosure } from './cases.view.ts';
 
 const opinion = objectOf<CaseOpinion>({
   judge: { type: 'string', format: 'uuid', description: 'Id of the judge.' },
@@ -38,6 +38,15 @@ export const caseRow = rowOf(casesView.tables.case, {
   judges: uuids('Ids of the judges: null before the draw, and empty if everybody is barred.'),
   steppedAside: uuids('Ids of the judges who stepped aside.'),
   opinions: { type: 'array', items: opinion, description: 'Each judge’s latest opinion.' },
+  isRemedyOpen: 'Whether its ruling is still to be carried out. Never set for a refusal, or a ruling from before 1.4.',
+  remedyClosure: {
+    ...objectOf<RemedyClosure>({
+      by: text('Id of the judge.'),
+      at: instant('When they said so.'),
+      note: text('What was done, or why nothing was left to do.'),
+    }),
+    description: 'Set once a judge has said that the ruling is carried out.',
+  },
 });
 
 const statementRow = rowOf(

@@ -1,5 +1,6 @@
 // The view of cases, with their statements, judges and outcomes.
 import { wordingColumns, wordingsTable } from '#community';
+import type { RemedyEvent } from '#custody';
 import type { Finding, JudgeRole } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
@@ -11,6 +12,12 @@ export interface CaseOpinion {
   readonly finding: Finding;
   readonly reasons: string;
   readonly at: Instant;
+}
+
+export interface RemedyClosure {
+  readonly by: string;
+  readonly at: Instant;
+  readonly note: string;
 }
 
 const tables = {
@@ -37,6 +44,8 @@ const tables = {
       judges: nullable(json<readonly string[]>()),
       steppedAside: json<readonly string[]>(),
       opinions: json<readonly CaseOpinion[]>(),
+      isRemedyOpen: 'boolean',
+      remedyClosure: nullable(json<RemedyClosure>()),
     },
     [['subject'], ['lot'], ['material'], ['state']],
   ),
@@ -61,9 +70,9 @@ function addStatement({ data, position, time }: StatementEvent, rows: Rows): voi
 const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
   rows.case.change(data.case, { state, closedAt: instantOf(time) });
 
-export const casesView = view<CaseEvent>()({
+export const casesView = view<CaseEvent | RemedyEvent>()({
   name: 'cases',
-  version: 6,
+  version: 7,
   tables,
   project: {
     CaseOpened(event, rows) {
@@ -72,7 +81,17 @@ export const casesView = view<CaseEvent>()({
       const undecided = { state: 'open', closedAt: null, office: null, judges: null, opinions: [] } as const;
       const heard = heardAfter({ heard: [], named }, event.data);
       const scope = { isLoad: event.data.isLoad === true, answeredBy: event.data.answeredBy ?? null };
-      rows.case.open(event.data.case, { ...terms, ...scope, ...undecided, acted, named, heard, steppedAside: [] });
+      const remedy = { isRemedyOpen: false, remedyClosure: null };
+      rows.case.open(event.data.case, {
+        ...terms,
+        ...scope,
+        ...undecided,
+        ...remedy,
+        acted,
+        named,
+        heard,
+        steppedAside: [],
+      });
       addStatement(event, rows);
     },
     CaseStatementAdded(event, rows) {
@@ -98,6 +117,9 @@ export const casesView = view<CaseEvent>()({
       rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });
     },
     CaseRuled: (event, rows) => closeCase(event, rows, event.data.finding),
+    RemedyOpened: ({ data }, rows) => rows.case.change(data.case, { isRemedyOpen: true }),
+    RemedyClosed: ({ data: { case: id, by, note }, time }, rows) =>
+      rows.case.change(id, { isRemedyOpen: false, remedyClosure: { by, at: instantOf(time), note } }),
     CaseWithdrawn: (event, rows) => closeCase(event, rows, 'withdrawn'),
     CaseLapsed: (event, rows) => closeCase(event, rows, 'lapsed'),
   },

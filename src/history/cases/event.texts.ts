@@ -11,6 +11,8 @@ export const casesEvents = {
     CaseJudgesDrawn: null,
     CaseLapsed: null,
     CaseRuled: null,
+    RemedyOpened: null,
+    RemedyClosed: 'Closed an upheld dispute',
   },
   recordSentences: {
     CaseOpened: '{party} opened a dispute over {case}.',
@@ -24,6 +26,9 @@ export const casesEvents = {
     CaseOpinionGiven: '{judge} voted to reject the complaint in the dispute over {case}.',
     'CaseRuled finding=upheld': 'The judges upheld the complaint over {case}, {for} to {against}.',
     CaseRuled: 'The judges rejected the complaint over {case}, {against} to {for}.',
+    RemedyOpened:
+      'The ruling on {case} is to be carried out. Its judges and uninvolved stewards can correct the books.',
+    RemedyClosed: '{by} closed the upheld dispute over {case}: “{note}”',
     CaseWithdrawn: '{by} withdrew the complaint over {case}.',
     CaseLapsed: 'The dispute over {case} ended without a ruling.',
   },

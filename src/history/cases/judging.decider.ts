@@ -1,5 +1,5 @@
-// Deciders for judging a case: drawing the judges, stepping aside, giving opinions, and lapsing at the deadline. A
-// ruling moves no material.
+// Deciders for judging a case: drawing the judges, stepping aside, giving opinions, closing a remedy, and lapsing at
+// the deadline. A ruling moves no material.
 import { holdsRole, type Membership } from '#community';
 import {
   drawPanel,
@@ -11,7 +11,8 @@ import {
   type Holds,
 } from '#governance';
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
-import type { DrawCaseJudges, GiveCaseOpinion, LapseCase, StepAsideFromCase } from './case.commands.ts';
+import { listRemedyClosers, type RemedyEvent, type Roster } from '#custody';
+import type { CloseRemedy, DrawCaseJudges, GiveCaseOpinion, LapseCase, StepAsideFromCase } from './case.commands.ts';
 import type { CaseEvent } from './case.events.ts';
 import { listYetToAnswer, caseFold, tallyOpinions, type Case, type KnownCase } from './case.ts';
 import { caseEventFields, decideIfOpen } from './case.decider.ts';
@@ -69,13 +70,26 @@ export const drawJudgesDecider = decider<CaseEvent, Case>()({
   },
 });
 
-export const caseOpinionDecider = decider<CaseEvent, Case>()({
+interface OpinionContext extends Act, Pick<DrawContext, 'barred'> {
+  readonly membership: Membership;
+}
+
+function openRemedy(upheld: KnownCase, judges: readonly string[], barred: readonly string[]): RemedyEvent[] {
+  const { about, lot, named, statements } = upheld;
+  if (about === 'refusal' || lot === undefined) return [];
+  // A judge who has since come to represent a party, or has acted on the lot, is still a judge.
+  const people = new Set([...barred, ...named, ...statements.map(({ by }) => by)]);
+  const involved = [...people].filter((person) => !judges.includes(person));
+  return [{ type: 'RemedyOpened', data: { case: upheld.case, lot, judges, involved } }];
+}
+
+export const caseOpinionDecider = decider<CaseEvent | RemedyEvent, Case>()({
   ...caseFold,
   decide: {
     GiveCaseOpinion: (
       { finding, reasons }: GiveCaseOpinion,
       state,
-      { membership, actor: judge, now }: Act & { readonly membership: Membership },
+      { membership, barred, actor: judge, now }: OpinionContext,
     ) =>
       decideIfOpen(state, now, (open) => {
         const { bench, opinions } = open;
@@ -89,11 +103,29 @@ export const caseOpinionDecider = decider<CaseEvent, Case>()({
         };
         const { finding: ruled, ...votes } = tallyOpinions({ bench, opinions: { ...opinions, [judge]: finding } });
         if (!ruled) return accept(given);
-        return accept<CaseEvent>(given, {
-          type: 'CaseRuled',
-          data: { ...caseEventFields(open), finding: ruled, ...votes },
-        });
+        return accept<CaseEvent | RemedyEvent>(
+          given,
+          { type: 'CaseRuled', data: { ...caseEventFields(open), finding: ruled, ...votes } },
+          ...(ruled === 'upheld' ? openRemedy(open, bench.judges, barred) : []),
+        );
       }),
+  },
+});
+
+export const closeRemedyDecider = decider<CaseEvent | RemedyEvent, Case>()({
+  ...caseFold,
+  decide: {
+    CloseRemedy(
+      { note }: CloseRemedy,
+      state,
+      { actor, roster }: Act & { readonly roster: Roster },
+    ): Decision<RemedyEvent> {
+      if (state.status === 'absent') return refuse(rejections.NoSuchCase());
+      const { remedy, parties } = state;
+      if (!remedy) return refuse(rejections.NoRemedyOpen());
+      if (!listRemedyClosers(remedy, roster).includes(actor)) return refuse(rejections.NotAJudgeOfTheCase());
+      return accept({ type: 'RemedyClosed', data: { case: remedy.case, lot: remedy.lot, parties, by: actor, note } });
+    },
   },
 });
 

@@ -46,6 +46,7 @@ export const caseRejections = defineRejections({
     'Remove it and mention it in your statement. Any member can see it.',
   ],
   NotAJudgeOfTheCase: [403, 'only the serving judges of this dispute can do this', 'Leave the ruling to them.'],
+  NoRemedyOpen: [409, 'this dispute has no ruling that is still to be carried out', 'Its page shows how it stands.'],
   NotYourCase: [403, 'only the person who opened the dispute can withdraw it', 'Get in touch with them.'],
   CaseStepNotDue: [
     409,

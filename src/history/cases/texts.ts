@@ -80,6 +80,26 @@ export const cases = {
       'A ruling does not change the books by itself. A keeper can correct the amount, and any member can propose another remedy.',
     rules:
       'A ruling does not override a protocol or a barrier. Any member can propose to change it, or propose another remedy.',
+    open: 'The ruling is still to be carried out. A keeper, an uninvolved steward or a judge can correct the books, and those who were involved cannot decline that. A judge then closes the dispute.',
+    closed: message<{ name: string; day: string; note: string }>('{name} closed the dispute on {day}: “{note}”'),
+    returnOrCancel:
+      'Cancel a sale only if the material never left. If it really left, the buyer has to bring it back, and a keeper records the return.',
+    cancellationWaits: 'The sale’s cancellation is waiting for a second person.',
+    correctionWaits: 'A correction of the sale is waiting for a second person.',
+    declined: message<{ name: string }>('{name} declined a correction of the sale.'),
+    repriced: 'The price has been corrected.',
+    returned: message<{ amount: string }>('{amount} came back.'),
+    close: {
+      title: 'Close the dispute',
+      fields: {
+        note: {
+          label: 'What was done?',
+          hint: 'Or say why nothing is left to do. Members and both sides can read this.',
+        },
+      },
+      consequence: 'The keepers’ task ends, and the usual rules for corrections apply again. You cannot undo this.',
+      submit: 'Close the dispute',
+    },
     correct: 'Correct the amount',
     cancelled: 'The sale has been cancelled.',
     made: 'Corrected:',
@@ -105,6 +125,9 @@ export const cases = {
   tasks: {
     drawn: message<{ subject: string }>('You were drawn to judge a dispute: {subject}.'),
     judge: 'Judge the dispute',
+    toCarryOut: message<{ subject: string }>('A ruling is to be carried out: {subject}.'),
+    toClose: message<{ subject: string }>('Close the dispute once its ruling is carried out: {subject}.'),
+    standing: 'See how it stands',
     opened: message<{ party: string; subject: string }>('{party} opened a dispute: {subject}.'),
     named: message<{ party: string; subject: string }>('{party} opened a dispute that names you: {subject}.'),
     corrected: message<{ name: string; subject: string }>('{name} corrected their statement: {subject}.'),

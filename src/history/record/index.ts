@@ -2,7 +2,8 @@ import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 
 export { groupEntries, type EntryGroup } from './entry-groups.ts';
-export type { BallotRun, RecordQuery } from './record.queries.ts';
+export type { BallotRun, RecordQuery, RecordTables } from './record.queries.ts';
+export { REACHES, recordView } from './record.view.ts';
 export {
   CHARTER_SUBJECT,
   decisionsTag,

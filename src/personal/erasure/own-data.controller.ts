@@ -9,16 +9,21 @@ import {
   Describes,
   Downloads,
   ForLinkedPersons,
+  instant,
+  listOf,
   LogReader,
   objectOf,
   Reading,
   Rejects,
   Secrets,
+  text,
   Viewing,
   Views,
 } from '#http';
 import { EventCatalogue } from '#kernel';
-import { writeOwnData, type OwnData, type OwnEntry } from './own-data.ts';
+import { recordView } from '#history/record';
+import { broughtView } from '#custody';
+import { writeOwnData, type OwnData, type OwnEntry, type OwnLoad } from './own-data.ts';
 
 /** Somebody with more acts than this has a large file, of about 3 MB. */
 const MAX_SMALL_ACTS = 5_000;
@@ -28,7 +33,8 @@ const ownData = objectOf<OwnData>({
   name: { type: ['string', 'null'], description: 'Your name.' },
   entries: {
     type: 'array',
-    description: 'What you did, and what was recorded about your account and membership, oldest first.',
+    description:
+      'What you did, what was recorded about your account, and the entries that name you and that you may read. Oldest first.',
     items: objectOf<OwnEntry>({
       position: { type: 'integer', description: 'The event’s position in the log.' },
       time: { type: 'string', format: 'date-time', description: 'When it was recorded.' },
@@ -40,6 +46,17 @@ const ownData = objectOf<OwnData>({
       },
     }),
   },
+  loads: listOf(
+    objectOf<OwnLoad>({
+      lot: text('Id of the lot that it was taken in as.'),
+      material: text('The material’s code.'),
+      amount: text('An exact decimal. It is 0 if the load was struck out.'),
+      unit: text('The amount’s unit.'),
+      at: instant('When you brought it.'),
+      by: text('Id of the person who entered it.'),
+    }),
+    'The loads that you brought, as corrected.',
+  ),
 });
 
 @Controller('my-page')
@@ -63,14 +80,19 @@ export class OwnDataController {
   async download(@Reading() at: Reading, @Viewing() viewer: Somebody, @Res({ passthrough: true }) reply: FastifyReply) {
     const { views, log, catalogue, secrets } = this;
     const { position, tables: acts } = await views.read(actsView, { waitFor: log.head().position, ...at });
-    const { tables: people } = await views.read(communityView, { asOf: position, waitFor: position });
+    const then = { asOf: position, waitFor: position };
+    const { tables: people } = await views.read(communityView, then);
+    const { tables: record } = await views.read(recordView, then);
+    const { tables: brought } = await views.read(broughtView, then);
     const name = readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed));
     // Fastify would read the whole file for a HEAD request too.
     const isWanted = reply.request.method !== 'HEAD';
     // The file has no limit, so it is written as it is read. Its turn only gives it a place among the large downloads.
     if (isWanted && acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
       await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
-    const pieces = isWanted ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, position }) : [];
+    const pieces = isWanted
+      ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, record, brought, position })
+      : [];
     // Once the headers are out, Fastify only breaks off the connection.
     const file = Readable.from(pieces, { objectMode: false }).on('error', (err) =>
       reply.log.error({ request: reply.request.id, err }, 'download failed'),

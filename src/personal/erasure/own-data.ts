@@ -1,9 +1,11 @@
-// A person's own data: what they did, and what was recorded about their account and membership.
+// A person's own data: what they did, and what others recorded about them.
 import { type actsView, memberStream, personStream, type Somebody } from '#community';
+import type { broughtView, LoadRow } from '#custody';
 import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
 import type { BallotEvent } from '#governance';
 import { instantOf, maySee, type Event, type EventCatalogue, type Instant } from '#kernel';
 import { nextStep, toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
+import { REACHES, type RecordTables } from '#history/record';
 
 export interface OwnEntry {
   readonly position: number;
@@ -13,10 +15,13 @@ export interface OwnEntry {
   readonly data: object;
 }
 
+export type OwnLoad = Pick<LoadRow, 'material' | 'amount' | 'unit' | 'at' | 'by'> & { readonly lot: string };
+
 export interface OwnData {
   readonly person: string;
   readonly name: string | null;
   readonly entries: readonly OwnEntry[];
+  readonly loads: readonly OwnLoad[];
 }
 
 interface Sources {
@@ -24,6 +29,8 @@ interface Sources {
   readonly catalogue: EventCatalogue;
   readonly secrets: Pick<Secrets, 'open'>;
   readonly acts: ReaderOf<typeof actsView.tables>;
+  readonly record: RecordTables;
+  readonly brought: ReaderOf<typeof broughtView.tables>;
   readonly position: number;
 }
 
@@ -66,18 +73,32 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   return { position, time: instantOf(time), type, by: actor, data: Object.fromEntries(fields) };
 }
 
-function* readActs(person: string, { log, acts }: Sources): Generator<StoredEvent> {
-  for (const { since } of acts.act.scan({ person })) yield* log.readAll(since - 1, 1);
+function* readEventsOf(rows: Iterable<{ readonly since: number }>, { log }: Sources): Generator<StoredEvent> {
+  for (const { since } of rows) yield* log.readAll(since - 1, 1);
 }
 
-/** Merges the person's acts with the streams of their account and membership: oldest first, and each event once. */
+/** The load that an event is about, as it stands after corrections, if it is still the person's. */
+function findOwnLoad({ data }: StoredEvent, person: string, { brought }: Sources): OwnLoad | undefined {
+  const { lot } = data as { readonly lot?: unknown };
+  const load = typeof lot === 'string' ? brought.load.get(lot) : undefined;
+  if (load?.member !== person) return undefined;
+  const { key, material, amount, unit, at, by } = load;
+  return { lot: key, material, amount, unit, at, by };
+}
+
+/**
+ * Merges the person's acts, the streams of their account and membership, and the entries that name them: oldest first,
+ * and each event once.
+ */
 function* readEventsOfPerson(person: string, sources: Sources): Generator<StoredEvent> {
   const { log, position: upTo } = sources;
   // `touchedAfter` leaves out the events of other streams that touch these.
   const streams = [personStream(person), memberStream(person)].map((stream) =>
     readStreamHistory(log, stream, { upTo, touchedAfter: upTo }),
   );
-  const readers = [...streams, readActs(person, sources)];
+  const naming = REACHES.map((reach) => sources.record.entry.scan({ reach, tag: person }));
+  const listed = [sources.acts.act.scan({ person }), ...naming].map((rows) => readEventsOf(rows, sources));
+  const readers = [...streams, ...listed];
   let heads: (StoredEvent | undefined)[] = readers.map((reader) => reader.next().value);
   for (;;) {
     const [oldest] = heads.filter((head) => head !== undefined).toSorted((a, b) => a.position - b.position);
@@ -95,14 +116,17 @@ export async function* writeOwnData(viewer: Somebody, name: OwnData['name'], sou
   let piece = `{\n  "person": ${JSON.stringify(viewer.person)},\n  "name": ${JSON.stringify(name)},\n  "entries": [`;
   let read = 0;
   let isEmpty = true;
+  const loads = new Map<string, OwnLoad>();
   for (const stored of readEventsOfPerson(viewer.person, sources)) {
     const entry = toOwnEntry(stored, viewer, sources);
     if (entry) piece += `${isEmpty ? '' : ','}\n    ${toIndentedJson(entry, '    ')}`;
     isEmpty &&= !entry;
+    const load = findOwnLoad(stored, viewer.person, sources);
+    if (load) loads.set(load.lot, load);
     if (++read % STEP > 0) continue;
     yield piece;
     piece = '';
     await nextStep();
   }
-  yield `${piece}${isEmpty ? '' : '\n  '}]\n}\n`;
+  yield `${piece}${isEmpty ? '' : '\n  '}],\n  "loads": ${toIndentedJson([...loads.values()], '  ')}\n}\n`;
 }

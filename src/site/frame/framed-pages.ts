@@ -1,5 +1,6 @@
 // Renders a page's content inside the site's frame.
 import { Inject, Injectable, Optional } from '@nestjs/common';
+import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { disclosureEvents } from '#community';
 import { assetPath, ClockDial, ExampleCast, Html, LogReader, Views } from '#http';
@@ -11,6 +12,7 @@ import { OfferedTabs } from './offered-tabs.ts';
 import { Core } from './strata.ts';
 import { isolateRenderedTexts } from '#web/kit/isolation.ts';
 import type { Visit } from '#web/visit.ts';
+import { WrittenLanguage, writtenLanguageOf } from '#web/kit/written.tsx';
 
 isolateRenderedTexts();
 
@@ -37,7 +39,8 @@ export class FramedPages implements Pages {
       asset: assetPath,
       top: this.example ? ExampleSignInBar({ visit, cast: this.example.cast }) : this.dial && TrialBar({ visit }),
     };
-    return new Html(`<!doctype html>${renderToString(Document({ visit, shown, around }))}`, status);
+    const page = h(WrittenLanguage.Provider, { value: writtenLanguageOf(visit) }, Document({ visit, shown, around }));
+    return new Html(`<!doctype html>${renderToString(page)}`, status);
   }
 
   /** Reading something confidential is itself recorded, after the page's position. That is no news to its reader. */

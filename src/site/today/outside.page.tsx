@@ -7,6 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
+import { hasNoAccount } from '#custody';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
 import type { Entry } from './entries.ts';
@@ -22,11 +23,15 @@ interface Props {
 
 function requestEntries(visit: Visit, { asked }: OutsideShown): Entry[] {
   const answers = { ...visit.words.today.answers, ended: () => visit.words.custody.handovers.loads.ended };
-  return asked.map(({ request, material, holder, state, at }) => ({
-    subject: request,
-    href: `/requests/${request}`,
-    title: material,
-    detail: `${answers[state]({ holder: visit.name(holder) })} · ${visit.say.day(at)}`,
+  const describe = ({ state, holder }: OutsideShown['asked'][number]): string => {
+    const isStuck = state === 'open' && hasNoAccount(visit, holder);
+    return (isStuck ? visit.words.materials.request.unanswerable : answers[state])({ holder: visit.name(holder) });
+  };
+  return asked.map((one) => ({
+    subject: one.request,
+    href: `/requests/${one.request}`,
+    title: one.material,
+    detail: `${describe(one)} · ${visit.say.day(one.at)}`,
   }));
 }
 

@@ -1,7 +1,8 @@
 // Renders user-written text, keeping its line breaks and turning web addresses into links.
 import { LinkifyIt } from 'linkify-it';
-import { toChildArray, type ComponentChildren } from 'preact';
+import { createContext, toChildArray, type ComponentChildren } from 'preact';
 import { directionOf, isolate, splitAtMarks } from '#messages';
+import type { Visit } from '../visit.ts';
 
 const addresses = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false })
   .add('ftp:', null)
@@ -29,6 +30,21 @@ function linkifyText(text: string): ComponentChildren[] {
   return [...parts, text.slice(done)];
 }
 
+/** The `lang` of what members write, which is the community's language. Undefined if that is the page's too. */
+export const WrittenLanguage = createContext<string | undefined>(undefined);
+
+export function writtenLanguageOf({ community, say }: Visit): string | undefined {
+  const baseOf = (language: string) => language.split('-')[0];
+  return community && baseOf(community.language) !== baseOf(say.language) ? community.language : undefined;
+}
+
+/** Marks a title or label that a member wrote, so that a screen reader pronounces it in the community's language. */
+export const UserTitle = ({ children }: { readonly children: ComponentChildren }) => (
+  <WrittenLanguage.Consumer>
+    {(lang) => (lang ? <span lang={lang}>{children}</span> : children)}
+  </WrittenLanguage.Consumer>
+);
+
 interface Props {
   readonly as?: 'p' | 'span';
   readonly class?: string;
@@ -39,8 +55,12 @@ export function UserText({ as: Tag = 'p', class: style, children }: Props) {
   const parts = toChildArray(children);
   const dir = directionOf(parts.filter((part) => typeof part === 'string').join(''));
   return (
-    <Tag class={style ? `${style} written` : 'written'} dir={dir}>
-      {parts.map((part) => (typeof part === 'string' ? splitAtEnds(isolate(part)).map(linkifyText) : part))}
-    </Tag>
+    <WrittenLanguage.Consumer>
+      {(lang) => (
+        <Tag class={style ? `${style} written` : 'written'} dir={dir} lang={lang}>
+          {parts.map((part) => (typeof part === 'string' ? splitAtEnds(isolate(part)).map(linkifyText) : part))}
+        </Tag>
+      )}
+    </WrittenLanguage.Consumer>
   );
 }

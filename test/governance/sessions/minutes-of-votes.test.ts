@@ -8,6 +8,7 @@ import type { Part } from '#governance/sessions/paper/paper.ts';
 import { SESSIONS_STREAM } from '#governance/sessions/session.events.ts';
 import { msOf, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
+import { minutesStream } from '#governance/sessions/minutes/minutes.events.ts';
 import { NOON, recorded } from '../../support/given.ts';
 import { ILMARI, NOOR, ORDINARY, STRANGER, ZARA } from '../village.ts';
 import { closed, convened, opened } from './meetings.ts';
@@ -191,4 +192,47 @@ test('an erased person’s lines stay, and only changes to names in the minutes 
     '12:00 – A name was erased.',
   ]);
   expect(readMinutes(events, false)('since')).toEqual([]);
+});
+
+const approved = (more: object) => ({
+  type: 'MinutesApproved',
+  data: { session: 's', by: NOOR, approvedIn: 'next', ...more },
+  stream: minutesStream('s'),
+});
+const ROOF = [
+  ...admitted('roof', 'We spend 5000'),
+  ...begun('roof'),
+  ofProposal('roof', 'ProposalRevised', {
+    title: 'We spend 500',
+    prose: 'We spend 500',
+    measure: { kind: 'resolution' },
+  }),
+  called('roof'),
+  certified('roof', 'NoQuorum', {
+    yes: 1,
+    no: 0,
+    paper: { marked: 6, invalid: 0, differences: [{ marked: 6, papers: 0 }] },
+  }),
+  ended,
+  ofProposal('roof', 'ProposalRevised', {
+    title: 'We spend 50',
+    prose: 'We spend 50',
+    measure: { kind: 'resolution' },
+  }),
+  ofMeeting(convened('next', NOON)),
+];
+
+test.each([
+  ['are not approved', []],
+  ['are approved today', [approved({ edition: 2 })]],
+])('minutes that %s head an item as it was voted on, and say that papers went uncounted', (_, later) => {
+  const agenda = readMinutes([...ROOF, ...later])('agenda');
+  expect(agenda[0]).toBe('We spend 500');
+  expect(agenda.join()).toContain('too few of the ballots could be counted');
+});
+
+test('minutes that were approved before 1.4 keep their words', () => {
+  const agenda = readMinutes([...ROOF, approved({})])('agenda');
+  expect(agenda[0]).toBe('We spend 5000');
+  expect(agenda.join()).toContain('too few took part');
 });

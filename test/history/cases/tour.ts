@@ -11,6 +11,8 @@ export const cases: YardTour = {
     CaseJudgeReplaced: { ...MEMBERS, parties: ['parties'] },
     CaseOpinionGiven: { ...MEMBERS, parties: ['parties'] },
     CaseRuled: { ...MEMBERS, parties: ['parties'] },
+    RemedyOpened: MEMBERS,
+    RemedyClosed: { ...MEMBERS, parties: ['parties'] },
     CaseWithdrawn: { ...MEMBERS, parties: ['parties'] },
   },
   checkedElsewhere: ['CaseLapsed'],
@@ -33,6 +35,7 @@ export const cases: YardTour = {
     await does(town.iva, `POST /cases/${id}/recusal`);
     for (const judge of [zara, town.oren])
       await does(judge, `POST /cases/${id}/opinions`, { finding: 'upheld', reasons: 'The ticket is clear.' });
+    await does(zara, `POST /cases/${id}/remedy/closure`, { note: 'We have paid back the difference.' });
     await reads(rana, `/cases/${id}`);
     await reads(rana, `/cases?subject=${transfer}`);
   },

@@ -7,6 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { type Instant } from '#kernel';
+import { WrittenLanguage, writtenLanguageOf } from '#web/kit/written.tsx';
 import { TableOfContents, VerificationInstructions, DocumentaryIntroduction } from './documentary.page.tsx';
 import { listProofClaims } from './proven.ts';
 import { RestatementNotes } from './changes.page.tsx';
@@ -95,7 +96,7 @@ export function renderOfflinePage(
           {!isFirst && <a href={FIRST_PAGE}>{copy.contents}</a>}
         </header>
         <main>
-          {page.main}
+          <WrittenLanguage.Provider value={writtenLanguageOf(visit)}>{page.main}</WrittenLanguage.Provider>
           {next && (
             <p class="acts">
               <ButtonLink href={next.path}>{isFirst ? copy.start : copy.next({ title: next.title })}</ButtonLink>

@@ -7,7 +7,7 @@ import type { PublishedStory } from '../../stories/index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { WhoMayPublishNote } from '../../media/pages/who-writes.tsx';
 import { CopyableText } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -43,7 +43,9 @@ export function TableOfContents({
         {chapters.map((story, index) => (
           <li>
             <i aria-hidden="true">{index + 1}</i>
-            <a href={links.chapter(story, index)}>{story.title}</a>
+            <a href={links.chapter(story, index)}>
+              <UserTitle>{story.title}</UserTitle>
+            </a>
             <span>{visit.say.dayAndYear(story.publishedAt)}</span>
           </li>
         ))}
@@ -77,7 +79,9 @@ export function DocumentaryIntroduction(
   return (
     <>
       <Headline detail={dates} actions={actions}>
-        <b>{title}</b>
+        <b>
+          <UserTitle>{title}</UserTitle>
+        </b>
       </Headline>
       {introduction !== null && <UserText class="big introduction">{introduction}</UserText>}
     </>

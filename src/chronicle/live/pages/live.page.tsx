@@ -117,7 +117,8 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       </h1>
       <p class="live-state">
         {state === 'on' && <b>{words.states.on}</b>}{' '}
-        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind({ count: delayMinutes })}
+        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind({ count: delayMinutes })}{' '}
+        {report.isCancelled && visit.words.gatherings.isCancelled}
       </p>
       {mayWrite(visit) && !visit.isPast && (
         <p class="acts no-print">

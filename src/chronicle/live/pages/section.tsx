@@ -9,6 +9,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { liveWriterPath, livePath, newLivePagePath } from './paths.ts';
 import { List, ListItem } from '#web/kit/list.tsx';
+import { findQuietEnd } from '../quiet.ts';
 
 interface Occasion {
   readonly occasion: LiveOccasion;
@@ -47,12 +48,16 @@ export async function renderLivePageSection(
  */
 export async function renderRunningLivePages(visit: Visit): Promise<VNode | null> {
   const words = visit.words.live;
-  const running = (await visit.read(liveView)).page
+  const open = (await visit.read(liveView)).page
     .list({ order: 'newest' })
     .rows.filter(({ isOn, switchedAt, delayMinutes }) => {
       const isSwitchPublic = after(switchedAt, { minutes: delayMinutes }) <= visit.now;
       return isSwitchPublic ? isOn : !isOn;
     });
+  const quietEnds = await Promise.all(
+    open.map((row) => findQuietEnd(row, (view) => visit.read(view), after(visit.now, { minutes: -row.delayMinutes }))),
+  );
+  const running = open.filter((_, index) => !quietEnds[index]);
   if (running.length === 0) return null;
   const { gathering } = await visit.read(gatheringsView);
   return (

@@ -11,6 +11,7 @@ import { formatByline } from './story.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
+import { UserTitle } from '#web/kit/written.tsx';
 
 export const FEED_PATH = '/stories.atom';
 const MAX_ON_TODAY = 3;
@@ -22,8 +23,14 @@ function StoryList({ visit, stories }: { readonly visit: Visit; readonly stories
     <ul class="news stories">
       {stories.map((story) => (
         <li>
-          <a href={visit.to(`/stories/${story.key}`)}>{story.title}</a>
-          {story.summary && <p>{story.summary}</p>}
+          <a href={visit.to(`/stories/${story.key}`)}>
+            <UserTitle>{story.title}</UserTitle>
+          </a>
+          {story.summary && (
+            <p>
+              <UserTitle>{story.summary}</UserTitle>
+            </p>
+          )}
           <span class="small">
             {formatByline(visit, story)}
             {story.corrections.length > 0 && ` · ${visit.words.stories.list.corrected}`}

@@ -1,10 +1,10 @@
 // Renders a story's body. It has no forms or scripts, so it also works in an offline copy.
-import type { ComponentChildren, VNode } from 'preact';
+import { cloneElement, isValidElement, toChildArray, type ComponentChildren, type VNode } from 'preact';
 import { protocolStatusView } from '#governance';
 import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
 import type { Resolved } from '../story-resolver.service.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle, writtenLanguageOf } from '#web/kit/written.tsx';
 import { MediumFigure } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isParagraph, parsePassages, passageToPlainText, renderPassage, type Passage } from './markdown.tsx';
@@ -141,6 +141,9 @@ export async function renderStoryBody(reader: Visit, story: ResolvedStory, addre
       </a>
     );
   };
+  const lang = writtenLanguageOf(reader);
+  const withLanguage = (blocks: ComponentChildren) =>
+    toChildArray(blocks).map((block) => (isValidElement(block) ? cloneElement(block, { lang }) : block));
   const passages = parsePassages(story.text);
   const findPassageWithMarker = (number: number) => passages.find(({ numbers }) => numbers.includes(number));
   const hasNoMarker = ({ number }: { readonly number: number }): boolean => !findPassageWithMarker(number);
@@ -150,7 +153,9 @@ export async function renderStoryBody(reader: Visit, story: ResolvedStory, addre
     <article class="story">
       {'publishedAt' in story && <p class="byline">{formatByline(visit, story)}</p>}
       <h1>
-        <b>{story.title}</b>
+        <b>
+          <UserTitle>{story.title}</UserTitle>
+        </b>
       </h1>
       {'publishedAt' in story && <CorrectionNotices visit={visit} story={story} link={link} />}
       {lead}
@@ -170,7 +175,8 @@ export async function renderStoryBody(reader: Visit, story: ResolvedStory, addre
       <div class="passages">
         <div class="prose">
           {passages.map((passage) => [
-            hasTextBesidesMarkers(passage, story) && renderPassage(passage, { marker: renderMarker, link }),
+            hasTextBesidesMarkers(passage, story) &&
+              withLanguage(renderPassage(passage, { marker: renderMarker, link })),
             [...new Set(passage.numbers)].map(
               (number) => findPassageWithMarker(number) === passage && items.get(number),
             ),

@@ -1,11 +1,12 @@
 // The page for one correction: what it changes, who entered and confirmed it, and what the reader has to do.
 import type { ComponentChildren } from 'preact';
-import { possibleConfirmersOf, type CorrectionRow } from '../index.ts';
+import type { CorrectionRow } from '../index.ts';
+import type { Correctors } from '../remedy.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatEntryTitle, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
+import { formatEntryTitle, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot } from './lists.page.tsx';
 import { CorrectionErrors } from './refused.page.tsx';
 import { Load, type WithLedger, ReportOfEntry } from './load.tsx';
@@ -15,7 +16,8 @@ interface Props {
   readonly row: CorrectionRow;
 }
 
-function AnswerCorrectionForm({ visit, row }: Props) {
+function AnswerCorrectionForm({ visit, row, correctors }: Props & { readonly correctors: Correctors }) {
+  const { person = '' } = visit.viewer;
   const words = visit.words.custody.corrections;
   const because = row.because && words.because[row.because];
   const renderDropButton = (label: string) => (
@@ -23,25 +25,27 @@ function AnswerCorrectionForm({ visit, row }: Props) {
       {label}
     </ActionButton>
   );
-  if (mayConfirmCorrection(visit, row)) {
+  if (correctors.seconds.includes(person)) {
+    const mayDrop = person === row.proposedBy || correctors.decliners.includes(person);
     return (
       <div class="yours">
         <h2>{words.isItRight}</h2>
         <p>{because}</p>
         <div class="acts">
           <ActionButton action={`/corrections/${row.key}/confirmation`}>{words.confirm}</ActionButton>
-          {renderDropButton(words.decline)}
+          {mayDrop && renderDropButton(words.decline)}
         </div>
+        {!mayDrop && <p>{words.involved}</p>}
       </div>
     );
   }
-  const seconds = possibleConfirmersOf(visit.people, row).flatMap((person) => visit.nameOf(person) ?? []);
+  const seconds = correctors.seconds.flatMap((one) => visit.nameOf(one) ?? []);
   return (
     <>
       <p>
         {because} {seconds.length > 0 && words.whoCan({ names: visit.say.list(seconds, 'disjunction') })}
       </p>
-      {row.proposedBy === visit.viewer.person && <div class="acts">{renderDropButton(words.withdraw)}</div>}
+      {row.proposedBy === person && <div class="acts">{renderDropButton(words.withdraw)}</div>}
     </>
   );
 }
@@ -73,6 +77,7 @@ function CorrectionTimeline({
 }
 
 interface PageProps extends CorrectionPageProps, WithLedger, Props {
+  readonly correctors: Correctors;
   readonly isUnread: boolean;
   readonly told: readonly string[];
   /** The sales that the correction would reach. */
@@ -80,7 +85,8 @@ interface PageProps extends CorrectionPageProps, WithLedger, Props {
   readonly enterAgain: ComponentChildren;
 }
 
-export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sales, enterAgain }: PageProps) {
+export function CorrectionPage(props: PageProps) {
+  const { visit, custody, ledger, row, isUnread, told, sales, enterAgain } = props;
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -110,7 +116,7 @@ export function CorrectionPage({ visit, custody, ledger, row, isUnread, told, sa
       {row.state === 'waiting' && !visit.isPast && (
         <>
           <ReportOfEntry visit={visit} ledger={ledger} entry={row.entry} />
-          <AnswerCorrectionForm visit={visit} row={row} />
+          <AnswerCorrectionForm {...props} />
         </>
       )}
       {isUnread && !visit.isPast && (

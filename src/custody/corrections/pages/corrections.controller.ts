@@ -5,10 +5,12 @@ import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection, type CorrectE
 import {
   correctionById,
   correctionsView,
+  correctorsOf,
   findCorrections,
   findLotEntry,
   isUnread,
   listLotEntries,
+  mayCorrect,
   type CorrectionTables,
 } from '../index.ts';
 import { findLotUnchecked, materialCustodyView, ledgerView, type CustodyTables, type LedgerTables } from '#custody';
@@ -63,6 +65,7 @@ export class CorrectionPages {
         custody,
         ledger,
         entry,
+        mayCorrect: mayCorrect(visit, tables, entry),
         sales: await renderReachedSales(visit, this.executor, [{ lot, entry: entry.entry }]),
         rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
       });
@@ -103,6 +106,7 @@ export class CorrectionPages {
         custody,
         ledger,
         row,
+        correctors: correctorsOf(visit.people, tables, row.proposedBy, [row.lot]),
         sales: await renderReachedSales(visit, this.executor, row.state === 'waiting' ? [row] : []),
         told: await listPartiesTold(visit, row),
         isUnread: isUnread(tables, viewer, id),

@@ -1,5 +1,5 @@
 // Titles and links for entries and their corrections.
-import { possibleConfirmersOf, type CorrectionRow, type EntryRow } from '../index.ts';
+import type { CorrectionRow, EntryRow } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -13,9 +13,6 @@ export interface CorrectionPageProps {
 }
 
 export const entryPath = ({ lot, entry }: Pick<EntryRow, 'lot' | 'entry'>): string => `/lots/${lot}/entries/${entry}`;
-
-export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
-  possibleConfirmersOf(people, row).includes(viewer.person ?? '');
 
 /** For example, `Intake of glass`. */
 export function formatEntryTitle(

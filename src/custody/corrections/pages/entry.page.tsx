@@ -1,6 +1,6 @@
 // One entry, with the forms that correct it or strike it out.
 import type { ComponentChildren } from 'preact';
-import { mayCorrect, type CorrectionRow, type EntryRow } from '../index.ts';
+import type { CorrectionRow, EntryRow } from '../index.ts';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -46,12 +46,13 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
 
 interface Props extends CorrectionPageProps, WithLedger {
   readonly entry: EntryRow;
+  readonly mayCorrect: boolean;
   readonly rows: readonly CorrectionRow[];
   /** The sales that a correction would reach. */
   readonly sales: ComponentChildren;
 }
 
-export function EntryPage({ entry, ledger, sales, ...shown }: Props) {
+export function EntryPage({ entry, mayCorrect, ledger, sales, ...shown }: Props) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
@@ -68,7 +69,7 @@ export function EntryPage({ entry, ledger, sales, ...shown }: Props) {
       <CorrectionErrors visit={visit} custody={custody} />
       <WaitingCorrections {...shown} />
       {sales}
-      {!visit.isPast && mayCorrect(visit.viewer, entry) && (
+      {!visit.isPast && mayCorrect && (
         <>
           <ReportOfEntry visit={visit} ledger={ledger} entry={entry.entry} />
           <EntryForms visit={visit} entry={entry} />

@@ -1,8 +1,15 @@
 // What corrections add to the reader's tasks and to a lot's page.
-import { correctionsView, findCorrections, listLotEntries, mayCorrect, listUnreadCorrections } from '../index.ts';
+import {
+  correctionsView,
+  correctorsOf,
+  findCorrections,
+  listLotEntries,
+  listUnreadCorrections,
+  mayCorrect,
+} from '../index.ts';
 import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
-import { entryPath, mayConfirmCorrection, summariseCorrection } from './corrections.ts';
+import { entryPath, summariseCorrection } from './corrections.ts';
 import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 
 const MAX_ON_A_LOT = 20;
@@ -19,10 +26,10 @@ export const correctionsParts: StockParts = {
     const { viewer } = visit;
     const words = visit.words.custody.corrections;
     const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
-    const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
-    const toConfirm = isOfficer
-      ? findCorrections(tables, viewer, { state: 'waiting' }).rows.filter((row) => mayConfirmCorrection(visit, row))
-      : [];
+    const waiting = viewer.member ? findCorrections(tables, viewer, { state: 'waiting' }).rows : [];
+    const toConfirm = waiting.filter(({ proposedBy, lot }) =>
+      correctorsOf(visit.people, tables, proposedBy, [lot]).seconds.includes(viewer.person ?? ''),
+    );
     return [...toConfirm, ...listUnreadCorrections(tables, viewer)].map((row) => {
       const summary = summariseCorrection(visit, custody, row);
       const href = `/corrections/${row.key}`;
@@ -41,7 +48,7 @@ export const correctionsParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
     const { viewer } = visit;
     const tables = await visit.read(correctionsView);
-    const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
+    const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(visit, tables, row));
     const found = [{ lot }, { bookedOn: lot }].flatMap(
       (where) => findCorrections(tables, viewer, where, { limit: MAX_ON_A_LOT }).rows,
     );

@@ -51,7 +51,7 @@ export async function loanTasks(visit: Visit): Promise<Task[]> {
       words.giveBack({ ...describe(loan, lot), isOverdue: isLoanOverdue(loan, now) }),
     ),
     ...toTasks('overdue-loans', toGetBack, (loan, lot) =>
-      words.getBack({ ...describe(loan, lot), borrower: visit.name(loan.borrower) }),
+      words.getBack({ ...describe(loan, lot), borrower: visit.nameNotingIfLeft(loan.borrower) }),
     ),
   ];
 }

@@ -174,7 +174,9 @@ export function AnswerRequestForm({
           <b>{offer.closed({ title: forbidden })}.</b>
         </p>
       )}
-      {forbidden === undefined && !permissions.offer.may && <p>{words.taken}</p>}
+      {forbidden === undefined && !permissions.offer.may && (
+        <p>{row.offeredTo === null ? words.notOnHand({ isEmpty: row.amount === '0' }) : words.taken}</p>
+      )}
       {permissions.offer.may && offers && (
         <PostForm id={id} action={offersPathOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
           <input type="hidden" name="to" value={request.party} />

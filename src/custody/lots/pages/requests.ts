@@ -1,12 +1,12 @@
 // Describes material requests and their outcomes.
-import { lotById, type CustodyTables, type RequestRow } from '#custody';
+import { hasNoAccount, lotById, type CustodyTables, type RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
 import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { isReader, materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
 
 /**
- * For example, `4,300 kg of glass cullet`. If the reader may not see the requested lot, only its material is named.
+ * For example, `4,300 kg of glass cullet`. If the reader may not see the requested lot, or it is empty by now, only its material is named.
  */
 export function describeRequestedMaterial(
   visit: Visit,
@@ -15,7 +15,9 @@ export function describeRequestedMaterial(
 ): string {
   if (amount !== null && unit !== null) return describeMaterialAmount(visit, tables, { material, amount, unit });
   const row = lot === null ? undefined : lotById(tables, visit.viewer, lot);
-  return row ? describeMaterialAmount(visit, tables, row) : materialInSentence(visit, tables, material);
+  return row && row.amount !== '0'
+    ? describeMaterialAmount(visit, tables, row)
+    : materialInSentence(visit, tables, material);
 }
 
 /** The title that the protocol which ended a request had at the time. */
@@ -39,6 +41,7 @@ export function describeRequestOutcome(
   const { loads } = visit.words.custody.handovers;
   const { state, holder } = request;
   if (state === 'declined' && hasLoads(request)) return loads.ended;
+  if (state === 'open' && hasNoAccount(visit, holder)) return words.unanswerable({ holder: visit.name(holder) });
   return words.state[state]({
     holder: words.holder(partyRelativeToReader(visit, holder)),
     holderIsYou: isReader(visit, holder),

@@ -43,9 +43,9 @@ export const materialsTasks: ReadTasks = async (visit, waiting) => {
           : waits.offers.title({ lot: goods, giver: visit.name(giver), receiver: nameUnlessReader(to) }),
       deadline: expiresAt ?? undefined,
     })),
-    ...from('requests', 'normal', ({ key, party, lot }) => ({
+    ...from('requests', 'normal', ({ key, party }) => ({
       href: `/requests/${key}`,
-      title: waits.requests.title({ party: visit.name(party), lot: describeLotOrRequest(visit, custody, lot ?? key) }),
+      title: waits.requests.title({ party: visit.name(party), lot: describeLotOrRequest(visit, custody, key) }),
     })),
     ...from('overdue', 'normal', ({ key, custodian }) => ({
       href: `/lots/${key}`,

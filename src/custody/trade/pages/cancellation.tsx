@@ -10,7 +10,7 @@ import { toFieldsOfReport } from '../../breaches/pages/already-left.tsx';
 import { toFieldValue } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isCancelled, isOnOffer } from './lines.tsx';
-import { isRecordedForBuyer, needsSecondPerson, type SaleProps, listTimesSold } from './sale.ts';
+import { isRecordedForBuyer, listTimesSold, mayCorrectSale, needsSecondPerson, type SaleProps } from './sale.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
 
 export interface WithLaterCounts {
@@ -40,11 +40,11 @@ export function CancelForm(props: Props) {
   const { visit, sale, lines, waiting } = props;
   const { cancel: words, weights } = visit.words.custody.trade;
   const isRefused = visit.refused?.typed.has('reason') === true;
-  if (!visit.actsAs('keeper') || !isRecordedForBuyer(props) || lines.some(isOnOffer) || (waiting && !isRefused))
+  if (!mayCorrectSale(props) || !isRecordedForBuyer(props) || lines.some(isOnOffer) || (waiting && !isRefused))
     return null;
   return (
-    <section class="fold no-print">
-      <details open={isRefused}>
+    <section class="fold no-print" id="cancel">
+      <details open={isRefused || visit.query['open'] === 'cancel'}>
         <summary>{words.open}</summary>
         <PostForm action={`/sales/${sale}/cancellation`}>
           <p class="hint">{words.when}</p>
@@ -52,7 +52,7 @@ export function CancelForm(props: Props) {
           <LaterCounts {...props} />
           <InPublishedReport visit={visit} at={listTimesSold(props)} />
           <p class="consequence">
-            {words.effect} {needsSecondPerson(visit) && weights.second}
+            {words.effect} {needsSecondPerson(props) && weights.second}
           </p>
           <div class="acts">
             <button class="btn">{words.act}</button>

@@ -1,5 +1,4 @@
 // A sale's corrections on its page: the one that waits for a second person, and those that were made.
-import { possibleConfirmersOf } from '#custody';
 import { compare, type Quantity, readsCommunity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -78,8 +77,9 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
     ? trade.cancel
     : { ...corrections, asks: corrections.isItRight, waits: corrections.states.waiting };
   const reader = visit.isPast ? undefined : visit.viewer.person;
-  const seconds = possibleConfirmersOf(visit.people, waiting);
+  const { seconds, decliners } = props.correctorsFor(proposedBy);
   const mayConfirm = seconds.some((person) => person === reader);
+  const mayDrop = [proposedBy, ...decliners].some((person) => person === reader);
   const path = `/sales/${sale}/corrections/${waiting.correction}`;
   return (
     <Section class={mayConfirm ? 'yours' : undefined} title={mayConfirm ? words.asks : words.waits}>
@@ -100,12 +100,13 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
       )}
       <div class="acts">
         {mayConfirm && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
-        {(mayConfirm || reader === proposedBy) && (
+        {mayDrop && (
           <ActionButton action={`${path}/refusal`} variant="secondary">
             {mayConfirm ? words.decline : words.withdraw}
           </ActionButton>
         )}
       </div>
+      {mayConfirm && !mayDrop && <p>{corrections.involved}</p>}
     </Section>
   );
 }

@@ -3,7 +3,7 @@ import { materialCustodyView } from '#custody';
 import type { CountRow } from '../../counts/counts.queries.ts';
 import { stockCountsView } from '../../counts/counts.view.ts';
 import { isCancelled, isSold } from './lines.tsx';
-import { isRecordedForBuyer, type SaleProps } from './sale.ts';
+import { isRecordedForBuyer, mayCorrectSale, type SaleProps } from './sale.ts';
 
 /** How many of the newest counts are searched. */
 const MAX_COUNTS = 200;
@@ -11,7 +11,8 @@ const MAX_COUNTS = 200;
 /** For each line, the last count of its material at its former place, if the line was off the books at that time. */
 export async function findLaterCounts(seen: SaleProps): Promise<CountRow[]> {
   const { visit, sales, custody, lines, cancellation } = seen;
-  if (!visit.actsAs('keeper', 'steward') || !(cancellation ?? isRecordedForBuyer(seen))) return [];
+  const isConcerned = visit.actsAs('steward') || mayCorrectSale(seen);
+  if (!isConcerned || !(cancellation ?? isRecordedForBuyer(seen))) return [];
   const counts = await visit.read(stockCountsView);
   const newest = counts.count.list({ order: 'newest', limit: MAX_COUNTS }).rows;
   const found = new Set<CountRow>();

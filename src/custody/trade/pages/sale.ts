@@ -1,6 +1,6 @@
 // Loads what a sale's pages show.
 import { assertMembersOnly } from '#community';
-import { materialCustodyView, possibleConfirmersOf } from '#custody';
+import { correctionsView, correctorsOf, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
@@ -16,20 +16,29 @@ export async function loadSale(visit: Visit) {
   if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
   const id = visit.params['sale'] ?? '';
   const sales = await visit.read(salesView);
+  const shown = saleById(sales, visit.viewer, id) ?? notFound('sale', id);
+  const corrections = await visit.read(correctionsView);
+  const lots = shown.lines.map(({ lot }) => lot);
   return {
     visit,
     sales,
+    correctorsFor: (proposedBy: string) => correctorsOf(visit.people, corrections, proposedBy, lots),
     breach: findBreachOfSale(await loadBreachSources(visit), id),
     custody: await visit.read(materialCustodyView),
     governance: await visit.read(protocolStatusView),
-    ...(saleById(sales, visit.viewer, id) ?? notFound('sale', id)),
+    ...shown,
   };
 }
 
 /** A community's only officer confirms their own corrections. */
-export function needsSecondPerson({ people, viewer }: Visit): boolean {
-  const proposedBy = viewer.person ?? '';
-  return !possibleConfirmersOf(people, { proposedBy }).includes(proposedBy);
+export function needsSecondPerson({ visit, correctorsFor }: SaleProps): boolean {
+  const { person = '' } = visit.viewer;
+  return !correctorsFor(person).seconds.includes(person);
+}
+
+export function mayCorrectSale({ visit, correctorsFor }: SaleProps): boolean {
+  const { person = '' } = visit.viewer;
+  return visit.actsAs('keeper') || (!visit.isPast && correctorsFor(person).empowered.includes(person));
 }
 
 /** Whether a keeper recorded every sold line for the buyer. Otherwise the sale cannot be cancelled. */

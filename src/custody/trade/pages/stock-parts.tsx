@@ -1,5 +1,5 @@
 // What sales add to the reader's tasks and to a lot's page.
-import { listTransfers, possibleConfirmersOf } from '#custody';
+import { correctionsView, correctorsOf, listTransfers } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { saleById, saleLineOf } from '../sales.queries.ts';
@@ -9,13 +9,17 @@ import { describePrice } from './wording.ts';
 
 export const tradeParts: StockParts = {
   async tasks(visit) {
-    if (!visit.actsAs('keeper', 'steward')) return [];
     const { viewer, people } = visit;
+    if (!viewer.member || visit.isPast) return [];
     const { trade, corrections } = visit.words.custody;
     const sales = await visit.read(salesView);
+    const tables = await visit.read(correctionsView);
+    const lotsOf = (sale: string) => Array.from(sales.line.scan({ sale }), ({ lot }) => lot);
     return sales.waiting
       .list()
-      .rows.filter((row) => possibleConfirmersOf(people, row).some((person) => person === viewer.person))
+      .rows.filter(({ key, proposedBy }) =>
+        correctorsOf(people, tables, proposedBy, lotsOf(key)).seconds.includes(viewer.person ?? ''),
+      )
       .map(({ key, proposedBy, cancellation }) => ({
         kind: 'corrections',
         urgency: 'normal',

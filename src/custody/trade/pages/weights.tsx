@@ -6,7 +6,7 @@ import type { SaleLine } from '../sales.queries.ts';
 import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
-import { needsSecondPerson, type SaleProps, listTimesSold } from './sale.ts';
+import { listTimesSold, mayCorrectSale, needsSecondPerson, type SaleProps } from './sale.ts';
 import { formatPrice, nameLine } from './wording.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
 
@@ -19,7 +19,7 @@ export function WeightsForm(props: SaleProps) {
   const { weights: words, columns } = visit.words.custody.trade;
   const sold = lines.filter(isSold);
   const isRefused = visit.refused?.typed.has('currency') === true;
-  if (!visit.actsAs('keeper') || sold.length === 0 || (waiting && !isRefused)) return null;
+  if (!mayCorrectSale(props) || sold.length === 0 || (waiting && !isRefused)) return null;
   const currency = lines.find(({ value }) => value)?.value?.currency ?? findUsualCurrency(sales);
   return (
     <section class="fold no-print">
@@ -44,7 +44,7 @@ export function WeightsForm(props: SaleProps) {
           <CurrencyAndTotal visit={visit} currency={currency} />
           <InPublishedReport visit={visit} at={listTimesSold(props)} />
           <p class="consequence">
-            {words.shortfall} {needsSecondPerson(visit) && words.second}
+            {words.shortfall} {needsSecondPerson(props) && words.second}
           </p>
           <div class="acts">
             <button class="btn">{words.act}</button>

@@ -4,7 +4,7 @@ import type { Board, CallDetails, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { NeedList } from './needs.tsx';
@@ -54,10 +54,17 @@ function CallPageLayout({ above, below, actions, form, ...props }: BoardProps & 
         }
         actions={actions}
       >
-        <b>{board.title}</b>
+        <b>
+          <UserTitle>{board.title}</UserTitle>
+        </b>
       </Headline>
       {board.message !== null && <UserText class="message">{board.message}</UserText>}
-      {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
+      {board.state !== 'open' && (
+        <p class={`call-state ${board.state}`}>
+          {props.cause?.isCancelled && `${visit.words.gatherings.isCancelled} `}
+          {words.states[board.state]}
+        </p>
+      )}
       <PledgeErrorSummary visit={visit} />
       <div class="two">
         <div>
@@ -98,7 +105,7 @@ interface CallProps extends BoardProps {
 }
 
 export const pledgerName = (visit: Visit, { by, name }: PledgeRow): string =>
-  (name === null ? undefined : visit.open(name)) ?? visit.capitalisedName(by ?? '');
+  (name === null ? undefined : visit.open(name)) ?? visit.nameNotingIfLeft(by ?? '', visit.capitalisedName(by ?? ''));
 
 function PledgeActions({
   visit,

@@ -1,6 +1,7 @@
 // Shows a call's needs, each with a bar for how much has arrived, is on its way and is missing.
 import type { Board, Tally } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
+import { UserTitle } from '#web/kit/written.tsx';
 import { formatNeedAmount } from './wording.ts';
 
 function NeedProgressBar({ amount, here, onItsWay }: Tally) {
@@ -24,7 +25,9 @@ export function NeedList({ visit, board }: { readonly visit: Visit; readonly boa
         const amounts = { total: formatAmount(need.amount), here: formatAmount(need.here) };
         return (
           <li>
-            <h3>{need.what}</h3>
+            <h3>
+              <UserTitle>{need.what}</UserTitle>
+            </h3>
             {!hasEnded && (
               <p>
                 {need.missing === 0 ? (

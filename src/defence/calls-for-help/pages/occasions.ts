@@ -26,6 +26,8 @@ export interface CauseDetails extends Cause {
   readonly until: Instant;
   /** When helpers are first needed. Omitted if they are needed now. */
   readonly from?: Instant;
+  /** Set for a gathering. */
+  readonly isCancelled?: boolean;
 }
 
 export const newCallPath = ({ occasion, subject }: Cause): string => `/calls-for-help/new/${occasion}/${subject}`;
@@ -46,7 +48,9 @@ export async function loadOccasionDetails(
   if (occasion === 'gathering') {
     const row = gatheringById(await visit.read(gatheringsView), subject, visit.now);
     const href = `/gatherings/${subject}`;
-    return row && { ...cause, href, title: row.title, where: row.where, from: row.startsAt, until: row.endsAt };
+    if (!row) return undefined;
+    const { title, where, startsAt: from, endsAt: until, state } = row;
+    return { ...cause, href, title, where, from, until, isCancelled: state === 'cancelled' };
   }
   const row = (await visit.read(mandatesView)).rally.get(subject);
   return row && { ...cause, href: `/proposals/${subject}`, title: row.title, where: row.place, until: row.until };

@@ -7,7 +7,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatGatheringTimes } from './list.page.tsx';
@@ -72,7 +72,9 @@ function ProgrammeItemsByDay({ visit, items, isOn }: { visit: Visit; items: read
               {say.time(startsAt)}
               {endsAt !== undefined && ` – ${say.end.time(endsAt)}`}
             </span>
-            <b>{isCancelled ? <s>{title}</s> : title}</b>
+            <b>
+              <UserTitle>{isCancelled ? <s>{title}</s> : title}</UserTitle>
+            </b>
             {isCancelled ? words.gatherings.states.cancelled : where}
           </li>
         ))}
@@ -152,7 +154,9 @@ export function GatheringPage(props: Props) {
         detail={[words.states[state], formatGatheringTimes(visit, gathering), where].map(isolate).join(' · ')}
         actions={actions}
       >
-        <b>{title}</b>
+        <b>
+          <UserTitle>{title}</UserTitle>
+        </b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ text: words.announcing.label }} />
       <AnnouncementBanners {...props} />

@@ -8,6 +8,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { UserTitle } from '#web/kit/written.tsx';
 
 /** For example `Saturday 20 January, 10:00 – 16:00`. */
 export const formatGatheringTimes = ({ say }: Visit, { startsAt, endsAt }: GatheringDetails): string =>
@@ -25,7 +26,7 @@ function GatheringList({
     <List>
       {gatherings.map((one) => (
         <ListItem
-          title={one.title}
+          title={<UserTitle>{one.title}</UserTitle>}
           href={visit.to(`/gatherings/${one.key}`)}
           detail={
             <>

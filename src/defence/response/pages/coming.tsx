@@ -5,7 +5,11 @@ import { listResponders, type ResponseTables } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { after, type Instant } from '#kernel';
 import { formatShortTime } from './task-list.tsx';
+
+/** For this long after setting out, somebody counts as coming. An incident may stay open for much longer. */
+const ON_THE_WAY = { hours: 12 };
 
 interface Props {
   readonly visit: Visit;
@@ -21,19 +25,24 @@ export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) 
   const { coming: words } = visit.words.response;
   const answers = [incident, ...parts].flatMap((one) => listResponders(tables, one));
   const coming = answers.filter(({ by }, index) => answers.findIndex((one) => one.by === by) === index);
+  const isFresh = ({ at }: { readonly at: Instant }): boolean => visit.now < after(at, ON_THE_WAY);
+  const stillComing = coming.filter(isFresh).length;
   const mine = coming.find(({ by }) => by === visit.viewer.person);
   const mayAnswer = visit.viewer.member && !visit.isPast;
   return (
     <Section
       id="coming"
       class={coming.length === 0 ? 'coming yours' : 'coming'}
-      title={words.heading({ count: coming.length })}
+      title={coming.length > 0 && stillComing === 0 ? words.earlier : words.heading({ count: stillComing })}
     >
       {coming.length > 0 && (
         <p>
           {visit.say.list(
             coming.map(({ by, at }) =>
-              words.since({ name: visit.capitalisedName(by), when: formatShortTime(visit, at) }),
+              words.since({
+                name: visit.nameNotingIfLeft(by, visit.capitalisedName(by)),
+                when: formatShortTime(visit, at),
+              }),
             ),
           )}
         </p>

@@ -11,6 +11,7 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import type { Election } from '../../voting/election.ts';
 import { optionLabelLookup, optionTitleOf } from '../../proposals/pages/candidates.ts';
 import { hasMissedSeat } from '../../proposals/pages/seating.ts';
+import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
 
 export interface CountStep {
   readonly title: string;
@@ -182,7 +183,8 @@ export function describeNoWinner({ words }: Visit, measure: Measure): string {
 export function explainFailure(visit: Visit, { measure, certificate, outcome }: ProposalRow): string | undefined {
   const { decisions } = visit.words;
   if (outcome === null) return undefined;
-  if (outcome !== 'NotApproved' || !certificate || !('election' in certificate)) return decisions.outcome[outcome];
+  if (!certificate) return decisions.outcome[outcome];
+  if (outcome !== 'NotApproved' || !('election' in certificate)) return decisions.outcome[toldOutcomeOf(certificate)];
   const { rule, roll } = certificate;
   const floor = visit.say.number(ballotsNeededForQuorum({ quorum: rule.floor }, roll));
   return [

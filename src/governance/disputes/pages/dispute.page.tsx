@@ -22,6 +22,7 @@ import { CountTable, recountToShow } from '../../counting/pages/count.page.tsx';
 import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
 import { readsCommunity } from '#kernel';
+import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -193,7 +194,7 @@ function DisputedCount({ visit, vote, dispute, disputed, certificate, recount: f
     <Section title={words.count}>
       {!isLatest && <p>{words.earlierVote({ round: dispute.round })}</p>}
       <p>
-        {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[certificate.outcome]}{' '}
+        {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[toldOutcomeOf(certificate)]}{' '}
         {least !== undefined && words.margin({ count: least, formatted: visit.say.number(least) })}
       </p>
       <CountTable visit={visit} row={disputed} certificate={certificate} recount={recount} />

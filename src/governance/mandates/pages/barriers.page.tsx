@@ -4,12 +4,13 @@ import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { seesAllDecisions, readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
-import { RatificationStatus, type MandateRow, type Mandates } from './ratification.tsx';
+import { RatificationStatus, type MandateRow, type EmergencyDecision } from './ratification.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { AskMembersButton } from '../../proposals/pages/council.tsx';
+import { isLiftedForAWhile } from '../mandates.queries.ts';
 
 type Barrier = MandateRow<'barrier'>;
 
@@ -37,18 +38,21 @@ export function describeBarrierScope({ visit, custody }: Props, barrier: Barrier
 
 export const isInForce = ({ now }: Visit, { state, until }: Barrier): boolean => state === 'raised' && now < until;
 
-export function describeBarrierState(visit: Visit, { state, until, liftedUntil }: Barrier): string {
+export function describeBarrierState(visit: Visit, barrier: Barrier): string {
+  const { state, until, liftedBy, liftedUntil } = barrier;
   const { barriers } = visit.words.guardians;
-  if (until <= visit.now && state !== 'lifted')
+  if (until <= visit.now && liftedBy === null)
     return visit.words.network.locked.expired({ when: visit.say.end.moment(until) });
   if (state === 'raised') return barriers.stands({ until: visit.formatDeadline(until) });
-  const returns = liftedUntil !== null && liftedUntil < until && visit.now < liftedUntil;
-  return returns ? barriers.liftedUntil({ until: visit.formatDeadline(liftedUntil) }) : barriers.lifted;
+  if (liftedBy === null) return barriers.annulled;
+  return liftedUntil && isLiftedForAWhile(barrier, visit.now)
+    ? barriers.liftedUntil({ until: visit.formatDeadline(liftedUntil) })
+    : barriers.lifted;
 }
 
 export function BarrierPage({
   barrier,
-  mandates,
+  decisions,
   lead,
   results,
   ...props
@@ -56,13 +60,15 @@ export function BarrierPage({
   readonly barrier: Barrier;
   readonly lead: VNode | undefined;
   readonly results: VNode;
-  readonly mandates: Mandates;
+  /** Those that raised or lifted it in an emergency. */
+  readonly decisions: readonly EmergencyDecision[];
 }) {
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
   const { key, title, reasons, orderedBy, raisedAt, liftedBy, until } = barrier;
   const ending = { kind: 'lift-barrier', barrier: key };
-  const decisions = [key, liftedBy].flatMap((id) => (id === null ? [] : (mandates.decision.get(id) ?? [])));
+  const ifRatified =
+    visit.now < until && barrier.ifRatified !== null && barrier.ifRatified > until && barrier.ifRatified;
   return (
     <div class="slim procedure">
       <Headline
@@ -77,7 +83,9 @@ export function BarrierPage({
           ]
         }
       >
-        <b>{title}</b>
+        <b>
+          <UserTitle>{title}</UserTitle>
+        </b>
       </Headline>
       {lead}
       <section>
@@ -110,8 +118,8 @@ export function BarrierPage({
           <p>
             <RatificationStatus visit={visit} decision={decision} />
           </p>
-          {decision.key === key && barrier.ifRatified !== null && barrier.ifRatified > until && visit.now < until && (
-            <p class="soft rest">{barriers.ifRatified({ until: visit.formatDeadline(barrier.ifRatified) })}</p>
+          {decision.key === key && !decision.isOvertaken && ifRatified && (
+            <p class="soft rest">{barriers.ifRatified({ until: visit.formatDeadline(ifRatified) })}</p>
           )}
         </section>
       ))}

@@ -13,9 +13,9 @@ import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeBarrierScope, describeBarrierState, isInForce } from './barriers.page.tsx';
-import { RatificationStatus, type MandateRow } from './ratification.tsx';
+import { RatificationStatus, type EmergencyDecision, type MandateRow } from './ratification.tsx';
 
-export type EmergencyListItem = MandateRow<'decision'> & { readonly title: string };
+export type EmergencyListItem = EmergencyDecision & { readonly title: string };
 
 interface Props {
   readonly visit: Visit;

@@ -9,7 +9,7 @@ import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { activeBarriers } from '../mandates.queries.ts';
+import { activeBarriers, isOvertaken } from '../mandates.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
 import { BarrierPage, isInForce } from './barriers.page.tsx';
 import { LockedPage, type EmergencyListItem } from './locked.page.tsx';
@@ -20,17 +20,24 @@ const newestAfter = (cursor: string | undefined) =>
 
 async function loadEmergencyDecisions(visit: Visit) {
   if (!seesAllDecisions(visit.viewer)) return { decisions: [], awaiting: [], earlierDecisions: { rows: [] } };
-  const { decision, barrier } = await visit.read(mandatesView);
-  const { proposal } = await visit.read(protocolStatusView);
-  const isPending = ({ ratified, until }: MandateRow<'decision'>): boolean => !ratified && visit.now < until;
+  const mandates = await visit.read(mandatesView);
+  const { decision, barrier } = mandates;
+  const governance = await visit.read(protocolStatusView);
+  const isPending = (item: EmergencyListItem): boolean => !item.ratified && !item.isOvertaken && visit.now < item.until;
   const toItems = (rows: readonly MandateRow<'decision'>[]): EmergencyListItem[] =>
-    rows.flatMap((row) => (barrier.get(row.key) ? [] : { ...row, title: proposal.get(row.key)?.title ?? '' }));
+    rows
+      .filter(({ key }) => !barrier.get(key))
+      .map((row) => ({
+        ...row,
+        title: governance.proposal.get(row.key)?.title ?? '',
+        isOvertaken: isOvertaken(mandates, governance, row, visit.now),
+      }));
   const page = decision.list(newestAfter(visit.query['decisions']));
-  const pending = toItems([...decision.scan({ ratified: false })].filter(isPending));
+  const pending = toItems([...decision.scan({ ratified: false })]).filter(isPending);
   return {
     decisions: pending.filter(({ what }) => what === 'protocol-adopted'),
     awaiting: pending.filter(({ what }) => what !== 'protocol-adopted'),
-    earlierDecisions: { ...page, rows: toItems(page.rows.filter((row) => !isPending(row))) },
+    earlierDecisions: { ...page, rows: toItems(page.rows).filter((item) => !isPending(item)) },
   };
 }
 
@@ -62,7 +69,11 @@ export class MandatePages {
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
     const { lead, results } = await renderResults(visit, { kind: 'barrier', rule: id });
-    const main = BarrierPage({ visit, custody, mandates, barrier, lead, results });
+    const governance = await visit.read(protocolStatusView);
+    const decisions = [id, barrier.liftedBy ?? '']
+      .flatMap((key) => mandates.decision.get(key) ?? [])
+      .map((row) => ({ ...row, isOvertaken: isOvertaken(mandates, governance, row, visit.now) }));
+    const main = BarrierPage({ visit, custody, decisions, barrier, lead, results });
     return this.pages.show(visit, { title: barrier.title, main });
   }
 

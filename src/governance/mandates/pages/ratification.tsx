@@ -8,13 +8,15 @@ import type { mandatesView } from '../mandates.view.ts';
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
 
+export type EmergencyDecision = MandateRow<'decision'> & { readonly isOvertaken: boolean };
+
 interface Props {
   readonly visit: Visit;
-  readonly decision: MandateRow<'decision'>;
+  readonly decision: EmergencyDecision;
 }
 
 /** Links to the vote that ratified the decision, or else to a proposal to ratify it. */
-export function RatificationStatus({ visit, decision: { key, what, until, ratifiedBy } }: Props) {
+export function RatificationStatus({ visit, decision: { key, what, until, ratifiedBy, isOvertaken } }: Props) {
   const words = visit.words.guardians.emergencies;
   const deeds = { ...words.what, 'rally-mandated': visit.words.callsForHelp.list.inEmergency };
   const deed = deeds[what];
@@ -29,6 +31,7 @@ export function RatificationStatus({ visit, decision: { key, what, until, ratifi
         )}
       </>
     );
+  if (isOvertaken) return <>{`${deed} ${words.overtaken}`}</>;
   return (
     <>
       {deed} {visit.now < until ? words.expires({ until: visit.formatDeadline(until) }) : words.expired}{' '}

@@ -24,6 +24,8 @@ import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type 
 import { hasMissedSeat } from './seating.ts';
 import { describeDisputeStatus, describeVoteOpening, describeProposalState, proposalStageOf } from './state.ts';
 import { isForCouncil } from '#community';
+import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
+import { ProposalTitle } from './title.tsx';
 
 const describeProposer = (visit: Visit, { proposer, draftedAt }: ProposalRow): string =>
   `${visit.words.decisions.by({ name: visit.name(proposer) })}, ${visit.say.day(draftedAt)}.`;
@@ -45,7 +47,7 @@ function describeResult(visit: Visit, row: ProposalRow): string {
   const counts = certifiedCountsOf(certificate);
   return [
     certificate.council && visit.words.council.voted,
-    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome],
+    state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[toldOutcomeOf(certificate)],
     outcome === 'NotApproved' && 'election' in certificate && describeNoWinner(visit, row.measure),
     'yes' in counts
       ? `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no) })}.`
@@ -97,7 +99,7 @@ function OpenItem({ visit, tables, row, isAwaited }: BoardContext & BoardEntry) 
     ? withBody(visit, row, describeProposer(visit, row))
     : describeProposalStatus(visit, row);
   return (
-    <ListItem title={row.title} href={href} detail={detail}>
+    <ListItem title={<ProposalTitle row={row} />} href={href} detail={detail}>
       {isAwaited && !visit.isPast && (
         <ButtonLink variant="secondary" href={href}>
           {vote}
@@ -119,7 +121,7 @@ function IdeaItem({ visit, row, comments }: IdeaItemProps) {
   const count = countStandingComments(comments, row.key);
   const discussion = visit.words.decisions.ideas.comments({ count, formatted: visit.say.number(count) });
   const detail = `${describeIdea(visit, row)} ${discussion}`;
-  return <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail} />;
+  return <ListItem title={<ProposalTitle row={row} />} href={visit.to(`/proposals/${row.key}`)} detail={detail} />;
 }
 
 function DecidedItem({ visit, tables, row, decidedAt }: BoardContext & DecidedEntry) {
@@ -135,7 +137,7 @@ function DecidedItem({ visit, tables, row, decidedAt }: BoardContext & DecidedEn
   // Other states take more words than a badge has room for.
   const detail = `${visit.say.day(decidedAt)}. ${badge ? '' : `${state}. `}${describeResult(visit, row)}`;
   return (
-    <ListItem title={row.title} href={visit.to(`/proposals/${row.key}`)} detail={detail}>
+    <ListItem title={<ProposalTitle row={row} />} href={visit.to(`/proposals/${row.key}`)} detail={detail}>
       {badge}
     </ListItem>
   );
@@ -270,7 +272,7 @@ export function AllPage({ visit, tables, all: { rows, next } }: BoardContext & {
                 <DecidedItem visit={visit} tables={tables} row={row} decidedAt={vote.at} />
               ) : (
                 <ListItem
-                  title={row.title}
+                  title={<ProposalTitle row={row} />}
                   href={visit.to(`/proposals/${row.key}`)}
                   detail={describeProposalStatus(visit, row)}
                 >

@@ -8,6 +8,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { countVotesCast } from '../../protocol-status/votes.rows.ts';
+import { countUnread } from '../../proposal-state/certificate.ts';
 
 /** An entry that would only have changed a confirmed ballot leaves its voter counted. */
 const countUnconfirmed = (tables: GovernanceTables, row: ProposalRow): number =>
@@ -17,9 +18,9 @@ const countUnconfirmed = (tables: GovernanceTables, row: ProposalRow): number =>
 /** Until the result, no paper is counted. */
 function countPapers({ onPaper }: GovernanceTables, row: ProposalRow) {
   if (!row.certificate) return { marked: onPaper.count({ vote: currentVoteKey(row) }), counted: 0 };
-  const { marked = 0, invalid = 0, differences = [] } = row.certificate.paper ?? {};
-  const missing = differences.reduce((sum, station) => sum + Math.max(0, station.marked - station.papers), 0);
-  return { marked, counted: Math.max(0, marked - invalid - missing) };
+  const { paper, spoiled = 0 } = row.certificate;
+  const marked = paper?.marked ?? 0;
+  return { marked, counted: marked - (countUnread(row.certificate) - spoiled) };
 }
 
 /** How many people on the roll have voted, but are in none of the figures. */

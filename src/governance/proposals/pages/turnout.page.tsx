@@ -12,6 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import type { ProposalWithVote } from '../../protocol-status/decided.queries.ts';
 import type { VoteCount } from '../../protocol-status/votes.queries.ts';
 import { PrivateHeadline } from './board.page.tsx';
+import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -63,7 +64,9 @@ function VoteItem({ visit, row }: { readonly visit: Visit; readonly row: Proposa
     `${visit.say.day(vote.decidedAt)}.`,
     vote.override && `${decisions.state['override-voting']}.`,
     decisions.turnout.voted(cast),
-    isVoid ? disputes.voided : decisions.outcome[vote.outcome],
+    isVoid
+      ? disputes.voided
+      : decisions.outcome[row.certificate && row.round === vote.round ? toldOutcomeOf(row.certificate) : vote.outcome],
   ];
   return (
     <ListItem title={vote.title} href={visit.to(`/proposals/${row.key}`)} detail={detail.filter(Boolean).join(' ')}>

@@ -15,6 +15,7 @@ import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
 import { WithdrawalOffer } from './withdrawal.tsx';
 import { bodyOf, hasCouncil } from '#community';
+import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
 
 type Props = RoomProps & { readonly row: ProposalRow };
 
@@ -100,7 +101,8 @@ export function ItemInRoom({ item, leading, ...room }: ItemProps) {
     <>
       {consequence && (
         <p>
-          {awaitsVote(row) && vote.outcome && visit.words.decisions.outcome[vote.outcome]} {consequence}
+          {awaitsVote(row) && vote.certificate && visit.words.decisions.outcome[toldOutcomeOf(vote.certificate)]}{' '}
+          {consequence}
         </p>
       )}
       {second && (

@@ -176,7 +176,8 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText): P
   const items = itemsInMinutes(text).filter((item) => 'proposal' in item);
   const titles = items.flatMap((item) => {
     const history = histories.get(item.proposal) ?? [];
-    const position = titlePositionOf(text, item) ?? Infinity;
+    const freezes = history.filter(({ type }) => type === 'ProposalFrozen').map(({ position }) => position);
+    const position = titlePositionOf(text, item, freezes) ?? Infinity;
     const wording = wordingAt(history, position);
     const isPublic = wasPublic(history, position, text.approved?.position ?? Infinity);
     return wording ? [[item.id, { title: wording.title, measure: wording.measure, isPublic }] as const] : [];

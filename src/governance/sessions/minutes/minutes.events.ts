@@ -77,6 +77,8 @@ export type MinutesEvent =
       InMinutes & {
         /** Id of the later session. */
         readonly approvedIn: string;
+        /** Set since 1.4, which words minutes differently. Those approved without it keep the words that they had. */
+        readonly edition?: 2;
       }
     >;
 

@@ -8,6 +8,7 @@ import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
 import type { minutesTables } from './minutes.rows.ts';
 import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp, heldAtOf } from './text.ts';
+import { listCertifiedRounds } from '../../protocol-status/votes.queries.ts';
 
 export type MinutesRow = Read<typeof minutesTables.minutes.columns>;
 export type AgreementRow = Read<typeof minutesTables.agreement.columns>;
@@ -38,7 +39,9 @@ export function findItemTitle(
 ): string | undefined {
   if ('words' in item) return item.words;
   const now = findVisibleProposal(governance, viewer, item.proposal);
-  const position = titlePositionOf(text, item);
+  const rounds = now && now.textRevision > 1 ? [now, ...listCertifiedRounds(governance, item.proposal)] : [];
+  const freezes = rounds.flatMap(({ frozenAt }) => frozenAt ?? []);
+  const position = titlePositionOf(text, item, freezes);
   if (!now || position === undefined) return now?.title;
   const then = governance.proposal.getAt(item.proposal, position);
   return readsCommunity(viewer) || then?.shown === 'public' || then?.textRevision === now.textRevision

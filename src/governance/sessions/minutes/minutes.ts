@@ -222,7 +222,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',
-        data: { session: command.session, by: actor, approvedIn: command.approvedIn },
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 2 },
       });
     },
   },

@@ -66,6 +66,8 @@ export interface MinutesText extends ByCouncil {
   /** Set if the minutes were begun after the session. */
   readonly entered?: Signed;
   readonly approved?: Signed & { readonly approvedIn: string };
+  /** Set if they were approved before 1.4, and so keep the words of that time. */
+  readonly isFirstEdition?: true;
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
@@ -125,9 +127,16 @@ export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesIte
 export const itemsInMinutes = ({ items, agreements }: MinutesText): MinutesItem[] =>
   items.filter(({ id, isTakenOff, note }) => !isTakenOff || note || agreements.some(({ item }) => item === id));
 
-/** The log position whose title a proposal has in the minutes. Undefined as long as there are none. */
-export const titlePositionOf = ({ began }: MinutesText, { since }: MinutesItem): number | undefined =>
-  began === undefined ? undefined : Math.max(began, since);
+/**
+ * The log position whose title a proposal has in the minutes: that of its last vote in the meeting, or else of when it
+ * came up. Undefined as long as there are no minutes.
+ * @param freezes the log positions at which its votes were called
+ */
+export function titlePositionOf(text: MinutesText, { since }: MinutesItem, freezes: readonly number[]) {
+  if (text.began === undefined) return undefined;
+  const [, end] = spanOf(text);
+  return Math.max(text.began, since, ...freezes.filter((position) => position <= end && !text.isFirstEdition));
+}
 
 function withChange(text: MinutesText, event: Written, change: Omit<Change, keyof Signed | 'isLate'>): MinutesText {
   const { opened, closed, entered, hasAnnouncedEnd, changes, revision, writers, takers } = text;
@@ -249,7 +258,11 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
       return withChange(text, event, { of: 'attendance', subject, [present ? 'after' : 'before']: { text: '' } });
     }
     case 'MinutesApproved':
-      return { ...text, approved: { ...signed(event), approvedIn: event.data.approvedIn } };
+      return {
+        ...text,
+        approved: { ...signed(event), approvedIn: event.data.approvedIn },
+        ...(event.data.edition === undefined && { isFirstEdition: true }),
+      };
     case 'SessionCalledOff':
     case 'RepeatingStopped':
     case 'SecretaryNamed':

@@ -43,6 +43,7 @@ export interface MinutedVote {
   readonly privacy?: ClosedPrivacy;
   /** Set if this session started it, to be decided in the room. */
   readonly isInRoom?: true;
+  readonly isFirstEdition?: true;
   readonly entries: readonly Entry[];
   /** What followed, and is no part of the minutes. */
   readonly later: readonly Entry[];
@@ -112,7 +113,10 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const next = history.find(({ type, position }) => type === 'ProposalFrozen' && position > frozen.position);
     const span: MinutedVote['span'] = next ? [frozen.position, next.position] : [frozen.position];
     const { privacy, room } = frozen.data;
-    const terms = { ...defined({ privacy }), ...(room === text.session && { isInRoom: true as const }) };
+    const terms = {
+      ...defined({ privacy, isFirstEdition: text.isFirstEdition }),
+      ...(room === text.session && { isInRoom: true as const }),
+    };
     return { proposal, wording, span, ...terms, entries, later: told.slice(entries.length) };
   });
 }

@@ -28,6 +28,7 @@ import {
   type ShowOfHandsOnPage,
 } from '../../show-of-hands/pages/hands.ts';
 import { voiceOf } from './minutes/lines.tsx';
+import { isOvertaken } from '../../mandates/mandates.queries.ts';
 
 export interface AgendaItemOnPage {
   readonly id: string;
@@ -82,8 +83,11 @@ async function proposalStatusAtSession(
     return proposal.meeting === row.key && proposal.room === null
       ? { hands: await loadShowOfHands(visit, proposal) }
       : {};
-  if (row.kind === 'emergency' && proposal.state === 'enacted')
-    return { isUnratified: (await visit.read(mandatesView)).decision.get(proposal.key)?.ratified === false };
+  if (row.kind === 'emergency' && proposal.state === 'enacted') {
+    const mandates = await visit.read(mandatesView);
+    const decision = mandates.decision.get(proposal.key);
+    return { isUnratified: decision?.ratified === false && !isOvertaken(mandates, governance, decision, visit.now) };
+  }
   if (proposal.state !== 'deliberation') return {};
   if (row.kind === 'emergency') {
     const wasRejected = wasDecidedAt(governance, row, proposal.key);

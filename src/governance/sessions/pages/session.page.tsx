@@ -3,7 +3,7 @@ import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
-import { UserText } from '#web/kit/written.tsx';
+import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -91,6 +91,8 @@ const liveMarkOf = (visit: Visit, { room, leading }: SessionPageData) =>
 /** Says that the session repeats, or else who called it. */
 function describeOrigin(visit: Visit, row: SessionRow): string {
   const { sessions } = visit.words;
+  // The series may have moved or stopped since, which only its latest session knows.
+  if (row.series && row.followedBy !== null) return sessions.series.part;
   if (row.series) return describeSeries(visit, row.series);
   if (row.seriesEnded) return sessions.series.stopped;
   return sessions.calledBy({ name: visit.name(row.convenedBy), day: visit.say.day(row.convenedAt) });
@@ -161,7 +163,9 @@ function SessionHeader({ visit, seen }: Props) {
         detail={`${row.council ? visit.words.council.meeting.name : sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
         actions={<HeaderButtons visit={visit} seen={seen} />}
       >
-        <b>{row.title}</b>
+        <b>
+          <UserTitle>{row.title}</UserTitle>
+        </b>
       </Headline>
       <p class="big">
         {say.full(row.beginsAt)}

@@ -1,7 +1,7 @@
 // Puts a vote into words: its text, its quorum and its result.
 import { ballotsNeededForQuorum } from '#community';
 import type { Language } from '#messages';
-import type { Certificate } from '../../proposal-state/certificate.ts';
+import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificate.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isElection, type Measure } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
@@ -37,17 +37,14 @@ export function describeVoteResult(
   titleOf?: (code: string) => string,
 ): string {
   const words = paperWordsIn(language);
-  return `${words.outcome[certificate.outcome]} (${describeCounts(certificate, words, titleOf)})`;
+  return `${words.outcome[toldOutcomeOf(certificate)]} (${describeCounts(certificate, words, titleOf)})`;
 }
 
-const describeCertificate = ({ words }: Voice, certificate: Certificate, titleOf: (code: string) => string): string =>
-  words.done.ProposalCertified({
-    outcome: words.outcome[certificate.outcome],
-    counts: describeCounts(certificate, words, titleOf),
-    roll: certificate.roll,
-  });
+const nameOutcome = ({ words }: Voice, { isFirstEdition }: MinutedVote, certificate: Certificate): string =>
+  words.outcome[isFirstEdition ? certificate.outcome : toldOutcomeOf(certificate)];
 
-function describeEvent(voice: Voice, { wording, isInRoom }: MinutedVote, what: MinutedEvent): string {
+function describeEvent(voice: Voice, vote: MinutedVote, what: MinutedEvent): string {
+  const { wording, isInRoom } = vote;
   const { words } = voice;
   const { done } = words;
   switch (what.type) {
@@ -56,7 +53,8 @@ function describeEvent(voice: Voice, { wording, isInRoom }: MinutedVote, what: M
       const options = isElection(measure) ? measure.options : [];
       const titleOf = (code: string): string => options.find(({ option }) => option === code)?.title ?? code;
       // Any other vote may be in minutes that were approved with the options' titles.
-      return describeCertificate(voice, what.data, isInRoom ? minutedLabelLookup(voice, measure) : titleOf);
+      const counts = describeCounts(what.data, words, isInRoom ? minutedLabelLookup(voice, measure) : titleOf);
+      return done.ProposalCertified({ outcome: nameOutcome(voice, vote, what.data), counts, roll: what.data.roll });
     }
     case 'ProposalFrozen':
       return done.ProposalFrozen({ isEmergency: Boolean(what.data.emergency) });
@@ -88,7 +86,7 @@ const describeCouncilMajority = ({ words }: Voice, { rule, roll }: Certificate):
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
   const text = `${voice.when(time)} – ${describeEvent(voice, vote, what)}.`;
   return what.type === 'ProposalCertified'
-    ? { kind: 'result', text, strong: voice.words.outcome[what.data.outcome], position }
+    ? { kind: 'result', text, strong: nameOutcome(voice, vote, what.data), position }
     : fact(text, position);
 }
 

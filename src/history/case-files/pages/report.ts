@@ -24,6 +24,7 @@ import { capitalise, CaseFileNames } from './names.ts';
 import { valueAt } from '#custody';
 import { describePrice } from '#custody/trade/pages/wording.ts';
 import { nameRules } from '#custody/breaches/pages/wording.ts';
+import { toldOutcomeOf } from '#governance';
 
 export interface Report {
   readonly title: string;
@@ -149,7 +150,7 @@ class CaseFileReportBuilder {
         roll: formatCount(certificate.roll),
       }),
       ...(certificate.council ? [this.all.council.voted] : []),
-      ...(election?.elected === undefined ? [this.all.decisions.outcome[certificate.outcome]] : []),
+      ...(election?.elected === undefined ? [this.all.decisions.outcome[toldOutcomeOf(certificate)]] : []),
       ...result.map(capitalise),
       ...(isAnnulled ? [words.outcome.annulled] : []),
     ];

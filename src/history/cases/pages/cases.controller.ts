@@ -4,6 +4,7 @@ import { assertMembersOnly } from '#community';
 import { materialCustodyView } from '#custody';
 import {
   AddCaseStatement,
+  CloseRemedy,
   CorrectCaseStatement,
   GiveCaseOpinion,
   OpenCase,
@@ -194,4 +195,11 @@ export const withdrawalForm = commandForm(WithdrawCase, {
   path: 'cases/:case/withdrawal',
   subject: loadCaseSubject,
   text: (words) => words.cases.withdraw,
+});
+
+export const remedyClosingForm = commandForm(CloseRemedy, {
+  path: 'cases/:case/remedy/closure',
+  subject: loadCaseSubject,
+  text: (words) => words.cases.remedy.close,
+  sample: () => ({ note: '?' }),
 });

@@ -1,18 +1,32 @@
-// Suggests what to do after a complaint is upheld: correct the records, or propose a rule change. The ruling itself
-// changes nothing.
+// Says how an upheld complaint stands, and what the reader can do: correct the records, or propose a rule change. The
+// ruling itself changes nothing.
 import type { CaseRow } from '../index.ts';
-import { correctionsView, findCorrections, listLotEntries, saleLineOf, salesView } from '#custody';
+import {
+  correctionsView,
+  correctorsOf,
+  findCorrections,
+  listLotEntries,
+  listRemedyClosers,
+  rosterOf,
+  saleLineOf,
+  salesView,
+  type CorrectionTables,
+  type SaleLine,
+  type SalesTables,
+} from '#custody';
 import { protocolStatusView } from '#governance';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';
 import type { Link } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
+import { readsCommunity } from '#kernel';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { findRefusal, type SubjectTables } from './subject.ts';
 
 export interface Remedy {
-  /** Explains who can take which step. */
+  /** How it stands, and who can take which step. */
   readonly text: string;
-  /** What the main step does to the books. */
+  /** What to know before choosing a step. */
   readonly caution?: string | undefined;
   readonly links: readonly Link[];
 }
@@ -32,36 +46,100 @@ async function suggestRuleChanges(visit: Visit, tables: SubjectTables, { subject
   };
 }
 
-async function suggestCorrections(
+/** Says whether the ruling is carried out. A ruling from before 1.4 is neither open nor closed. */
+function describeStanding(visit: Visit, { isRemedyOpen, remedyClosure }: CaseRow): string {
+  const { remedy } = visit.words.cases;
+  if (!remedyClosure) return isRemedyOpen ? remedy.open : remedy.books;
+  const { by, at, note } = remedyClosure;
+  return remedy.closed({ name: visit.capitalisedName(by), day: visit.say.day(at), note });
+}
+
+/** What has been done about the disputed line of a sale since the complaint. */
+function listStepsOnSale(visit: Visit, sales: SalesTables, line: SaleLine, { openedAt }: CaseRow): Link[] {
+  const { remedy } = visit.words.cases;
+  const waiting = readsCommunity(visit.viewer) ? sales.waiting.get(line.sale) : undefined;
+  const declined = readsCommunity(visit.viewer) && !waiting ? sales.declined.get(line.sale) : undefined;
+  const isRepriced = [...sales.change.scan({ transfer: line.key })].some(
+    ({ at, arrived }) => !arrived && at >= openedAt,
+  );
+  const steps = [
+    waiting && (waiting.cancellation ? remedy.cancellationWaits : remedy.correctionWaits),
+    declined && declined.at >= openedAt && remedy.declined({ name: visit.capitalisedName(declined.by) }),
+    isRepriced && remedy.repriced,
+    line.returned !== '0' &&
+      remedy.returned({ amount: formatExactQuantity(visit, { ...line, amount: line.returned }) }),
+  ];
+  return steps.flatMap((text) => (text ? { href: `/sales/${line.sale}`, text } : []));
+}
+
+function listCorrectionsSince(
   visit: Visit,
   { custody }: SubjectTables,
+  tables: CorrectionTables,
   row: CaseRow,
   lot: string,
-): Promise<Remedy> {
-  const { viewer, words } = visit;
-  const { remedy } = words.cases;
+): Link[] {
+  const { remedy } = visit.words.cases;
+  return findCorrections(tables, visit.viewer, { lot })
+    .rows.filter(({ proposedAt, state }) => proposedAt >= row.openedAt && state !== 'dropped')
+    .map((one) => ({
+      href: `/corrections/${one.key}`,
+      text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
+    }));
+}
+
+/** The entry that the dispute is about, if it is about one. */
+function findDisputedEntry(
+  { viewer }: Visit,
+  { custody }: SubjectTables,
+  tables: CorrectionTables,
+  row: CaseRow,
+  lot: string,
+) {
   const transfer = custody.transfer.get(row.subject);
-  const line = saleLineOf(await visit.read(salesView), viewer, row.subject);
-  const toSale = line ? [{ href: `/sales/${line.sale}`, text: words.custody.trade.sale.see }] : [];
-  if (transfer?.state === 'cancelled') return { text: remedy.cancelled, links: toSale };
+  return listLotEntries(tables, viewer, lot).rows.find(({ cause, custodian, at, lot: own }) =>
+    row.isLoad
+      ? cause === 'intake' && own === lot
+      : cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,
+  );
+}
+
+async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
+  const { viewer, words, people } = visit;
+  const { person = '' } = viewer;
+  const { remedy } = words.cases;
   const tables = await visit.read(correctionsView);
-  const entered = findCorrections(tables, viewer, { lot }).rows.filter(
-    ({ proposedAt, state }) => proposedAt >= row.openedAt && state !== 'dropped',
-  );
-  const links: Link[] = entered.map((one) => ({
-    href: `/corrections/${one.key}`,
-    text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
-  }));
-  if (links.length > 0 || !visit.actsAs('keeper')) return { text: remedy.books, links };
-  const entries = listLotEntries(tables, viewer, lot).rows;
-  const arrival = entries.find(
-    ({ cause, custodian, at }) => cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,
-  );
-  const intake = row.isLoad && entries.find((one) => one.cause === 'intake' && one.lot === lot);
-  const entry = arrival ?? intake;
-  const href = entry ? entryPath(entry) : `/lots/${lot}/entries`;
-  const caution = arrival && words.custody.corrections.lowerArrival;
-  return { text: remedy.books, caution, links: [{ href, text: remedy.correct, isMain: true }, ...toSale] };
+  const sales = await visit.read(salesView);
+  const line = saleLineOf(sales, viewer, row.subject);
+  const terms = tables.remedy.get(row.key)?.terms;
+  const mayClose = !visit.isPast && terms && listRemedyClosers(terms, rosterOf(people)).includes(person);
+  const close = (isMain: boolean): Link[] =>
+    mayClose ? [{ href: `/cases/${row.key}/remedy/closure`, text: remedy.close.title, isMain }] : [];
+  const text = describeStanding(visit, row);
+  if (line && subjects.custody.transfer.get(row.subject)?.state === 'cancelled')
+    return { text, links: [{ href: `/sales/${line.sale}`, text: remedy.cancelled }, ...close(true)] };
+
+  const done = [
+    ...listCorrectionsSince(visit, subjects, tables, row, lot),
+    ...(line ? listStepsOnSale(visit, sales, line, row) : []),
+  ];
+  const isEmpowered = !visit.isPast && correctorsOf(people, tables, person, [lot]).empowered.includes(person);
+  const isSettled = row.remedyClosure !== null || (done.length > 0 && !row.isRemedyOpen);
+  const caution = line && !isSettled ? remedy.returnOrCancel : undefined;
+  if (isSettled || !(isEmpowered || visit.actsAs('keeper')))
+    return { text, caution, links: [...done, ...close(false)] };
+
+  const entry = findDisputedEntry(visit, subjects, tables, row, lot);
+  const isUntouched = done.length === 0;
+  const correct = { href: entry ? entryPath(entry) : `/lots/${lot}/entries`, text: remedy.correct };
+  const undo = line ? [{ href: `/sales/${line.sale}?open=cancel#cancel`, text: words.custody.trade.cancel.open }] : [];
+  const mayReturn = line && visit.actsAs('keeper') && subjects.custody.lot.get(lot)?.owner === line.to;
+  const bringBack = mayReturn ? [{ href: `/lots/${lot}/return`, text: words.custody.sales.back.title }] : [];
+  return {
+    text,
+    caution: caution ?? (entry?.cause === 'arrival' ? words.custody.corrections.lowerArrival : undefined),
+    links: [...done, { ...correct, isMain: isUntouched && !line }, ...undo, ...bringBack, ...close(!isUntouched)],
+  };
 }
 
 export async function suggestRemedy(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {

@@ -1,9 +1,9 @@
-// Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
+// Tasks on the Today page for cases: judging one, giving a statement, reading the outcome, or carrying it out.
 import { isOurPartyInView, listWordings } from '#community';
 import { answerDeadline } from '#governance';
 import type { Task } from '#web/task.ts';
 import { casesView, listCases, judgesOf, findPartySpokenFor, type CaseRow, type CaseTables } from '../index.ts';
-import { listTransfers } from '#custody';
+import { correctionsView, listRemedyClosers, listTransfers, rosterOf } from '#custody';
 import { after, msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
@@ -93,6 +93,21 @@ function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonl
     }));
 }
 
+/** Keepers are to carry out a ruling, and its judges to say when that is done. */
+async function buildRemedyTasks(visit: Visit, tables: SubjectTables, cases: CaseTables): Promise<Task[]> {
+  const { viewer, people } = visit;
+  if (!viewer.member) return [];
+  const { tasks } = visit.words.cases;
+  const { remedy } = await visit.read(correctionsView);
+  return [...remedy.scan()].flatMap(({ key, terms }): Task[] => {
+    const isCloser = listRemedyClosers(terms, rosterOf(people)).includes(viewer.person ?? '');
+    if (!isCloser && !visit.actsAs('keeper')) return [];
+    const { title: subject } = describeSubject(visit, tables, cases.case.require(key));
+    const title = (isCloser ? tasks.toClose : tasks.toCarryOut)({ subject });
+    return [{ kind: 'rulings-to-carry-out', urgency: 'normal', href: `/cases/${key}`, title, action: tasks.standing }];
+  });
+}
+
 export async function caseTasks(visit: Visit): Promise<Task[]> {
   const { viewer } = visit;
   if (visit.isPast) return [];
@@ -102,8 +117,11 @@ export async function caseTasks(visit: Visit): Promise<Task[]> {
     ...listCases(cases, viewer, { state: 'open' }, { limit: MAX_ROWS }).rows,
     ...listCases(cases, viewer, {}, { limit: MAX_ROWS }).rows.filter(({ state }) => state !== 'open'),
   ];
+  const remedies = await buildRemedyTasks(visit, tables, cases);
+  const others = rows.filter(({ key }) => !remedies.some(({ href }) => href === `/cases/${key}`));
   return [
-    ...rows.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []),
+    ...others.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []),
+    ...remedies,
     ...buildSaleCheckTasks(visit, tables, rows),
   ];
 }

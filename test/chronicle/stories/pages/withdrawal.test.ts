@@ -35,7 +35,11 @@ beforeAll(async () => {
   const contents = { title: 'Our year', stories: [path.split('/')[2]] };
   report = `/documentaries/${await town.makes(town.zara, 'POST /documentaries', contents)}`;
   versions.push(await town.head());
-  await publish('corrections', { title: 'Our Kettles', text: 'Kettles are safe.' }, { note: 'Kettles need no address.' });
+  await publish(
+    'corrections',
+    { title: 'Our Kettles', text: 'Kettles are safe.' },
+    { note: 'Kettles need no address.' },
+  );
 });
 afterAll(() => {
   listening.abort();
@@ -70,7 +74,10 @@ async function findInPublic(word: string): Promise<string[]> {
   for (const one of at(data)) texts.set(one, await (await fetch(town.url + one)).text());
   for (const one of versions) {
     const proof = await (await fetch(`${town.url}/record/proofs/${one}`)).text();
-    texts.set('proof', `${texts.get('proof')}${Buffer.from(/^extra (.*)/m.exec(proof)?.[1] ?? '', 'base64').toString()}`);
+    texts.set(
+      'proof',
+      `${texts.get('proof')}${Buffer.from(/^extra (.*)/m.exec(proof)?.[1] ?? '', 'base64').toString()}`,
+    );
   }
   for (const one of at([`${report}/zip`])) {
     const response = await fetch(town.url + one);
@@ -83,7 +90,13 @@ async function findInPublic(word: string): Promise<string[]> {
 test('a correction leaves the earlier versions public', async () => {
   expect(await findInPublic('Millstreet')).toEqual(
     expect.arrayContaining([
-      ...['/feed', '/events', 'proof', '/bulletin', '/stories.atom', path, `${report}/zip`],
+      '/feed',
+      '/events',
+      'proof',
+      '/bulletin',
+      '/stories.atom',
+      path,
+      `${report}/zip`,
       ...[path, '/stories', '/record', '/search?q=lies'].map((one) => `page ${one}`),
     ]),
   );

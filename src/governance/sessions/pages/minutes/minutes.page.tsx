@@ -15,6 +15,7 @@ import { PaperFoot, PaperHead } from '../paper.tsx';
 import { WhatFollows } from '../series.page.tsx';
 import { Lines } from './lines.tsx';
 import { readsCommunity } from '#kernel';
+import { UserTitle } from '#web/kit/written.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -109,7 +110,9 @@ export function MinutesPage(props: Props) {
       )}
       <Headline actions={paper && <MinutesActions {...props} />}>
         <span class="no-print">{words.title}: </span>
-        <b>{row.title}</b>
+        <b>
+          <UserTitle>{row.title}</UserTitle>
+        </b>
       </Headline>
       <ErrorSummary visit={visit} />
       <p class="big">
