@@ -47,7 +47,7 @@ async function move(zara: Page, pim: Page, address: string): Promise<void> {
   await inspect(zara, 'moved-gathering');
 
   await pim.reload();
-  expect(await textOf(pim)).toMatch(/Do you still come\?.*13 March/s);
+  expect(await textOf(pim)).toMatch(/Are you still coming\?.*13 March/s);
   expect(await textOf(pim)).not.toContain('How can you help?');
   await inspect(pim, 'moved-pledge');
   await submit(pim, 'I’m still coming');
@@ -118,7 +118,7 @@ inBrowser('a carnival', (browser) => {
     ] as const)
       for (const page of [...pages, ...more]) {
         await reader.goto(page);
-        const going = /Live now|Coming up|On now|on the way|is needed|Offer help|still come|Still missing|Mill Lane/i;
+        const going = /Live now|Coming up|On now|on the way|is needed|Offer help|still com|Still missing|Mill Lane/i;
         expect([page, going.exec((await textOf(reader)).replace('Nothing more is needed', ''))?.[0]]).toEqual([
           page,
           undefined,

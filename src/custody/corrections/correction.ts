@@ -45,7 +45,7 @@ import {
 } from './correction.events.ts';
 import { findArrivalDetails, currentChangeOf, entryPartyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
-import { type Correctors } from './remedy.ts';
+import { type Correctors } from '../lot-state/remedy.ts';
 
 /**
  * The context of an intake, loaded for the correction's proposer and for the lot that holds the material now. So

@@ -13,7 +13,7 @@ import type { CorrectionContext, TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 import { loadAccountSummary } from '../limits/account.ts';
-import { loadCorrectors } from './remedy.ts';
+import { loadCorrectors } from '../lot-state/remedy.ts';
 
 type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
 

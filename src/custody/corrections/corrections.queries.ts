@@ -4,7 +4,7 @@ import { maySee, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
-import { findCorrectors, type Correctors, type Roster } from './remedy.ts';
+import { findCorrectors, type Correctors, type Roster } from '../lot-state/remedy.ts';
 
 type Tables = typeof correctionsView.tables;
 export type CorrectionTables = ReaderOf<Tables>;

@@ -5,7 +5,7 @@ import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { quantitiesAfter, type QuantityEvent } from '../lot-state/quantities.ts';
 import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
 import type { CorrectionEvent, CorrectionTerms, ConfirmationReason, EntryCause } from './correction.events.ts';
-import type { Remedy, RemedyEvent } from './remedy.ts';
+import type { Remedy, RemedyEvent } from '../lot-state/remedy.ts';
 
 export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
 export type CorrectionState = (typeof CORRECTION_STATES)[number];

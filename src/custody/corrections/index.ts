@@ -2,7 +2,7 @@ import type { Registered } from '#runtime';
 import { correctionEvents } from './correction.events.ts';
 import { correctionsView } from './corrections.view.ts';
 import { yieldRevisionProcess } from './shares.ts';
-import { remedyEvents } from './remedy.ts';
+import { remedyEvents } from '../lot-state/remedy.ts';
 
 export { correctionStream, type CorrectionEvent } from './correction.events.ts';
 export { entryCauseOf } from './correction-effects.ts';
@@ -15,7 +15,7 @@ export {
   type Remedy,
   type RemedyEvent,
   type Roster,
-} from './remedy.ts';
+} from '../lot-state/remedy.ts';
 export { correctionsView } from './corrections.view.ts';
 
 export const correctionsRegistry: Registered = {

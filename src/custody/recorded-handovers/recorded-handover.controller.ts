@@ -18,6 +18,7 @@ export class SaleController {
   @Rejects(
     'NoSuchLot',
     'OnlyKeepersRecord',
+    'InvolvedCannotRecordReturn',
     'AnswersForItself',
     'NotOurHandover',
     'NotTheOwner',

@@ -6,6 +6,7 @@ import { lotStream } from '../lot-state/lot.events.ts';
 import { loadOfferContext } from '../lots/transfer.context.ts';
 import { recordAcceptanceDecider, recordHandoverDecider, loadRecordedHandoverContext } from './recorded-handover.ts';
 import { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
+import { loadCorrectors } from '../lot-state/remedy.ts';
 
 /**
  * Records a sale, gift or return in one step. If a protocol forbids it, it is refused and recorded as a denied offer.
@@ -16,6 +17,7 @@ export class RecordHandoverHandler extends DeciderHandler(recordHandoverDecider,
   context: (command, load, act, lot) => ({
     ...loadOfferContext(lot, { ...command, transfer: act.newId(), leftAt: command.occurredAt }, load, act),
     destination: command.place === undefined ? undefined : loadDestination(command.place, load),
+    correctors: loadCorrectors(act.actor, [command.lot], load),
   }),
 }) {}
 

@@ -43,6 +43,7 @@ import { placeFieldsOf } from '../movements/place.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { recordedHandoverRejections as rejections } from './rejections.ts';
 import type { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
+import { type Correctors } from '../lot-state/remedy.ts';
 
 export interface RecordedHandoverContext extends AnswerContext {
   /** The current membership of the keeper who recorded the open offer. */
@@ -204,12 +205,26 @@ export function recordBothSides(
   );
 }
 
+/** Whoever carries out a ruling on a lot may record its return as a keeper would. Clauses still see their own roles. */
+const asKeeper = ({ membership: standing, ...context }: TransferContext): TransferContext => ({
+  ...context,
+  membership: { ...standing, roles: [...standing.roles, 'keeper'] },
+});
+
 export const recordHandoverDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
-    RecordHandover(command: RecordHandover, state: Lot, context: HandoverContext): Decision<AnyLotEvent> {
+    RecordHandover(
+      command: RecordHandover,
+      state: Lot,
+      context: HandoverContext & { readonly correctors?: Correctors },
+    ): Decision<AnyLotEvent> {
       if (state.status === 'absent') return refuse(custodyRejections.NoSuchLot());
-      const unfit = whyKeeperCannotRecord(command.passes, context);
+      const { actor, recipient, correctors } = context;
+      if (isOurs(recipient) && correctors?.sidelined.includes(actor))
+        return refuse(rejections.InvolvedCannotRecordReturn());
+      const isRuledReturn = isOurs(recipient) && correctors?.empowered.includes(actor);
+      const unfit = whyKeeperCannotRecord(command.passes, isRuledReturn ? asKeeper(context) : context);
       if (unfit) return refuse(unfit);
       const absent = consentingParties(command.passes, context).filter((side) => isUnrepresented(side, context.now));
       return recordBothSides(state, command, { absent, taker: context.membership }, context);

@@ -7,6 +7,11 @@ export const recordedHandoverRejections = defineRejections({
     'only a keeper can record a handover for somebody without an account',
     'Ask a keeper to record it.',
   ],
+  InvolvedCannotRecordReturn: [
+    403,
+    'you were involved in the dispute about this lot, so you cannot record its return',
+    'Ask one of its judges, or an uninvolved keeper or steward.',
+  ],
   AnswersForItself: [
     409,
     'somebody in this handover has an account, and has to offer or accept the lot themselves',

@@ -11,7 +11,7 @@ import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { type LineChange, type OnLine, type Sale } from './sale.events.ts';
 import { assertDifferentLots } from './selling.context.ts';
-import { loadCorrectors } from '../corrections/remedy.ts';
+import { loadCorrectors } from '../lot-state/remedy.ts';
 
 export interface OfferedLine extends OnLine {
   readonly sale: string;

@@ -22,7 +22,7 @@ export const callsForHelp = {
     offer: 'Offer help',
   },
   task: { title: message<{ title: string }>('Help is needed: {title}'), action: 'See what is missing' },
-  movedTask: { title: message<{ title: string }>('Moved: {title}. Do you still come?'), action: 'Answer' },
+  movedTask: { title: message<{ title: string }>('Moved: {title}. Are you still coming?'), action: 'Answer' },
   whereAndWhen: message<{ where: string; until: string }>('{where}. Until {until}.'),
   needed: 'What is needed',
   wasNeeded: 'What was needed',
@@ -58,7 +58,7 @@ export const callsForHelp = {
   pledgeStates: {
     'on-its-way': message<{ when: string }>('On the way. Expected {when}.'),
     late: message<{ when: string }>('Late: expected {when}. It counts as missing until it arrives.'),
-    unconfirmed: message<{ when: string }>('Moved to {when}. It does not count until it is confirmed.'),
+    unconfirmed: message<{ when: string }>('Planned for {when}. It does not count until it is confirmed.'),
     here: message('Here. Thank you!'),
     withdrawn: message('Withdrawn.'),
     removed: message('An organiser removed this pledge.'),
@@ -66,7 +66,7 @@ export const callsForHelp = {
   noLongerNeeded: 'No longer needed: the call has ended.',
   own: {
     title: 'What you pledged',
-    asked: 'Do you still come?',
+    asked: 'Are you still coming?',
     moved: message<{ when: string; where: string }>('The gathering has moved. It now starts on {when}, at {where}.'),
     confirm: 'I’m still coming',
     withdraw: 'I can’t come after all',
@@ -78,7 +78,7 @@ export const callsForHelp = {
     afterwards: 'Who offered help',
     came: 'Amount that arrived',
     arrived: 'Has arrived',
-    stillComes: 'Still comes',
+    stillComes: 'Confirm for them',
     remove: 'Remove',
     whoCan: message<{ name: string }>(
       '{name} organises this call, together with the stewards and keepers. They mark arrivals.',

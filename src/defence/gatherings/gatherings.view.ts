@@ -2,6 +2,7 @@
 import { instantOf, type Instant } from '#kernel';
 import { json, temporal, view } from '#runtime';
 import type { GatheringEvent, Plan, ProgrammeItem } from './gathering.events.ts';
+import { unsettlesHelpers } from './move.ts';
 
 export interface Announcement {
   readonly announcement: string;
@@ -23,6 +24,8 @@ const tables = {
     announcements: json<readonly Announcement[]>(),
     cancelledBecause: 'text?',
   }),
+  /** When and where a gathering was to start before it was last moved. */
+  movedFrom: temporal({ startsAt: 'instant', where: 'text' }),
 };
 
 const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, programme }: Plan) => ({
@@ -37,7 +40,7 @@ const toPlanColumns = ({ title, description, where, site, startsAt, endsAt, prog
 
 export const gatheringsView = view<GatheringEvent>()({
   name: 'gatherings',
-  version: 1,
+  version: 2,
   tables,
   project: {
     GatheringPlanned: ({ data, actor }, rows) =>
@@ -47,7 +50,12 @@ export const gatheringsView = view<GatheringEvent>()({
         announcements: [],
         cancelledBecause: null,
       }),
-    GatheringChanged: ({ data }, rows) => rows.gathering.change(data.gathering, toPlanColumns(data)),
+    GatheringChanged({ data }, rows) {
+      const { gathering, movedFrom: from } = data;
+      rows.gathering.change(gathering, toPlanColumns(data));
+      if (from && unsettlesHelpers({ from, to: data }))
+        rows.movedFrom.put(gathering, { startsAt: from.startsAt, where: from.where });
+    },
     GatheringCancelled: ({ data }, rows) =>
       rows.gathering.change(data.gathering, { cancelledBecause: data.reason, announcements: [] }),
     AnnouncementPosted({ data: { gathering, announcement, text }, time }, rows) {

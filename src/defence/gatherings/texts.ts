@@ -80,8 +80,11 @@ export const gatherings = {
       '{count, plural, =1 {“{title}” moves to {when}.} other {{count} items of the programme move with it, beginning with “{title}” on {when}.}}',
     ),
     call: 'Its call for help moves too.',
+    below: 'The fields below show the times as you entered them.',
+    done: 'This gathering has moved',
+    from: message<{ when: string; where: string }>('It was planned for {when}, at {where}.'),
     helpers: message<{ count: number }>(
-      '{count, plural, =1 {One pledge counts again only once its helper says} other {{count} pledges count again only once their helpers say}} that they still come. Only members get an email.',
+      '{count, plural, =1 {One pledge counts again only once its helper says} other {{count} pledges count again only once their helpers say}} that they are still coming. Please ring those who have no email address here.',
     ),
   },
   cancel: {

@@ -82,8 +82,9 @@ export const cases = {
       'A ruling does not override a protocol or a barrier. Any member can propose to change it, or propose another remedy.',
     open: 'The ruling is still to be carried out. A keeper, an uninvolved steward or a judge can correct the books, and those who were involved cannot decline that. A judge then closes the dispute.',
     closed: message<{ name: string; day: string; note: string }>('{name} closed the dispute on {day}: “{note}”'),
+    toClose: 'The dispute stays open until a judge closes it.',
     returnOrCancel:
-      'Cancel a sale only if the material never left. If it really left, the buyer has to bring it back, and a keeper records the return.',
+      'Cancel a sale only if the material never left. If it really left, the buyer has to bring it back. Then record the return.',
     cancellationWaits: 'The sale’s cancellation is waiting for a second person.',
     correctionWaits: 'A correction of the sale is waiting for a second person.',
     declined: message<{ name: string }>('{name} declined a correction of the sale.'),
@@ -97,7 +98,8 @@ export const cases = {
           hint: 'Or say why nothing is left to do. Members and both sides can read this.',
         },
       },
-      consequence: 'The keepers’ task ends, and the usual rules for corrections apply again. You cannot undo this.',
+      consequence:
+        'The keepers’ task ends, and the usual rules for corrections apply again. So first answer any correction that is still waiting. You cannot undo this.',
       submit: 'Close the dispute',
     },
     correct: 'Correct the amount',

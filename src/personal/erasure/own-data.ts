@@ -4,7 +4,7 @@ import type { broughtView, LoadRow } from '#custody';
 import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
 import type { BallotEvent } from '#governance';
 import { instantOf, maySee, type Event, type EventCatalogue, type Instant } from '#kernel';
-import { nextStep, toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
+import { currentAudienceOf, nextStep, SealBroken, toRecordedEvent, type ReaderOf, type Secrets } from '#runtime';
 import { REACHES, type RecordTables } from '#history/record';
 
 export interface OwnEntry {
@@ -56,12 +56,13 @@ const isOwnBallot = ({ type, data }: Event, person: string): boolean =>
   (type === 'BallotCast' || type === 'BallotWithdrawn') && (data as BallotEvent['data']).voter === person;
 
 function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
-  const { catalogue } = sources;
+  const { catalogue, log } = sources;
   const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
   // Check visibility as if the viewer had no roles. If the export included events that only officers may see, each
   // would have to be recorded as a disclosure.
-  const isShown = isOwnBallot(event, viewer.person) || maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
+  const isShown =
+    isOwnBallot(event, viewer.person) || maySee({ ...viewer, roles: [] }, currentAudienceOf(catalogue, log, event));
   if (!isShown && event.actor !== viewer.person) return undefined;
   const fields = Object.entries(catalogue.visibleDataOf(event) as object).flatMap(
     ([name, value]: [string, unknown]) => {

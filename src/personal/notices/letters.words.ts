@@ -141,7 +141,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     'gathering-moved': pair<{ title: string; at: string; place: string }>(
       'Moved: {title}',
-      'The gathering now starts on {at}, at {place}. You offered to help. Please say whether you still come: until then, your pledge does not count.',
+      'The gathering now starts on {at}, at {place}. You offered to help. Please say whether you are still coming: until then, your pledge does not count.',
     ),
     'gathering-cancelled': pair<{ title: string }>(
       'Cancelled: {title}',

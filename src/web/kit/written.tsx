@@ -41,7 +41,7 @@ export function writtenLanguageOf({ community, say }: Visit): string | undefined
 /** Marks a title or label that a member wrote, so that a screen reader pronounces it in the community's language. */
 export const UserTitle = ({ children }: { readonly children: ComponentChildren }) => (
   <WrittenLanguage.Consumer>
-    {(lang) => (lang ? <span lang={lang}>{children}</span> : children)}
+    {(lang) => (lang ? <span lang={lang}>{children}</span> : <>{children}</>)}
   </WrittenLanguage.Consumer>
 );
 

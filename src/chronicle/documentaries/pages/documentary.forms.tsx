@@ -58,7 +58,11 @@ const orderedStoriesField: FieldKind = {
 async function listStoryOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
   const published = await readStories(visit);
   const others = published.list({ limit: MAX_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
-  const stories = [...chosen.flatMap((id) => published.get(id) ?? []), ...others.toReversed()];
+  // A withdrawn story keeps its place, in case it is published again.
+  const stories = [
+    ...chosen.flatMap((id) => published.get(id) ?? published.findWithdrawal(id) ?? []),
+    ...others.toReversed(),
+  ];
   return stories.map(({ key, title }) => ({ id: key, name: title }));
 }
 

@@ -113,11 +113,13 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
         {title === null ? words.incident : <a href={visit.to(`/gatherings/${key}`)}>{title}</a>}
       </p>
       <h1>
-        <b>{sentence ?? words.states.starting}</b>
+        <b>{state === 'ended' ? words.states.ended : (sentence ?? words.states.starting)}</b>
       </h1>
       <p class="live-state">
         {state === 'on' && <b>{words.states.on}</b>}{' '}
-        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind({ count: delayMinutes })}{' '}
+        {state === 'ended'
+          ? sentence !== null && words.lastStatus({ sentence })
+          : delayMinutes > 0 && words.behind({ count: delayMinutes })}{' '}
         {report.isCancelled && visit.words.gatherings.isCancelled}
       </p>
       {mayWrite(visit) && !visit.isPast && (
@@ -129,7 +131,7 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       )}
       {figures && <LiveFiguresPanel visit={visit} figures={figures} />}
       {state !== 'starting' && (
-        <Section class="lead" id="lines" title={words.lines}>
+        <Section class="lead" id="lines" title={state === 'ended' ? words.pastLines : words.lines}>
           {!isLatest && <a href={visit.to(livePath(key))}>{words.latest}</a>}
           {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
           <LiveLinesByDay visit={visit} lines={lines.rows} />

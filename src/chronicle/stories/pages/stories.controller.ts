@@ -53,8 +53,8 @@ export class StoryPages {
     const stories = await readStories(visit);
     const withdrawal = stories.findWithdrawal(id);
     if (withdrawal) {
-      const hasNewer = (await visit.readPresent(storiesView)).story.get(id) !== undefined;
-      const main = WithdrawnStoryPage({ visit, withdrawal, hasNewer });
+      const { story, draft } = await visit.readPresent(storiesView);
+      const main = WithdrawnStoryPage({ visit, withdrawal, hasNewer: !!story.get(id), hasDraft: !!draft.get(id) });
       return this.pages.show(visit, { title: visit.words.stories.title, status: 410, main });
     }
     const published = stories.get(id) ?? notFound('story', id);

@@ -32,7 +32,13 @@ const publishingForm = commandForm(PublishStory, {
   ...sharedFormOptions,
   path: 'stories/:story/publication',
   text: (words) => words.stories.publishing,
-  initial: (_, visit) => defined({ byline: visit.plainNameOf(visit.viewer.person ?? '') }),
+  async subject(visit: Visit) {
+    const draft = await requireDraft(visit);
+    return { ...draft, wasWithdrawn: (await visit.read(storiesView)).withdrawal.get(draft.key) !== undefined };
+  },
+  // Whoever publishes a withdrawn story again is often not its author.
+  initial: ({ wasWithdrawn }, visit) =>
+    wasWithdrawn ? {} : defined({ byline: visit.plainNameOf(visit.viewer.person ?? '') }),
   sample: () => ({}),
 });
 

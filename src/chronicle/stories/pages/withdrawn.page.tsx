@@ -12,16 +12,24 @@ interface Props {
   readonly withdrawal: Withdrawal;
   /** Whether a later version of the story is public. */
   readonly hasNewer: boolean;
+  readonly hasDraft: boolean;
 }
 
-export function WithdrawnStoryPage({ visit, withdrawal: { key, at, before, title, reason }, hasNewer }: Props) {
+export function WithdrawnStoryPage({
+  visit,
+  withdrawal: { key, at, before, title, reason },
+  hasNewer,
+  hasDraft,
+}: Props) {
   const { withdrawn, list } = visit.words.stories;
   const day = visit.say.full(at);
   const path = `/stories/${key}`;
   const actions = (
     <>
       {hasNewer && <ButtonLink href={path}>{withdrawn.current}</ButtonLink>}
-      {mayWrite(visit) && !visit.isPast && <ButtonLink href={`${path}/draft`}>{withdrawn.reopen}</ButtonLink>}
+      {hasDraft && mayWrite(visit) && !visit.isPast && (
+        <ButtonLink href={`${path}/draft`}>{withdrawn.reopen}</ButtonLink>
+      )}
       <ButtonLink variant="secondary" href="/stories">
         {list.all}
       </ButtonLink>

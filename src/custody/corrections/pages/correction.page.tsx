@@ -1,7 +1,7 @@
 // The page for one correction: what it changes, who entered and confirmed it, and what the reader has to do.
 import type { ComponentChildren } from 'preact';
 import type { CorrectionRow } from '../index.ts';
-import type { Correctors } from '../remedy.ts';
+import type { Correctors } from '../../lot-state/remedy.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';

@@ -62,8 +62,8 @@ export function listBuyers(visit: Visit, lot?: LotRow, isLeftOut?: (party: strin
   return { listed: [...holder, ...first, ...outside.filter(({ id }) => id !== shared)], isOpenToAll: true };
 }
 
-export const mayRecordReturn = (visit: Visit, lot: LotRow): boolean =>
-  isLotAvailable(visit, lot) && isKeeper(visit) && hasNoAccount(visit, lot.custodian);
+export const mayRecordReturn = (visit: Visit, lot: LotRow, mayRecord = isKeeper(visit)): boolean =>
+  isLotAvailable(visit, lot) && mayRecord && hasNoAccount(visit, lot.custodian);
 
 /**
  * Whether the reader records the handover as complete, rather than making an offer.

@@ -1,7 +1,7 @@
 // Routes for recording a return, and what the forms for selling and lending share with it.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
+import { correctionsView, correctorsOf, lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover } from '../recorded-handover.commands.ts';
 import { recordedHandoverRejections } from '../index.ts';
 import { protocolStatusView } from '#governance';
@@ -34,6 +34,14 @@ export async function loadLotFormData(visit: Visit) {
 export const handedOverLotPath = (done: Acknowledgement): string =>
   `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
 
+async function isKeeperOrCarriesOutRuling(visit: Visit): Promise<boolean> {
+  const { person = '' } = visit.viewer;
+  const { empowered } = correctorsOf(visit.people, await visit.read(correctionsView), person, [
+    visit.params['lot'] ?? '',
+  ]);
+  return isKeeper(visit) || empowered.includes(person);
+}
+
 @Controller('lots/:lot')
 export class SalePages {
   constructor(
@@ -45,9 +53,10 @@ export class SalePages {
   @Page('return')
   async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const props = await loadLotFormData(visit);
-    if (!mayRecordReturn(visit, props.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${props.row.key}`));
+    const mayRecord = mayRecordReturn(visit, props.row, await isKeeperOrCarriesOutRuling(visit));
+    if (!mayRecord && !visit.refused) return new SeeOther(visit.to(`/lots/${props.row.key}`));
     const { title } = visit.words.custody.sales.back;
-    return this.pages.show(visit, { title, alone: true, main: ReturnPage(props) });
+    return this.pages.show(visit, { title, alone: true, main: ReturnPage(props, mayRecord) });
   }
 
   @Form('return', 'returning')
@@ -58,7 +67,7 @@ export class SalePages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
-    if (!isKeeper(visit)) throw recordedHandoverRejections.OnlyKeepersRecord();
+    if (!(await isKeeperOrCarriesOutRuling(visit))) throw recordedHandoverRejections.OnlyKeepersRecord();
     const to = visit.community?.community ?? '';
     const place = await this.adding.resolvePlace(visit, acting, filled, to);
     const command = Object.assign(new RecordHandover(), load, { to, place, passes: filled.passes });

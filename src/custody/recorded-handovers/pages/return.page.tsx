@@ -6,7 +6,7 @@ import { PostForm, Radios } from '#web/kit/form.tsx';
 import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { describeWhoSeesPlace } from '../../lots/pages/place-options.ts';
-import { isCommunityOrFacility, mayRecordReturn } from './handover-options.ts';
+import { isCommunityOrFacility } from './handover-options.ts';
 import { LoadAmountField } from '../../lots/pages/actions.page.tsx';
 import { LotFormLayout, SubmitWithNote, type LotFormProps } from './lot-form.tsx';
 
@@ -20,7 +20,7 @@ function LoadFields({ visit, row }: LotFormProps) {
   );
 }
 
-export function ReturnPage(props: LotFormProps) {
+export function ReturnPage(props: LotFormProps, mayRecord: boolean) {
   const { visit, tables, row } = props;
   const { back: words } = visit.words.custody.sales;
   const owner = visit.name(row.owner);
@@ -31,7 +31,7 @@ export function ReturnPage(props: LotFormProps) {
       title={words.title}
       labels={{ place: words.place, newPlace: words.place, passes: words.whose }}
     >
-      {mayRecordReturn(visit, row) && (
+      {mayRecord && (
         <PostForm action={`/lots/${row.key}/return`}>
           <PlaceField
             visit={visit}

@@ -17,6 +17,7 @@ import { More } from '#web/kit/more.tsx';
 interface Props {
   readonly visit: Visit;
   readonly gathering: GatheringDetails;
+  readonly movedFrom: Pick<GatheringDetails, 'startsAt' | 'where'> | undefined;
   /** Whether the reader is an organiser and can still make changes. */
   readonly organises: boolean;
   readonly help: ComponentChildren;
@@ -133,7 +134,7 @@ function OrganiserTools({ visit, gathering: { key } }: Props) {
 }
 
 export function GatheringPage(props: Props) {
-  const { visit, gathering, organises, help, material } = props;
+  const { visit, gathering, movedFrom, organises, help, material } = props;
   const words = visit.words.gatherings;
   const { key, title, description, where, state, by } = gathering;
   const isToCome = isUpcomingOrRunning(gathering) && !visit.isPast;
@@ -159,6 +160,12 @@ export function GatheringPage(props: Props) {
         </b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ text: words.announcing.label }} />
+      {movedFrom && isUpcomingOrRunning(gathering) && (
+        <p class="quote">
+          <b>{words.moving.done}.</b>{' '}
+          {words.moving.from({ when: visit.say.moment(movedFrom.startsAt), where: movedFrom.where })}
+        </p>
+      )}
       <AnnouncementBanners {...props} />
       {description !== null && <UserText class="about">{description}</UserText>}
       <div class="two">

@@ -60,12 +60,13 @@ export class GatheringPages {
         custody: await visit.read(materialCustodyView),
         report: await this.reports.reportFor(gathering, visit.position),
       });
+    const movedFrom = (await visit.read(gatheringsView)).movedFrom.get(key);
     return this.pages.show(visit, {
       title,
       scripts: ['share'],
       preview: { url: `${this.site.url}/gatherings/${key}`, description: summariseGathering(visit, gathering) },
       replay: await this.histories.loadReplayControls(visit, key),
-      main: GatheringPage({ visit, gathering, organises, help: [live, help], material }),
+      main: GatheringPage({ visit, gathering, movedFrom, organises, help: [live, help], material }),
     });
   }
 

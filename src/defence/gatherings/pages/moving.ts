@@ -24,13 +24,18 @@ function findEnd({ startsAt, endsAt }: ChangeGathering, before: GatheringDetails
 export function withProgrammeMoved(filled: ChangeGathering, before: GatheringDetails): ChangeGathering {
   const endsAt = findEnd(filled, before);
   const shift = shiftOf({ from: before, to: { ...filled, endsAt } });
-  const oldTimes = before.programme.flatMap((item) => [item.startsAt, item.endsAt ?? []].flat());
-  const move = (at: string): string => (oldTimes.some((old) => isSameMinute(old, at)) ? shiftedBy(at, shift) : at);
-  const moveItem = (item: PlannedItem): PlannedItem => ({
-    ...item,
-    startsAt: move(item.startsAt),
-    ...(item.endsAt && { endsAt: move(item.endsAt) }),
-  });
+  const move = (at: string, old: string | null | undefined) =>
+    old && isSameMinute(old, at) ? shiftedBy(at, shift) : at;
+  function moveItem(item: PlannedItem, row: number): PlannedItem {
+    const namesakes = before.programme.filter(({ title }) => title === item.title);
+    const old =
+      namesakes.find(({ startsAt }) => isSameMinute(startsAt, item.startsAt)) ?? namesakes[0] ?? before.programme[row];
+    return {
+      ...item,
+      startsAt: move(item.startsAt, old?.startsAt),
+      ...(item.endsAt && { endsAt: move(item.endsAt, old?.endsAt) }),
+    };
+  }
   return Object.assign(new ChangeGathering(), filled, { endsAt, programme: filled.programme?.map(moveItem) ?? [] });
 }
 
@@ -55,5 +60,6 @@ export function describeMove(filled: ChangeGathering, before: Movable, visit: Vi
       where: moved.where,
     }),
     ...effects,
+    ...(first || moved.endsAt !== filled.endsAt ? [moving.below] : []),
   ];
 }

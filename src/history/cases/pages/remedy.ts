@@ -117,13 +117,17 @@ async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: Ca
     mayClose ? [{ href: `/cases/${row.key}/remedy/closure`, text: remedy.close.title, isMain }] : [];
   const text = describeStanding(visit, row);
   if (line && subjects.custody.transfer.get(row.subject)?.state === 'cancelled')
-    return { text, links: [{ href: `/sales/${line.sale}`, text: remedy.cancelled }, ...close(true)] };
+    return {
+      text: row.isRemedyOpen ? remedy.toClose : text,
+      links: [{ href: `/sales/${line.sale}`, text: remedy.cancelled }, ...close(true)],
+    };
 
   const done = [
     ...listCorrectionsSince(visit, subjects, tables, row, lot),
     ...(line ? listStepsOnSale(visit, sales, line, row) : []),
   ];
-  const isEmpowered = !visit.isPast && correctorsOf(people, tables, person, [lot]).empowered.includes(person);
+  const { empowered, sidelined } = correctorsOf(people, tables, person, [lot]);
+  const isEmpowered = !visit.isPast && empowered.includes(person);
   const isSettled = row.remedyClosure !== null || (done.length > 0 && !row.isRemedyOpen);
   const caution = line && !isSettled ? remedy.returnOrCancel : undefined;
   if (isSettled || !(isEmpowered || visit.actsAs('keeper')))
@@ -132,8 +136,12 @@ async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: Ca
   const entry = findDisputedEntry(visit, subjects, tables, row, lot);
   const isUntouched = done.length === 0;
   const correct = { href: entry ? entryPath(entry) : `/lots/${lot}/entries`, text: remedy.correct };
-  const undo = line ? [{ href: `/sales/${line.sale}?open=cancel#cancel`, text: words.custody.trade.cancel.open }] : [];
-  const mayReturn = line && visit.actsAs('keeper') && subjects.custody.lot.get(lot)?.owner === line.to;
+  const isRecorded = line && subjects.custody.transfer.get(line.key)?.enteredFor?.includes(line.to);
+  const undo =
+    isRecorded && line.returned === '0'
+      ? [{ href: `/sales/${line.sale}?open=cancel#cancel`, text: words.custody.trade.cancel.open }]
+      : [];
+  const mayReturn = isRecorded && !sidelined.includes(person) && subjects.custody.lot.get(lot)?.owner === line.to;
   const bringBack = mayReturn ? [{ href: `/lots/${lot}/return`, text: words.custody.sales.back.title }] : [];
   return {
     text,
@@ -148,5 +156,5 @@ export async function suggestRemedy(visit: Visit, tables: SubjectTables, row: Ca
       ? await suggestRuleChanges(visit, tables, row)
       : await suggestCorrections(visit, tables, row, row.lot);
   const propose = { href: '/proposals/new?kind=resolution', text: visit.words.cases.remedy.propose };
-  return { ...texts, links: visit.viewer.member && !visit.isPast ? [...links, propose] : links };
+  return { ...texts, links: visit.viewer.member && !visit.isPast && !row.remedyClosure ? [...links, propose] : links };
 }

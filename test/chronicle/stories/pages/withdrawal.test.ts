@@ -136,7 +136,9 @@ test('a member still finds it in the record, with the reason', async () => {
   expect(text).toMatch(/Only members can read it.*Kettles are safe/);
 });
 
-test('publishing it again shows the new version alone', async () => {
+test('publishing it again shows the new version alone, and its form proposes no author', async () => {
+  const form = await (await browserOf(town.service, town.oren.id)).open(`${path}/publication`);
+  expect(/<input id="byline"[^>]*>/.exec(form.html)?.[0]).not.toContain('Oren');
   await publish('publication', { title: 'Our pans', text: 'Pans are fine.' });
   expect(await findInPublic('Pans')).toEqual(expect.arrayContaining(['/events', '/feed', `page ${path}`]));
   for (const word of ['Kettles', 'Millstreet']) expect(await findInPublic(word)).toEqual([]);

@@ -61,17 +61,18 @@ async function planFair(appeal: object = {}) {
 }
 
 test('its call follows, and pledges count again only once their helpers say that they still come', async () => {
-  const { call, link, board, change, pims } = await planFair();
+  const { path, call, link, board, change, pims } = await planFair();
   expect((await board()).state).toBe('enough');
   await change({ where: 'Town hall', startsAt: at(12), endsAt: at(12, 6) });
   const asked = { state: 'late', isUnconfirmed: true, dueAt: at(12) };
   expect(await board()).toMatchObject({ until: at(12, 6), where: 'Town hall', state: 'open', pledges: [asked, asked] });
 
   expect((await visit(pims)).text).toMatch(
-    /Do you still come\? The gathering has moved\. It now starts on .*, at .?Town hall/,
+    /Are you still coming\? The gathering has moved\. It now starts on .*, at .?Town hall/,
   );
   const kim = await browserOf(town.service, town.kim.id);
-  expect((await kim.open('/')).text).toMatch(/Moved: .?Repair fair.?\. Do you still come\?/);
+  expect((await visit(path)).text).toMatch(/This gathering has moved\. It was planned for /);
+  expect((await kim.open('/')).text).toMatch(/Moved: .?Repair fair.?\. Are you still coming\?/);
   await new Browser(town.url).send(`${pims}/confirmation`);
   await town.refuses('PledgeCountsAlready', NOBODY, `POST ${pims}/confirmation`);
   const { html } = await kim.open(`/calls-for-help/${call}`);
@@ -80,7 +81,7 @@ test('its call follows, and pledges count again only once their helpers say that
   const coming = { state: 'on-its-way', dueAt: at(12) };
   expect(await board()).toMatchObject({ state: 'enough', pledges: [coming, coming] });
   await town.refuses('EnoughPledged', town.lee, `POST ${link}/pledges`, { need: 1, amount: 1, dueAt: at(12) });
-  expect((await kim.open('/')).text).not.toContain('Do you still come');
+  expect((await kim.open('/')).text).not.toContain('Are you still coming');
 });
 
 test('after two moves, others can take the places, and a confirmation is for the latest day', async () => {

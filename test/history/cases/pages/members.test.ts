@@ -133,10 +133,12 @@ describe('a handover of the community’s material', () => {
     const id = await town.disputes(town.mara, await recordedSale(await town.lot(town.glass, 500)));
     await upholds(id);
     const { text, html } = await open(town.kim, `/cases/${id}`);
-    for (const page of [text, (await open(town.kim, linkOf(html, 'Correct the amount'))).text])
-      expect(page).toMatch(/the difference is booked as lost\. If the rest never left, cancel the sale/);
+    expect(text).toContain('Cancel a sale only if the material never left.');
+    expect((await open(town.kim, linkOf(html, 'Correct the amount'))).text).toMatch(
+      /the difference is booked as lost\. If the rest never left, cancel the sale/,
+    );
 
-    const sale = linkOf(html, 'See the sale');
+    const sale = linkOf(html, 'Cancel this sale').replace(/\?.*/, '');
     const onSale = (await open(town.mara, sale)).text;
     expect(onSale).toMatch(/Disputed by Mara on .* Upheld/);
     expect(onSale).not.toContain('Dispute this handover');

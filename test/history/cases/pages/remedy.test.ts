@@ -1,6 +1,6 @@
 // Whoever lost a dispute cannot block what its judges ruled.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { findCorrectors } from '#custody/corrections/remedy.ts';
+import { findCorrectors } from '#custody/lot-state/remedy.ts';
 import { journey } from '../../../support/journey.ts';
 import { browserOf } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
@@ -79,6 +79,23 @@ test('the task outlasts the week in which a ruling is news, and the judges’ ri
   await town.refuses('OnlyKeepersCorrectSales', town.oren, `POST ${sale}/cancellation`, why);
 });
 
+test('a judge records the return of what really left, and the keeper who lost cannot', async () => {
+  const { zara, kim, community, place } = town;
+  const { lot, transfer } = await sell();
+  const route = `POST /lots/${lot}/handovers`;
+  await town.refuses('OnlyKeepersRecord', zara, route, { to: community, place, passes: 'ownership-and-custody' });
+  const path = await uphold({ lot, transfer });
+  const other = await town.party('external', 'Other dealer');
+  await town.refuses('OnlyKeepersRecord', zara, route, { to: other, passes: 'custody' });
+  await town.refuses('InvolvedCannotRecordReturn', kim, route, { to: community, place, passes: 'custody' });
+  expect(await textOf(kim, path)).not.toContain('Record a return');
+  expect(await textOf(zara, path)).toContain('Record a return');
+  const judge = await browserOf(town.service, zara.id);
+  await judge.send(`/lots/${lot}/return`, { place, passes: 'ownership-and-custody' });
+  expect(await town.reads(kim, `/lots/${lot}`)).toMatchObject({ owner: community, custodian: community });
+  expect(await textOf(zara, path)).toMatch(/100.kg came back(?!.*Cancel this sale)/);
+});
+
 test('a judge corrects a disputed load, and its keeper cannot decline that', async () => {
   const { kim, zara, oren, mara, community, place } = town;
   const load = { material: await town.material(), quantity: kg(40), owner: community, custodian: community, place };
@@ -101,6 +118,11 @@ describe('in a community of three', () => {
 
   test('the only keeper, who lost, now needs the judge', () => {
     expect(findCorrectors('loser', remedies, roster).seconds).toEqual(['judge']);
+  });
+
+  test('an uninvolved keeper needs no second person once the judge has left', () => {
+    const keepers = { holdersOf: (role: string) => (role === 'keeper' ? ['loser', 'new'] : []), isMember: () => false };
+    expect(findCorrectors('new', remedies, keepers).seconds).toEqual(['new', 'loser']);
   });
 
   test('a judge who has left has no say', () => {

@@ -1,5 +1,5 @@
 // After an upheld dispute about a lot, whoever lost must not be able to block its correction. Until a judge closes the
-// remedy, uninvolved stewards and the judges can correct the lot's entries and sales too.
+// remedy, uninvolved stewards and the judges can correct the lot's entries and its sale too, and record its return.
 import {
   eligibleConfirmers,
   isMember,
@@ -11,7 +11,7 @@ import {
 } from '#community';
 import { describeEvents, ignoreUnknown, type Event, type Fold } from '#kernel';
 import type { Load } from '#runtime';
-import { membersAnd, type LotId } from '../lot-state/lot.events.ts';
+import { membersAnd, type LotId } from './lot.events.ts';
 
 export const remediesStream = (lot: LotId): string => `remedies-${lot}`;
 
@@ -67,6 +67,8 @@ export const loadRoster = (load: Load): Roster => ({
 export interface Correctors {
   /** Who may propose a correction because of a ruling, without being a keeper. */
   readonly empowered: readonly string[];
+  /** Who must leave the lot's return to the empowered, because any return makes its sale impossible to cancel. */
+  readonly sidelined: readonly string[];
   /** Who may confirm the correction. It includes its proposer if no second person is needed. */
   readonly seconds: readonly string[];
   /** Who may decline it. Its proposer may also withdraw it. */
@@ -75,15 +77,17 @@ export interface Correctors {
 
 export function findCorrectors(proposedBy: string, remedies: readonly Remedy[], roster: Roster): Correctors {
   const usual = eligibleConfirmers(proposedBy, roster.holdersOf);
-  if (remedies.length === 0) return { empowered: [], seconds: usual, decliners: usual };
+  if (remedies.length === 0) return { empowered: [], sidelined: [], seconds: usual, decliners: usual };
   const isUninvolved = (person: string): boolean => !remedies.some(({ involved }) => involved.includes(person));
   const judges = remedies.flatMap((one) => one.judges).filter(roster.isMember);
   const empowered = [...new Set([...judges, ...roster.holdersOf('steward')])].filter(isUninvolved);
   const others = [...new Set([...usual, ...empowered])].filter((person) => person !== proposedBy);
   const decliners = others.filter(isUninvolved);
   // If only people who are involved could confirm, their silence would be a veto.
-  const mayActAlone = decliners.length === 0 && (empowered.includes(proposedBy) || usual.includes(proposedBy));
-  return { empowered, seconds: mayActAlone ? [proposedBy, ...others] : others, decliners };
+  const uninvolved = [...empowered, ...roster.holdersOf('keeper').filter(isUninvolved)];
+  const mayActAlone = decliners.length === 0 && [...uninvolved, ...usual].includes(proposedBy);
+  const sidelined = empowered.length > 0 ? remedies.flatMap(({ involved }) => involved) : [];
+  return { empowered, sidelined, seconds: mayActAlone ? [proposedBy, ...others] : others, decliners };
 }
 
 export function loadCorrectors(proposedBy: string, lots: readonly LotId[], load: Load): Correctors {
