@@ -48,7 +48,7 @@ describe('a repeating session', () => {
       { actor },
     );
   const next = (more: object = {}) =>
-    convened(NEXT, inDays(8), { series: weeklyFrom(inDays(8)), follows: 's', ...more });
+    convened(NEXT, inDays(8), { series: weeklyFrom(inDays(8)), follows: 's', calendarId: expect.any(String), ...more });
   // A weekly series does not use its week of the month, and keeps the first one's.
   const nextWeek = (more: object = {}) => next({ series: { ...weeklyFrom(inDays(8)), week: 4 }, ...more });
   const held = [weekly({ agenda: [SOUP] }), opened('s'), closed('s', { repeats: true })];
