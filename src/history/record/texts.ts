@@ -26,7 +26,7 @@ export const record = {
   title: 'Record',
   headline: 'What has happened, newest first.',
   intro: 'You see only the entries that you may read.',
-  forVisitors: 'These are the public entries. Members see more after signing in.',
+  forVisitors: 'These are the public entries. Members see more after signing in. Unfold one to see its event.',
   historyOf: sentence<{ name: string }>('History of <b>{name}</b>'),
   itsPage: 'Open its page',
   thisMatter: 'One subject',
@@ -35,6 +35,7 @@ export const record = {
   handover: message<{ lot: string }>('a handover ({lot})'),
   latest: 'Latest entries',
   asItWas: 'See it as it was',
+  event: { name: 'Event', position: 'Position', stream: 'Stream', data: 'Data', download: 'It is long: download it' },
   previous: 'Step back',
   next: 'Step forward',
   kinds: {

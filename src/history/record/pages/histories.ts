@@ -23,7 +23,7 @@ export interface Line {
   /** When it happened and when it was recorded. Set only for a late entry or a correction. */
   readonly timing?: Timing | undefined;
   /** The group's entries, oldest first, if it has more than one. */
-  readonly entries?: readonly { readonly position: number; readonly sentence: Sentence }[];
+  readonly entries?: readonly { readonly position: number; readonly sentence: Sentence; readonly event: Recorded }[];
 }
 
 export interface HistoryLines {
@@ -81,7 +81,9 @@ function describeGroup(
     sentence: [...tell(event), ...rest],
     event,
     timing: timingOf(event, dateAt),
-    ...(entries.length > 1 && { entries: entries.map((one) => ({ position: one.position, sentence: tell(one) })) }),
+    ...(entries.length > 1 && {
+      entries: entries.map((one) => ({ position: one.position, sentence: tell(one), event: one })),
+    }),
   };
 }
 

@@ -1,6 +1,6 @@
 // Renders the record's entries grouped by day.
 import type { ComponentChildren } from 'preact';
-import { instantOf } from '#kernel';
+import { instantOf, type Recorded } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { HappenedAndRecordedDates } from '#custody/ledger/pages/timing.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -11,6 +11,8 @@ interface EntriesProps {
   readonly lines: readonly Line[];
   /** Renders the links for an entry. They are folded away with it. */
   readonly actions?: (line: Line) => ComponentChildren;
+  /** Renders the event behind an entry, in its fold. */
+  readonly stored?: (event: Recorded) => ComponentChildren;
 }
 
 const ProofLink = ({ visit, position }: { readonly visit: Visit; readonly position: number }) => (
@@ -19,8 +21,8 @@ const ProofLink = ({ visit, position }: { readonly visit: Visit; readonly positi
   </a>
 );
 
-/** Holds the single entries of a group and, in the record itself, their proofs. */
-function LineFold({ visit, line, actions }: Omit<EntriesProps, 'lines'> & { readonly line: Line }) {
+/** Holds the single entries of a group and, in the record itself, their events and proofs. */
+function LineFold({ visit, line, actions, stored }: Omit<EntriesProps, 'lines'> & { readonly line: Line }) {
   const { event, entries, position } = line;
   const links = actions?.(line);
   if (!entries && !links && !(actions && event)) return null;
@@ -28,10 +30,14 @@ function LineFold({ visit, line, actions }: Omit<EntriesProps, 'lines'> & { read
     <details class="no-print">
       <summary>{entries ? visit.words.record.steps({ count: entries.length }) : visit.words.frame.more}</summary>
       {entries?.map((entry) => (
-        <p>
-          <Phrase of={entry.sentence} /> {actions && <ProofLink visit={visit} position={entry.position} />}
-        </p>
+        <>
+          <p>
+            <Phrase of={entry.sentence} /> {actions && <ProofLink visit={visit} position={entry.position} />}
+          </p>
+          {stored?.(entry.event)}
+        </>
       ))}
+      {event && !entries && stored?.(event)}
       {actions && (
         <p class="actions">
           {links}

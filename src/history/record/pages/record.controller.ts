@@ -4,6 +4,7 @@ import { LogReader, SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { EventCatalogue } from '#kernel';
 import { parseFilter, positionRangeOf } from './filter.ts';
 import { Histories, recordPath } from './histories.ts';
 import { RecordPage, SEARCHES, type RecordPageData } from './record.page.tsx';
@@ -24,6 +25,7 @@ export class RecordPages {
     private readonly pages: Pages,
     private readonly histories: Histories,
     private readonly log: LogReader,
+    private readonly catalogue: EventCatalogue,
   ) {}
 
   @Page('')
@@ -44,7 +46,7 @@ export class RecordPages {
     return this.pages.show(visit, {
       title: subject ? `${record.history}: ${subject.name}` : record.title,
       status: fault === undefined ? 200 : 400,
-      main: RecordPage({ visit, seen: { filter, fault, subject, choices, told } }),
+      main: RecordPage({ visit, seen: { catalogue: this.catalogue, filter, fault, subject, choices, told } }),
     });
   }
 }

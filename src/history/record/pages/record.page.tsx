@@ -1,4 +1,5 @@
 // The record page: its filters, its entries, and links to past states.
+import type { EventCatalogue } from '#kernel';
 import { AsOfField } from '#web/kit/as-of-field.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field } from '#web/kit/form.tsx';
@@ -15,6 +16,7 @@ import type { Filter } from './filter.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
 import { LogEntriesByDay } from './history.tsx';
 import type { Subject } from './subjects.ts';
+import { StoredEvent } from './stored-event.tsx';
 
 /** A name typed into a filter, and the things or people that match it. */
 interface Choice {
@@ -23,6 +25,7 @@ interface Choice {
 }
 
 export interface RecordPageData {
+  readonly catalogue: EventCatalogue;
   readonly filter: Filter;
   readonly fault: string | undefined;
   readonly subject: Subject | undefined;
@@ -123,7 +126,12 @@ function RecordResults(props: Props & { readonly told: HistoryLines }) {
   return (
     <section>
       {lines.length === 0 && <p>{record.nothing}</p>}
-      <LogEntriesByDay visit={visit} lines={lines} actions={(line) => linkToMoment(props, line)} />
+      <LogEntriesByDay
+        visit={visit}
+        lines={lines}
+        actions={(line) => linkToMoment(props, line)}
+        stored={(event) => <StoredEvent visit={visit} catalogue={seen.catalogue} event={event} />}
+      />
       <p class="acts no-print">
         <Pager
           visit={visit}
