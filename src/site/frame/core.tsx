@@ -1,17 +1,15 @@
 // The sediment core: the log drawn as layers, newest on top, and the way back in time. Marks lead to the moments of what the page is about.
 import type { Mark } from '#web/pages.ts';
-import { cutBetweenCharacters } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { keptQuery, pathAt } from './past-bar.tsx';
 import { KINDS, type Strata } from './strata.ts';
 
 const HEIGHT = 540;
-const WIDTH = 64;
+const WIDTH = 170;
 /** For `23 Dec`. */
-const LEFT = 54;
-/** A mark's two lines, and air. */
-const ROOM = 46;
-const MAX_LENGTH = 19;
+const LEFT = 50;
+/** For a mark's notch. */
+const RIGHT = 10;
 
 /** Where each position lies, px from the top: spans grow with the root of their entries, so that a quiet month stays visible beside a loud one. */
 function depths({ spans, head }: Strata): (position: number) => number {
@@ -32,26 +30,7 @@ function depths({ spans, head }: Strata): (position: number) => number {
   };
 }
 
-const shorter = (title: string): string =>
-  title.length > MAX_LENGTH ? `${cutBetweenCharacters(title, MAX_LENGTH - 1).trimEnd()}…` : title;
 const round = (n: number): number => Math.round(n * 10) / 10;
-
-/** Keeps labels from lying on each other: of what is too close, the newer one stays above. */
-function placed(
-  marks: readonly Mark[],
-  depthOf: (position: number) => number,
-): (Mark & { readonly y: number; readonly label: number })[] {
-  let free = 8;
-  return marks
-    .toSorted((a, b) => b.at - a.at)
-    .flatMap((mark) => {
-      const y = depthOf(mark.at);
-      const label = Math.max(y, free);
-      if (label > HEIGHT + 10) return [];
-      free = label + ROOM;
-      return [{ ...mark, y, label }];
-    });
-}
 
 const labelOf = (visit: Visit, by: Strata['by'], ms: number): string =>
   by === 'year' ? visit.say.year(ms) : by === 'month' ? visit.say.month(ms) : visit.say.short(ms);
@@ -66,7 +45,7 @@ function Drill({
   readonly marks: readonly Mark[];
 }) {
   const depthOf = depths(strata);
-  const { say, isPast, position } = visit;
+  const { isPast, position } = visit;
   const labels: { readonly y: number; readonly text: string }[] = [];
   for (const { begins, from, to, ends } of strata.spans.toReversed()) {
     const y = (depthOf(to) + depthOf(from + 1)) / 2 + 4;
@@ -75,49 +54,53 @@ function Drill({
   return (
     <svg
       class="drill"
-      preserveAspectRatio="xMinYMin"
-      viewBox={`${-LEFT} -8 ${LEFT + 220} ${HEIGHT + 34}`}
-      width={LEFT + 220}
-      height={HEIGHT + 34}
+      aria-hidden="true"
+      viewBox={`${-LEFT} -8 ${LEFT + WIDTH + RIGHT} ${HEIGHT + 16}`}
+      width={LEFT + WIDTH + RIGHT}
+      height={HEIGHT + 16}
     >
-      <g aria-hidden="true">
-        {strata.spans
-          .flatMap(({ layers }) => layers)
-          .map(({ kind, from, to }) => {
-            const top = round(depthOf(to));
-            const bottom = round(depthOf(from + 0.001));
-            const box = { x: 0, y: top, width: WIDTH, height: Math.max(0.5, round(bottom - top)) };
-            return (
-              <g class={isPast && from >= position ? 'later' : ''}>
-                <rect {...box} class={`k-${kind}`} />
-                <rect {...box} fill={`url(#c-${kind})`} />
-              </g>
-            );
-          })}
-        {strata.spans.map(({ to }) => (
-          <line x2={WIDTH} y1={round(depthOf(to))} y2={round(depthOf(to))} class="seam" />
-        ))}
-        {labels.map(({ y, text }) => (
-          <text x="-9" y={round(y)} class="tick">
-            {text}
-          </text>
-        ))}
-      </g>
-      {placed(marks, depthOf).map(({ at, title, time, y, label }) => (
-        <a href={pathAt(visit, at)} class={isPast && at === position ? 'here' : ''}>
-          <path d={`M${WIDTH} ${round(y)}h4L${WIDTH + 9} ${round(label)}h3`} />
-          <rect x={WIDTH + 9} y={round(label - 14)} width="146" height="42" class="spot" />
-          <text x={WIDTH + 14} y={round(label + 4)} class="title">
-            {shorter(title)}
-          </text>{' '}
-          <text x={WIDTH + 14} y={round(label + 22)} class="day">
-            {say.day(time)}
-          </text>
-        </a>
+      {strata.spans
+        .flatMap(({ layers }) => layers)
+        .map(({ kind, from, to }) => {
+          const top = round(depthOf(to));
+          const bottom = round(depthOf(from + 0.001));
+          const box = { x: 0, y: top, width: WIDTH, height: Math.max(0.5, round(bottom - top)) };
+          return (
+            <g class={isPast && from >= position ? 'later' : ''}>
+              <rect {...box} class={`k-${kind}`} />
+              <rect {...box} fill={`url(#c-${kind})`} />
+            </g>
+          );
+        })}
+      {strata.spans.map(({ to }) => (
+        <line x2={WIDTH} y1={round(depthOf(to))} y2={round(depthOf(to))} class="seam" />
+      ))}
+      {labels.map(({ y, text }) => (
+        <text x="-6" y={round(y)} class="tick">
+          {text}
+        </text>
+      ))}
+      {marks.map(({ at }) => (
+        <path d={`M${WIDTH + 2} ${round(depthOf(at))}l7 -4v8z`} class={at === position ? 'notch here' : 'notch'} />
       ))}
     </svg>
   );
 }
+
+/** Newest first, like the layers below it. */
+const MarkList = ({ visit, marks }: Omit<CoreProps, 'strata'>) => (
+  <ol class="marks">
+    {marks
+      .toSorted((a, b) => b.at - a.at)
+      .map(({ at, title, time }) => (
+        <li>
+          <a href={pathAt(visit, at)} aria-current={at === visit.position ? 'true' : undefined}>
+            <b>{title}</b> {visit.say.day(time)}
+          </a>
+        </li>
+      ))}
+  </ol>
+);
 
 const Swatch = ({ kind }: { readonly kind: (typeof KINDS)[number] }) => (
   <>
@@ -156,6 +139,7 @@ export function CoreAside({ visit, strata, marks }: CoreProps) {
           {frame.close}
         </a>
         <MomentPicker visit={visit} />
+        {marks.length > 0 && <MarkList visit={visit} marks={marks} />}
         <ul class="layers" aria-label={frame.layers}>
           {KINDS.map((kind) => (
             <li>
