@@ -16,6 +16,8 @@ interface Watched {
 
 export class ServiceReadiness implements Readiness {
   closing = false;
+  /** Whether the example's year is being played. */
+  isPlaying = false;
   private readonly watched: Watched;
   /** For each lagging view: when it fell behind (monotonic ms), and the log's head at that time. */
   private readonly behind = new Map<string, { since: number; head: number }>();
@@ -88,6 +90,7 @@ export class ServiceReadiness implements Readiness {
   }
 
   private checkAcceptingRequests(): ReadinessCheck {
+    if (this.isPlaying) return { ok: false, reason: 'the example’s year is being played' };
     return this.closing ? { ok: false, reason: 'the service is closing' } : { ok: true };
   }
 }

@@ -148,6 +148,7 @@ async function assembleService(
   const runtime = createRuntime(config, logger, metrics, stores, site);
   const { clock, log, executor, obligations, alerts, post } = runtime;
   const issuer = runtime.issuer instanceof SigningIssuer ? runtime.issuer : undefined;
+  runtime.readiness.isPlaying = example?.playing !== undefined;
   const parts = createEdgeParts(runtime, () => edge, example);
   registerGauges(runtime, parts.readers);
   const edge: Edge = await openServiceEdge(runtime, parts);
@@ -293,6 +294,7 @@ const openServiceEdge = ({ config, logger, log, clock, executor, metrics, outage
     trustProxy: config.trustProxy,
     allowOrigins: config.allowOrigins,
     certificate: certificateFilesOf(config),
+    playerKey: parts.example?.playing?.playerKey,
     docs: createDocsPages(parts.document),
     hints: () => HINTS_BY_STATUS[readCommunityStatus(executor)],
     logger,

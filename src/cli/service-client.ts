@@ -35,9 +35,11 @@ const TIMEOUT = 120_000;
 export class ServiceClient {
   readonly url: string;
   private readonly signal: AbortSignal | undefined;
+  private readonly headers: Readonly<Record<string, string>>;
 
-  /** `signal` aborts requests in flight, for Ctrl-C. */
-  constructor(url: string, signal?: AbortSignal) {
+  /** `signal` aborts requests in flight, for Ctrl-C. `headers` go with every request. */
+  constructor(url: string, signal?: AbortSignal, headers: Readonly<Record<string, string>> = {}) {
+    this.headers = headers;
     this.url = url.replace(/\/+$/, '');
     this.signal = signal;
   }
@@ -89,7 +91,7 @@ export class ServiceClient {
   }
 
   private fetch({ method, path, token, onBehalfOf, key, body, file }: Request): Promise<Response> {
-    const headers: Record<string, string> = { accept: 'application/json' };
+    const headers: Record<string, string> = { accept: 'application/json', ...this.headers };
     if (token !== undefined) headers['authorization'] = `Bearer ${token}`;
     if (onBehalfOf !== undefined) headers['biolithic-on-behalf-of'] = onBehalfOf;
     if (key !== undefined) headers['idempotency-key'] = key;

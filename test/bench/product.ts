@@ -28,7 +28,7 @@ import { historyOf, memberOf, openProposal, type Chapter, type HistorySize } fro
 import type { LoadResult, Plan } from './load.ts';
 import { Line, type Request } from './wire.ts';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const NODE = process.execPath;
 
 const made: string[] = [];

@@ -16,12 +16,14 @@ import {
   Voters,
 } from './product.ts';
 import { prepareStore, TOWN } from './stores.ts';
+import { measureExampleStart } from './example-start.ts';
 
 const sizeInMB = (files: readonly string[]): number => files.reduce((sum, file) => sum + statSync(file).size, 0) / 1e6;
 
 export const bench: Bench = {
   name: 'startup',
   async run({ quick, keep }, emit) {
+    await measureExampleStart(quick, emit);
     const rounds = quick ? 5 : 15;
     const empty = newDirectory();
     const large = await prepareStore('town', quick ? 100_000 : 1_000_000, keep);

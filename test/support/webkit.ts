@@ -2,10 +2,10 @@
 // webkit2gtk-driver, xvfb and xauth. Things are found by their text, and every step waits until it can be done.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
 import { errorMessageOf } from '#kernel';
 import { temporaryDirectory } from './temporary.ts';
 import { until } from './until.ts';
+import { findFreePort } from './free-port.ts';
 
 const PROGRAMS = ['WebKitWebDriver', 'xvfb-run', 'xauth'];
 export const hasWebKit = PROGRAMS.every((program) => !spawnSync(program, ['--help']).error);
@@ -30,14 +30,6 @@ const CLICK = `${FIND}
   if (!found.contains(document.elementFromPoint(x + width / 2, y + height / 2))) return null;
   found.click();
   return true;`;
-
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}
 
 async function send<T>(method: string, url: string, body?: object): Promise<T> {
   const response = await fetch(url, { method, ...(body && { body: JSON.stringify(body) }) });

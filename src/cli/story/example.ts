@@ -1,11 +1,14 @@
 // Creates the example's data by playing the story once, and lists the people that visitors can sign in as.
-import { hash } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { ConfigError, readConfig } from '#app/config.ts';
+import { ConfigError, readConfig, type Config } from '#app/config.ts';
 import { lockDirectory, logFileIn } from '#event-log';
-import type { ExampleCast, ExamplePart } from '#http';
+import type { ExampleCast, ExamplePart, YearProgress } from '#http';
 import { startService } from '#app/service.ts';
+import { defined } from '#kernel';
 import { Operator } from '../operator.ts';
 import { parsePlay } from '../play/line.ts';
 import type { Names } from '../play/names.ts';
@@ -50,20 +53,34 @@ export function readExample(directory: string): Example | undefined {
   return undefined;
 }
 
+interface Made {
+  readonly example: Example;
+  /** The port to go on with, so that open pages find the service again even after `--port 0`. */
+  readonly port: number;
+}
+
 /**
- * Plays the story into a temporary directory, then moves that into place.
- * @throws LogLocked if another process is creating or serving the example
+ * Plays the story into a temporary directory while visitors watch, then moves that into place.
+ * @throws LogLocked if another process is creating or serving the example, EADDRINUSE
  */
-export async function makeExample(directory: string): Promise<Example> {
-  const making = `${directory}.making`;
-  assertDirectoryNotInUse(directory);
+export async function makeExample(config: Config): Promise<Made> {
+  const making = `${config.data}.making`;
+  assertDirectoryNotInUse(config.data);
   removeDataDirectory(making);
-  printNote('Making the example, this once: a community lives through its first year.');
-  const example = await playStoryInto(making);
-  writeFileSync(join(making, FILE), `${JSON.stringify(example, undefined, 2)}\n`);
-  removeDataDirectory(directory);
-  renameSync(making, directory);
-  return example;
+  await assertPortIsFree(config);
+  const made = await playStoryInto(making, config);
+  writeFileSync(join(making, FILE), `${JSON.stringify(made.example, undefined, 2)}\n`);
+  removeDataDirectory(config.data);
+  renameSync(making, config.data);
+  return made;
+}
+
+/** Checks the port first, so that a start which cannot listen leaves no directory behind. @throws EADDRINUSE */
+async function assertPortIsFree({ host, port }: Config): Promise<void> {
+  const server = createServer().listen(port, host);
+  await once(server, 'listening');
+  server.close();
+  await once(server, 'close');
 }
 
 /** @throws LogLocked */
@@ -76,29 +93,39 @@ function removeDataDirectory(directory: string): void {
   rmSync(directory, { recursive: true, force: true });
 }
 
-async function playStoryInto(directory: string): Promise<Example> {
-  const config = readConfig(
-    ['--data', directory, '--port', '0', '--clock', 'simulated', '--rate-limit', '0', '--log-level', 'error'],
-    {},
-  );
+/** The player speaks plain HTTP, so with a certificate the year is played on a port of its own. */
+function configForPlaying(directory: string, { host, port, tlsCert, publicUrl, trustProxy }: Config): Config {
+  const flags = ['--data', directory, '--port', '0', '--clock', 'simulated', '--rate-limit', '0'];
+  const config = readConfig([...flags, '--log-level', 'error'], {});
+  return tlsCert === undefined ? { ...config, host, port, ...defined({ publicUrl, trustProxy }) } : config;
+}
+
+async function playStoryInto(directory: string, asked: Config): Promise<Made> {
+  const config = configForPlaying(directory, asked);
   const lines = parsePlay(readStory(YEAR), YEAR);
-  const service = await startService(config);
+  let reached: YearProgress = { share: 0, told: '' };
+  const playing = { playerKey: randomUUID(), progress: () => reached };
+  const service = await startService(config, undefined, undefined, { cast: [], playing });
   try {
-    const client = new ServiceClient(service.url);
+    // Programs wait for the line that the finished example prints on stdout.
+    printNote(`Making the example, this once. Watch a community live through its first year at ${service.url}/`);
+    const client = new ServiceClient(service.url, undefined, { 'biolithic-player': playing.playerKey });
     const progress = new Progress('2147', 'lines');
     let day = '';
     const player = new Player({
       service: client,
       operator: new Operator(config, client),
       file: YEAR,
-      onPlayed(line, index) {
+      onPlayed(line, index, names) {
         day = line.at?.slice(0, 10) ?? day;
+        reached = { share: (index + 1) / lines.length, told: line.tell ? names.interpolate(line.tell) : reached.told };
         progress.update(index + 1, lines.length, day);
       },
     });
     await player.play(lines);
     printNote(`Played ${progress.end(lines.length)}.`);
-    return { story: storyHash(), cast: readCast(player.names) };
+    const port = asked.tlsCert === undefined ? asked.port || Number(new URL(service.url).port) : asked.port;
+    return { example: { story: storyHash(), cast: readCast(player.names) }, port };
   } finally {
     await service.close();
   }

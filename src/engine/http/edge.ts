@@ -34,6 +34,7 @@ import { installSecurityHeaders } from './responses/security-headers.ts';
 import { installResponseCache } from './responses/response-cache.ts';
 import { announceStaleness, type Staleness } from './responses/staleness.ts';
 import { PHONE } from './auth/shared-phone.ts';
+import { admitOnlyPlayer } from './requests/sole-writer.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
@@ -45,6 +46,8 @@ export interface EdgeSettings {
   readonly allowOrigins?: readonly string[] | undefined;
   /** Without a certificate, the server speaks plain HTTP. */
   readonly certificate?: CertificateFiles | undefined;
+  /** If set, only the example's player, which has this key, can write. */
+  readonly playerKey?: string | undefined;
   /** The API reference. */
   readonly docs?: DocsPages;
   /** What refusals tell a programmer to do next. */
@@ -100,6 +103,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   const server = adapter.getInstance<FastifyInstance>();
   await installSecurityHeaders(server);
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
+  if (settings.playerKey !== undefined) admitOnlyPlayer(server, settings.playerKey);
   server.decorateRequest(CALLER, undefined);
   server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);

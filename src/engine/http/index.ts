@@ -104,6 +104,7 @@ export {
   Blobs,
   EvidenceLimit,
   ExampleCast,
+  type YearProgress,
   type ExamplePart,
   Inquiries,
   LogReader,

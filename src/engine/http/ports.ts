@@ -94,9 +94,19 @@ export interface ExamplePart {
   readonly party?: string;
 }
 
+/** How far the example's year has been played. */
+export interface YearProgress {
+  /** The share of the story's lines that have been played, from 0 to 1. */
+  readonly share: number;
+  /** The latest line of narration, in English. */
+  readonly told: string;
+}
+
 /** The people that visitors can sign in as. Provided only in the example. */
 export abstract class ExampleCast {
   abstract readonly cast: readonly ExamplePart[];
+  /** Set while the year is being played. Only requests that carry `playerKey` can write. */
+  abstract readonly playing?: { readonly playerKey: string; readonly progress: () => YearProgress };
 }
 
 /**

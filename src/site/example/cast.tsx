@@ -6,6 +6,9 @@ import { SkipButton } from './skip.tsx';
 /** The choice for browsing without signing in. */
 export const VISITOR = 'visitor';
 
+/** The query parameter of the page on which a visitor watches the year. Afterwards that page says where to go on. */
+export const WATCHING = 'year';
+
 export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
   const {
     words: { example },
@@ -15,23 +18,30 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
   const key = viewer.person === undefined ? VISITOR : present?.key;
   const who = viewer.person === undefined ? example.parts.visitor : visit.name(viewer.person);
   return (
-    <form class="cast" method="post" action="/example" aria-label={example.youAre}>
-      {example.youAre}
-      <details>
-        <summary>{who}</summary>
-        <div>
-          <p>{example.choose}</p>
-          {cast.map((part) => (
-            <button name="as" value={part.key} aria-pressed={part.key === key}>
-              {part.name} <small>{example.parts[part.key]}</small>
+    <>
+      <form class="cast" method="post" action="/example" aria-label={example.youAre}>
+        {example.youAre}
+        <details>
+          <summary>{who}</summary>
+          <div>
+            <p>{example.choose}</p>
+            {cast.map((part) => (
+              <button name="as" value={part.key} aria-pressed={part.key === key}>
+                {part.name} <small>{example.parts[part.key]}</small>
+              </button>
+            ))}
+            <button name="as" value={VISITOR} aria-pressed={key === VISITOR}>
+              {example.parts.visitor}
             </button>
-          ))}
-          <button name="as" value={VISITOR} aria-pressed={key === VISITOR}>
-            {example.parts.visitor}
-          </button>
-        </div>
-      </details>
-      {!visit.isPast && <SkipButton visit={visit} />}
-    </form>
+          </div>
+        </details>
+        {!visit.isPast && <SkipButton visit={visit} />}
+      </form>
+      {WATCHING in visit.query && (
+        <aside class="cast year" aria-label={example.playing.title}>
+          <a href="/">{example.playing.over}</a>
+        </aside>
+      )}
+    </>
   );
 }

@@ -23,6 +23,8 @@ export interface Around {
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
+  /** While the example's year is played, the whole page updates itself, and not only its content. */
+  readonly isPlaying?: boolean;
 }
 
 function OpenGraph({ visit, title, preview }: { visit: Visit; title: string; preview: LinkPreview }) {
@@ -115,7 +117,7 @@ export function Document({
     <html lang={say.language} class={classes.filter(Boolean).join(' ') || undefined}>
       <Head visit={visit} shown={shown} asset={asset} />
       <body
-        data-position={around.newsAfter}
+        {...(around.isPlaying ? { 'data-waiting': '' } : { 'data-position': around.newsAfter })}
         data-reader={reader}
         data-shared={visit.phone && ''}
         data-follows={shown.follows}

@@ -13,6 +13,7 @@ import { Core } from './strata.ts';
 import { isolateRenderedTexts } from '#web/kit/isolation.ts';
 import type { Visit } from '#web/visit.ts';
 import { WrittenLanguage, writtenLanguageOf } from '#web/kit/written.tsx';
+import { YearBar } from '../example/year.tsx';
 
 isolateRenderedTexts();
 
@@ -30,17 +31,29 @@ export class FramedPages implements Pages {
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
 
-  async show(visit: Visit, shown: Shown): Promise<Html> {
+  async show(visit: Visit, asked: Shown): Promise<Html> {
+    const playing = this.example?.playing;
+    // Until the player has founded the community, pages would tell the visitor to do so.
+    const shown = playing
+      ? { ...asked, main: visit.community && asked.main, isWaiting: true, refreshesItself: true }
+      : asked;
     const status = shown.status ?? visit.refused?.rejection.status ?? 200;
     const around = {
       strata: visit.isPast ? this.core.strata() : undefined,
       tabs: await this.tabs.list(visit.viewer, visit.path),
       newsAfter: this.skipDisclosures(visit),
       asset: assetPath,
-      top: this.example ? ExampleSignInBar({ visit, cast: this.example.cast }) : this.dial && TrialBar({ visit }),
+      top: this.renderBar(visit),
+      isPlaying: playing !== undefined,
     };
     const page = h(WrittenLanguage.Provider, { value: writtenLanguageOf(visit) }, Document({ visit, shown, around }));
     return new Html(`<!doctype html>${renderToString(page)}`, status);
+  }
+
+  private renderBar(visit: Visit) {
+    const { example, dial } = this;
+    if (example?.playing) return YearBar({ visit, ...example.playing.progress() });
+    return example ? ExampleSignInBar({ visit, cast: example.cast }) : dial && TrialBar({ visit });
   }
 
   /** Reading something confidential is itself recorded, after the page's position. That is no news to its reader. */

@@ -1,7 +1,7 @@
 // The first page: what waits for the reader, or with `?wall` the display for the hall.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { renderRoomOnToday, type RoomOnToday } from '#governance/room/pages/lead.tsx';
 import { feedInRoom } from '#governance/room/pages/room.ts';
@@ -41,6 +41,8 @@ import { Outside } from './outside.page.tsx';
 import { outsidePage } from './outside.ts';
 import { joinTasks } from './to-do.ts';
 import { Visitors } from './visitors.page.tsx';
+import { WATCHING } from '../example/cast.tsx';
+import { renderThingsToTry } from '../example/things-to-try.tsx';
 
 const isInside = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
 
@@ -65,6 +67,7 @@ export class TodayPages {
   @Page('')
   @ForAccessKeys('screen')
   async today(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (this.example?.playing) return new SeeOther(`/dashboard?${WATCHING}`);
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     if (visit.query['wall'] !== undefined) return showWall(visit, this.lookups);
     // Nothing waits for a member in the past, so they see how things stood then.
@@ -73,9 +76,10 @@ export class TodayPages {
     if (isInside(visit)) {
       const room = await renderRoomOnToday(visit);
       const inRoom = room.isLive ? { scripts: ['time-left'], follows: feedInRoom(visit) } : {};
-      return this.show(visit, title, await this.forMember(visit, room), inRoom);
+      return this.show(visit, title, await this.withThingsToTry(visit, await this.forMember(visit, room)), inRoom);
     }
-    if (visit.viewer.parties.length > 0) return this.show(visit, title, await this.forOutsider(visit));
+    if (visit.viewer.parties.length > 0)
+      return this.show(visit, title, await this.withThingsToTry(visit, await this.forOutsider(visit)));
     return this.show(visit, '', await this.forVisitor(visit));
   }
 
@@ -94,7 +98,17 @@ export class TodayPages {
     return new SeeOther('/', hidingCookie(request, hint));
   }
 
-  private async show(visit: Visit, title: string, main: VNode, options: Partial<Shown> = {}): Promise<Html> {
+  /** Whoever has become somebody of the example still finds the next step, below their own tasks. */
+  private async withThingsToTry(visit: Visit, main: VNode): Promise<ComponentChildren> {
+    return [main, this.example && (await renderThingsToTry(visit))];
+  }
+
+  private async show(
+    visit: Visit,
+    title: string,
+    main: ComponentChildren,
+    options: Partial<Shown> = {},
+  ): Promise<Html> {
     // The core, which has the marks, is shown only in the past.
     const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
     return this.pages.show(visit, { title, marks, main, ...options });
@@ -142,6 +156,7 @@ export class TodayPages {
     return Visitors({
       visit,
       governance: await visit.read(protocolStatusView),
+      toTry: this.example && (await renderThingsToTry(visit)),
       comingUp: await listComingUp(visit, [], []),
       live: await renderRunningLivePages(visit),
       stories: await renderLatestStoriesSection(visit),

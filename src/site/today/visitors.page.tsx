@@ -17,6 +17,8 @@ const MAX_IN_FORCE = 6;
 interface Props {
   readonly visit: Visit;
   readonly governance: GovernanceTables;
+  /** Only in the example. */
+  readonly toTry: ComponentChildren;
   readonly comingUp: readonly Entry[];
   /** The live pages that are running. */
   readonly live: ComponentChildren;
@@ -32,7 +34,7 @@ function renderProtocolsInForce(visit: Visit, { protocol }: GovernanceTables) {
   return renderEntries(visit, today.inForce, entries, <a href={visit.to('/protocols')}>{today.allProtocols}</a>);
 }
 
-export function Visitors({ visit, governance, comingUp, live, stories }: Props) {
+export function Visitors({ visit, governance, toTry, comingUp, live, stories }: Props) {
   const { viewer, people, community, words } = visit;
   const { today } = words;
   const hasApplied = !visit.isPast && people.member.get(viewer.person ?? '')?.status === 'applied';
@@ -47,6 +49,7 @@ export function Visitors({ visit, governance, comingUp, live, stories }: Props) 
       )}
       <Columns
         main={[
+          toTry,
           live,
           <Section title={words.charter.title}>
             <UserText class="quote">

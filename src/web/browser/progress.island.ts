@@ -2,7 +2,7 @@
 // because views catch up without producing new events.
 import { backOff } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
-import { patch, tryReload } from './update-in-place.ts';
+import { keepFoldsOpen, patch, tryReload } from './update-in-place.ts';
 
 const PAUSE_MS = 3_000;
 /** A request that fails only after this long was given up on, perhaps because the result is slow to make. */
@@ -15,7 +15,10 @@ async function refresh(): Promise<void> {
   // A reload would then replace the page, and an alarm's advice, with an error.
   const isUnreachable = status === 502 || (status === 0 && tookMs < SLOW_RESULT_MS);
   const [shown, fresh] = [document, page].map((one) => one?.querySelector('[data-waiting]'));
-  if (page && shown && fresh && !isUpgraded(page)) patch(shown, fresh);
+  if (page && shown && fresh && !isUpgraded(page)) {
+    keepFoldsOpen(shown, fresh);
+    patch(shown, fresh);
+  }
   // The result may be a download, which leaves this page open. So stop asking.
   else if (!isUnreachable && tryReload()) return;
   setTimeout(() => void refresh(), backOff(PAUSE_MS, { tookMs }));

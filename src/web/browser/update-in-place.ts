@@ -52,7 +52,7 @@ export function patch(shown: ChildNode, fresh: ChildNode): void {
 const nameOf = (fold: Element): string => fold.id || fold.className;
 
 /** A fold that is new to the page stays as the service sent it. */
-function keepFoldsOpen(shown: Element, fresh: Element): void {
+export function keepFoldsOpen(shown: Element, fresh: Element): void {
   const folds = [...shown.querySelectorAll('details')];
   for (const fold of fresh.querySelectorAll('details')) {
     const before = folds.filter((one) => nameOf(one) === nameOf(fold));

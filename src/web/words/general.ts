@@ -248,6 +248,27 @@ export const example = {
   choose: 'Everybody here is made up. Choose a person, and try things out.',
   skip: 'Skip ahead',
   skipHint: 'Moves the clock to the next deadline',
+  playing: {
+    title: 'The example’s first year',
+    progress: message<{ percent: number }>('{percent}% played. You can try things once it is over.'),
+    over: 'The year is over. Here are three things to try.',
+  },
+  toTry: {
+    title: 'Three things to try',
+    vote: {
+      title: 'Vote, and be refused',
+      detail:
+        'At the top, become the member and vote. Skip ahead until it is in force, then become the outsider and ask for copper.',
+    },
+    protocol: {
+      title: 'See whether a protocol works',
+      detail: 'Its figures are a projection: they are worked out from the events under Record.',
+    },
+    replay: {
+      title: 'Go back to the night of the blockade',
+      detail: 'That is replay: the dashboard, from the events up to 12 September 2147.',
+    },
+  },
   trial: 'Simulated clock',
   nothing: 'There is nothing to skip to.',
   nothingWhy:

@@ -7,6 +7,11 @@ export const edgeRejections = defineRejections({
     'something in the request is missing, invalid or unexpected',
     'Check the address and what you entered, then try again.',
   ],
+  ExampleIsPlaying: [
+    409,
+    'the example’s year is still being played, and nothing else can be changed meanwhile',
+    'Try again in a minute or two.',
+  ],
   NotJson: [
     400,
     'the data you sent could not be read',
