@@ -23,6 +23,7 @@
 // `cancelled-sale.json.br` has the first equal weight of a buyer, and the first sale that was cancelled and entered again.
 // `event-format-5.json.br` has the first reports of a breach, in every state but waiting, and the first dated takings.
 // `release-1.3.json.br` was left by 1.3.0, and has every event that format 5 added, and its new properties in most events.
+// `release-1.4.json.br` was left by 1.4.0, and has the same of format 6.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -582,5 +583,38 @@ test('a log of 1.3.0 has every new event, and reads as before', async () => {
     { isLoad: true, state: 'withdrawn' },
   ]);
   expect(await rows('/proposals')).toMatchObject([{ title: 'Soap', state: 'withdrawn' }, { state: 'enacted' }]);
+  expect(await differingViews(place.path)).toEqual([]);
+});
+
+test('a log of 1.4.0 has every new event, and reads as before', async () => {
+  const { read, rows, log } = await openedAsFounder('release-1.4.json.br');
+  const history = log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
+  expect(history.map(({ type }) => type)).toEqual(
+    expect.arrayContaining([
+      'CouncilListed',
+      'ResolutionDone',
+      'ResolutionReopened',
+      'PledgeConfirmed',
+      'StoryWithdrawn',
+      'EarlierVersionsWithdrawn',
+      'RemedyOpened',
+      'RemedyClosed',
+    ]),
+  );
+  const proposals = await rows('/proposals');
+  for (const title of ['Brass stays', 'A fee of two', 'A scale']) {
+    const { key } = proposals.find((one) => one.title === title)!;
+    expect(await read(`/proposals/${key}/recount`)).toMatchObject({ agrees: true });
+  }
+  expect(await rows('/resolutions')).toMatchObject([
+    { title: 'A fee of two', decidedBy: 'council', state: 'ended' },
+    { state: 'replaced' },
+    { state: 'done', note: 'Bought at last.' },
+    { state: 'in-force', replaces: expect.any(String) },
+    { title: 'A scale', state: 'in-force' },
+  ]);
+  expect(await rows('/gatherings')).toMatchObject([{ programme: [{ isCancelled: true }] }, { where: 'The hall' }]);
+  expect((await rows('/stories')).map(({ title }) => title)).toEqual(['Our glass']);
+  expect(await (await fetch(`${service!.url}/events`)).text()).not.toContain('Mill Lane');
   expect(await differingViews(place.path)).toEqual([]);
 });
