@@ -247,3 +247,19 @@ describe('a simulated clock', () => {
     rmSync(data, { recursive: true, force: true });
   });
 });
+
+test('while the example’s year is played, no page asks a visitor to found the community', async () => {
+  const data = mkdtempSync(join(tmpdir(), 'biolithic-playing-'));
+  const config = readConfig(['--data', data, '--port', '0', '--clock', 'simulated'], {});
+  const playing = { playerKey: 'key', progress: () => ({ share: 0, told: '' }) };
+  const service = await startService(config, createLogger('silent'), undefined, { cast: [], playing });
+  try {
+    for (const path of ['/', '/founding', '/proposals']) {
+      const html = await (await fetch(service.url + path, { headers: { accept: 'text/html' } })).text();
+      expect(html).toMatch(/0% played.*<main[^>]*><\/main>/s);
+    }
+  } finally {
+    await service.close();
+    rmSync(data, { recursive: true, force: true });
+  }
+});

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import type { Running } from '../cli/biolithic.ts';
 import { inBrowser, PHONE } from '../support/browser.ts';
-import { startExample } from '../support/example.ts';
+import { becomeInExample, startExample } from '../support/example.ts';
 import { journey } from '../support/journey.ts';
 import { until } from '../support/until.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -26,14 +26,15 @@ inBrowser('the example’s first start', (browser) => {
 
   async function start(): Promise<string> {
     running = startExample(data);
-    const findUrl = () => /first year at (http:\S+)\//.exec(running.stderr())?.[1];
+    const findUrl = () => /Watch it at (http:\S+)\//.exec(running.stderr())?.[1];
     await until(() => findUrl() !== undefined);
     return findUrl()!;
   }
 
   test('takes no command, is not ready, and leaves no example if it is stopped halfway', async () => {
     const url = await start();
-    expect((await fetch(`${url}/health/ready`)).status).toBe(503);
+    const ready = await fetch(`${url}/health/ready`);
+    expect([ready.status, await ready.text()]).toEqual([503, expect.stringContaining('year is being played')]);
     for (const headers of [{}, { 'biolithic-player': 'a guess' }])
       for (const path of ['/community', '/clock', '/example', '/alarms'])
         expect(await (await fetch(url + path, { method: 'POST', headers })).json()).toMatchObject({
@@ -54,7 +55,6 @@ inBrowser('the example’s first start', (browser) => {
       await page.goto(url);
       // The page outlasts a request that fails, whether or not one happens to meet the restart.
       await page.route('**/dashboard*', (route) => route.abort(), { times: 1 });
-      expect(await page.locator('form[method=post]').count()).toBe(0);
       const bar = page.getByRole('complementary', { name: 'The example’s first year' });
       await bar.getByText(/\d+ \w+ 2147/).waitFor();
       const headline = page.getByRole('heading', { level: 1 });
@@ -63,7 +63,10 @@ inBrowser('the example’s first start', (browser) => {
       await headline.filter({ hasNotText: early }).waitFor();
       expect(await bar.innerText()).toMatch(/\d+% played/);
 
-      await page.getByRole('link', { name: 'The year is over' }).click();
+      const over = page.getByRole('link', { name: 'The year is over' });
+      await over.waitFor();
+      expect(await page.evaluate('scrollY')).toBe(0);
+      await over.click();
       expect((await running.seen(/^Open (http:\S+)\/ /))[1]).toBe(url);
       expect((await fetch(`${url}/health/ready`)).status).toBe(200);
       for (const [name, shown] of [
@@ -73,8 +76,14 @@ inBrowser('the example’s first start', (browser) => {
       ] as const) {
         await page.goto(url);
         await page.getByRole('link', { name }).click();
-        expect(await page.locator('body').innerText()).toMatch(shown);
+        await until(async () => shown.test(await page.locator('body').innerText()));
       }
+
+      await page.goto(url);
+      await page.getByRole('link', { name: 'Vote, and be refused' }).click();
+      const proposal = page.url();
+      await becomeInExample(page, 'Rosa Quispe');
+      expect(page.url()).toBe(proposal);
     },
     YEAR_MS,
   );

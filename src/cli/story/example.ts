@@ -93,7 +93,7 @@ function removeDataDirectory(directory: string): void {
   rmSync(directory, { recursive: true, force: true });
 }
 
-/** The player speaks plain HTTP, so with a certificate the year is played on a port of its own. */
+/** The player speaks plain HTTP, so with a certificate the year is played unwatched, on a port of its own. */
 function configForPlaying(directory: string, { host, port, tlsCert, publicUrl, trustProxy }: Config): Config {
   const flags = ['--data', directory, '--port', '0', '--clock', 'simulated', '--rate-limit', '0'];
   const config = readConfig([...flags, '--log-level', 'error'], {});
@@ -108,7 +108,8 @@ async function playStoryInto(directory: string, asked: Config): Promise<Made> {
   const service = await startService(config, undefined, undefined, { cast: [], playing });
   try {
     // Programs wait for the line that the finished example prints on stdout.
-    printNote(`Making the example, this once. Watch a community live through its first year at ${service.url}/`);
+    const where = asked.tlsCert === undefined ? ` Watch it at ${service.url}/` : '';
+    printNote(`Making the example, this once: a community lives through its first year.${where}`);
     const client = new ServiceClient(service.url, undefined, { 'biolithic-player': playing.playerKey });
     const progress = new Progress('2147', 'lines');
     let day = '';

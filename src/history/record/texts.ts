@@ -25,7 +25,7 @@ export const record = {
   },
   title: 'Record',
   headline: 'What has happened, newest first.',
-  intro: 'You see only the entries that you may read.',
+  intro: 'You see only the entries that you may read. Unfold one to see its event.',
   forVisitors: 'These are the public entries. Members see more after signing in. Unfold one to see its event.',
   historyOf: sentence<{ name: string }>('History of <b>{name}</b>'),
   itsPage: 'Open its page',

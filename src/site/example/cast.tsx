@@ -21,7 +21,8 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
     <>
       <form class="cast" method="post" action="/example" aria-label={example.youAre}>
         {example.youAre}
-        <details>
+        {visit.params['proposal'] && <input type="hidden" name="proposal" value={visit.params['proposal']} />}
+        <details open={visit.path === '/sign-in'}>
           <summary>{who}</summary>
           <div>
             <p>{example.choose}</p>

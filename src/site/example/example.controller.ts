@@ -5,7 +5,7 @@ import type { FastifyRequest } from 'fastify';
 import { SignIn } from '#community/people/sign-in.commands.ts';
 import { communityRejections, type SignInEvent } from '#community';
 import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther, type Html } from '#http';
-import { commandIdOfRequest, OPERATOR } from '#kernel';
+import { commandIdOfRequest, isUuid, OPERATOR } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Form, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -28,13 +28,19 @@ export class ExamplePages {
   /** Signs in as any person without credentials. This is safe because the example listens on loopback only. */
   @Form('', 'be')
   @Public()
-  async be(@Req() request: FastifyRequest, @Body('as') as?: string): Promise<SeeOther> {
+  async be(
+    @Req() request: FastifyRequest,
+    @Body('as') as?: string,
+    @Body('proposal') proposal?: unknown,
+  ): Promise<SeeOther> {
     if (as === VISITOR && this.example) return new SeeOther('/', this.browsers.signOutCookieHeader(request));
     const { person } = this.example?.cast.find(({ key }) => key === as) ?? notFound('part', as ?? '');
     const command = Object.assign(new SignIn(), { person });
     const commandId = commandIdOfRequest(OPERATOR, randomUUID());
     const ack = await this.commands.run(command, { actor: OPERATOR, commandId });
-    return new SeeOther('/', this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
+    // Whoever becomes the member on a proposal's page has come to vote on it.
+    const path = as === 'member' && typeof proposal === 'string' && isUuid(proposal) ? `/proposals/${proposal}` : '/';
+    return new SeeOther(path, this.browsers.signInCookieHeader(request, ack.dataOf<SignedIn>('SignedIn')));
   }
 
   /**

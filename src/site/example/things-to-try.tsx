@@ -18,7 +18,7 @@ export async function renderThingsToTry(visit: Visit): Promise<VNode | null> {
   return (
     <Section id="try" title={title}>
       <List>
-        <ListItem {...vote} href={`/proposals/${copper?.key ?? ''}`} />
+        {copper && <ListItem {...vote} href={`/proposals/${copper.key}`} />}
         <ListItem {...protocol} href={PROTOCOL} />
         <ListItem {...replay} href={BLOCKADE} />
       </List>

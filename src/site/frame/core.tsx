@@ -140,7 +140,8 @@ export function CoreAside({ visit, strata, marks }: CoreProps) {
         </a>
         <MomentPicker visit={visit} />
         {marks.length > 0 && <MarkList visit={visit} marks={marks} />}
-        <ul class="layers" aria-label={frame.layers}>
+        <p class="caption">{frame.layers}</p>
+        <ul class="layers">
           {KINDS.map((kind) => (
             <li>
               <svg width="16" height="16" aria-hidden="true">

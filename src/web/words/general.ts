@@ -250,7 +250,9 @@ export const example = {
   skipHint: 'Moves the clock to the next deadline',
   playing: {
     title: 'The example’s first year',
-    progress: message<{ percent: number }>('{percent}% played. You can try things once it is over.'),
+    progress: message<{ percent: number }>(
+      '{percent}% played. Events are arriving under Record, and the dashboard is their projection.',
+    ),
     over: 'The year is over. Here are three things to try.',
   },
   toTry: {

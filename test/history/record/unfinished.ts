@@ -12,7 +12,12 @@ export async function findUnfinishedSentences(url: string, token?: string): Prom
     const { status, html } = await reader.open(path);
     if (status !== 200) return [`${path} answered ${status}`];
     for (const [entry] of html.matchAll(/<li data-entry.*?<\/li>/gs))
-      sentences.push(entry.replace(/<\/?(a|bdi)\b[^>]*>/g, '').replace(/(<[^>]+>)+/g, ' '));
+      sentences.push(
+        entry
+          .replace(/<dl class="stored-event">.*?<\/dl>/gs, '')
+          .replace(/<\/?(a|bdi)\b[^>]*>/g, '')
+          .replace(/(<[^>]+>)+/g, ' '),
+      );
     path = /href="(\/record\?before=\d+)"/.exec(html)?.[1];
   }
   if (sentences.length === 0) return ['The record shows no entries.'];

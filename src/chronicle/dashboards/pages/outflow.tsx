@@ -104,7 +104,7 @@ function Diverted({ custody, ...props }: Props) {
       </dd>
       <dd>
         <Phrase of={outflow.divertedAmount({ amount: format({ amount: divertedAmount, unit }) })} />{' '}
-        {received !== '0' && outflow.withoutReceived(parts)}
+        {parts.rest !== format({ amount: divertedAmount, unit }) && outflow.withoutReceived(parts)}
       </dd>
       {dashboard.comparison && (
         <dd>

@@ -8,7 +8,7 @@ export const edgeRejections = defineRejections({
     'Check the address and what you entered, then try again.',
   ],
   ExampleIsPlaying: [
-    409,
+    503,
     'the example’s year is still being played, and nothing else can be changed meanwhile',
     'Try again in a minute or two.',
   ],

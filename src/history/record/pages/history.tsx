@@ -27,7 +27,7 @@ function LineFold({ visit, line, actions, stored }: Omit<EntriesProps, 'lines'> 
   const links = actions?.(line);
   if (!entries && !links && !(actions && event)) return null;
   return (
-    <details class="no-print">
+    <details class="no-print" id={`fold-${position}`}>
       <summary>{entries ? visit.words.record.steps({ count: entries.length }) : visit.words.frame.more}</summary>
       {entries?.map((entry) => (
         <>

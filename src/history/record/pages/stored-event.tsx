@@ -3,7 +3,7 @@ import type { EventCatalogue, Recorded } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 /** Longer data, such as a story or a part of a register, would make every page of the record heavy. */
-const MAX_DATA_LENGTH = 4_000;
+const MAX_DATA_LENGTH = 2_000;
 
 interface Props {
   readonly visit: Visit;

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { addPicture } from '../../../chronicle/media/pictures.ts';
 
 let town: TownWithYard;
 beforeAll(async () => {
@@ -10,6 +11,7 @@ beforeAll(async () => {
   await town.does(town.zara, `PUT ${path}/draft`, { title: 'A long draft', text: 'Glass. '.repeat(1_000) });
   await town.lot(await town.material(), 40);
   await town.decides({ kind: 'resolution' });
+  await addPicture(town.url, town.zara, 'A withheld description.');
   await town.passes({});
 });
 afterAll(() => town.close());
@@ -48,4 +50,18 @@ test('what people wrote stays text, and long data is a download of that one even
   const [, href = ''] = /href="(\/events\?[^"]+)" download/.exec(html) ?? [];
   const { html: file } = await zara.open(unescape(href));
   expect(JSON.parse(file)).toMatchObject({ data: { title: 'A long draft' } });
+});
+
+test('a withheld property is left out, and a steward’s reading of a draft is put on record', async () => {
+  const countReads = () =>
+    town.service.service.stores.log
+      .readAll(0)
+      .filter(
+        ({ type, data }) => type === 'community.matter-disclosed.v1' && JSON.stringify(data).includes(town.oren.id),
+      ).length;
+  const oren = await browserOf(town.service, town.oren.id);
+  expect(countReads()).toBe(0);
+  const shown = listShownEvents((await oren.open('/record')).html);
+  expect(countReads()).toBe(1);
+  expect(shown.find(({ type }) => type === 'media.medium-described.v1')!.data).not.toHaveProperty('description');
 });
