@@ -13,7 +13,7 @@ export interface PageSeen {
   readonly text: string;
 }
 
-const UNTOLD = /<(head|svg|script|aside)\b.*?<\/\1>/gs;
+const UNTOLD = /<(head|svg|script|aside)\b.*?<\/\1>|<dl class="stored-event">.*?<\/dl>/gs;
 const ENTITIES: Readonly<Record<string, string>> = {
   '&amp;': '&',
   '&lt;': '<',
