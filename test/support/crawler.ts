@@ -38,7 +38,10 @@ export const shapeOf = (kind: string, html: string): string =>
   ].join(' ');
 
 export const linksIn = (html: string): string[] =>
-  [...html.matchAll(/<a [^>]*href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
+  // The browser saves a long event as a file, although `/events` does not call it one.
+  [...html.matchAll(/<a [^>]*href="(?!\/events\?[^"]*" download)(\/[^"#]*)/g)].map(([, href = '']) =>
+    href.replaceAll('&amp;', '&'),
+  );
 
 /** The HTML that a phone shows before any section or the menu is opened. */
 const unfolded = (html: string): string =>

@@ -22,7 +22,7 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
       <form class="cast" method="post" action="/example" aria-label={example.youAre}>
         {example.youAre}
         {visit.params['proposal'] && <input type="hidden" name="proposal" value={visit.params['proposal']} />}
-        <details open={visit.path === '/sign-in'}>
+        <details>
           <summary>{who}</summary>
           <div>
             <p>{example.choose}</p>
@@ -38,6 +38,11 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
         </details>
         {!visit.isPast && <SkipButton visit={visit} />}
       </form>
+      {visit.path === '/sign-in' && (
+        <aside class="cast year" aria-label={example.youAre}>
+          {example.noSignIn}
+        </aside>
+      )}
       {WATCHING in visit.query && (
         <aside class="cast year" aria-label={example.playing.title}>
           <a href="/">{example.playing.over}</a>

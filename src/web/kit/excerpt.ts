@@ -3,7 +3,7 @@ const MAX_LENGTH = 200;
 const MIN_LENGTH = 60;
 
 /** The longest start of a text that has at most `longest` code units and ends between two characters. */
-export const cutBetweenCharacters = (text: string, longest: number): string =>
+const cutBetweenCharacters = (text: string, longest: number): string =>
   text.slice(0, new Intl.Segmenter().segment(text).containing(longest)?.index);
 
 export function shortenToExcerpt(text: string, longest = MAX_LENGTH): string {
