@@ -125,7 +125,7 @@ async function playStoryInto(directory: string, asked: Config): Promise<Made> {
     });
     await player.play(lines);
     printNote(`Played ${progress.end(lines.length)}.`);
-    const port = asked.tlsCert === undefined ? asked.port || Number(new URL(service.url).port) : asked.port;
+    const port = asked.tlsCert === undefined ? Number(new URL(service.url).port) : asked.port;
     return { example: { story: storyHash(), cast: readCast(player.names) }, port };
   } finally {
     await service.close();

@@ -7,6 +7,7 @@ import { loadOfferContext } from '../lots/transfer.context.ts';
 import { recordAcceptanceDecider, recordHandoverDecider, loadRecordedHandoverContext } from './recorded-handover.ts';
 import { RecordAcceptance, RecordHandover } from './recorded-handover.commands.ts';
 import { loadCorrectors } from '../lot-state/remedy.ts';
+import { isOurs } from '../lot-state/holder.ts';
 
 /**
  * Records a sale, gift or return in one step. If a protocol forbids it, it is refused and recorded as a denied offer.
@@ -14,11 +15,15 @@ import { loadCorrectors } from '../lot-state/remedy.ts';
 @CommandHandler(RecordHandover)
 export class RecordHandoverHandler extends DeciderHandler(recordHandoverDecider, RecordHandover, {
   stream: ({ lot }) => lotStream(lot),
-  context: (command, load, act, lot) => ({
-    ...loadOfferContext(lot, { ...command, transfer: act.newId(), leftAt: command.occurredAt }, load, act),
-    destination: command.place === undefined ? undefined : loadDestination(command.place, load),
-    correctors: loadCorrectors(act.actor, [command.lot], load),
-  }),
+  context(command, load, act, lot) {
+    const offer = loadOfferContext(lot, { ...command, transfer: act.newId(), leftAt: command.occurredAt }, load, act);
+    return {
+      ...offer,
+      destination: command.place === undefined ? undefined : loadDestination(command.place, load),
+      // A ruling matters only for a return.
+      ...(isOurs(offer.recipient) && { correctors: loadCorrectors(act.actor, [command.lot], load) }),
+    };
+  },
 }) {}
 
 /** Completes an ordinary offer whose recipient has no account to accept it with. */

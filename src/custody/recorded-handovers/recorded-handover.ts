@@ -220,10 +220,9 @@ export const recordHandoverDecider = decider<AnyLotEvent, Lot>()({
       context: HandoverContext & { readonly correctors?: Correctors },
     ): Decision<AnyLotEvent> {
       if (state.status === 'absent') return refuse(custodyRejections.NoSuchLot());
-      const { actor, recipient, correctors } = context;
-      if (isOurs(recipient) && correctors?.sidelined.includes(actor))
-        return refuse(rejections.InvolvedCannotRecordReturn());
-      const isRuledReturn = isOurs(recipient) && correctors?.empowered.includes(actor);
+      const { actor, correctors } = context;
+      if (correctors?.sidelined.includes(actor)) return refuse(rejections.InvolvedCannotRecordReturn());
+      const isRuledReturn = correctors?.empowered.includes(actor);
       const unfit = whyKeeperCannotRecord(command.passes, isRuledReturn ? asKeeper(context) : context);
       if (unfit) return refuse(unfit);
       const absent = consentingParties(command.passes, context).filter((side) => isUnrepresented(side, context.now));

@@ -68,10 +68,10 @@ export class RecordReader {
       .flatMap((position) => log.readAll(position - 1, 1))
       .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? [])
       // The index has already filtered by audience, but it does not know what has been withdrawn since.
-      .filter((event) => maySee(viewer, currentAudienceOf(catalogue, log, event)));
+      .map((event) => ({ event, audience: currentAudienceOf(catalogue, log, event) }))
+      .filter(({ audience }) => maySee(viewer, audience));
     const outOfOffice = { ...viewer, roles: [] };
-    if (events.some((event) => !maySee(outOfOffice, currentAudienceOf(catalogue, log, event))))
-      await this.disclosures.record(viewer, 'log');
-    return events.map((event) => ({ ...event, data: catalogue.visibleDataOf(event) }));
+    if (events.some(({ audience }) => !maySee(outOfOffice, audience))) await this.disclosures.record(viewer, 'log');
+    return events.map(({ event }) => ({ ...event, data: catalogue.visibleDataOf(event) }));
   }
 }

@@ -213,8 +213,10 @@ export class EventsController {
     while (cursor < end && lines < limit && text.length < MAX_BYTES && cursor - after < MAX_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
       for (const { position, type, audience, json } of this.feed.toFeedEntries(events)) {
-        if ((wanted && !wanted.has(type)) || !sight.maySee(audience())) continue;
-        inConfidence ||= !maySee(outOfOffice, audience());
+        if (wanted && !wanted.has(type)) continue;
+        const readers = audience();
+        if (!sight.maySee(readers)) continue;
+        inConfidence ||= !maySee(outOfOffice, readers);
         text += `${json}\n`;
         lines += 1;
         if (lines === limit) {
