@@ -27,7 +27,8 @@ export const storyRejections = defineRejections({
   StoryAlreadyPublished: [409, 'this story is already published', 'To change it, publish a correction.'],
   StoryNotPublished: [409, 'this story is not published yet', 'Change the draft, and publish it.'],
   NothingToWithdraw: [409, 'this is not public, or has been withdrawn already', 'You do not need to do anything.'],
-  StoryIsWithdrawn: [410, 'this version of the story has been withdrawn', 'Members can still find it in the record.'],
+  // Not 410: programs written before stories could be withdrawn know only 404 for one that is not there.
+  StoryIsWithdrawn: [404, 'this version of the story has been withdrawn', 'Members can still find it in the record.'],
   StoryUnchanged: [409, 'this story has no unpublished changes', 'Edit the story first.'],
   StoryChangedMeanwhile: [409, 'the draft has changed since you read it', 'Read it again before you publish it.'],
 });

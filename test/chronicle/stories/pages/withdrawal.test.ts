@@ -123,7 +123,7 @@ test('a withdrawn story leaves only a line, and takes its picture along', async 
   for (const word of ['Kettles', 'Millstreet', 'gave away']) expect(await findInPublic(word)).toEqual([]);
   expect((await new Browser(town.url).open(path)).text).toMatch(/This story was withdrawn on .*2147/);
   expect((await new Browser(town.url).open(report)).text).toContain('One of its stories was withdrawn on');
-  await town.refuses('StoryIsWithdrawn', NOBODY, `GET ${path}`);
+  expect((await town.refuses('StoryIsWithdrawn', NOBODY, `GET ${path}`)).status).toBe(404);
   expect((await fetch(`${town.url}/media/${picture}/file`)).status).toBe(404);
 });
 
