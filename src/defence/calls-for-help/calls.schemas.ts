@@ -56,7 +56,7 @@ const pledged = {
 const isUnconfirmed = {
   type: 'boolean',
   description:
-    'Its gathering has moved. It is `late`, and counts as missing, until its helper says that they still come.',
+    'Its gathering has moved. It is `late`, and counts as missing, until its helper says that they are still coming.',
 };
 
 /** Released programs know no state `unconfirmed`. They get `late`, which also counts as missing. */

@@ -97,7 +97,7 @@ export class CallLinkController {
 
   @Post('pledges/:receipt/confirmation')
   @Public()
-  @Describes('Say that you still come', 'For a pledge with `isUnconfirmed`, because its gathering has moved.')
+  @Describes('Say that you are still coming', 'For a pledge with `isUnconfirmed`, because its gathering has moved.')
   @Rejects('NoSuchCall', 'NoSuchPledge', 'CallEnded', 'PledgeCountsAlready')
   confirm(@Command(ConfirmPledge) command: ConfirmPledge, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

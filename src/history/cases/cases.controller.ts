@@ -160,7 +160,7 @@ export class CasesController {
   @Describes(
     'Say that a ruling has been carried out',
     'For the judges of an upheld case about a handover or a lot. Until then, they and the uninvolved stewards can ' +
-      'propose and confirm corrections of that lot and its sales, and whoever was involved cannot decline one.',
+      'propose and confirm corrections of that lot and its sale, and whoever was involved cannot decline one.',
   )
   @Rejects('NoSuchCase', 'NoRemedyOpen', 'NotAJudgeOfTheCase')
   closeRemedy(@Command(CloseRemedy) command: CloseRemedy, @Acting() acting: Acting) {

@@ -114,7 +114,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   CaseRuled: 'The judges ruled on the dispute `case`, with a `finding` and the votes `for` and `against` it.',
   GateMarked: '`place` was marked as a gate or, if `gate` is false, as no longer being one.',
   PledgeConfirmed:
-    'A helper said that they still come, after the gathering had moved. They are now expected at `dueAt`.',
+    'A helper said that they are still coming, after the gathering had moved. They are now expected at `dueAt`.',
   HelpPledged: 'Somebody pledged `amount` towards a need in a call for help.',
   PushSwitchedOff: 'Alerts were switched off for a device of `person`. With `isGone`, its push service had dropped it.',
 

@@ -248,7 +248,7 @@ export const example = {
   choose: 'Everybody here is made up. Choose a person, and try things out.',
   skip: 'Skip ahead',
   skipHint: 'Moves the clock to the next deadline',
-  noSignIn: 'You need no sign-in here. Choose who you are, just above.',
+  noSignIn: 'You do not need to sign in here. Choose who you are, just above.',
   playing: {
     title: 'The example’s first year',
     progress: message<{ percent: number }>(
