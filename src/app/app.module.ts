@@ -59,6 +59,7 @@ import { PaperVotesModule } from '#governance/paper-votes/paper-votes.module.ts'
 import { PollsModule } from '#governance/polls/polls.module.ts';
 import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
 import { ProposalsModule } from '#governance/proposals/proposals.module.ts';
+import { CouncilTableModule } from '#governance/council-table/council-table.module.ts';
 import { RoomModule } from '#governance/room/room.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
 import { ShowOfHandsModule } from '#governance/show-of-hands/show-of-hands.module.ts';
@@ -96,6 +97,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   SessionsModule,
   ShowOfHandsModule,
   RoomModule,
+  CouncilTableModule,
   LotsModule,
   MovementsModule,
   ImpactModule,

@@ -3,7 +3,8 @@ export { toCalendarEntries, type Deadline } from './calendar/deadline.words.ts';
 export { holdersPathOf, listTermEnds, termDeadlines } from './calendar/terms.ts';
 export { decryptBallotBox, readBallotBox, tallyBallotBox, type BallotBox } from './counting/counting.ts';
 export { drawSecretOf } from './counting/draw-secrets.ts';
-export { closeResultContestPeriodOf, findEarliestStart } from './counting/enactment-delays.ts';
+export { closeResultContestPeriodOf } from './counting/enactment-delays.ts';
+export { findEarliestStart } from './proposal-state/earliest-start.ts';
 export { countingRegistry } from './counting/index.ts';
 export { recountInquiry, type Recount, type RecountQuery } from './counting/recount.ts';
 export {
@@ -225,6 +226,22 @@ export {
   type SessionTables,
 } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
+export { ALL_TIME, listCouncilVotes, type CouncilVote } from './council-table/council-votes.queries.ts';
+export { councilTableRegistry } from './council-table/index.ts';
+export {
+  evolveTableVote,
+  isTableVoteEvent,
+  listStandingVotes,
+  TABLE_MARKS,
+  tookPart,
+  WITNESSES_NEEDED,
+  type TableMark,
+  type TableVote,
+  type TableVoteEvent,
+} from './proposal-state/table-vote.ts';
+export { findRepeatedDecision } from './protocol-status/repeats.queries.ts';
+export { findEarlierRival, isOvertakenWhileWaiting } from './protocol-status/rivals.queries.ts';
+export { paperWordsIn } from './sessions/paper/paper.words.ts';
 export { roomRegistry } from './room/index.ts';
 export { findListingTime } from './room/notice.ts';
 export { findRoomVotesStart } from './protocol-status/charter-changes.rows.ts';

@@ -140,6 +140,7 @@ export class Formats {
   /** Formats for deadlines. Midnight is shown as 24:00 of the day before, so that nobody comes a day late. */
   readonly end = {
     day: (at: Instant | number): string => this.day(this.lastDayOfDeadline(at)),
+    dayAndYear: (at: Instant | number): string => this.dayAndYear(this.lastDayOfDeadline(at)),
     date: (at: Instant | number): string => this.date(this.lastDayOfDeadline(at)),
     time: (at: Instant | number): string => (this.lastDayOfDeadline(at) === at ? this.time(at) : '24:00'),
     moment: (at: Instant | number): string => `${this.end.date(at)}, ${this.end.time(at)}`,

@@ -55,6 +55,7 @@ export const clauses = {
   /** Sentences that describe the effects of measures, other than a protocol's clauses. */
   measure: {
     repeal: message<{ title: string }>('“{title}” is repealed, and no longer binds anybody.'),
+    firstDay: message<{ day: string }>('The term begins on {day}.'),
     term: message<{ day: string }>('The term ends on {day}.'),
     expelMember: message<{ person: string }>('{person} is no longer a member.'),
     register: {

@@ -1,4 +1,5 @@
 // Clauses: the parts of a protocol that the service enforces. Each kind has a file in `clauses/`, and a row in `RULES`.
+import type { Decided } from './body.ts';
 import type { Instant } from '#kernel';
 import { allocation, type Allocation } from './clauses/allocation.ts';
 import { barrierResponse, type BarrierResponse } from './clauses/barrier-response.ts';
@@ -38,8 +39,8 @@ const RULES: { readonly [K in ClauseKind]: ClauseRules<Extract<Clause, { kind: K
 /** The rules of a clause's kind. Pass that same clause to them, since TypeScript cannot tie the two together. */
 export const rulesOf = ({ kind }: Pick<Clause, 'kind'>): ClauseRules<Clause> => RULES[kind] as ClauseRules<Clause>;
 
-/** A protocol in force, in the form needed to evaluate its clauses. */
-export interface Binding {
+/** A protocol in force, in the form needed to evaluate its clauses. The council's have no bearing on the members'. */
+export interface Binding extends Decided {
   readonly protocol: string;
   readonly title: string;
   readonly clauses: readonly Clause[];
@@ -47,8 +48,6 @@ export interface Binding {
   readonly since?: Readonly<Record<string, Instant>>;
   /** Ids of the suspended clauses. */
   readonly suspended?: readonly string[];
-  /** Whether the council enacted it. It then has no bearing on the members' clauses. */
-  readonly council?: boolean;
 }
 
 /** Ids of all the parties that a clause names. */

@@ -1,7 +1,16 @@
 // Evaluates an action against the clauses in force, and lists every clause that forbids it. All functions here are
 // pure.
 import { msOf, msOfDuration, type Duration, type Instant } from '#kernel';
-import { coversMaterialOrInputs, describeClause, rulesOf, type Binding, type Clause } from './clause.ts';
+import { isForCouncil } from './body.ts';
+import {
+  coversMaterialOrInputs,
+  describeClause,
+  rulesOf,
+  type Binding,
+  type Clause,
+  bindsProducts,
+  materialAndInputs,
+} from './clause.ts';
 import type { Movement } from './clauses/movement.ts';
 import { coversMaterial } from './clauses/terms.ts';
 
@@ -90,10 +99,38 @@ const mustIgnoreSuspensions = (protocols: readonly Binding[], subject: Evaluatio
     clauses.some((clause) => rulesOf(clause).keepsMaterialIn && coversMaterialOrInputs(clause, subject)),
   );
 
-function listDenials(binding: Binding, protocols: readonly Binding[], subject: EvaluationSubject): Denial[] {
+const listOfMembers = (protocols: readonly Binding[]): readonly Binding[] =>
+  protocols.some(isForCouncil) ? protocols.filter((one) => !isForCouncil(one)) : protocols;
+
+/**
+ * Whether a council's clause gives way, because the members expressly allow the movement. They must allow each material
+ * that it covers, or a little copper in an alloy would escape a ban on brass. Asking any second member to confirm stops
+ * nothing, so that clause never gives way.
+ */
+export function yieldsToMembers(clause: Clause, protocols: readonly Binding[], movement: Movement): boolean {
+  if (clause.kind === 'two-person' && clause.second === 'member') return false;
+  const ofMembers = listOfMembers(protocols);
+  const allowing = ofMembers.flatMap(({ protocol, clauses }) =>
+    clauses.filter((theirs) => {
+      if (!coversMaterialOrInputs(theirs, movement)) return false;
+      const allowance = rulesOf(theirs).allows(theirs, movement, { protocol, protocols: ofMembers });
+      return allowance === 'wholly' || (allowance === 'in-kind' && theirs.kind === clause.kind);
+    }),
+  );
+  return (bindsProducts(clause) ? materialAndInputs(movement) : [movement.material])
+    .filter((material) => coversMaterial(clause, material))
+    .every((material) => allowing.some((theirs) => coversMaterial(theirs, material)));
+}
+
+/** The clauses of one of the protocols that deny an action. */
+export function listDenials(binding: Binding, all: readonly Binding[], subject: EvaluationSubject): Denial[] {
+  // The members' clauses never see the council's protocols. One could otherwise satisfy a mandate, or dodge a ration.
+  const protocols = isForCouncil(binding) ? all : listOfMembers(all);
   const applies = ({ id }: Clause) => !binding.suspended?.includes(id) || mustIgnoreSuspensions(protocols, subject);
+  const yields = (clause: Clause) =>
+    isForCouncil(binding) && 'gets' in subject && yieldsToMembers(clause, all, subject);
   return binding.clauses
-    .filter((clause) => clauseDenies(clause, binding, subject, protocols) && applies(clause))
+    .filter((clause) => clauseDenies(clause, binding, subject, protocols) && applies(clause) && !yields(clause))
     .map((clause) => ({
       protocol: binding.protocol,
       clause: clause.id,
@@ -103,11 +140,10 @@ function listDenials(binding: Binding, protocols: readonly Binding[], subject: E
 
 /**
  * Checks an action against every clause in force, and returns all the clauses that deny it. One denial is enough to
- * refuse. An exception exempts a party only from the clause that lists it.
+ * refuse. An exception exempts a party only from the clause that lists it and, if that is the members', from the
+ * council's.
  */
 export function evaluateClauses(protocols: readonly Binding[], subject: EvaluationSubject): Verdict {
-  // The members' clauses never see the council's protocols. One could otherwise satisfy a mandate, or dodge a ration.
-  const ofMembers = protocols.filter(({ council }) => !council);
-  const denied = protocols.flatMap((binding) => listDenials(binding, binding.council ? protocols : ofMembers, subject));
+  const denied = protocols.flatMap((binding) => listDenials(binding, protocols, subject));
   return denied.length === 0 ? { allowed: true } : { allowed: false, denied };
 }

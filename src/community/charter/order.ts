@@ -6,8 +6,14 @@ import type { PartyId, PartyKind } from '../directory/party.ts';
 import type { PersonId } from '../directory/person.ts';
 
 export type OrderOnRole =
-  /** `until` is when the term of office expires. */
-  | { readonly kind: 'grant-role'; readonly person: PersonId; readonly role: Office; readonly until?: Instant }
+  /** `from` is when the term of office begins at the earliest, and `until` is when it expires. */
+  | {
+      readonly kind: 'grant-role';
+      readonly person: PersonId;
+      readonly role: Office;
+      readonly from?: Instant;
+      readonly until?: Instant;
+    }
   | { readonly kind: 'recall-role'; readonly person: PersonId; readonly role: Office };
 
 type OrderOnMembership = { readonly kind: 'expel-member'; readonly person: PersonId };

@@ -197,6 +197,10 @@ export const listCouncillors = ({ role }: Pick<CommunityTables, 'role'>, now: In
     .filter(({ resting, until }) => !resting && (until === null || now < until))
     .map(({ person }) => person);
 
+/** Like `listCouncillors`, with those who are suspended. A vote that is under way still takes their ballots. */
+export const listStewardsInOffice = ({ role }: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
+  [...role.scan({ role: 'steward' })].filter(({ until }) => until === null || now < until).map(({ person }) => person);
+
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
 export function listRoleHolders(
   tables: CommunityTables,

@@ -79,6 +79,7 @@ export const membership = {
       trustee: 'Your key is needed for a sealed vote',
       emergency: 'An emergency meeting is called',
       'on-paper': 'You are marked as having voted on paper',
+      'council-vote': 'How you are recorded in a vote of the council',
       objection: 'Somebody objects to your place on the roll',
       confirmation: 'Confirm your email address',
     },

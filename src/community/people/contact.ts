@@ -39,6 +39,7 @@ export const BINDING_NOTICES = [
   'case-opened',
   'case-judge',
   'case-closed',
+  'council-vote',
 ] as const;
 export const OPTIONAL_NOTICES = [
   'vote-opens',

@@ -148,18 +148,11 @@ export class ReplayState {
   }
 
   /**
-   * The protocols to evaluate: the proposed one, plus the others in force with their clauses removed. The others are
-   * needed only because a mandate can depend on one of them being in force.
+   * The proposed protocol, and the others in force. A mandate can depend on one of those, and a council's protocol
+   * yields to what the members' allow.
    */
-  bindingsWithProposal(proposed: Binding): readonly Binding[] {
-    const others =
-      this.charter.status === 'absent'
-        ? []
-        : this.charter.protocols.filter(({ protocol }) => protocol !== proposed.protocol);
-    return [
-      proposed,
-      ...others.map(({ protocol, title, council = false }) => ({ protocol, title, council, clauses: [] })),
-    ];
+  bindingsWithProposal(proposed: Binding, at: Instant): readonly Binding[] {
+    return [proposed, ...protocolBindingsAt(this.charter, at).filter(({ protocol }) => protocol !== proposed.protocol)];
   }
 
   findConflictsWith(proposed: Binding, at: Instant): Conflict[] {
@@ -174,7 +167,8 @@ export class ReplayState {
   /**
    * Adds the party's earlier siphon attempts to a check, and the amounts it would have taken under the proposed quotas.
    */
-  withPartyHistory(check: TransferCheck, { clauses }: Binding): TransferCheck {
+  withPartyHistory(check: TransferCheck, bindings: readonly Binding[]): TransferCheck {
+    const clauses = bindings.flatMap((one) => one.clauses);
     const affiliatesOf = (id: string): readonly string[] => {
       const known = this.parties.stateOf(partyStream(id));
       return isKnownParty(known) ? known.affiliates : [];

@@ -1,11 +1,11 @@
 // Previews which recent movements a proposal's clauses would have refused. It reads only the log, and checks each
 // movement against the state at the time.
 import {
+  listDenials,
   evaluateClauses,
   describeClause,
   rationsIn,
   type Binding,
-  type Clause,
   type Conflict,
   type HeldMaterial,
   isForCouncil,
@@ -73,19 +73,19 @@ const zeroCounts = (): CountsByAct => ({ intake: 0, request: 0, offer: 0, accept
 /** Returns the proposed clauses that forbid any of the transfers, in the proposal's order, and the parties affected. */
 function checkAgainstProposal(
   bindings: readonly Binding[],
-  clauses: readonly Clause[],
+  proposed: Binding,
   checks: readonly TransferCheck[],
   at: Instant,
 ): { clauses: string[]; parties: string[] } {
   const found = new Set<string>();
   const parties = new Set<string>();
   for (const one of checks) {
-    const verdict = evaluateClauses(bindings, toClauseInput(one, at));
-    if (verdict.allowed) continue;
-    parties.add(one.holder.id);
-    for (const { clause } of verdict.denied) found.add(clause);
+    for (const { clause } of listDenials(proposed, bindings, toClauseInput(one, at))) {
+      parties.add(one.holder.id);
+      found.add(clause);
+    }
   }
-  return { clauses: clauses.flatMap(({ id }) => (found.has(id) ? [id] : [])), parties: [...parties] };
+  return { clauses: proposed.clauses.flatMap(({ id }) => (found.has(id) ? [id] : [])), parties: [...parties] };
 }
 
 /** The protocol that the proposal, or its chosen option, would enact. @throws Rejection NothingToPreview */
@@ -154,16 +154,16 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
     }
     const { act, moves, asked } = moved;
     const at = instantOf(event.time);
-    const bindings = replay.bindingsWithProposal(proposed);
-    const checks = asked.map((one) => ({ ...replay.withPartyHistory(one, proposed), allotted }));
-    const violations = checkAgainstProposal(bindings, proposed.clauses, checks, at);
+    const bindings = replay.bindingsWithProposal(proposed, at);
+    const checks = asked.map((one) => ({ ...replay.withPartyHistory(one, bindings), allotted }));
+    const violations = checkAgainstProposal(bindings, proposed, checks, at);
     const isAllowed = violations.clauses.length === 0;
     if (event.type === 'OfferAccepted') shares.recordGivenAway(event, isAllowed);
     if (isAllowed && act === 'acceptance')
       for (const one of asked) {
         const isLimited = one.rationed
           ? rationsIn(proposed.clauses, one.material).length > 0
-          : !evaluateClauses(bindings, toClauseInput(one, at)).allowed;
+          : listDenials(proposed, bindings, toClauseInput(one, at)).length > 0;
         if (isLimited) replay.recordTaking(one, at, moves.data.lot);
       }
     const { lot = null, material } = moves.data;

@@ -1,16 +1,17 @@
 // Finds what a newly enacted protocol means for each lot in stock.
 import {
+  listDenials,
   bindsProducts,
-  evaluateClauses,
   findProtocolInForce,
   findDwellDeadline,
   materialsNamedIn,
   quotasIn,
   rulesOf,
   type Acquired,
-  type Binding,
   type CharterInForce,
   type Clause,
+  councilFlagOf,
+  protocolBindingsAt,
 } from '#community';
 import { add, massOf, defined, type Instant } from '#kernel';
 import { collectQuotaTakings } from '../limits/account.ts';
@@ -36,20 +37,6 @@ export const needsStockReview = (clause: Clause): boolean => rulesOf(clause).sto
 const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly Clause[] =>
   (findProtocolInForce(state, protocol)?.clauses ?? []).filter(needsStockReview);
 
-/**
- * The protocols to evaluate during the review. Only the reviewed protocol keeps any clauses, and only those that
- * judge holdings. The others are listed without clauses, because a mandate can depend on one of them being in force.
- */
-function bindingsForReview(state: CharterInForce, protocol: string): readonly Binding[] {
-  const judging = reviewedClausesOf(state, protocol).filter((one) => rulesOf(one).stockReview === 'holdings');
-  return state.protocols.map(({ protocol: code, title, council = false }) => ({
-    protocol: code,
-    title,
-    council,
-    clauses: code === protocol ? judging : [],
-  }));
-}
-
 type Goods = Pick<LotRow, 'material' | 'madeOf' | 'amount' | 'unit'>;
 
 /**
@@ -62,8 +49,16 @@ function createClauseCheck(
   protocol: string,
   at: Instant,
 ) {
-  const bindings = bindingsForReview(state, protocol);
-  const reviewed = reviewedClausesOf(state, protocol);
+  const judging = reviewedClausesOf(state, protocol).filter((one) => rulesOf(one).stockReview === 'holdings');
+  const bindings = protocolBindingsAt(state, at);
+  const reviewed = {
+    protocol,
+    title: '',
+    ...councilFlagOf(findProtocolInForce(state, protocol) ?? {}),
+    clauses: judging,
+  };
+  // A council's protocol yields to the members' quotas too.
+  const inForce = bindings.flatMap(({ clauses }) => clauses);
   return (
     act: 'request' | 'offer' | 'acceptance',
     { material, madeOf, amount, unit }: Goods,
@@ -71,7 +66,7 @@ function createClauseCheck(
     gets: Acquired,
   ): string[] => {
     const mass = massOf({ amount, unit });
-    const takings = collectQuotaTakings(quotasIn(reviewed, material), party, affiliatesOf, () => []);
+    const takings = collectQuotaTakings(quotasIn(inForce, material), party, affiliatesOf, () => []);
     const composition = { material, madeOf: madeOf ?? [] };
     const input = {
       act,
@@ -85,8 +80,7 @@ function createClauseCheck(
       takings,
       at,
     };
-    const verdict = evaluateClauses(bindings, mass ? { ...input, mass } : input);
-    return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
+    return listDenials(reviewed, bindings, mass ? { ...input, mass } : input).map(({ clause }) => clause);
   };
 }
 

@@ -1,6 +1,7 @@
 // Works out which actions a viewer can take on a lot, so that pages show only the useful forms. The deciders still make
 // the real decision.
 import {
+  yieldsToMembers,
   affiliatesOf,
   coversMaterialOrInputs,
   evaluateClauses,
@@ -8,9 +9,12 @@ import {
   representativeKey,
   type CommunityTables,
   type Scope,
+  type Clause,
+  isForCouncil,
 } from '#community';
-import { protocolsCovering, type GovernanceTables } from '#governance';
-import type { Role, Viewer, Instant } from '#kernel';
+import { listProtocolBindings, protocolsCovering, type GovernanceTables } from '#governance';
+import { type Role, type Viewer, type Instant, defined, massOf } from '#kernel';
+import { collectQuotaTakings } from '../limits/account.ts';
 import { findLotUnchecked } from '../material-custody/lots.queries.ts';
 import type { CustodyTables, LotRow, RequestRow, TransferRow } from '../material-custody/material-custody.queries.ts';
 import type { custodyRejections } from '../lot-state/rejections.ts';
@@ -77,18 +81,54 @@ export const hasNoAccount = (asking: Pick<LotActionContext, 'people' | 'now'>, p
 /** An offer, with the materials that its lot was made from. */
 type OfferOfLot = TransferRow & { readonly madeOf?: LotRow['madeOf'] | undefined };
 
+/** Whether a council's clause yields for an open offer. That has passed the members' quotas, so they count as unused. */
+function isAllowedByMembers(
+  { people, governance, now }: Omit<LotActionContext, 'viewer'>,
+  clause: Clause,
+  offer: OfferOfLot,
+): boolean {
+  const { material, madeOf, to: party, passes: gets } = offer;
+  const protocols = listProtocolBindings(governance, now);
+  const quotas = protocols.flatMap(({ clauses }) => quotasIn(clauses, material));
+  return yieldsToMembers(clause, protocols, {
+    act: 'acceptance',
+    material,
+    madeOf: madeOf ?? [],
+    party,
+    external: true,
+    gets,
+    roles: [],
+    seconded: [],
+    attempts: [],
+    takings: collectQuotaTakings(
+      quotas,
+      party,
+      (id) => affiliatesOf(people, id),
+      () => [],
+    ),
+    ...defined({ mass: massOf(offer) }),
+    at: now,
+  });
+}
+
 /** The roles that still have to confirm an offer. A confirmation by the person who accepts the lot does not count. */
 export function missingConfirmationRoles(
   { people, governance, now }: Omit<LotActionContext, 'viewer'>,
-  { material, madeOf, confirmedBy }: OfferOfLot,
+  offer: OfferOfLot,
   taker?: string,
 ): readonly Role[] {
+  const { material, madeOf, confirmedBy } = offer;
   const seconds = confirmedBy
     .filter((person) => person !== taker)
     .map((person) => people.member.get(person)?.roles ?? []);
   const required = new Set(
-    protocolsCovering(governance, material, now, madeOf ?? []).flatMap(({ clauses }) =>
-      clauses.flatMap((clause) => (clause.kind === 'two-person' ? clause.second : [])),
+    protocolsCovering(governance, material, now, madeOf ?? []).flatMap((protocol) =>
+      protocol.clauses.flatMap((clause) => {
+        if (clause.kind !== 'two-person') return [];
+        return isForCouncil(protocol) && isAllowedByMembers({ people, governance, now }, clause, offer)
+          ? []
+          : clause.second;
+      }),
     ),
   );
   return [...required].filter((role) => !seconds.some((roles) => roles.includes(role)));
@@ -217,7 +257,7 @@ export function partiesBarredFrom(
   const all = [...governance.protocol.scan()].map(({ key, title, decidedBy }) => ({
     protocol: key,
     title,
-    council: decidedBy === 'council',
+    decidedBy,
     clauses: bindings.find(({ protocol }) => protocol === key)?.clauses ?? [],
   }));
   const limited = new Set(

@@ -12,13 +12,14 @@ import {
   type Instant,
   defined,
 } from '#kernel';
+import { couldLeaversHaveCarried } from '../proposal-state/council.ts';
 import { eventsAfterCertification } from './enactment-delays.ts';
 import { isInForce, reachesShare, type Charter } from '#community';
 import { effectOfResult } from '../voting/election.ts';
 import { isElection } from '../proposal-state/measure.ts';
 import { findCharterConflict } from '../proposal-state/overtaken.ts';
 import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
-import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { ProposalEvent, ReturnReason } from '../proposal-state/proposal.events.ts';
 import {
   currentElectionOf,
   proposalFold,
@@ -51,6 +52,13 @@ export interface CloseVotingContext {
    * are decided and there are no papers. Unset if the vote had neither papers nor claims.
    */
   readonly canvass?: 'open' | 'complete' | undefined;
+}
+
+interface CertifyContext {
+  readonly tally: Tally | undefined;
+  readonly lot?: string | undefined;
+  /** How many councillors left office without voting. */
+  readonly leavers?: number;
 }
 
 const outcomeTermsOf = (state: ExistingProposal): OutcomeTerms => {
@@ -188,7 +196,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     CertifyProposal(
       _: CertifyProposal,
       state,
-      { tally, lot, now }: { readonly tally: Tally | undefined; readonly lot?: string | undefined } & Act,
+      { tally, lot, leavers = 0, now }: CertifyContext & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;
@@ -200,7 +208,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
         }
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
-        const { rule, at, emergency, room, council } = frozenTermsOf(present);
+        const { rule, at, emergency, room, council, atTable } = frozenTermsOf(present);
         const { size, root, eligible = size } = sealedRollOf(present);
         const { stampedLater, delegation, paper, entered, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
@@ -215,7 +223,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           pollsClosedAt: closingPositionOf(present),
           stampedLater,
           ...(extended === undefined ? {} : { extended }),
-          ...defined({ closedEarly, council }),
+          ...defined({ closedEarly, council, atTable }),
           ...(rollRound === undefined ? {} : { override: true as const }),
           ...(delegation ? { delegation } : {}),
           ...(canvassedAt === undefined ? {} : { canvassedAt }),
@@ -233,11 +241,10 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
             type: 'ProposalReturned',
             data: { proposal: id, reason: 'NotPassed', present: size, eligible },
           });
-        if (room && isUndecidedInRoom(outcome))
-          return accept<ProposalEvent>(certified, {
-            type: 'ProposalReturned',
-            data: { proposal: id, reason: 'NotDecided' },
-          });
+        const returned = (reason: ReturnReason) =>
+          accept<ProposalEvent>(certified, { type: 'ProposalReturned', data: { proposal: id, reason } });
+        if (couldLeaversHaveCarried(certificate, leavers)) return returned('CouncilChanged');
+        if (room && isUndecidedInRoom(outcome)) return returned('NotDecided');
         return accept(certified, ...eventsAfterCertification(present, certificate, { now, lot }));
       });
     },

@@ -1,6 +1,6 @@
 // Routes for checking a vote: its outlook, a voter's own ballot and roll entry, and a recount.
 import { Controller, Get } from '@nestjs/common';
-import { admissionsOf, assertMembersOnly, communityView, type Somebody } from '#community';
+import { assertMembersOnly, communityView, type Somebody } from '#community';
 import {
   answer,
   Answers,
@@ -19,6 +19,8 @@ import {
   Secrets,
   Viewing,
   Views,
+  momentOf,
+  ServiceClock,
 } from '#http';
 import { findBallotPosition } from '../voting/ballot-entry.ts';
 import { ballotRejections } from '../voting/rejections.ts';
@@ -174,6 +176,7 @@ export class CheckingController {
     private readonly inquiries: Inquiries,
     private readonly secrets: Secrets,
     private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {
     this.rollEntries = new RollEntries(inquiries);
   }
@@ -192,7 +195,7 @@ export class CheckingController {
       tables,
       row,
       viewer.person,
-      admissionsOf(community.tables, viewer.person),
+      { people: community.tables, now: momentOf(at, this.log, this.clock) },
       claim && { ...claim, state: claimStateIn(row, claim) },
     );
     const entry = own.castAt === null ? undefined : findBallotPosition(this.log, proposal, viewer.person, position);

@@ -1,10 +1,11 @@
 // Command handlers for opening, closing and certifying a vote, and for heartbeats.
 import { charter, CHARTER_STREAM } from '#community';
 import { handles } from '#runtime';
+import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
-import { proposalFold, proposalStream, closingPositionOf } from '../proposal-state/proposal.ts';
+import { proposalFold, proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
 import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
 import {
@@ -20,7 +21,7 @@ import { votingDecider } from './certifying.ts';
 export const serviceCommands = [
   handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
     stream: (command) => proposalStream(command.proposal),
-    context: async (command, load, _, state) => {
+    context: async (command, load, { now }, state) => {
       const none = {
         roll: undefined,
         tally: undefined,
@@ -48,7 +49,10 @@ export const serviceCommands = [
       if (state.status === 'voting-closed' && command instanceof CertifyProposal) {
         // Without ballots there is nothing to open, so the count does not wait for trustees.
         if (state.frozen?.sealing && (await countSealedBallots(state, load)) > 0) return none;
-        return { ...none, tally: await countFromLog(state.canvassedAt ?? closingPositionOf(state), state, load), lot };
+        const tally = await countFromLog(state.canvassedAt ?? closingPositionOf(state), state, load);
+        const { closesAt, atTable } = frozenTermsOf(state);
+        const leavers = atTable ? [] : loadLeavers(state, load, closesAt < now ? closesAt : now);
+        return { ...none, tally, lot, leavers: leavers.length };
       }
       return none;
     },

@@ -1,14 +1,13 @@
 // Works out what follows a certificate: a contest period, a timelock or an override vote.
-import { after, msOfDuration, type Duration, type Instant } from '#kernel';
+import { after, msOfDuration, type Duration, type Instant, defined } from '#kernel';
 import type { DecisionClass, Rules } from '#community';
+import { earliestEnactment, longerDuration } from '../proposal-state/earliest-start.ts';
 import { isCloseResult } from './margin.ts';
-import { applicableSettings, type Measure } from '../proposal-state/measure.ts';
+import { applicableSettings, firstDayOf, type Measure } from '../proposal-state/measure.ts';
 import type { ProposalEvent, TimelockReason } from '../proposal-state/proposal.events.ts';
 import type { ExistingProposal } from '../proposal-state/proposal.ts';
 import type { Certificate, FrozenTerms, EnactmentDelays } from '../proposal-state/certificate.ts';
 import { outageWatchFlag } from '../proposal-state/extensions.ts';
-
-const longerDuration = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
 
 /**
  * The contest period (the time allowed for disputes) after a close result. Undefined if the voting period is shorter
@@ -37,22 +36,18 @@ export function enactmentDelaysFor(measure: Measure, rules: Rules): EnactmentDel
   const close = hasArbiters ? longestApplicablePeriod(closeResultContestPeriodOf, contest) : undefined;
   const veto = rules.veto && rules.veto.guardians > 0 ? { ...rules.veto, voting: rules.voting } : undefined;
   const disputes = (contest || close) && rules.disputes && hasArbiters ? { disputes: rules.disputes } : {};
-  return contest || close || timelock || veto
+  const notBefore = firstDayOf(measure);
+  return contest || close || timelock || veto || notBefore
     ? {
         ...(contest ? { contest } : {}),
         ...(close ? { close } : {}),
         ...(timelock ? { timelock } : {}),
         ...(veto ? { veto } : {}),
         ...disputes,
+        ...defined({ notBefore }),
       }
     : undefined;
 }
-
-/** The earliest time at which a proposal certified at `certified` can be enacted. */
-export const earliestEnactment = (
-  certified: Instant,
-  { contest, close, timelock, veto }: EnactmentDelays = {},
-): Instant => after(after(certified, longerDuration(contest, close)), longerDuration(timelock, veto?.window));
 
 /** How long enactment waits for disputes. The period is longer if the result was close. */
 export function contestPeriodOf({ frozen }: ExistingProposal, certificate: Certificate): Duration {
@@ -69,10 +64,10 @@ export function startTimelock(
   reason: TimelockReason,
   now: Instant,
 ): ProposalEvent | undefined {
-  const { timelock = {}, veto } = frozen?.aftermath ?? {};
+  const { timelock = {}, veto, notBefore = now } = frozen?.aftermath ?? {};
   const vetoed = reason === 'VetoOverridden' ? undefined : veto;
-  if (msOfDuration(timelock) === 0 && !vetoed && reason !== 'VetoOverridden') return undefined;
-  const until = after(now, longerDuration(timelock, vetoed?.window));
+  const until = earliestEnactment(now, { timelock, notBefore, ...defined({ veto: vetoed }) });
+  if (until <= now && !vetoed && reason !== 'VetoOverridden') return undefined;
   return {
     type: 'ProposalTimelocked',
     data: { proposal: id, reason, until, ...(vetoed ? { vetoUntil: after(now, vetoed.window) } : {}) },
@@ -153,15 +148,3 @@ export const openOverrideVote = (
       ]
     : [];
 };
-
-interface Waiting {
-  readonly aftermath: EnactmentDelays | null;
-  readonly contestableUntil: Instant | null;
-  readonly timelockedUntil: Instant | null;
-}
-
-/** When a decision that has passed can take effect. Null if it has not begun to wait. */
-export function findEarliestStart({ aftermath, contestableUntil, timelockedUntil }: Waiting): Instant | null {
-  const { contest: _, close: __, ...afterDisputes } = aftermath ?? {};
-  return timelockedUntil ?? (contestableUntil && earliestEnactment(contestableUntil, afterDisputes));
-}

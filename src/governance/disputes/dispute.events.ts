@@ -148,7 +148,7 @@ export type DisputeEvent =
       { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant }
     >
   /** There was no ruling, so the vote's result remains valid. */
-  | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' }>
+  | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' | 'VoteReturned' }>
   /** `annuls` is true if the recount leads to a different decision, so that the vote must be annulled. */
   | Event<'VoteRecounted', Settlement & RecountOnRecord & { readonly annuls: boolean }>;
 
@@ -163,7 +163,12 @@ export const disputeEvents = describeEvents<DisputeEvent>({
   OpinionGiven: { wire: 'governance.opinion-given.v1', visibility: 'community' },
   DisputeRuled: { wire: 'governance.dispute-ruled.v1', visibility: proposalReaders },
   RulingExtended: { wire: 'governance.ruling-extended.v1', visibility: proposalReaders },
-  DisputeLapsed: { wire: 'governance.dispute-lapsed.v1', visibility: proposalReaders },
+  DisputeLapsed: {
+    wire: 'governance.dispute-lapsed.v1',
+    visibility: proposalReaders,
+    // It then lapses in the proposal's stream, in the same append as the vote returns.
+    touches: ({ proposal, reason }) => (reason === 'VoteReturned' ? [disputesStream(proposal)] : []),
+  },
   VoteRecounted: { wire: 'governance.vote-recounted.v1', visibility: proposalReaders },
 });
 

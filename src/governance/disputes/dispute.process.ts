@@ -22,7 +22,7 @@ export const arbiterDrawProcess = process<DisputeEvent, DrawArbiters>()({
   name: 'arbiters-drawing',
   version: 1,
   opens: { DisputeOpened: toDisputeTask },
-  discharges: { ArbitersDrawn: disputeIdOf },
+  discharges: { ArbitersDrawn: disputeIdOf, DisputeLapsed: disputeIdOf },
   run: ({ data }) => commandToRun<DrawArbiters>('DrawArbiters', data),
 });
 

@@ -1,6 +1,6 @@
 // The steps between certification and enactment: contest period, timelock, guardians' veto and override vote.
 import { accept, after, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
-import { holdsRole, type Membership } from '#community';
+import { holdsRole, isForCouncil, type Membership } from '#community';
 import type { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
 import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
 import { decidedTextOf, replacedRoleOf, type SingleMeasure } from '../proposal-state/measure.ts';
@@ -98,9 +98,10 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
       return withProposalInPhase(state, 'timelocked', (present) => {
         const { reason, until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
         if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
-        const { window } = present.frozen?.aftermath?.veto ?? {};
-        if (vetoUntil !== undefined && window && restartsAfterOutage(present, due, now)) {
-          const until = after(now, window);
+        const { veto, notBefore } = present.frozen?.aftermath ?? {};
+        // If only a term's first day was waited for, an outage on that day has cost the guardians nothing.
+        if (vetoUntil !== undefined && veto && due !== notBefore && restartsAfterOutage(present, due, now)) {
+          const until = after(now, veto.window);
           return accept({
             type: 'ProposalTimelocked',
             data: { proposal: present.proposal, reason, until, vetoUntil: until, again: true },
@@ -140,7 +141,7 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
           cast,
           { type: 'ProposalVetoed', data: { proposal: id, guardians } },
           // The council would be overriding a veto on itself.
-          ...(frozen?.council
+          ...(isForCouncil(text)
             ? [{ type: 'VetoUpheld' as const, data: { proposal: id } }]
             : openOverrideVote(present, now, sealing)),
         );

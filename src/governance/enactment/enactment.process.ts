@@ -34,6 +34,7 @@ export const contestEndProcess = process<ProposalEvent | DisputeEvent | Undertak
     ProposalTimelocked: contestKeyOf,
     ProposalReleased: contestKeyOf,
     ProposalAnnulled: contestKeyOf,
+    ProposalReturned: contestKeyOf,
     DisputeOpened: contestKeyOf,
     UndertakingSettled: undertakingKeyOf,
   },

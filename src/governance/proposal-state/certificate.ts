@@ -48,6 +48,8 @@ export interface FrozenTerms {
   readonly emergency?: FrozenEmergency;
   /** Set if the council votes. Its roll is in the `CouncilListed` just before. */
   readonly council?: true;
+  /** Set if the council took the vote at a table, and two councillors have vouched for its record. */
+  readonly atTable?: true;
   /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;
   /** The session at which the vote was started, to be decided in the room. It has the ordinary roll. */
@@ -192,6 +194,8 @@ export interface Certified {
   readonly override?: true;
   /** Set for a vote of the council, whose roll is the stewards. */
   readonly council?: true;
+  /** Set if the council took the vote at a table, and its ballots were entered from the record. */
+  readonly atTable?: true;
   /** In a sealed vote, the number of ballots that could not be opened or held no valid choice. They are not counted. */
   readonly spoiled?: number;
   /** Delegated votes, which are included in the counts. Unset if delegation did not apply. */
@@ -216,6 +220,8 @@ export interface EnactmentDelays {
   /** The contest period after a close result, if that is longer. */
   readonly close?: Duration;
   readonly timelock?: Duration;
+  /** The first day of the term that the proposal grants. It is not enacted before then. */
+  readonly notBefore?: Instant;
   readonly veto?: {
     readonly guardians: number;
     readonly grounds: readonly VetoGround[];

@@ -2,6 +2,7 @@
 import { isExternal, loadRoleHolders, memberStream, membership, party, partyStream } from '#community';
 import { isUuid, type Instant } from '#kernel';
 import type { Load } from '#runtime';
+import { isInOffice } from './council.ts';
 
 /** A share can go to a purpose, which is no party. */
 export const createExternalCheck =
@@ -12,8 +13,5 @@ export const createExternalCheck =
 /** The stewards, without one whose term has run out and who only stays on until there is a successor. */
 export const loadCouncillors = (load: Load, now: Instant): readonly string[] =>
   loadRoleHolders('steward', load)
-    .filter((person) => {
-      const until = load(membership, memberStream(person)).terms?.steward;
-      return until === undefined || now < until;
-    })
+    .filter((person) => isInOffice(load(membership, memberStream(person)), now))
     .toSorted();

@@ -14,8 +14,12 @@ import {
   findResolution,
   resolutionEndedBy,
   followCouncilChanges,
+  type Mandate,
+  type Membership,
+  councilMajorityOf,
 } from '#community';
-import { after, defineRejections, type Instant, type Rejection } from '#kernel';
+import { after, defineRejections, type Instant, type Rejection, contentHash } from '#kernel';
+import type { Certificate } from './certificate.ts';
 import { singleMeasuresOf, type Measure, type SingleMeasure } from './measure.ts';
 import type { Proposed } from './charter-changes.ts';
 
@@ -42,8 +46,8 @@ export const councilRejections = defineRejections({
   ],
   CouncilTooSmall: [
     409,
-    'the council needs at least three stewards in office',
-    'Elect more stewards, or put this to the members.',
+    'the council needs at least three stewards whose terms have not run out',
+    'Stewards who only stay on cannot vote. Call an election, or put this to the members.',
   ],
   ForTheOtherBody: [
     422,
@@ -59,6 +63,11 @@ export const councilRejections = defineRejections({
     409,
     'councillors vote in person, so a council’s meeting takes no proxies',
     'Say that you cannot come instead.',
+  ],
+  MandateOfCouncil: [
+    422,
+    'an exemption that the members grant cannot depend on a protocol of the council',
+    'Name one of the members’ protocols, or make the party a plain exception.',
   ],
   StaysWithMembers: [
     422,
@@ -92,11 +101,12 @@ export interface CouncilRecord {
 export const councilRecordOf = (charter: CharterInForce): CouncilRecord => ({
   rules: charter.rules,
   lastDecidedBy: (protocol) => charter.lastDecidedBy[`protocol ${protocol}`],
-  isCouncilProtocol: (protocol) => findProtocolInForce(charter, protocol)?.council === true,
+  isCouncilProtocol: (protocol) => isForCouncil(findProtocolInForce(charter, protocol) ?? {}),
   isCouncilDecision: (id) =>
     followCouncilChanges(charter.resolutions, id) !== id ||
-    (charter.barriers.find(({ barrier }) => barrier === id) ?? findResolution(charter.resolutions, id))?.council ===
-      true,
+    isForCouncil(
+      charter.barriers.find(({ barrier }) => barrier === id) ?? findResolution(charter.resolutions, id) ?? {},
+    ),
   protocolsAt: (now) => protocolBindingsAt(charter, now),
 });
 
@@ -139,7 +149,7 @@ function checkNothingBlocked(
   { protocolsAt }: CouncilRecord,
   { now, isExternal }: CouncilSetting,
 ): Rejection | undefined {
-  const ofMembers = protocolsAt(now).filter(({ council }) => !council);
+  const ofMembers = protocolsAt(now).filter((one) => !isForCouncil(one));
   // A tiny quota, or a mandate that never starts, would block a party as well as a ban does.
   const bans = clauses.map((one) => (one.kind === 'untouchable' ? { ...one, quotas: [], mandates: [] } : one));
   // It does no harm if the members' protocol bars somebody whom the council's would allow, since any refusal wins.
@@ -174,6 +184,42 @@ export function whyCouncilCannotDecide(
   return isTooLong ? councilRejections.CouncilBarrierTooLong({ latest }) : undefined;
 }
 
+/** A suspension does not end the office, or two stewards could take a third one's vote away while it runs. */
+export function isInOffice({ roles, terms }: Pick<Membership, 'roles' | 'terms'>, now: Instant): boolean {
+  const until = terms?.steward;
+  return roles.includes('steward') && (until === undefined || now < until);
+}
+
+/** Only then does a failed vote return to discussion. Otherwise losers could void a defeat by resigning. */
+export const couldLeaversHaveCarried = (certificate: Certificate, leavers: number): boolean =>
+  'yes' in certificate &&
+  certificate.outcome !== 'passed' &&
+  leavers > 0 &&
+  certificate.yes + leavers >= councilMajorityOf(certificate.roll).floor.n;
+
+/** The mandates that exempt nobody, because the members' clauses never see a council's protocol. */
+export const listVoidMandates = (
+  text: Decided & Pick<Binding, 'clauses'>,
+  { isCouncilProtocol }: CouncilRecord,
+): Mandate[] =>
+  isForCouncil(text)
+    ? []
+    : text.clauses
+        .flatMap((clause) => (clause.kind === 'untouchable' ? (clause.mandates ?? []) : []))
+        .filter(({ protocol }) => isCouncilProtocol(protocol));
+
+/** A text in force may have one already. That must not stand in the way of renewing or amending it. */
+export function checkMandates(text: Proposed, record: CouncilRecord, now: Instant): Rejection | undefined {
+  for (const way of singleMeasuresOf(text.measure)) {
+    if (way.kind !== 'adopt-protocol') continue;
+    const inForce = record.protocolsAt(now).find(({ protocol }) => protocol === way.protocol);
+    const known = inForce ? listVoidMandates(inForce, record).map((one) => contentHash(one)) : [];
+    const added = listVoidMandates({ ...text, ...way }, record).find((one) => !known.includes(contentHash(one)));
+    if (added) return councilRejections.MandateOfCouncil({ protocol: added.protocol });
+  }
+  return undefined;
+}
+
 export const checkCouncilSize = (text: Decided, councillors: readonly string[]): Rejection | undefined =>
   isForCouncil(text) && councillors.length < MIN_COUNCILLORS
     ? councilRejections.CouncilTooSmall({ councillors: councillors.length })
@@ -193,6 +239,9 @@ function undoesCouncil(measure: SingleMeasure, record: CouncilRecord): boolean {
   return decision !== undefined && record.isCouncilDecision(decision);
 }
 
-/** Whether the members are asked to change or end a council's decision, or to take powers from it. */
+/**
+ * Whether the members are asked to change or end a council's decision, or to take powers from it. In a
+ * vote between options, each must do so, or an expulsion could ride on the shortcut.
+ */
 export const curbsCouncil = (text: Proposed, record: CouncilRecord): boolean =>
-  !isForCouncil(text) && singleMeasuresOf(text.measure).some((way) => undoesCouncil(way, record));
+  !isForCouncil(text) && singleMeasuresOf(text.measure).every((way) => undoesCouncil(way, record));

@@ -76,6 +76,7 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalTimelocked: 'timelocked',
     ProposalReleased: 'passed',
     ProposalAnnulled: 'annulled',
+    ProposalReturned: 'deliberation',
   },
   timelocked: {
     ProposalTimelocked: 'timelocked',

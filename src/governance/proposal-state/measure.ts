@@ -23,7 +23,7 @@ import {
   type Transit,
   hasCouncil,
 } from '#community';
-import { defined, type Instant } from '#kernel';
+import { contentHash, defined, type Instant } from '#kernel';
 
 /** A measure that can be proposed alone, or as one option in an election. */
 export type SingleMeasure =
@@ -170,18 +170,20 @@ export const isElection = (measure: Measure): measure is ChooseOne => measure.ki
 export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
 
-/** A role, and when its term ends. */
-export type Term = Pick<Extract<SingleMeasure, { kind: 'grant-role' }>, 'role' | 'until'>;
+/** A role, and when its term begins and ends. */
+export type Term = Pick<Extract<SingleMeasure, { kind: 'grant-role' }>, 'role' | 'from' | 'until'>;
 
 /** The role and term that an election's options grant, each to another person. Undefined for any other measure. */
 export function sharedTermOf(measure: Measure): Term | undefined {
   const all = singleMeasuresOf(measure);
   const [first] = all;
   if (!isElection(measure) || first?.kind !== 'grant-role') return undefined;
-  const { role, until } = first;
-  const isShared = all.every((way) => way.kind === 'grant-role' && way.role === role && way.until === until);
+  const { role, from, until } = first;
+  const isShared = all.every(
+    (way) => way.kind === 'grant-role' && way.role === role && way.from === from && way.until === until,
+  );
   return isShared && personsConcernedBy(measure).length === all.length
-    ? { role, ...(until !== undefined && { until }) }
+    ? { role, ...defined({ from, until }) }
     : undefined;
 }
 
@@ -344,3 +346,14 @@ export const measureSubjectOf = (measure: Measure): string =>
 /** Whether the measure, or any of its options, would have expired by `instant`. */
 export const expiresBy = (measure: Measure, instant: Instant): boolean =>
   singleMeasuresOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
+
+/** Whether both adopt a protocol with the same clauses. A renewal that was rewritten beyond that is an amendment. */
+export const hasSameClauses = (one: Measure, other: Measure): boolean =>
+  one.kind === 'adopt-protocol' && other.kind === one.kind && contentHash(one.clauses) === contentHash(other.clauses);
+
+/** How far ahead the first day of a term may lie. */
+export const MAX_LEAD_TO_TERM = { days: 92 };
+
+/** When the term that a measure grants begins, if it names a first day. */
+export const firstDayOf = (measure: Measure): Instant | undefined =>
+  (measure.kind === 'grant-role' ? measure : sharedTermOf(measure))?.from;

@@ -156,13 +156,14 @@ export type ProposalEvent =
    * The proposal returns to deliberation and can be voted on again. `reason` says why. `TooFewPresent`: too few members
    * attended an emergency vote. `NotPassed`: an emergency vote failed. `NotOpenedInTime`: the vote did not open in
    * time. `NotCounted`: the session ended without its show of hands. `NotDecided`: a vote in the room lacked only its
-   * quorum or the majority of all members. `present` and `eligible` are set only for an emergency vote.
+   * quorum or the majority of all members. `CouncilChanged`: councillors who left office without voting could have
+   * carried it. `Disowned`, `TakenBack`: the record of a vote at the council’s table no longer stands. `present` and `eligible` are set only for an emergency vote.
    */
   | Event<
       'ProposalReturned',
       {
         readonly proposal: string;
-        readonly reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted' | 'NotDecided';
+        readonly reason: ReturnReason;
         readonly present?: number;
         readonly eligible?: number;
       }
@@ -300,6 +301,16 @@ export type ProposalEvent =
     >
   /** The text was rewritten against the current charter, and the proposal returns to deliberation. */
   | Event<'ProposalRebased', ProposedText & { readonly proposal: string; readonly writtenAgainst: number }>;
+
+export type ReturnReason =
+  | 'TooFewPresent'
+  | 'NotOpenedInTime'
+  | 'NotPassed'
+  | 'NotCounted'
+  | 'NotDecided'
+  | 'CouncilChanged'
+  | 'Disowned'
+  | 'TakenBack';
 
 export type TimelockReason = 'Certified' | 'ContestOver' | 'VetoOverridden';
 

@@ -42,6 +42,17 @@ export const proposalRejections = defineRejections({
     'only an election to one role can have several seats or replace the present holders',
     'Each option must name a different member, for the same role and term.',
   ],
+  FirstDayTooFar: [
+    422,
+    'a term can begin at most 92 days from now',
+    'Choose an earlier first day, or hold the election later.',
+  ],
+  FirstDaysDiffer: [
+    422,
+    'only an election to one role can have a first day',
+    'Give every candidate the same role and term, or leave the first day out.',
+  ],
+  TermEndsBeforeStart: [422, 'the term would end before it begins', 'Check its first and its last day.'],
   TooFewCandidates: [422, 'there are more seats than candidates', 'Add candidates, or elect fewer people.'],
   TooFewSeats: [
     422,

@@ -49,22 +49,22 @@ export function termsInEffect(terms: ResolutionTerms, text: Decided, { resolutio
 
 /**
  * Why a measure, or one of its options, may not end or replace the resolution that it names; undefined if it may.
- * Marking a resolution as done stops no proposal that is written already. Otherwise one steward could defeat the
- * proposal by marking it, and then take the mark back.
+ * Marking a resolution as done stops no proposal that names it already, and does not lock its text. Otherwise one
+ * steward could defeat the proposal by marking it, and then take the mark back.
  */
 export function checkResolutionEnding(
   text: Proposed,
   charter: CharterInForce,
-  { isBeingWritten = false } = {},
+  { isNewlyNamed = false } = {},
 ): Rejection | undefined {
   for (const way of singleMeasuresOf(text.measure)) {
     if (way.kind !== 'resolution') continue;
     if (way.ends !== undefined && (way.replaces !== undefined || way.once))
       return resolutionRejections.OnlyEndsResolution();
-    const id = resolutionEndedBy(isBeingWritten ? way : termsInEffect(way, text, charter));
+    const id = resolutionEndedBy(isNewlyNamed ? way : termsInEffect(way, text, charter));
     if (id === undefined) continue;
     const resolution = findResolution(charter.resolutions, id);
-    if (!resolution || (resolution.isDone && isBeingWritten))
+    if (!resolution || (resolution.isDone && isNewlyNamed))
       return resolutionRejections.ResolutionNotInForce({ resolution: id });
   }
   return undefined;

@@ -9,7 +9,7 @@ export const council = {
       'The council',
       'The stewards vote openly, and more than half must say yes. The members can end what they decide.',
     ),
-    members: told('All members', 'Everybody votes. The council can never change what the members decided.'),
+    members: told('All members', 'Everybody votes. The council cannot change or end what the members put in force.'),
   },
   matters: {
     resolutions: 'Resolutions, such as a fee or a purchase',
@@ -27,8 +27,27 @@ export const council = {
   yourVote: 'Your vote as a councillor',
   watch: 'See the ballots, or comment',
   membersPrevail: 'If the council’s resolutions contradict the members’, the members’ apply.',
-  notYet: 'Has not voted yet',
-  didNot: 'Did not vote',
+  votes: {
+    yes: 'Yes',
+    no: 'No',
+    abstain: 'Abstained',
+    'stepped-out': 'Stepped out',
+    absent: 'Absent',
+    'not-yet': 'Has not voted yet',
+    'did-not-vote': 'Did not vote',
+    'left-office': 'Left office without voting',
+  },
+  leaversCouldHaveCarried: 'Councillors who left office without voting could have carried it.',
+  tooFew: 'The council cannot decide, because it has fewer than three stewards.',
+  termsOver: message<{ names: string; count: number }>(
+    'The council cannot decide, because {count, plural, =1 {a steward’s term has} other {the terms of {count} stewards have}} run out{hasNames, select, true { ({names})} other {}}. They stay on for everyday duties, but cannot vote. Elect a council, or let the members decide.',
+  ),
+  repeats: {
+    ended: message<{ day: string }>('The members ended a decision with this title or text on {day}.'),
+    rejected: message<{ day: string }>('The members rejected a proposal with this title or text on {day}.'),
+  },
+  councillors: 'Councillors in office',
+  entitled: message<{ count: number }>('{count} councillors were in office when the vote was called.'),
   needs: message<{ needed: number; size: number }>('{needed} of the {size} councillors must say yes.'),
   needed: message<{ needed: number; size: number }>('{needed} of the {size} councillors had to say yes.'),
   onRoll: message<{ size: number }>(

@@ -33,13 +33,14 @@ import {
   isForCouncil,
   rulesFor,
 } from '#community';
-import { enactmentDelaysFor, earliestEnactment } from '../counting/enactment-delays.ts';
+import { enactmentDelaysFor } from '../counting/enactment-delays.ts';
 import {
   rollCorrectionsOf,
   timeSinceRollOpened,
   whyCannotFixRoll,
   type Objections,
 } from '../paper-votes/objections.ts';
+import { earliestEnactment } from '../proposal-state/earliest-start.ts';
 import { privacyNotAllowedRejection, privacyOf } from '../proposal-state/privacy.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
 import { buildSealingSettings, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
@@ -112,6 +113,8 @@ export type VotingTerms = Pick<
   | 'sealing'
   | 'meeting'
   | 'room'
+  | 'atTable'
+  | 'aftermath'
 > &
   Partial<Pick<FrozenTerms, 'rule'>>;
 
@@ -218,6 +221,8 @@ export function expectedEnactmentTime(text: Proposed, ofCharter: Rules, now: Ins
   return earliestEnactment(latestResultTime({ opensAt, closesAt, ...times }), enactmentDelaysFor(text.measure, rules));
 }
 
+type TermsFor = (asked: TermsInput) => VotingTerms | Rejection;
+
 /**
  * Freezes a proposal, provided that its text is still the revision that the actor read. `termsFor` supplies the dates
  * and settings, which differ between a vote by ballot and a vote at a meeting.
@@ -226,12 +231,11 @@ export function decideFreeze(
   read: { readonly textRevision: number },
   state: Proposal,
   context: FreezeContext & Act,
-  termsFor: (asked: TermsInput) => VotingTerms | Rejection,
+  termsFor: TermsFor,
 ): Decision<ProposalEvent> {
-  const { charter, membership, required = {}, register = {}, representatives = [], actor, now } = context;
-  const { objections = { made: [] }, councillors = [] } = context;
+  const { charter, membership, representatives = [], actor, now } = context;
   return withProposalInPhase(state, 'deliberation', (present) => {
-    const { proposal: id, text, textRevision, writtenAgainst } = present;
+    const { text, textRevision } = present;
     const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now, charter);
     if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
     const isOwnCase = measureConcerns(text.measure, actor, representatives);
@@ -239,58 +243,70 @@ export function decideFreeze(
     if (!mayFreezeOwn && isOwnCase && !candidatesMayCall(text, charter.rules))
       return refuse(proposalRejections.OwnCase());
     if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
-    if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
-    const record = councilRecordOf(charter);
-    const beyond = whyCouncilCannotDecide(text, record, context) ?? checkCouncilSize(text, councillors);
-    if (beyond) return refuse(beyond);
-    const rules = rulesFor(text, charter.rules);
-    const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
-    const objected = hasObjectionPeriod ? whyCannotFixRoll(objections, now) : undefined;
-    if (objected) return refuse(objected);
-    const corrections = hasObjectionPeriod ? rollCorrectionsOf(objections) : undefined;
-    // Members admitted since the roll was opened are left off it, because nobody could object to them.
-    const excludesNewMembers =
-      hasObjectionPeriod &&
-      msOfDuration(timeSinceRollOpened(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
-    const privacy = privacyOf(text, rules);
-    if (!privacy) return refuse(privacyNotAllowedRejection(text, rules));
-    const requirement = checkRequirements(text, required, now);
-    if (requirement) return refuse(requirement);
-    const moved = charterChangeSince(charter, text, writtenAgainst);
-    if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
-    const cannotEnd = checkResolutionEnding(text, charter);
-    if (cannotEnd) return refuse(cannotEnd);
     // Only a steward with no stake in the proposal may choose longer periods than the charter's.
-    const hasStake = isOwnCase || wouldReplace(text.measure, membership.roles) || curbsCouncil(text, record);
+    const hasStake =
+      isOwnCase || wouldReplace(text.measure, membership.roles) || curbsCouncil(text, councilRecordOf(charter));
     const leeway = holdsRole(membership, 'steward') && !hasStake ? LEEWAY : {};
-    const terms = termsFor({ present, rules, privacy, leeway });
-    if (terms instanceof Rejection) return refuse(terms);
-    const aftermath = enactmentDelaysFor(text.measure, rules);
-    const enacted = earliestEnactment(latestResultTime(terms), aftermath);
-    if (expiresBy(text.measure, enacted)) return refuse(proposalRejections.SunsetTooEarly({ earliest: enacted }));
-    const corrected: readonly ProposalEvent[] = corrections
-      ? [{ type: 'RollCorrected', data: { proposal: id, ...corrections } }]
-      : [];
-    const listed: readonly ProposalEvent[] = isForCouncil(text)
-      ? [{ type: 'CouncilListed', data: { proposal: id, councillors } }]
-      : [];
-    return accept<ProposalEvent>(...corrected, ...listed, {
-      type: 'ProposalFrozen',
-      data: {
-        proposal: id,
-        textHash: contentHash(text),
-        textRevision,
-        charterRevision: charter.revision,
-        decisionClass: decisionClassOf(text.measure),
-        rule: isForCouncil(text) ? councilMajorityOf(councillors.length) : decisionRuleFor(text.measure, rules),
-        ...councilFlagOf(text),
-        membershipBeforeFreeze: excludesNewMembers
-          ? timeSinceRollOpened(objections, now)
-          : rules.membershipBeforeFreeze,
-        ...terms,
-        ...rankingTermsFor(text.measure),
-        ...(aftermath ? { aftermath } : {}),
-      },
-    });
+    return fixTerms(present, context, termsFor, leeway);
+  });
+}
+
+/** Checks that a text can go to a vote, whoever asks, and fixes that vote's terms. */
+export function fixTerms(
+  present: ExistingProposal,
+  context: FreezeContext & Act,
+  termsFor: TermsFor,
+  leeway: Duration = {},
+): Decision<ProposalEvent> {
+  const { charter, required = {}, register = {}, objections = { made: [] }, councillors = [], now } = context;
+  const { proposal: id, text, textRevision, writtenAgainst } = present;
+  if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+  if (isImportTakingEffect(register, now)) return refuse(registerRejections.RegisterBeingEntered());
+  const record = councilRecordOf(charter);
+  const beyond = whyCouncilCannotDecide(text, record, context) ?? checkCouncilSize(text, councillors);
+  if (beyond) return refuse(beyond);
+  const rules = rulesFor(text, charter.rules);
+  const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
+  const objected = hasObjectionPeriod ? whyCannotFixRoll(objections, now) : undefined;
+  if (objected) return refuse(objected);
+  const corrections = hasObjectionPeriod ? rollCorrectionsOf(objections) : undefined;
+  // Members admitted since the roll was opened are left off it, because nobody could object to them.
+  const excludesNewMembers =
+    hasObjectionPeriod &&
+    msOfDuration(timeSinceRollOpened(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
+  const privacy = privacyOf(text, rules);
+  if (!privacy) return refuse(privacyNotAllowedRejection(text, rules));
+  const requirement = checkRequirements(text, required, now);
+  if (requirement) return refuse(requirement);
+  const moved = charterChangeSince(charter, text, writtenAgainst);
+  if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
+  const cannotEnd = checkResolutionEnding(text, charter);
+  if (cannotEnd) return refuse(cannotEnd);
+  const terms = termsFor({ present, rules, privacy, leeway });
+  if (terms instanceof Rejection) return refuse(terms);
+  const aftermath = terms.aftermath ?? enactmentDelaysFor(text.measure, rules);
+  const enacted = earliestEnactment(latestResultTime(terms), aftermath);
+  if (expiresBy(text.measure, enacted)) return refuse(proposalRejections.SunsetTooEarly({ earliest: enacted }));
+  const corrected: readonly ProposalEvent[] = corrections
+    ? [{ type: 'RollCorrected', data: { proposal: id, ...corrections } }]
+    : [];
+  const listed: readonly ProposalEvent[] = isForCouncil(text)
+    ? [{ type: 'CouncilListed', data: { proposal: id, councillors } }]
+    : [];
+  return accept<ProposalEvent>(...corrected, ...listed, {
+    type: 'ProposalFrozen',
+    data: {
+      proposal: id,
+      textHash: contentHash(text),
+      textRevision,
+      charterRevision: charter.revision,
+      decisionClass: decisionClassOf(text.measure),
+      rule: isForCouncil(text) ? councilMajorityOf(councillors.length) : decisionRuleFor(text.measure, rules),
+      ...councilFlagOf(text),
+      membershipBeforeFreeze: excludesNewMembers ? timeSinceRollOpened(objections, now) : rules.membershipBeforeFreeze,
+      ...terms,
+      ...rankingTermsFor(text.measure),
+      ...(aftermath ? { aftermath } : {}),
+    },
   });
 }

@@ -140,6 +140,11 @@ class GrantRole extends OnRole {
   @Equals('grant-role')
   readonly kind!: 'grant-role';
 
+  @Doc('When the term begins: at most 92 days ahead, and the same for all candidates. By default, at the enactment.')
+  @Optional()
+  @IsInstant()
+  readonly from?: string;
+
   @Doc('When the term ends. By default it has no end date.')
   @Optional()
   @IsInstant()

@@ -1,5 +1,5 @@
 // Works out which actions to offer a viewer on a proposal. The deciders still have the final say.
-import type { Admission } from '#community';
+import { admissionsOf, ballotsFixedAtOf } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
 import { runoffOf } from '../proposal-state/measure.ts';
 import { isBasedOnOutdatedCharter, rulesInForce } from '../protocol-status/charter-changes.rows.ts';
@@ -9,6 +9,8 @@ import {
   type GovernanceTables,
   type OwnBallot,
   type ProposalRow,
+  type Electorate,
+  listFormerCouncillors,
 } from '../protocol-status/protocol-status.queries.ts';
 import { awaitsBallot, mustStandAside } from '../protocol-status/awaiting.queries.ts';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
@@ -95,21 +97,23 @@ export function proposalActionsFor(
   tables: GovernanceTables,
   viewer: Viewer,
   row: ProposalRow,
-  admissions: readonly Admission[],
-  now: Instant,
-  ballotsFixedAt?: Instant,
+  electorate: Electorate,
 ): AllowedProposalActions {
+  const { people, now } = electorate;
   const { person, member, roles, parties } = viewer;
   if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
-  const ballot = ownBallotOf(tables, row, person, admissions);
-  const mayReplace = ballot.castAt !== null && mayVoteOnline(row.frozenAt ?? 0, admissions);
-  const mayCast = isVotingOpen(row) && (mayReplace || awaitsBallot(tables, row, person, admissions));
+  const ballot = ownBallotOf(tables, row, person, electorate);
+  const mayReplace =
+    ballot.castAt !== null &&
+    mayVoteOnline(row.frozenAt ?? 0, admissionsOf(people, person)) &&
+    !listFormerCouncillors(row, electorate).includes(person);
+  const mayCast = isVotingOpen(row) && (mayReplace || awaitsBallot(tables, row, person, electorate));
   const isImpartialSteward =
     roles.includes('steward') && !mustStandAside(row, { person, parties }, rulesInForce(tables));
   const reader = { member, isImpartialSteward };
   return {
     ...NO_ACTIONS,
-    vote: mayCast && !isBallotFixed(ballot.castAt, ballotsFixedAt),
+    vote: mayCast && !isBallotFixed(ballot.castAt, ballotsFixedAtOf(people, person)),
     ballot,
     comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
     ...(row.proposer === person ? proposerActions(tables, reader, row, now) : othersActions(tables, reader, row)),

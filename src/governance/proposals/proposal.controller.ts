@@ -1,6 +1,6 @@
 // Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
-import { admissionsOf, ballotsFixedAtOf, communityView, readCommunity } from '#community';
+import { communityView, readCommunity } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -211,15 +211,8 @@ export class ProposalController {
     const { position, tables } = await this.readWithNames(viewer, at);
     const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
-    const { ballot: _ballot, ...may } = proposalActionsFor(
-      tables,
-      viewer,
-      row,
-      admissions,
-      momentOf(at, this.log, this.clock),
-      ballotsFixedAtOf(people, viewer.person),
-    );
+    const now = momentOf(at, this.log, this.clock);
+    const { ballot: _ballot, ...may } = proposalActionsFor(tables, viewer, row, { people, now });
     const named = await this.names.createNameAdder(position, viewer, PROPOSAL_NAME_FIELDS);
     // An anonymous visitor can take no actions, so their response does not change as time passes.
     return (viewer.person === undefined ? answer : timeDependentAnswer)(position, {

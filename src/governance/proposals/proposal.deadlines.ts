@@ -1,5 +1,4 @@
 // Deadlines of proposals and protocols, as calendars show them.
-import type { Admission } from '#community';
 import { instantOf, msOf, type Instant, type Viewer } from '#kernel';
 import type { Deadline } from '../calendar/deadline.words.ts';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';
@@ -8,6 +7,7 @@ import {
   newestVisibleProposals,
   type GovernanceTables,
   type ProposalRow,
+  type Electorate,
 } from '../protocol-status/protocol-status.queries.ts';
 import { votesAwaitingBallot } from '../protocol-status/awaiting.queries.ts';
 import { PROPOSAL_STATES, type ProposalState } from '../proposal-state/machine.ts';
@@ -105,8 +105,8 @@ export function listVisibleDeadlines(tables: GovernanceTables, viewer: Viewer): 
 }
 
 /** The closing times of the votes in which this voter has yet to vote. */
-export function ballotDeadlines(tables: GovernanceTables, voter: string, admissions: readonly Admission[]): Deadline[] {
-  return votesAwaitingBallot(tables, voter, admissions).flatMap(({ proposal, title, closesAt }): Deadline[] => {
+export function ballotDeadlines(tables: GovernanceTables, voter: string, electorate: Electorate): Deadline[] {
+  return votesAwaitingBallot(tables, voter, electorate).flatMap(({ proposal, title, closesAt }): Deadline[] => {
     const row = tables.proposal.get(proposal);
     return row
       ? [

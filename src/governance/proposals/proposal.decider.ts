@@ -86,11 +86,9 @@ function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'opti
     return { title, prose, measure: { kind: measure.kind, ...resolutionTermsOf(measure) } };
   // The JSON round trip drops undefined fields.
   const plain = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
-  return {
-    title,
-    prose,
-    measure: 'until' in plain && plain.until !== undefined ? { ...plain, until: canonicalInstant(plain.until) } : plain,
-  };
+  const from = 'from' in plain && plain.from !== undefined && { from: canonicalInstant(plain.from) };
+  const until = 'until' in plain && plain.until !== undefined && { until: canonicalInstant(plain.until) };
+  return { title, prose, measure: { ...plain, ...from, ...until } };
 }
 
 function decideDraft(command: DraftProposal, state: Proposal, context: Context): Decision<ProposalEvent> {
@@ -135,7 +133,7 @@ function decideRebase(command: RebaseProposal, state: Proposal, context: Context
   const fault =
     checkStaysWithMembers(before, text) ??
     checkBaseRevision(text, writtenAgainst, charter) ??
-    checkProposedText(text, charter, context, id) ??
+    checkProposedText(text, charter, context, state) ??
     requireBaseRevision(text, writtenAgainst, charter);
   if (fault) return refuse(fault);
   return accept({

@@ -80,6 +80,11 @@ const enactmentDelaysSchema = {
       contest: { ...duration, description: 'How long a certified vote can be disputed. Enactment waits until then.' },
       close: { ...duration, description: 'The dispute period after a narrow result.' },
       timelock: { ...duration, description: 'The delay between the end of the dispute period and enactment.' },
+      notBefore: {
+        type: 'string',
+        format: 'date-time',
+        description: 'The first day of the term. Enactment waits for it.',
+      },
       veto: {
         ...objectOf<NonNullable<EnactmentDelays['veto']>>({
           guardians: count('How many guardians it takes to veto the proposal.'),
@@ -229,6 +234,7 @@ export const proposalPage = rowOf(
       description: 'The terms of the vote, if it is held in an emergency session.',
     },
     meeting: 'Id of the session that decides it by a show of hands; null for a vote by ballot.',
+    atTable: 'True if the council took the vote at a table; otherwise null.',
     room: 'Id of the session at which the vote was started, to be decided in the room; null for any other vote.',
     contestableUntil: 'The deadline for disputing the vote. Enactment waits until then, except for emergency votes.',
     disputes: { minimum: 0, description: 'How many disputes are open on its vote.' },

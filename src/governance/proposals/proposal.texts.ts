@@ -41,6 +41,7 @@ export const proposal = {
       'Another decision has changed the same protocol or part of the charter. This proposal must be rewritten before members vote on it.',
     annulled: 'The vote was annulled after a dispute.',
     superseded: 'Another decision has already done this, or made it impossible.',
+    firstDay: message<{ day: string }>('It takes effect on {day}, the first day of the term.'),
     reasons: {
       NotPursued: 'Nobody took it further.',
       NotEnactedInTime: 'It passed, but a proposal that it depended on did not take effect in time.',
@@ -121,6 +122,15 @@ export const proposal = {
     },
     rivals: {
       title: 'This conflicts with a vote under way',
+      admitted: 'This conflicts with another proposal',
+      note: message<{ titles: string }>(
+        'It conflicts with {titles}. If both pass, only the first takes effect. To have both, put them into one proposal.',
+      ),
+      comesSecond: message<{ title: string }>(
+        'It will not take effect if “{title}” does, which comes first and changes the same thing. It must then be rewritten and voted on again.',
+      ),
+      overtaken:
+        'It cannot take effect, because another decision has changed the same thing since. It must be rewritten and voted on again.',
       consequence:
         'The proposals change the same thing, or do not fit together. If both pass, only the first takes effect, and the other must be rewritten and voted on again. You may want to wait for the result.',
     },

@@ -28,6 +28,11 @@ export const protocolChanges = {
     ),
     inForce: message<{ title: string }>('“{title}” is in force.'),
     proposed: message<{ title: string }>('This text of “{title}” is not in force yet.'),
+    membersPrevail:
+      'What the members expressly allow stays allowed, whatever the council’s protocol says. What they forbid stays forbidden.',
+    voidMandate: message<{ name: string; title: string }>(
+      '{name} is not exempt: “{title}” is a protocol of the council, and the members’ exemptions cannot depend on one.',
+    ),
     refusalWins: 'Any refusal wins: what one protocol forbids is refused, even if another allows it.',
   },
 };

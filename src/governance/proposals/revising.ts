@@ -67,7 +67,7 @@ export function checkRevision(
   return (
     (admitted ? checkStaysWithMembers(present.text, text) : undefined) ??
     checkBaseRevision(text, from, charter) ??
-    checkProposedText(text, charter, context, present.proposal) ??
+    checkProposedText(text, charter, context, present) ??
     (before === after ? undefined : requireBaseRevision(text, from, charter))
   );
 }

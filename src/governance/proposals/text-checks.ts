@@ -1,5 +1,5 @@
 // Checks a proposal's text against the charter and whatever else it names.
-import { Rejection, type Act, type Instant } from '#kernel';
+import { Rejection, type Act, type Instant, after } from '#kernel';
 import {
   applyRulesChange,
   communityRejections,
@@ -29,7 +29,12 @@ import {
   type Option,
   type ProposedText,
   type SingleMeasure,
+  MAX_LEAD_TO_TERM,
+  type Measure,
+  firstDayOf,
+  resolutionsEndedBy,
 } from '../proposal-state/measure.ts';
+import type { ExistingProposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { checkResolutionEnding } from '../proposal-state/resolutions.ts';
 import { checkRequirements, type RequiredProposals } from '../enactment/requirements.ts';
@@ -40,6 +45,7 @@ import {
   councilRecordOf,
   whyCouncilCannotDecide,
   type CouncilSetting,
+  checkMandates,
 } from '../proposal-state/council.ts';
 
 /** The state of everything that a text refers to. */
@@ -78,6 +84,10 @@ export const TEXT_REJECTIONS = [
   'OptionNameTwice',
   'SeatsNeedOneRole',
   'TooFewCandidates',
+  'FirstDayTooFar',
+  'FirstDaysDiffer',
+  'TermEndsBeforeStart',
+  'MandateOfCouncil',
   'TooFewSeats',
   'ClauseIdTwice',
   'SunsetTooEarly',
@@ -103,12 +113,15 @@ export const TEXT_REJECTIONS = [
   ...BEYOND_THE_COUNCIL,
 ] as const;
 
-/** Why a text, or any of its options, could not be enacted under the current charter; undefined if it could. */
+/**
+ * Why a text, or any of its options, could not be enacted under the current charter; undefined if it could.
+ * @param earlier the proposal whose text it is to replace
+ */
 export function checkProposedText(
   text: ProposedText,
   charter: CharterInForce,
   context: TextCheckContext,
-  ownId?: string,
+  earlier?: Pick<ExistingProposal, 'proposal' | 'text'>,
 ): Rejection | undefined {
   const { measure, topic } = text;
   const { topics = [] } = charter.rules.delegation ?? {};
@@ -118,8 +131,10 @@ export function checkProposedText(
   if (!privacyOf(text, charter.rules)) return privacyNotAllowedRejection(text, charter.rules);
   const unsound = isElection(measure) ? (checkOptionsDiffer(measure) ?? checkSeats(measure, charter)) : undefined;
   if (unsound) return unsound;
-  const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);
+  const requirement = checkRequirements(text, context.required ?? {}, context.now, earlier?.proposal);
   if (requirement) return requirement;
+  const misdated = checkFirstDay(measure, context.now);
+  if (misdated) return misdated;
   const isForRole = sharedTermOf(measure) !== undefined;
   for (const way of singleMeasuresOf(measure)) {
     const fault =
@@ -128,7 +143,23 @@ export function checkProposedText(
         : checkSingleMeasure(way, charter, context);
     if (fault) return fault;
   }
-  return whyCouncilCannotDecide(text, councilRecordOf(charter), context);
+  const record = councilRecordOf(charter);
+  const alreadyNamed = earlier ? resolutionsEndedBy(earlier.text.measure) : [];
+  const isNewlyNamed = resolutionsEndedBy(measure).some((id) => !alreadyNamed.includes(id));
+  return (
+    checkResolutionEnding(text, charter, { isNewlyNamed }) ??
+    checkMandates(text, record, context.now) ??
+    whyCouncilCannotDecide(text, record, context)
+  );
+}
+
+function checkFirstDay(measure: Measure, now: Instant): Rejection | undefined {
+  if (!singleMeasuresOf(measure).some((way) => 'from' in way)) return undefined;
+  const from = firstDayOf(measure);
+  if (from === undefined) return proposalRejections.FirstDaysDiffer();
+  const latest = after(now, MAX_LEAD_TO_TERM);
+  if (from > latest) return proposalRejections.FirstDayTooFar({ from, latest });
+  return expiresBy(measure, from) ? proposalRejections.TermEndsBeforeStart({ from }) : undefined;
 }
 
 /**
@@ -194,7 +225,6 @@ function checkSingleMeasure(
     case 'repeat-hold':
       return checkRepeatable(measure, charter);
     case 'resolution':
-      return checkResolutionEnding({ measure }, charter, { isBeingWritten: true });
     case 'register-party':
       return undefined;
   }

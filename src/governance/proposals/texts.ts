@@ -205,6 +205,7 @@ export const decisions = {
     'too-late-a-member': 'You joined after this vote was called. You can take part in later votes.',
     'struck-off': 'You were taken off the roll of this vote after an objection.',
     'not-on-council': 'Only the council votes on this. Members can comment, and see how each councillor votes.',
+    'left-council': 'You are no longer on the council, so you cannot vote on this.',
     'no-vote-yet': '',
     'on-paper': 'You have voted on paper.',
     'not-present': 'Only members who are at the meeting can vote on this.',
@@ -217,6 +218,7 @@ export const decisions = {
   },
 
   stands: 'How it stands',
+  renewal: 'A renewal: the protocol stays as it is, with a new last day.',
   sealedSoFar: message<{ count: string }>('Ballots so far: {count}. They are counted when the vote closes.'),
   manyDelegate: message<{ count: string }>(
     'Ballots so far: {count}. There are so many delegated votes that they are only counted when the vote closes.',

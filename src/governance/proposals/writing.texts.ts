@@ -149,6 +149,9 @@ export const writing = {
     },
     measures: {
       lastDay: 'Last day',
+      firstDay: 'First day in the role',
+      startsAtOnce: 'If you leave this empty, it begins as soon as the vote takes effect.',
+      termEnds: message<{ role: string; day: string }>('{role}: the present term ends on {day}.'),
       term: 'Last day in the role',
       untilAVote: 'If you leave this empty, it lasts until a vote ends it.',
       role: 'Which role?',

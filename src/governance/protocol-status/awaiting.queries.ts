@@ -1,5 +1,5 @@
 // Queries for the proposals, votes and protocols that need a person's attention.
-import type { Admission, Rules, Somebody } from '#community';
+import { type Rules, type Somebody, admissionsOf } from '#community';
 import { mayVoteOnline } from '../proposal-state/on-roll.ts';
 import { measureConcerns, partiesConcernedBy } from '../proposal-state/measure.ts';
 import { candidatesMayCall } from '../proposal-state/seats.ts';
@@ -11,6 +11,8 @@ import {
   meetsPresenceRule,
   type ProposalRow,
   type GovernanceTables,
+  type Electorate,
+  listFormerCouncillors,
 } from './protocol-status.queries.ts';
 import { listAdmissionQueue } from './queue.rows.ts';
 import { TAKEOVER_STATES, VOTING_STATES } from '../proposal-state/proposal.ts';
@@ -150,16 +152,12 @@ export interface AwaitedBallot {
  * The open votes in which this voter can still cast a first ballot: ordinary votes, then override votes. Checks the
  * oldest 500 of each.
  */
-export function votesAwaitingBallot(
-  tables: GovernanceTables,
-  voter: string,
-  admissions: readonly Admission[],
-): AwaitedBallot[] {
-  if (admissions.length === 0) return [];
+export function votesAwaitingBallot(tables: GovernanceTables, voter: string, electorate: Electorate): AwaitedBallot[] {
+  if (admissionsOf(electorate.people, voter).length === 0) return [];
   const rows = VOTING_STATES.flatMap((state) => tables.proposal.list({ where: { state }, limit: 500 }).rows);
   return rows.flatMap((row) => {
     const { key: proposal, title, closesAt } = row;
-    return closesAt !== null && awaitsBallot(tables, row, voter, admissions) ? [{ proposal, title, closesAt }] : [];
+    return closesAt !== null && awaitsBallot(tables, row, voter, electorate) ? [{ proposal, title, closesAt }] : [];
   });
 }
 
@@ -168,13 +166,22 @@ export const hasVoted = (tables: GovernanceTables, row: ProposalRow, voter: stri
   ballotOf(tables, row, voter) !== undefined || hasVotedOnPaper(tables, row, voter);
 
 /** Whether a voter is entitled to vote online in this vote, and has not yet voted. */
-export const awaitsBallot = (
+export function awaitsBallot(
   tables: GovernanceTables,
   row: ProposalRow,
   voter: string,
-  admissions: readonly Admission[],
-): boolean =>
-  isOnProposalRoll(row, voter, admissions) &&
-  mayVoteOnline(row.frozenAt ?? 0, admissions) &&
-  meetsPresenceRule(tables, row, voter) &&
-  !hasVoted(tables, row, voter);
+  electorate: Electorate,
+): boolean {
+  const admissions = admissionsOf(electorate.people, voter);
+  return (
+    isOnProposalRoll(row, voter, admissions) &&
+    mayVoteOnline(row.frozenAt ?? 0, admissions) &&
+    meetsPresenceRule(tables, row, voter) &&
+    !hasVoted(tables, row, voter) &&
+    !listFormerCouncillors(row, electorate).includes(voter)
+  );
+}
+
+/** The councillors who have left office without voting. */
+export const listLeavers = (tables: GovernanceTables, row: ProposalRow, electorate: Electorate): string[] =>
+  listFormerCouncillors(row, electorate).filter((person) => !hasVoted(tables, row, person));

@@ -56,18 +56,20 @@ export function pageOfVotes(
   tables: GovernanceTables,
   viewer: Viewer,
   votes: readonly VoteRow[],
-  { after, limit = PAGE_SIZE }: RequestedPage,
+  page: RequestedPage,
 ): Page<ProposalWithVote> {
+  return mapPage(sliceVotes(votes, page), ({ proposal, key: _key, since: _since, ...vote }) => {
+    const row = findVisibleProposal(tables, viewer, proposal) as ProposalPage;
+    const title = findTitleVotedOn(tables, row, vote.round);
+    return { ...toProposalShown(viewer, row), decidedVote: { ...vote, title } };
+  });
+}
+
+/** @throws Rejection InvalidCursor */
+export function sliceVotes(votes: readonly VoteRow[], { after, limit = PAGE_SIZE }: RequestedPage): Page<VoteRow> {
   const start = after === undefined ? 0 : votes.findIndex((vote) => cursorAt(vote) === after) + 1;
   if (after !== undefined && start === 0) throw cursorRejections.InvalidCursor();
   const rows = votes.slice(start, start + limit);
   const last = start + limit < votes.length ? rows.at(-1) : undefined;
-  return mapPage(
-    { rows, ...defined({ next: last && cursorAt(last) }) },
-    ({ proposal, key: _key, since: _since, ...vote }) => {
-      const row = findVisibleProposal(tables, viewer, proposal) as ProposalPage;
-      const title = findTitleVotedOn(tables, row, vote.round);
-      return { ...toProposalShown(viewer, row), decidedVote: { ...vote, title } };
-    },
-  );
+  return { rows, ...defined({ next: last && cursorAt(last) }) };
 }

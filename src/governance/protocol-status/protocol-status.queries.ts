@@ -1,7 +1,16 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
-import { type Admission, type DecisionRule, type VoteClass, type Body, isForCouncil } from '#community';
+import {
+  listStewardsInOffice,
+  type Admission,
+  type DecisionRule,
+  type VoteClass,
+  type Body,
+  isForCouncil,
+  type CommunityTables,
+  admissionsOf,
+} from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
-import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer } from '#kernel';
+import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer, type Instant } from '#kernel';
 import {
   mapPage,
   toPageOptions,
@@ -123,6 +132,19 @@ export function isOnProposalRoll(
   if (frozenAt === null || frozenTime === null || membershipBeforeFreeze === null) return false;
   const at = { position: frozenAt, time: msOf(frozenTime) };
   return hasVote({ at, membershipBeforeFreeze, corrections, councillors }, person, { admissions });
+}
+
+/** The community at the moment that a question is about. */
+export interface Electorate {
+  readonly people: CommunityTables;
+  readonly now: Instant;
+}
+
+/** The councillors on a vote's roll who are no longer in office. */
+export function listFormerCouncillors({ councillors }: ProposalRow, { people, now }: Electorate): string[] {
+  if (!councillors) return [];
+  const inOffice = listStewardsInOffice(people, now);
+  return councillors.filter((person) => !inOffice.includes(person));
 }
 
 export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
@@ -279,6 +301,7 @@ export function outlookFor(
 /**
  * The status of a person's ballot. The less obvious ones:
  * `too-late-a-member`: admitted after the freeze, or not long enough before it.
+ * `left-council`: on a council's roll, but no longer in office.
  * `struck-off`: removed from the roll by an upheld objection.
  * `on-paper`: marked as having voted at a polling station.
  * `provisional`: set aside until the claim to a place on the roll is decided.
@@ -298,6 +321,7 @@ export const BALLOT_STANDINGS = [
   'claim-rejected',
   'claim-undecided',
   'not-on-council',
+  'left-council',
 ] as const;
 
 /** A person's ballot in a proposal's latest vote, and whether it counts. */
@@ -324,7 +348,7 @@ export function ownBallotOf(
   tables: Tables,
   row: ProposalRow,
   voter: string,
-  admissions: readonly Admission[],
+  electorate: Electorate,
   claim?: { readonly state: ClaimState; readonly castAt: string },
 ): OwnBallot {
   const none = { choice: null, castAt: null };
@@ -338,6 +362,8 @@ export function ownBallotOf(
   if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };
   if (claim) return { choice: null, castAt: claim.castAt, standing: STANDING_BY_CLAIM_STATE[claim.state] };
   if (row.corrections?.struck.includes(voter)) return { ...none, standing: 'struck-off' };
+  if (listFormerCouncillors(row, electorate).includes(voter)) return { ...none, standing: 'left-council' };
+  const admissions = admissionsOf(electorate.people, voter);
   if (!isOnProposalRoll(row, voter, admissions)) {
     if (isForCouncil(row)) return { ...none, standing: 'not-on-council' };
     return { ...none, standing: admissions.length === 0 ? 'no-member' : 'too-late-a-member' };

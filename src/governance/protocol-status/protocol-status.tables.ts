@@ -32,6 +32,7 @@ import { queueTables } from './queue.rows.ts';
 import type { Veto, Shown } from '../proposal-state/proposal.events.ts';
 import { resolutionTables } from './resolutions.rows.ts';
 import { runoffTables } from './runoffs.rows.ts';
+import { tableVoteTables } from './table-votes.rows.ts';
 import { voteTables } from './votes.rows.ts';
 import { presenceTables } from '../voting/presence.rows.ts';
 
@@ -149,6 +150,8 @@ export const tables = {
       meeting: 'text?',
       /** The id of the session that holds the vote in the room, if any. */
       room: 'text?',
+      /** True if the council took the vote at a table. Its record is in `tableVote`. */
+      atTable: 'boolean?',
       contestableUntil: 'instant?',
       /** How many disputes are open on its vote. */
       disputes: 'integer?',
@@ -189,6 +192,7 @@ export const tables = {
   ...queueTables,
   ...presenceTables,
   ...runoffTables,
+  ...tableVoteTables,
 };
 
 export type Milestone = 'vote-decided' | 'protocol-enacted' | 'protocol-ended' | 'barrier-raised';

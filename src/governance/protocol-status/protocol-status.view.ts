@@ -3,6 +3,7 @@ import { instantOf, msOf, type Instant } from '#kernel';
 import type { CharterEvent, MembershipEvent } from '#community';
 import { view, type RowsOf } from '#runtime';
 import type { RunoffEvent } from '../proposal-state/runoff.events.ts';
+import type { TableVoteEvent } from '../proposal-state/table-vote.ts';
 import type { EntryEvent, MarkEvent } from '../voting/paper-mark.ts';
 import type { BallotEvent } from '../voting/ballot.events.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
@@ -28,6 +29,7 @@ import type { AboutProposal } from '../proposal-state/proposal-id.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { resolutionProjection } from './resolutions.rows.ts';
 import { runoffProjection } from './runoffs.rows.ts';
+import { tableVoteProjection } from './table-votes.rows.ts';
 import { recordVote } from './votes.rows.ts';
 import { withoutProxies } from '../proposal-state/certificate.ts';
 import { addExtensionReason } from '../proposal-state/extensions.ts';
@@ -55,6 +57,7 @@ const UNFROZEN_COLUMNS = {
   emergency: null,
   meeting: null,
   room: null,
+  atTable: null,
   aftermath: null,
   contestableUntil: null,
   disputes: null,
@@ -152,11 +155,19 @@ export const protocolStatusView = view<
   | UnsealingEvent
   | PresenceEvent
   | RunoffEvent
+  | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 37,
+  version: 38,
   tables,
-  parts: [charterProjection, resolutionProjection, ballotProjection, presenceProjection, runoffProjection],
+  parts: [
+    charterProjection,
+    resolutionProjection,
+    ballotProjection,
+    presenceProjection,
+    runoffProjection,
+    tableVoteProjection,
+  ],
   project: {
     ProposalDrafted({ data, time }, rows) {
       const { proposal, proposer, writtenAgainst, renews = null, corrects = null } = data;

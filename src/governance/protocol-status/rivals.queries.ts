@@ -1,5 +1,7 @@
 // Finds the votes under way that conflict with a proposal, so that nobody calls a second vote unawares.
-import { rulesInForce } from './charter-changes.rows.ts';
+import { findEarliestStart } from '../proposal-state/earliest-start.ts';
+import { decidedTextOf, hasSameClauses, isElection, singleMeasuresOf } from '../proposal-state/measure.ts';
+import { isBasedOnOutdatedCharter, rulesInForce } from './charter-changes.rows.ts';
 import { mayOvertake } from '../proposal-state/charter-changes.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
@@ -20,13 +22,63 @@ export const UNDER_WAY: readonly ProposalState[] = [
   'override-voting',
 ];
 
-/** An emergency decision never holds up an ordinary one, nor the council's one of the members. */
-export function findRivals(tables: GovernanceTables, row: ProposalRow): ProposalRow[] {
+/**
+ * An emergency decision never holds up an ordinary one, nor the council's one of the members.
+ * @param besides proposals whose vote has not been called, but which count too, such as those on the same agenda
+ */
+export function findRivals(
+  tables: GovernanceTables,
+  row: ProposalRow,
+  besides: readonly ProposalRow[] = [],
+): ProposalRow[] {
   const rules = rulesInForce(tables);
-  return UNDER_WAY.flatMap((state) => [...tables.proposal.scan({ state })]).filter(
+  const uncalled = besides.filter(({ state }) => state === 'submitted' || state === 'deliberation');
+  return [...UNDER_WAY.flatMap((state) => [...tables.proposal.scan({ state })]), ...uncalled].filter(
     (other) =>
+      other.key !== row.key &&
       other.emergency === null &&
       (isForCouncil(row) || !isForCouncil(other)) &&
       mayOvertake(other.measure, row.measure, rules),
   );
+}
+
+/** The newest admitted proposals that could still go to a vote as they are. */
+export const listAdmitted = (tables: GovernanceTables): ProposalRow[] =>
+  tables.proposal
+    .list({ where: { state: 'deliberation' }, order: 'newest', limit: 100 })
+    .rows.filter((row) => !isBasedOnOutdatedCharter(tables, row));
+
+const isWaiting = ({ state }: ProposalRow): boolean => state === 'contestable' || state === 'timelocked';
+
+/** Of an election, only the winner would take effect. */
+const asDecided = (row: ProposalRow): ProposalRow =>
+  isElection(row.measure) && row.elected !== null
+    ? {
+        ...row,
+        measure: decidedTextOf({ title: row.title, prose: row.prose, measure: row.measure }, row.elected).measure,
+      }
+    : row;
+
+/** Whether a proposal has passed, but a decision that took effect since its vote was called stands in its way. */
+export const isOvertakenWhileWaiting = (tables: GovernanceTables, row: ProposalRow): boolean =>
+  isWaiting(row) &&
+  isBasedOnOutdatedCharter(tables, { ...asDecided(row), writtenAgainst: row.charterRevision ?? row.writtenAgainst });
+
+/** The rival of a proposal that has passed, if that has passed too, and is due first. */
+export function findEarlierRival(tables: GovernanceTables, row: ProposalRow): ProposalRow | undefined {
+  const start = isWaiting(row) && findEarliestStart(row);
+  if (!start) return undefined;
+  const own = asDecided(row);
+  return findRivals(tables, own).find((other) => {
+    const theirs = isWaiting(other) && !isOvertakenWhileWaiting(tables, other) && findEarliestStart(other);
+    // Deadlines that fall together are handled in the order of their ids.
+    const isEarlier = theirs && (theirs < start || (theirs === start && other.key < row.key));
+    return isEarlier && mayOvertake(asDecided(other).measure, own.measure, rulesInForce(tables));
+  });
+}
+
+/** Whether it was proposed as a renewal, and still has the clauses of the text that it renews. */
+export function isRenewal({ proposal }: GovernanceTables, { renews, measure }: ProposalRow): boolean {
+  const renewed = renews === null ? undefined : proposal.get(renews);
+  return renewed !== undefined && singleMeasuresOf(renewed.measure).some((way) => hasSameClauses(way, measure));
 }

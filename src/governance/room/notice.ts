@@ -1,5 +1,5 @@
 // When a meeting may vote, and which of its proposals members were told of in time. Decisions and pages both ask here.
-import { type Rules, hasCouncil, isForCouncil, type Decided } from '#community';
+import { type Rules, hasCouncil, isForCouncil, type Decided, bodyOf, rulesFor } from '#community';
 import { after, contentHash, instantOf, msOf, msOfDuration, type Instant, type Rejection } from '#kernel';
 import {
   decisionClassOf,
@@ -13,7 +13,7 @@ import { findRoomVotesStart, rulesInForce } from '../protocol-status/charter-cha
 import type { GovernanceTables, ProposalRow } from '../protocol-status/protocol-status.queries.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
-import { noticeOf, rulesOfMeeting } from '../sessions/notice-period.ts';
+import { noticeOf } from '../sessions/notice-period.ts';
 import { roomRejections } from './rejections.ts';
 import { councilRejections } from '../proposal-state/council.ts';
 
@@ -27,14 +27,14 @@ export type Meeting = Pick<
 
 /** The last moment to call or move the meeting, and to announce a proposal for it. */
 export const announceBy = (meeting: Meeting, rules: Rules): Instant =>
-  instantOf(msOf(meeting.beginsAt) - msOfDuration(noticeOf(rulesOfMeeting(meeting, rules))));
+  instantOf(msOf(meeting.beginsAt) - msOfDuration(noticeOf(rulesFor(meeting, rules))));
 
 /** Why the meeting can start no vote from now on. Undefined if it can, once it is open. */
 export function whyMeetingCannotVote(meeting: Meeting | undefined, rules: Rules, now: Instant): Rejection | undefined {
   if (!meeting || !['convened', 'open'].includes(meeting.state) || now >= meeting.endsAt)
     return sessionRejections.NoSuchSession();
-  if (meeting.council && !hasCouncil(rules)) return councilRejections.NoCouncil();
-  if (!rulesOfMeeting(meeting, rules).roomVotes || meeting.kind !== 'ordinary') return roomRejections.NoRoomVotes();
+  if (isForCouncil(meeting) && !hasCouncil(rules)) return councilRejections.NoCouncil();
+  if (!rulesFor(meeting, rules).roomVotes || meeting.kind !== 'ordinary') return roomRejections.NoRoomVotes();
   if ((meeting.movedAt ?? meeting.convenedAt) > announceBy(meeting, rules)) return roomRejections.CalledTooLate();
   return now > after(meeting.beginsAt, TIME_TO_VOTE) ? roomRejections.TimeToVoteOver() : undefined;
 }
@@ -88,10 +88,8 @@ export function announcementOf(
 }
 
 /** The council starts no vote of the members, and the members none of the council. */
-export const checkBody = (text: Decided, meeting: Meeting): Rejection | undefined =>
-  isForCouncil(text) === Boolean(meeting.council)
-    ? undefined
-    : councilRejections.ForTheOtherBody({ decidedBy: text.decidedBy ?? 'members' });
+export const checkBody = (text: Decided, meeting: Decided): Rejection | undefined =>
+  bodyOf(text) === bodyOf(meeting) ? undefined : councilRejections.ForTheOtherBody({ decidedBy: bodyOf(text) });
 
 /** Whether any meeting can vote in the room. */
 export const hasRoomVotes = (rules: Rules | undefined): boolean => rules?.roomVotes === true || hasCouncil(rules);

@@ -1,5 +1,5 @@
 // A proxy: a delegation for the votes in one meeting's room. Members can always see who named whom.
-import { isInForce } from '#community';
+import { isForCouncil, isInForce } from '#community';
 import { decider, refuse, type Decision } from '#kernel';
 import { delegationDecider, proxyScope, type DelegationEvent, type Delegations } from '../delegation/delegation.ts';
 import { whyMeetingCannotVote, type Meeting } from './notice.ts';
@@ -15,7 +15,7 @@ export const proxyDecider = decider<DelegationEvent, Delegations>()({
   decide: {
     NameProxy({ session, to }: NameProxy, state, context: Context): Decision<DelegationEvent> {
       const { charter, meeting, now } = context;
-      if (meeting?.council) return refuse(councilRejections.NoProxyInCouncil());
+      if (meeting && isForCouncil(meeting)) return refuse(councilRejections.NoProxyInCouncil());
       const obstacle = isInForce(charter) && whyMeetingCannotVote(meeting, charter.rules, now);
       if (obstacle) return refuse(obstacle);
       return delegationDecider.decide.GiveDelegation({ scope: proxyScope(session), to, named: true }, state, context);

@@ -14,7 +14,7 @@ import { ballotStream } from '../voting/ballot.events.ts';
 import { lastBallotFold } from '../voting/early-close.ts';
 import { isPresent, ownCheckOut, presence, presenceStream } from '../voting/presence.ts';
 import { voteKey } from '../voting/vote-key.ts';
-import { loadVoters } from '../voting/voting.context.ts';
+import { loadLeavers, loadVoters } from '../voting/voting.context.ts';
 import { announceBy, announcementOf, findListingTime } from './notice.ts';
 
 /** Reads the view as of the last event of any session, and guards the append against later ones. */
@@ -70,8 +70,9 @@ export async function loadBallotsInRoom(vote: Proposal, load: Load, now: Instant
   }));
   const attendees = new Set([...present.map(({ person }) => person), ...load(everTicked, minutesStream(session))]);
   const { voters } = await loadVoters(frozen, load);
+  const leavers = loadLeavers(vote, load, now);
   const inRoom = voters
-    .filter((voter) => attendees.has(voter))
+    .filter((voter) => attendees.has(voter) && !leavers.includes(voter))
     .flatMap((voter) => {
       const ballot = load(lastBallotFold, ballotStream(proposal, voter));
       if (ballot?.round === round) return [ballot];

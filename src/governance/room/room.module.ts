@@ -1,7 +1,8 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/provide-tasks.ts';
 import { roomRegistry } from './index.ts';
-import { proxyForm } from './pages/proxy.tsx';
+import { proxyForm, proxyTasks } from './pages/proxy.tsx';
 import { roomForms } from './pages/room.forms.tsx';
 import { RoomPages } from './pages/room.controller.ts';
 import { RoomController } from './room.controller.ts';
@@ -13,6 +14,7 @@ import * as handlers from './room.handlers.ts';
     handlers: [handlers],
     controllers: [RoomController],
     pages: [RoomPages, proxyForm, ...roomForms],
+    providers: [provideTasks(proxyTasks)],
   }),
 )
 export class RoomModule {}

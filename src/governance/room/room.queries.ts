@@ -40,16 +40,22 @@ export function findAnnouncement(tables: RoomTables, meeting: SessionRow, row: P
   return listedAt ? announcementOf(tables.governance, row, listedAt, announceBy(meeting, tables.rules)) : 'floor';
 }
 
+export const listAgendaProposals = ({ proposal }: GovernanceTables, { agenda }: SessionRow): ProposalRow[] =>
+  agenda.flatMap((item) => ('proposal' in item && proposal.get(item.proposal)) || []);
+
 /** The proposals that were announced for a meeting and still wait for their vote, in the agenda's order. */
 export const listAnnounced = (tables: RoomTables, meeting: SessionRow): ProposalRow[] =>
-  meeting.agenda
-    .flatMap((item) => ('proposal' in item && tables.governance.proposal.get(item.proposal)) || [])
-    .filter((row) => awaitsVote(row) && !checkBody(row, meeting) && findAnnouncement(tables, meeting, row) !== 'floor');
+  listAgendaProposals(tables.governance, meeting).filter(
+    (row) => awaitsVote(row) && !checkBody(row, meeting) && findAnnouncement(tables, meeting, row) !== 'floor',
+  );
 
-/** A proposal's row during its latest vote, if that was in a room. It may have gone back to discussion since. */
+/**
+ * A proposal's row during its latest vote, if that was in a room. It may have gone back to discussion since.
+ * A vote at the council's table has pages of its own.
+ */
 export function findRoomVote(governance: GovernanceTables, row: ProposalRow): ProposalRow | undefined {
   const latest = row.frozenAt === null && row.round > 0 ? listCertifiedRounds(governance, row.key).at(-1) : row;
-  return latest?.room && latest.round === row.round ? latest : undefined;
+  return latest?.room && !latest.atTable && latest.round === row.round ? latest : undefined;
 }
 
 export const findSecondRound = ({ proposal, runoff }: GovernanceTables, first: string): ProposalRow | undefined =>

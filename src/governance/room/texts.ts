@@ -47,6 +47,10 @@ export const room = {
     held: message<{ names: string }>('Your ballot also counts for {names}, unless they vote themselves.'),
     holds: message<{ name: string; names: string }>('{name} is the proxy for {names}.'),
     absent: message<{ name: string }>('{name} is not present.'),
+    cannotCome: message<{ name: string }>('{name} cannot come either, so these votes may be lost.'),
+    excused: message<{ name: string }>('{name} (cannot come)'),
+    task: message<{ title: string; names: string }>('You are the proxy for {names} at “{title}”'),
+    lostTask: message<{ title: string; name: string }>('Your proxy, {name}, cannot come to “{title}” either'),
     overCap: message<{ cap: number }>(
       'The charter’s limit is {cap} for each holder, so the other votes would be lost.',
     ),

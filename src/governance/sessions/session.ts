@@ -24,6 +24,7 @@ import {
   type Membership,
   type Office,
   hasCouncil,
+  rulesFor,
 } from '#community';
 import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposal-state/proposal.ts';
@@ -50,7 +51,6 @@ import { sessionRejections } from './rejections.ts';
 import { startSeries } from './series.ts';
 import type { FrozenTerms } from '../proposal-state/certificate.ts';
 import { councilRejections } from '../proposal-state/council.ts';
-import { rulesOfMeeting } from './notice-period.ts';
 
 /**
  * The longest that a session may last. Together with `MAX_LEAD_TIME`, this stops one emergency session from blocking
@@ -244,7 +244,7 @@ export const sessionDecider = decider<SessionEvent, Sessions>()({
         if (contentHash(agenda) === contentHash(session.agenda.map(withId)))
           return refuse(sessionRejections.AgendaUnchanged());
         const added = command.proposals.filter((one) => !session.agenda.some((item) => itemIdOf(item) === one));
-        const news = rulesOfMeeting(session, charter.rules).roomVotes && added.length > 0 && { added };
+        const news = rulesFor(session, charter.rules).roomVotes && added.length > 0 && { added };
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda, ...news } });
       });
     },

@@ -59,7 +59,7 @@ const NOTHING_YET = {
 
 export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 10,
+  version: 11,
   tables,
   parts: [textProjection, minutesProjection],
   project: {
@@ -82,7 +82,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
       rows.attendance.open(session, { present: 0, checkedIn: 0 });
       if (follows !== undefined) rows.session.change(follows, { followedBy: session });
     },
-    PastSessionEntered: ({ data: { session, by, title, place = '', beginsAt }, time }, rows) =>
+    PastSessionEntered: ({ data: { session, by, title, place = '', beginsAt, council = false }, time }, rows) =>
       rows.session.open(session, {
         ...NOTHING_YET,
         state: 'closed',
@@ -94,6 +94,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
         enteredAt: instantOf(time),
         beginsAt,
         endsAt: beginsAt,
+        council,
         agenda: [],
       }),
     SessionMoved: ({ data: { session, by, place, beginsAt, endsAt, series }, time }, rows) =>

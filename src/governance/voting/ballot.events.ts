@@ -14,7 +14,10 @@ export type InRound = {
   readonly inRoomSince?: Instant;
 };
 type Entered = {
-  /** Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. */
+  /**
+   * Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. In a vote at the
+   * council’s table, the two councillors who vouched for its record.
+   */
   readonly enteredBy?: readonly [string, string];
 };
 type BallotWithdrawnV1 = {

@@ -1,6 +1,7 @@
 // One member's ballot on one proposal: cast, replaced and withdrawn until the polls close.
 import { accept, type Act, decider, type Decision, ignoreUnknown, type Instant, type Recorded, refuse } from '#kernel';
-import type { Membership } from '#community';
+import { isForCouncil, type Membership } from '#community';
+import { isInOffice } from '../proposal-state/council.ts';
 import { hasVote, mayVoteOnline } from '../proposal-state/on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { isWellFormedSealedBallot } from './sealing.ts';
@@ -52,6 +53,7 @@ function whyCannotVote({ proposal, membership, votedAt, presence = [], actor, no
   if (rehearsed && privacy !== 'open') return ballotRejections.BallotNotTried({ privacy });
   if (now >= closesAt) return ballotRejections.VotingNotOpen({ closesAt });
   if (!hasVote(proposal.frozen, actor, membership)) return ballotRejections.NotOnRoll({ frozenAt: at.position });
+  if (isForCouncil(proposal.frozen) && !isInOffice(membership, now)) return ballotRejections.NoLongerCouncillor();
   if (!mayVoteOnline(at.position, membership.admissions))
     return ballotRejections.VotesOnPaper({ frozenAt: at.position });
   if (emergency && !wasPresentAt(presence, at.position))

@@ -1,11 +1,13 @@
 // Whether and when an open vote can be closed early, for pages and tasks.
 import { after, type Instant } from '#kernel';
 import { VOTING_STATES } from '../proposal-state/proposal.ts';
+import { listLeavers } from '../protocol-status/awaiting.queries.ts';
 import {
   isVotingOpen,
   currentVoteKey,
   type GovernanceTables,
   type ProposalRow,
+  type Electorate,
 } from '../protocol-status/protocol-status.queries.ts';
 import { earliestCloseTime } from './early-close.ts';
 
@@ -20,12 +22,16 @@ export function countMissingBallots({ tally, onPaper }: GovernanceTables, row: P
 }
 
 /** Whether and when a vote can be closed early. Undefined if it is not open, or will run until its deadline. */
-export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow): EarlyCloseOutlook | undefined {
+export function earlyCloseOutlookOf(
+  tables: GovernanceTables,
+  row: ProposalRow,
+  electorate: Electorate,
+): EarlyCloseOutlook | undefined {
   const { earlyClose, rollSize, closesAt, privacy } = row;
   const vote = currentVoteKey(row);
   const tally = earlyClose !== null && isVotingOpen(row) ? tables.tally.get(vote) : undefined;
   if (!tally || tally.entered > 0 || !earlyClose || rollSize === null || closesAt === null) return undefined;
-  const missing = countMissingBallots(tables, row);
+  const missing = countMissingBallots(tables, row) - listLeavers(tables, row, electorate).length;
   if (missing > 0) return { missing };
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));
   const from = earliestCloseTime(earlyClose, privacy === 'open', [...tables.ballot.scan({ vote }), ...papers]);
@@ -40,8 +46,8 @@ export function isTooLateToCloseEarly({ tally }: GovernanceTables, row: Proposal
 }
 
 /** Votes that a steward can close now. */
-export const closableVotes = (tables: GovernanceTables, now: Instant): ProposalRow[] =>
+export const closableVotes = (tables: GovernanceTables, electorate: Electorate): ProposalRow[] =>
   VOTING_STATES.flatMap((state) => tables.proposal.list({ where: { state }, limit: 100 }).rows).filter((row) => {
-    const outlook = earlyCloseOutlookOf(tables, row);
-    return outlook !== undefined && 'from' in outlook && outlook.from <= now;
+    const outlook = earlyCloseOutlookOf(tables, row, electorate);
+    return outlook !== undefined && 'from' in outlook && outlook.from <= electorate.now;
   });

@@ -15,6 +15,11 @@ export const ballotRejections = defineRejections({
     'It lists the members who were eligible when the vote was called, and in an emergency only those present. ' +
       'If this seems wrong, ask a steward.',
   ],
+  NoLongerCouncillor: [
+    403,
+    'you are no longer on the council, so you cannot vote on this',
+    'A ballot that you cast while in office still counts.',
+  ],
   VotesOnPaper: [
     403,
     'you cannot vote online this time',

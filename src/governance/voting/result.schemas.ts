@@ -170,7 +170,7 @@ const spoiled = count('How many sealed ballots could not be opened or held no va
 export const countDetails = { spoiled, delegation, paper, entered, hands, provisional };
 const certified = objectOf<
   Certified,
-  'extended' | 'closedEarly' | 'override' | 'council' | 'canvassedAt' | keyof typeof countDetails
+  'extended' | 'closedEarly' | 'override' | 'council' | 'atTable' | 'canvassedAt' | keyof typeof countDetails
 >(
   {
     roll: count('The number of people on the roll, including upheld claims.'),
@@ -195,6 +195,7 @@ const certified = objectOf<
       description: 'Present if a steward closed the vote early, because everybody had voted.',
     },
     council: { type: 'boolean', enum: [true], description: 'Present if the council voted, and not the members.' },
+    atTable: { type: 'boolean', enum: [true], description: 'Present if the council took the vote at a table.' },
     override: { type: 'boolean', enum: [true], description: 'Present if this was a vote to override a veto.' },
   },
 );

@@ -1,6 +1,8 @@
 // Loads the state that the decisions in voting.handlers.ts need.
+import type { Instant } from '#kernel';
 import type { Load } from '#runtime';
-import { communityView, listRollAtFreeze } from '#community';
+import { communityView, listRollAtFreeze, memberStream, membership } from '#community';
+import { isInOffice } from '../proposal-state/council.ts';
 import { choiceConcealerFor } from './concealing.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
 import { ballotStream } from './ballot.events.ts';
@@ -20,14 +22,24 @@ export function secretVoteConcealer(
     : choiceConcealerFor(voted, load, once);
 }
 
+/** The councillors on a vote's roll who have left office without voting. */
+export const loadLeavers = ({ proposal, round, frozen }: ExistingProposal, load: Load, now: Instant): string[] =>
+  (frozen?.councillors ?? []).filter(
+    (person) =>
+      !isInOffice(load(membership, memberStream(person)), now) &&
+      load(lastBallotFold, ballotStream(proposal, person))?.round !== round,
+  );
+
 /**
  * Loads the ballot of everyone on the roll, or returns undefined if anyone has not voted. If a ballot changes before
  * the early close is recorded, the append fails and the command is retried.
  */
-export async function loadAllBallots(state: Proposal, load: Load): Promise<LastBallot[] | undefined> {
+export async function loadAllBallots(state: Proposal, load: Load, now: Instant): Promise<LastBallot[] | undefined> {
   if (state.status === 'absent' || !state.frozen?.earlyClose) return undefined;
   const ballots: LastBallot[] = [];
+  const leavers = loadLeavers(state, load, now);
   for (const voter of (await loadVoters(state.frozen, load)).voters) {
+    if (leavers.includes(voter)) continue;
     const last = load(lastBallotFold, ballotStream(state.proposal, voter));
     if (last?.round !== state.round) return undefined;
     ballots.push(last);

@@ -49,9 +49,12 @@ export class WithdrawBallotHandler extends DeciderHandler(ballotDecider, Withdra
 @CommandHandler(CloseEarly)
 export class CloseEarlyHandler extends DeciderHandler(earlyCloseDecider, CloseEarly, {
   stream: (command) => proposalStream(command.proposal),
-  context: async (_, load, { actor }, state) => {
+  context: async (_, load, { actor, now }, state) => {
     const self = load(membership, memberStream(actor));
-    return { membership: self, ballots: holdsRole(self, 'steward') ? await loadAllBallots(state, load) : undefined };
+    return {
+      membership: self,
+      ballots: holdsRole(self, 'steward') ? await loadAllBallots(state, load, now) : undefined,
+    };
   },
 }) {}
 

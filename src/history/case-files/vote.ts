@@ -17,6 +17,13 @@ import {
   type CertifiedVote,
   type ProposalEvent,
   type UnsealingEvent,
+  type BallotEvent,
+  type TableVote,
+  WITNESSES_NEEDED,
+  evolveTableVote,
+  isTableVoteEvent,
+  listStandingVotes,
+  tookPart,
 } from '#governance';
 import { contentHash, defined, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
@@ -31,6 +38,10 @@ export interface VoteFound {
   /** The title of the winning option, if the file contains it. */
   readonly elected?: string;
   readonly isAnnulled: boolean;
+  /** Set if the vote was taken at the council's table, and its record was later disowned or taken back. */
+  readonly voidedBy?: 'Disowned' | 'TakenBack';
+  /** That record, in a file for members. */
+  readonly table?: TableVote;
   /**
    * How much of the vote could be checked:
    * - `ballots`: the ballots were read and recounted
@@ -119,20 +130,50 @@ function recountVote(log: WholeLog, proposal: string, vote: CertifiedVote, loads
   return { checked: 'ballots', agrees } as const;
 }
 
+const readRecord = (log: WholeLog, proposal: string, round: number): TableVote | undefined =>
+  readStreamEvents(log, proposalStream(proposal))
+    .filter(isTableVoteEvent)
+    .filter(({ data }) => data.round === round)
+    .reduce<TableVote | undefined>(evolveTableVote, undefined);
+
+/** Whether two councillors who took part vouched for a record of the whole council, and the ballots repeat it. */
+function ballotsMatchRecord(log: WholeLog, proposal: string, { round, frozen, certificate }: CertifiedVote): boolean {
+  const record = readRecord(logUpTo(log, certificate.pollsClosedAt), proposal, round);
+  if (record?.state !== 'counted') return false;
+  const witnesses = new Set(record.witnesses.filter((one) => tookPart(record, one)));
+  const ballots = [...log.events<BallotEvent>(['BallotCast'], frozen.at.position, certificate.pollsClosedAt)]
+    .filter(({ data }) => data.proposal === proposal)
+    .map(({ data }) => ({ person: data.voter, vote: data.choice }));
+  return (
+    witnesses.size >= WITNESSES_NEEDED &&
+    hasSameContent(
+      record.votes.map(({ person }) => person),
+      frozen.councillors ?? [],
+    ) &&
+    hasSameContent(ballots, listStandingVotes(record))
+  );
+}
+
 export function deriveVoteFindings(log: WholeLog, proposal: string, { view, loads = {} }: StatedFacts): VoteFound[] {
   const events = readStreamEvents<ProposalEvent>(log, proposalStream(proposal));
   const annulments = filterEventsByType(events, 'ProposalAnnulled');
+  const returns = filterEventsByType(events, 'ProposalReturned');
   return certificatesIn(events).map(({ position, time, data: certificate }, index, all): VoteFound => {
     const next = all[index + 1]?.position ?? Infinity;
     const isAnnulled = annulments.some((one) => one.position > position && one.position < next);
-    const found = { position, time, certificate, isAnnulled };
+    const reason = returns.find((one) => one.position > position && one.position < next)?.data.reason;
+    const voidedBy = reason === 'Disowned' || reason === 'TakenBack' ? reason : undefined;
+    const found = { position, time, certificate, isAnnulled, ...defined({ voidedBy }) };
     if (view === 'limited') return { ...found, checked: 'certificate', agrees: outcomeMatchesVotingRule(certificate) };
     const then = logUpTo(log, position);
     const vote = latestCertifiedVote(then, proposal);
     if (!vote) return { ...found, checked: 'ballots', agrees: false };
     const winner = 'election' in certificate ? certificate.election.elected : undefined;
     const elected = vote.election?.options.find(({ option }) => option === winner)?.title;
-    return { ...found, ...defined({ elected }), ...recountVote(then, proposal, vote, loads[position]) };
+    const recounted = recountVote(then, proposal, vote, loads[position]);
+    if (!certificate.atTable) return { ...found, ...defined({ elected }), ...recounted };
+    const agrees = recounted.agrees && ballotsMatchRecord(then, proposal, vote);
+    return { ...found, ...recounted, agrees, ...defined({ table: readRecord(log, proposal, vote.round) }) };
   });
 }
 

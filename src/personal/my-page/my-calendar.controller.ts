@@ -46,8 +46,10 @@ import {
   Viewing,
   Views,
   type Answer,
+  ServiceClock,
 } from '#http';
 import { Standing } from '#community/people/standing.service.ts';
+import { instantOf } from '#kernel';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 import { calendarUrlSegment, CALENDAR_KEY, type CalendarAddressEvent } from './calendar-address.ts';
 import { calendarAddressesView, findCalendarOwner } from './calendar-addresses.view.ts';
@@ -89,6 +91,7 @@ export class MyCalendarController {
     private readonly secrets: Secrets,
     private readonly standing: Standing,
     private readonly site: PublicUrl,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Get('my-page/calendar')
@@ -176,7 +179,11 @@ export class MyCalendarController {
     const decrypt = (sealed: string) => this.secrets.open(sealed);
     const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, decrypt));
     const deadlines = [
-      ...listPersonalDeadlines({ community, governance: named, custody: custody.tables }, viewer),
+      ...listPersonalDeadlines(
+        { community, governance: named, custody: custody.tables },
+        viewer,
+        instantOf(this.clock.now()),
+      ),
       ...sessionDeadlines(sessions.tables, viewer, here.timeZone),
       ...mandateDeadlines(mandates.tables, viewer),
       ...termDeadlines(community, viewer),

@@ -1,7 +1,8 @@
 // Collects the deadlines for a person's calendar.
-import { admissionsOf, type Somebody } from '#community';
+import { type Somebody } from '#community';
 import { listOpenOffersTo } from '#custody';
 import { ballotDeadlines, listVisibleDeadlines, type Deadline } from '#governance';
+import type { Instant } from '#kernel';
 import { transferPartiesOf, type MyPageTables } from './my-page.ts';
 
 const MAX_OFFERS = 100;
@@ -12,6 +13,7 @@ const MAX_OFFERS = 100;
 export function listPersonalDeadlines(
   tables: Pick<MyPageTables, 'community' | 'governance' | 'custody'>,
   viewer: Somebody,
+  now: Instant,
 ): Deadline[] {
   const { person } = viewer;
   const offers = transferPartiesOf(tables, viewer).flatMap((party) =>
@@ -19,7 +21,7 @@ export function listPersonalDeadlines(
   );
   return [
     ...listVisibleDeadlines(tables.governance, viewer),
-    ...ballotDeadlines(tables.governance, person, admissionsOf(tables.community, person)),
+    ...ballotDeadlines(tables.governance, person, { people: tables.community, now }),
     ...offers.flatMap(({ key, lot, material, expiresAt, since }): Deadline[] =>
       expiresAt === null
         ? []

@@ -296,7 +296,7 @@ export function listAwaitingAttention(
     ['member', 'suspended'].includes(tables.community.member.get(proposer)?.status ?? 'none');
   return {
     charter: charterAwaitingAcceptance(tables, person),
-    ballots: votesAwaitingBallot(tables.governance, person, admissions),
+    ballots: votesAwaitingBallot(tables.governance, person, { people: tables.community, now }),
     keys: votesAwaitingKey(tables.trustees, tables.governance, person, MAX_ROWS),
     disputes: listDisputesAwaitingOpinion(tables.disputes, tables.governance, person, MAX_ROWS),
     offers: movers.flatMap((party) => listOpenOffersTo(tables.custody, party, MAX_ROWS)),

@@ -1,5 +1,5 @@
 // A notice that is ready to send: who gets it, and the values for its text.
-import type { Certificate } from '#governance';
+import type { Certificate, TableMark } from '#governance';
 import type { IncidentKind, NamedIncident } from '#defence/incidents';
 import type { Instant } from '#kernel';
 
@@ -24,7 +24,11 @@ export interface Facts {
     | 'councilDecided'
     | 'councilVoted'
     | 'councilMeets'
+    | 'repeatsMembers'
+    | 'comesSecond'
     | undefined;
+  /** How the recipient is recorded in a vote at the council's table. */
+  readonly mark?: TableMark;
   /** Set for a veto that no vote can override. */
   readonly isFinal?: true;
   /** Set if a session or a gathering was moved: its place from now on. */

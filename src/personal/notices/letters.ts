@@ -1,6 +1,6 @@
 // Composes a notice's subject and text in the reader's language.
 import { nameIncident } from '#defence/incidents';
-import { describeVoteResult } from '#governance';
+import { describeVoteResult, paperWordsIn } from '#governance';
 import { formatDeadlineInWords, formatTimeInWords, msOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { Facts } from './addressed-notice.ts';
@@ -43,7 +43,7 @@ export interface SiteInfo {
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, isFinal, isOverdue, movedTo, note, decides, ...alarm }: Facts,
+  { title, at, certificate, byHands, isFinal, isOverdue, movedTo, note, mark, decides, ...alarm }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -63,6 +63,7 @@ export function composeNoticeText(
     day: kind === 'loan-due' && at !== undefined ? formatLastDay(at, timeZone, language) : '',
     result: certificate === undefined ? '' : describeVoteResult(language, certificate),
     code,
+    mark: mark ? paperWordsIn(language).table.marks[mark] : '',
     place: toSubjectLine(movedTo ?? ''),
     alarm: alarm.incident ? nameIncident(language, alarm.incident) : '',
     what: phrases.alarms[alarm.alarm ?? 'other'],

@@ -33,6 +33,10 @@ export const letterWordsIn = translatable('letters', {
       'You were marked as having voted on paper: {title}',
       'Two officers at a polling station say that you voted there on “{title}”. Any ballot you cast online has been withdrawn. If it was not you, ask them to remove the entry before the polls close, or dispute the vote.',
     ),
+    'council-vote': pair<{ title: string; mark: string }>(
+      'Check the record of the council’s vote: {title}',
+      'The council’s vote on “{title}” has been recorded. You are recorded as: {mark}. It counts once two councillors who took part have confirmed it. If the record is wrong about you, say so on its page at once: it can take effect three days after that.',
+    ),
     objection: pair<{ title: string }>(
       'Your vote is in question: {title}',
       'A member says that you are not entitled to vote on “{title}”. If two stewards agree, you will be taken off the roll for this vote. If you are entitled to vote, tell them now. After the vote you can dispute it.',
@@ -162,6 +166,9 @@ export const letterWordsIn = translatable('letters', {
     councilVotes: 'The council decides this, and you are on it.',
     councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
     councilVoted: 'This was a vote of the council.',
+    repeatsMembers: 'The members have ended or rejected something with this title or text within the last year.',
+    comesSecond:
+      'Another decision on the same thing comes first. If that takes effect, this one must be rewritten and voted on again.',
     councilMeets: 'It is a meeting of the council.',
     noWinner: 'No option had enough support. It can be proposed again.',
     winnerLeft: 'Somebody who won a seat has left the community, and cannot take it.',

@@ -13,6 +13,7 @@ import type {
   ReminderEvent,
   SessionEvent,
   UndertakingsEvent,
+  TableVoteEvent,
 } from '#governance';
 import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
@@ -121,6 +122,18 @@ function scheduleMoveNotice(event: Happened & Extract<SessionEvent, { type: 'Ses
   };
 }
 
+/** Tells each councillor how they are recorded. Those with the same mark share a notice. */
+function scheduleTableNotices(event: Happened & Extract<TableVoteEvent, { type: 'CouncilVoteRecorded' }>): Scheduled[] {
+  const { proposal, record, by, votes } = event.data;
+  const others = votes.filter(({ person }) => person !== by);
+  return [...Map.groupBy(others, ({ vote }) => vote)].map(([mark, marked]) =>
+    scheduleNotice(event, 'council-vote', `${record}.${mark}`, {
+      persons: marked.map(({ person }) => person),
+      facts: { proposal, mark },
+    }),
+  );
+}
+
 const announcementKey = ({ data: { proposal } }: Naming<'proposal'>): string => noticeKey('session', proposal);
 
 /** Repeats a meeting's invitation if the event has announced a proposal for it. `announces` lists their ids. */
@@ -192,6 +205,7 @@ export const noticesProcess = process<
   | ProposalEvent
   | ReminderEvent
   | SessionEvent
+  | TableVoteEvent
   | UndertakingsEvent,
   PendingNotice
 >()({
@@ -213,6 +227,7 @@ export const noticesProcess = process<
       const { proposal, meeting, room } = event.data;
       return room ? undefined : scheduleNotice(event, meeting ? 'vote-opens' : 'freeze', proposal);
     },
+    CouncilVoteRecorded: scheduleTableNotices,
     VotingOpened: (event) => (event.data.inRoom ? undefined : scheduleVoteNotices(event)),
     ProposalAdmitted: (event) => scheduleAnnouncement(event, event.data.proposal, { announces: event.data.proposal }),
     AgendaRevised(event) {

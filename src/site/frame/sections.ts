@@ -3,7 +3,7 @@ import { documentariesView } from '#chronicle/documentaries';
 import { liveView } from '#chronicle/live';
 import { neighboursView } from '#chronicle/neighbours';
 import { storiesView } from '#chronicle/stories';
-import { communityView } from '#community';
+import { communityView, hasCouncil, readCommunity } from '#community';
 import { broughtView, holdsView, loansView, materialCustodyView, salesView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { defenceLogView } from '#defence/defence-log';
@@ -47,6 +47,8 @@ const holds = (role: Role) => (viewer: Viewer) => viewer.roles.includes(role);
 const lots = any(materialCustodyView, 'lot');
 const protocols = any(protocolStatusView, 'protocol');
 
+const councilDecides: HasContent = async (read) => hasCouncil(readCommunity(await read(communityView))?.rules);
+
 export const SECTIONS = ['today', 'yard', 'decisions', 'materials', 'defence', 'people', 'stories', 'record'] as const;
 type Section = (typeof SECTIONS)[number];
 
@@ -87,6 +89,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     content: [any(sessionsView, 'session')],
     starters: ['steward'],
   },
+  council: { section: 'decisions', path: '/council', isFor: isMember, content: [councilDecides] },
   polls: {
     section: 'decisions',
     path: '/polls',

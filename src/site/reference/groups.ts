@@ -82,6 +82,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'SessionController.one',
         'SessionController',
         'RoomController',
+        'CouncilTableController',
         'MeetingController',
       ],
     },

@@ -5,6 +5,7 @@ import type { SessionDocuments } from '#governance/sessions/documents.service.ts
 import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
 import { compressFile, type SheetFile, type WholeList } from '#http';
 import { baseOfLanguage } from '#messages';
+import { COUNCIL_LISTS } from './council.lists.ts';
 import { DEFENCE_LISTS } from './defence.lists.ts';
 import { isMaterialRow, withMaterialNamed } from './material-rows.ts';
 import type { Visit, Words } from '#web/visit.ts';
@@ -32,6 +33,7 @@ const LISTS: ListSheets = {
   ...SALES_LISTS,
   ...COMMUNITY_LISTS,
   ...MEETING_LISTS,
+  ...COUNCIL_LISTS,
   ...DEFENCE_LISTS,
   ...FIGURE_LISTS,
 };

@@ -18,6 +18,7 @@ export const spreadsheets = {
   withoutSold: 'The total leaves out the lots that outside parties own.',
   titles: {
     roles: 'Offices',
+    council: 'The council’s votes',
     list: 'List',
     lots: 'Stock',
     brought: 'Who brought what',
@@ -48,6 +49,7 @@ export const spreadsheets = {
     H87: 'Pieces',
   },
   headings: {
+    councillors: 'Councillors',
     abstain: 'Abstentions',
     accepted: 'Accepted',
     account: 'For',

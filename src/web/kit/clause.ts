@@ -9,7 +9,7 @@ import {
   type Untouchable,
 } from '#community';
 import { generateTitle, type SingleMeasure } from '#governance';
-import { isUuid, type Duration } from '#kernel';
+import { isUuid, type Duration, type Instant } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { formatExactQuantity } from './amount.tsx';
 
@@ -191,6 +191,11 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
   }
 }
 
+export const describeTerm = ({ words, say }: Visit, { from, until }: { from?: Instant; until?: Instant }): string[] => [
+  ...(from === undefined ? [] : [words.clauses.measure.firstDay({ day: say.day(from) })]),
+  ...(until === undefined ? [] : [words.clauses.measure.term({ day: say.end.day(until) })]),
+];
+
 const resolutionInWords = (
   { words: { clauses } }: Visit,
   { replaces, ends, once }: ResolutionTerms,
@@ -222,11 +227,8 @@ export function measureInWords(
       return [words.repeal({ title: titleOf(measure.protocol) ?? protocolInWords(visit, measure.protocol) })];
     case 'grant-role':
     case 'recall-role': {
-      const until = 'until' in measure ? measure.until : undefined;
-      return [
-        `${generateTitle(measure, say.language, visit.nameOf(measure.person))}.`,
-        ...(until === undefined ? [] : [words.term({ day: say.end.day(until) })]),
-      ];
+      const term = measure.kind === 'grant-role' ? describeTerm(visit, measure) : [];
+      return [`${generateTitle(measure, say.language, visit.nameOf(measure.person))}.`, ...term];
     }
     case 'expel-member':
       return [words.expelMember({ person: visit.capitalisedName(measure.person) })];

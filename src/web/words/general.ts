@@ -24,6 +24,7 @@ export const frame = {
     decided: 'Decided',
     rules: 'In force',
     meetings: 'Meetings',
+    council: 'The council',
     polls: 'Polls',
     charter: 'Charter',
     stock: 'Stock',

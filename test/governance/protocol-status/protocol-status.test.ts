@@ -303,12 +303,15 @@ describe('who sees what', () => {
   });
 
   test('a vote is a task for everybody on its roll who has no ballot on record', () => {
-    const admission = (position: number) => [{ position, time: msOf(NOON), as: 'admitted' as const }];
+    const admission = (...positions: number[]) => {
+      const admissions = positions.map((position) => ({ position, time: msOf(NOON), as: 'admitted' }));
+      return { people: { member: { get: () => ({ admissions }) } } as never, now: NOON };
+    };
     expect(votesAwaitingBallot(mine, ZARA, admission(4))).toEqual([
       { proposal: P, title: text.title, closesAt: CLOSES },
     ]);
     expect(votesAwaitingBallot(mine, ZARA, admission(5))).toEqual([]);
-    expect(votesAwaitingBallot(mine, ZARA, [])).toEqual([]);
+    expect(votesAwaitingBallot(mine, ZARA, admission())).toEqual([]);
     expect(votesAwaitingBallot(mine, ILMARI, admission(4))).toEqual([]);
     expect(votesAwaitingBallot(tablesOf(...inVoting, pollsClosed), ZARA, admission(4))).toEqual([]);
   });

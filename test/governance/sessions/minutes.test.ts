@@ -297,7 +297,7 @@ describe('minutes', () => {
   test('are put before each later session until one approves them', () => {
     const offered = (history: History, session: string) => {
       const tables = tablesOf([convened('last', inDays(7)), ...history]);
-      return minutesBefore(tables, tables.session.require(session)).map(({ row }) => row.key);
+      return minutesBefore(tables, tables.session.require(session), undefined).map(({ row }) => row.key);
     };
     expect([offered(written, 's'), offered(written, 'later'), offered(written, 'last')]).toEqual([[], ['s'], ['s']]);
     expect(['later', 'last'].map((session) => offered([...written, approved()], session))).toEqual([['s'], []]);
@@ -329,7 +329,7 @@ describe('a past session', () => {
     const [{ type, data }] = entered;
     const many = Array.from({ length: 30 }, (_, n) => ({ type, data: { ...data, session: `${n}` } }) as MinutesEvent);
     const tables = tablesOf([...underWay, ended, ...many]);
-    expect(minutesBefore(tables, tables.session.require('later'))[0]?.row.key).toBe('s');
+    expect(minutesBefore(tables, tables.session.require('later'), undefined)[0]?.row.key).toBe('s');
   });
 
   test('is marked with when it was entered, has no attendance, and waits for approval without a correction', () => {

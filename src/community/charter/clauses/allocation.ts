@@ -21,6 +21,13 @@ export const allocation: ClauseRules<Allocation> = {
     const { n, d } = shares.find(({ to }) => to === allotted.to)?.share ?? { n: 0, d: 1 };
     return !mass || compare(multiplyQuantity(add(usage.taken, mass), d), multiplyQuantity(usage.yielded, n)) > 0;
   },
+  // Any offer can name a purpose, so a share for one must not lift a ban on its recipient.
+  allows(clause, movement, setting) {
+    const hasShare = (recipient: string | undefined) => clause.shares.some(({ to }) => to === recipient);
+    if (allocation.denies(clause, movement, setting)) return 'nothing';
+    if (hasShare(movement.party)) return 'wholly';
+    return hasShare(movement.allotted?.to) ? 'in-kind' : 'nothing';
+  },
   sentence({ shares, days }, materials) {
     const recipients = shares.map(({ to, share }) => `${to} (${share.n}/${share.d})`);
     return `What comes in of ${materials} within ${describeDuration({ days })} goes to ${joinWords(recipients, 'and')}, and to nobody else`;

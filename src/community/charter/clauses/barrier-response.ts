@@ -57,6 +57,7 @@ export const barrierResponse: ClauseRules<BarrierResponse> = {
     if (!keptIn || !clause.hands) return false;
     return takesCustody(movement) && !clause.hands.some((role) => roles.includes(role));
   },
+  allows: () => 'nothing',
   sentence({ closes, hands }, materials) {
     const lockout =
       closes &&

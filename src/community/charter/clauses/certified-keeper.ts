@@ -2,7 +2,7 @@
 import type { Role } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
 import { takesCustody } from './movement.ts';
-import { joinWords, replaceExceptions, type ClauseOfKind, type Restriction } from './terms.ts';
+import { joinWords, replaceExceptions, type ClauseOfKind, type Restriction, allowsExceptions } from './terms.ts';
 
 /** Only a person with one of these roles may take custody of the materials. */
 export interface CertifiedKeeper extends ClauseOfKind<'certified-keeper'>, Restriction {
@@ -16,6 +16,7 @@ export const certifiedKeeper: ClauseRules<CertifiedKeeper> = {
     takesCustody(movement) &&
     !exceptions.includes(movement.party) &&
     !roles.some((role) => movement.roles.includes(role)),
+  allows: allowsExceptions,
   sentence: ({ roles }, materials) => `Only a ${joinWords(roles, 'or')} may take over ${materials}`,
   explain: () => [],
   conditionsToAllow: ({ roles }) => [`A ${roles.join(' or a ')} takes it over.`],

@@ -24,12 +24,19 @@ interface RefusedRecipient {
   readonly passes: Acquired | null;
 }
 
+export type Allowance = 'wholly' | 'in-kind' | 'nothing';
+
 export interface ClauseRules<C> {
   /**
    * Whether it forbids a movement of a material that it covers. When a lot goes to an outsider, it is also asked about an
    * offer to the giver, since somebody who could not get the lot today may only bring it back.
    */
   readonly denies: (clause: C, movement: Movement, setting: ClauseSetting) => boolean;
+  /**
+   * What it expressly allows of a movement of a material that it covers. If it is the members', the council's clauses
+   * yield to that: all of them, or only those of its own kind.
+   */
+  readonly allows: (clause: C, movement: Movement, setting: ClauseSetting) => Allowance;
   /** Its rule in English, without a full stop. Refusals store this, so keep a released wording. */
   readonly sentence: (clause: C, materials: string) => string;
   /** Sentences that a refusal adds to the rule, such as what is left of a limit. */

@@ -58,6 +58,7 @@ export const ration: ClauseRules<Ration> = {
     const rations = protocols.flatMap(({ clauses }) => rationsIn(clauses, material));
     return !rations.some((one) => isMeasuredLikeRation(one, quantity));
   },
+  allows: () => 'nothing',
   sentence: ({ window, quantity }, materials) =>
     `Within ${describeDuration(window)}, each member may take at most ${quantity.amount} ${quantity.unit} of ${materials} to keep`,
   explain: () => [],

@@ -2,7 +2,7 @@
 import type { Duration } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
 import { clauseKey } from './movement.ts';
-import { describeDuration, replaceExceptions, type ClauseOfKind, type OnMaterials } from './terms.ts';
+import { describeDuration, replaceExceptions, type ClauseOfKind, type OnMaterials, allowsExceptions } from './terms.ts';
 
 /** Requires a regular report from every party that holds or receives the materials. */
 export interface Reporting extends ClauseOfKind<'reporting'>, OnMaterials {
@@ -18,6 +18,7 @@ export interface Reporting extends ClauseOfKind<'reporting'>, OnMaterials {
 export const reporting: ClauseRules<Reporting> = {
   denies: ({ closes = false, exceptions = [], id }, { gets, party, overdue = [] }, { protocol }) =>
     closes && gets !== 'ownership' && !exceptions.includes(party) && overdue.includes(clauseKey(protocol, id)),
+  allows: allowsExceptions,
   sentence: ({ every, report }, materials) =>
     `Who holds or gets ${materials} reports every ${describeDuration(every)}: ${report}`,
   explain: () => ['The party is overdue with it, and gets no more until it has reported.'],

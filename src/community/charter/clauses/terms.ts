@@ -42,3 +42,9 @@ export const describeDuration = (duration: Duration): string =>
 
 export const joinWords = (words: readonly string[], last: 'and' | 'or'): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+
+/** An exception frees a party from this kind of duty. It does not say that the party may have the material. */
+export const allowsExceptions = (
+  { exceptions = [] }: { readonly exceptions?: readonly string[] },
+  { party }: { readonly party: string },
+) => (exceptions.includes(party) ? 'in-kind' : 'nothing');

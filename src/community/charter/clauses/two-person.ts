@@ -11,6 +11,7 @@ export interface TwoPerson extends ClauseOfKind<'two-person'>, Restriction {
 
 export const twoPerson: ClauseRules<TwoPerson> = {
   denies: ({ second }, { act, seconded }) => act === 'acceptance' && !seconded.some((roles) => roles.includes(second)),
+  allows: () => 'nothing',
   sentence: ({ second }, materials) => `Nobody passes on ${materials} alone: another ${second} has to confirm it`,
   explain: () => [],
   conditionsToAllow: ({ second }) => [`Another ${second} has confirmed it before.`],

@@ -78,6 +78,7 @@ export const untouchable: ClauseRules<Untouchable> = {
     const isBarred = clause.parties === 'all-external' ? movement.external : clause.parties.includes(movement.party);
     return isBarred && !isExempt(clause, movement, setting);
   },
+  allows: (clause, movement, setting) => (isExempt(clause, movement, setting) ? 'wholly' : 'nothing'),
   sentence: ({ parties }, materials) =>
     `${parties === 'all-external' ? 'No external party' : 'None of the parties it lists'} may acquire ${materials}, as owner or as custodian`,
   explain: (clause, movement) =>

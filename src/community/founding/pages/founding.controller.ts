@@ -96,7 +96,7 @@ export class FoundingPages {
     const form = PRESETS.find(({ name }) => name === preset);
     const typed = new Map(submittedFieldsOf(request));
     const chosen = form && applyRulesChange(form.rules, readSettings(form, typed, visit.say.language));
-    const council = preset === 'town' && typed.has(WITH_COUNCIL) ? USUAL_COUNCIL : undefined;
+    const council = typed.has(WITH_COUNCIL) ? USUAL_COUNCIL : undefined;
     const rules = { ...chosen, ...defined({ publicity, council }) };
     await this.commands.run(await toValidatedCommand(FoundCommunity, { ...fields, rules }), acting);
     // The author of the charter accepts it automatically.

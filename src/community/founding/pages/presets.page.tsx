@@ -18,9 +18,6 @@ export function RulePresetChoice({ visit }: { readonly visit: Visit }) {
             {founding.presets[form.name].name}
           </label>
           <p>{founding.presets[form.name].about}</p>
-          {form.name === 'town' && (
-            <Checkbox visit={visit} name={WITH_COUNCIL} label={label} hint={hint} checked={false} />
-          )}
           <details open={visit.refused !== undefined}>
             <summary>{founding.adjust}</summary>
             <SettingFields visit={visit} form={form} />
@@ -30,6 +27,7 @@ export function RulePresetChoice({ visit }: { readonly visit: Visit }) {
           </details>
         </div>
       ))}
+      <Checkbox visit={visit} name={WITH_COUNCIL} label={label} hint={hint} checked={false} />
     </FieldGroup>
   );
 }

@@ -16,7 +16,7 @@ const settings: readonly Setting[] = [
   'privateDecisions',
 ];
 
-/** The tick that lets a town's council decide. */
+/** The tick that lets the council decide, with either preset. */
 export const WITH_COUNCIL = 'town.council';
 
 export const PRESETS = [

@@ -5,6 +5,7 @@ import { Inquiries, notFound, SeeOther, Secrets, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { findTableVote } from '../../protocol-status/council.queries.ts';
 import { recountInquiry } from '../recount.ts';
 import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -43,6 +44,7 @@ export class CountPages {
       row,
       certificate,
       recount: counted,
+      table: findTableVote(tables, row),
       standing: certificate && describeVoteStanding(visit, tables, row),
     };
     return this.pages.show(visit, {

@@ -3,6 +3,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { TableVote } from '../../proposal-state/table-vote.ts';
 import type { Recount } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
@@ -18,6 +19,8 @@ export interface VoteCountPageProps {
   /** The recount from the log. Undefined for non-members, who see only the announced result. */
   readonly recount: Recount | undefined;
   readonly standing: VoteStanding | undefined;
+  /** The record, if the council voted at a table. */
+  readonly table?: TableVote | undefined;
 }
 
 /** A recount of a show of hands only repeats the tellers' figures, so it is shown only if it differs. */
@@ -130,7 +133,7 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
       <div>
         <Section title={words.steps}>
           <ol class="steps">
-            {explainCount(visit, row, certificate, vote).map(({ title, sentences }) => (
+            {explainCount(visit, row, certificate, vote, seen.table).map(({ title, sentences }) => (
               <li>
                 <b>{title}</b>
                 {sentences.map((text) => (

@@ -1,7 +1,9 @@
 // Explains the count of a closed vote in steps: who could vote, the votes cast, what the rule requires, and the result.
 // Pure.
-import { ballotsNeededForQuorum, type DecisionRule, type Fraction } from '#community';
+import { ballotsNeededForQuorum, type DecisionRule, type Fraction, isForCouncil } from '#community';
 import type { Visit } from '#web/visit.ts';
+import { describeTableVote } from '../../council-table/pages/table-vote.ts';
+import type { TableVote } from '../../proposal-state/table-vote.ts';
 import { describeMajorityOfAll } from '../../room/pages/room.ts';
 import type { RecountedVote } from '../recount.ts';
 import type { Certificate } from '../../proposal-state/certificate.ts';
@@ -44,6 +46,7 @@ function describeVotesCast(
     say,
   }: Visit,
   vote: RecountedVote | Certificate,
+  { atTable }: Certificate,
 ): string[] {
   const { delegation, paper, entered, provisional, spoiled = 0 } = vote;
   const found = ruleTotalsOf(vote);
@@ -63,7 +66,7 @@ function describeVotesCast(
           }),
         ]
       : []),
-    ...(entered ? [words.entered({ count: entered, formatted: formatNumber(entered) })] : []),
+    ...(entered && !atTable ? [words.entered({ count: entered, formatted: formatNumber(entered) })] : []),
     ...(provisional && provisional.claimed > 0
       ? [words.provisional({ claimed: formatNumber(provisional.claimed), upheld: formatNumber(provisional.upheld) })]
       : []),
@@ -122,6 +125,7 @@ export function explainCount(
   row: ProposalRow,
   certificate: Certificate,
   vote: RecountedVote | Certificate,
+  table?: TableVote,
 ): readonly CountStep[] {
   const {
     words: {
@@ -135,19 +139,28 @@ export function explainCount(
     {
       title: words.roll,
       sentences: [
-        certificate.council
+        isForCouncil(certificate)
           ? visit.words.council.onRoll({ size: vote.roll })
           : words.onRoll({ count: say.number(vote.roll) }),
         ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
-        ...(certificate.closedEarly ? [row.room === null ? words.closedEarly : visit.words.room.closedSooner] : []),
+        ...(certificate.closedEarly && !certificate.atTable
+          ? [row.room === null ? words.closedEarly : visit.words.room.closedSooner]
+          : []),
       ],
     },
-    { title: words.cast, sentences: [...describeVotesCast(visit, vote), ...describeShowOfHands(visit, certificate)] },
+    {
+      title: words.cast,
+      sentences: [
+        ...describeVotesCast(visit, vote, certificate),
+        ...describeShowOfHands(visit, certificate),
+        ...(table ? describeTableVote(visit, table) : []),
+      ],
+    },
     ...(found
       ? [
           {
             title: words.takes,
-            sentences: certificate.council
+            sentences: isForCouncil(certificate)
               ? [visit.words.council.needed({ needed: certificate.rule.floor.n, size: vote.roll })]
               : [...describeRequirements(visit, certificate.rule, vote.roll, found), ...ofAll],
           },
@@ -250,7 +263,7 @@ export function countTableRows(
     roll,
     decisions: { count: words },
   } = visit.words;
-  const all = [words.members, vote.roll] as const;
+  const all = [isForCouncil(row) ? visit.words.council.councillors : words.members, vote.roll] as const;
   if ('unopened' in vote) return [all];
   if (!('election' in vote)) return [[roll.yes, vote.yes], [roll.no, vote.no], [roll.abstain, vote.abstain], all];
   const { election, ballots, abstain } = vote;

@@ -53,7 +53,7 @@ export class AttachmentPages {
     const { proposal = '' } = visit.params;
     const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
     const row = findVisibleProposal(tables, visit.viewer, proposal) ?? notFound('proposal', proposal);
-    const mayChange = !visit.isPast && proposalActionsFor(tables, visit.viewer, row, [], visit.now).revise;
+    const mayChange = !visit.isPast && proposalActionsFor(tables, visit.viewer, row, visit).revise;
     const files = listAttachments(texts, visit, proposal);
     const replaces = visit.submittedField('replaces') ?? visit.query['replaces'];
     const replaced = mayChange ? files.find(({ key }) => key === replaces) : undefined;

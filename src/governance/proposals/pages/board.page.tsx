@@ -13,6 +13,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { countStandingComments, type CommentTables } from '../../deliberation/comments.queries.ts';
 import { hasVoted } from '../../protocol-status/awaiting.queries.ts';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import {
   certifiedCountsOf,
   isVotingOpen,
@@ -95,9 +96,10 @@ function VotedBadge({ visit: { viewer, words }, tables, row }: BoardContext & { 
 function OpenItem({ visit, tables, row, isAwaited }: BoardContext & BoardEntry) {
   const { vote } = visit.words.decisions;
   const href = visit.to(`/proposals/${row.key}`);
-  const detail = NAMED_BY_GROUP.includes(row.state)
-    ? withBody(visit, row, describeProposer(visit, row))
-    : describeProposalStatus(visit, row);
+  const detail =
+    NAMED_BY_GROUP.includes(row.state) && !findWaitingTableVote(tables, row)
+      ? withBody(visit, row, describeProposer(visit, row))
+      : describeProposalStatus(visit, row, tables);
   return (
     <ListItem title={<ProposalTitle row={row} />} href={href} detail={detail}>
       {isAwaited && !visit.isPast && (

@@ -1,5 +1,4 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
-import { admissionsOf } from '#community';
 import { seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
@@ -52,14 +51,10 @@ function listIdeas(tables: GovernanceTables, comments: CommentTables, viewer: Vi
     .map((row) => ({ row, isAwaited: false }));
 }
 
-export function buildProposalBoard(
-  { viewer, people }: Visit,
-  tables: GovernanceTables,
-  comments: CommentTables,
-): Board {
-  const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
+export function buildProposalBoard(visit: Visit, tables: GovernanceTables, comments: CommentTables): Board {
+  const { viewer } = visit;
   const isAwaited = (row: ProposalRow): boolean =>
-    viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
+    viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, visit);
   const listGroupEntries = (of: ProposalGroup): readonly BoardEntry[] => {
     const rows = STATES_BY_GROUP[of].flatMap((state) => newestVisibleProposals(tables, viewer, state, MAX_PER_GROUP));
     const listed = rows.map((row) => ({ row, isAwaited: of === 'open' && isAwaited(row) }));

@@ -1,15 +1,17 @@
 // Says where a protocol, or a proposal for one, contradicts another that is in force or under way.
-import { findProtocolConflicts, isForCouncil, type Binding, type Conflict } from '#community';
+import { findProtocolConflicts, type Binding, type Conflict, bodyOf } from '#community';
 import { isUuid } from '#kernel';
 import { humaniseCode } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import { listProtocolBindings } from '../../protocol-status/council.queries.ts';
+import { listVoidMandates } from '../../proposal-state/council.ts';
+import { listProtocolBindings, readCouncilRecord } from '../../protocol-status/council.queries.ts';
 import { listCoursesUnderWay, listProposedProtocols } from '../../protocol-status/courses.queries.ts';
 import {
   findVisibleProposal,
   type GovernanceTables,
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
+import { findRepeatedDecision } from '../../protocol-status/repeats.queries.ts';
 import { proposalStageOf, isStillAhead } from './state.ts';
 import { isOutsider } from '#web/kit/members.ts';
 
@@ -26,7 +28,7 @@ const listProposedTexts = (row: ProposalRow): Text[] =>
     protocol,
     title,
     clauses,
-    council: isForCouncil(row),
+    decidedBy: row.decidedBy,
     proposal: row.key,
   }));
 
@@ -62,6 +64,7 @@ function renderConflicts(props: Props, subjects: readonly Text[]) {
     return sentences.length > 0 ? { ...other, text: [...new Set(sentences)].join(' ') } : [];
   });
   if (found.length === 0) return null;
+  const isOfSameBody = (other: Text): boolean => bodyOf(other) === bodyOf(subjects[0] ?? {});
   // A renewal repeats the conflicts of the text in force.
   const isFirstOfItsKind = (one: (typeof found)[number]): boolean =>
     found.find(({ protocol, text }) => protocol === one.protocol && text === one.text) === one;
@@ -78,18 +81,59 @@ function renderConflicts(props: Props, subjects: readonly Text[]) {
           </a>
         </p>
       ))}
-      <p>{words.refusalWins}</p>
+      {found.some(isOfSameBody) && <p>{words.refusalWins}</p>}
+      {!found.every(isOfSameBody) && <p>{words.membersPrevail}</p>}
     </div>
   );
 }
 
-export function ProtocolConflicts({ code, ...props }: Props & { readonly code: string }) {
-  const own = listProtocolBindings(props.tables, props.visit.now).filter(({ protocol }) => protocol === code);
-  return own.length > 0 ? renderConflicts(props, own) : null;
+/** The council may have enacted a code after the members named it. */
+function renderVoidMandates({ visit, tables }: Props, subjects: readonly Text[]) {
+  const { voidMandate } = visit.words.decisions.conflicts;
+  return subjects
+    .flatMap((own) => listVoidMandates(own, readCouncilRecord(tables)))
+    .map(({ party, protocol }) => (
+      <p class="conflicts wrong">
+        {voidMandate({ name: visit.name(party), title: tables.protocol.require(protocol).title })}
+      </p>
+    ));
 }
 
-/** Null once the proposal has taken effect, or no longer can. */
+function renderRepetition({ visit, tables }: Props, row: ProposalRow) {
+  const repeated = findRepeatedDecision(tables, row, visit.now, visit.say.timeZone);
+  if (!repeated) return null;
+  const { how, vote, decidedAt } = repeated;
+  return (
+    <p class="conflicts wrong">
+      <b>{visit.words.council.repeats[how]({ day: visit.say.dayAndYear(decidedAt) })}</b>{' '}
+      {findVisibleProposal(tables, visit.viewer, vote.key) && (
+        <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
+      )}
+    </p>
+  );
+}
+
+const renderWarnings = (props: Props, subjects: readonly Text[]) =>
+  subjects.length > 0 && [renderConflicts(props, subjects), renderVoidMandates(props, subjects)];
+
+export function ProtocolConflicts({ code, ...props }: Props & { readonly code: string }) {
+  const own = listProtocolBindings(props.tables, props.visit.now).filter(({ protocol }) => protocol === code);
+  const enacted = props.tables.proposal.get(props.tables.protocol.get(code)?.proposal ?? '');
+  return (
+    <>
+      {enacted && renderRepetition(props, enacted)}
+      {renderWarnings(props, own)}
+    </>
+  );
+}
+
+/** Once the proposal has taken effect, or no longer can, its conflicts are left to the protocol's page. */
 export function ProposalConflicts({ row, ...props }: Props & { readonly row: ProposalRow }) {
   const own = isStillAhead(proposalStageOf(props.tables, row)) ? listProposedTexts(row) : [];
-  return own.length > 0 ? renderConflicts(props, own) : null;
+  return (
+    <>
+      {renderRepetition(props, row)}
+      {renderWarnings(props, own)}
+    </>
+  );
 }

@@ -1,43 +1,52 @@
 // What pages say about the council: that it decides, how each councillor voted, and the ways back to the members.
-import { isForCouncil, listCouncillors } from '#community';
+import { isForCouncil, listCouncillors, MIN_COUNCILLORS } from '#community';
 
+import { successorPath } from '#community/membership/pages/held-role.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { checkCouncilSize, whyCouncilCannotDecide, curbsCouncil } from '../../proposal-state/council.ts';
-import { readCouncilRecord } from '../../protocol-status/council.queries.ts';
-import { ballotOf, type GovernanceTables, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import {
+  checkCouncilSize,
+  whyCouncilCannotDecide,
+  curbsCouncil,
+  couldLeaversHaveCarried,
+} from '../../proposal-state/council.ts';
+import { listCouncillorLines, readCouncilRecord, type CouncillorLine } from '../../protocol-status/council.queries.ts';
+import { type GovernanceTables, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { listCertifiedRounds } from '../../protocol-status/votes.queries.ts';
 import { awaitsVote } from '../../room/room.queries.ts';
-import { choiceInWords } from '../../voting/pages/voters.ts';
 import type { AllowedProposalActions } from '../possible.ts';
 import { mayPropose, newProposalPath } from './proposing/links.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
 import type { ComponentChildren } from 'preact';
 import { isOutsider } from '#web/kit/members.ts';
-import { readsCommunity } from '#kernel';
+import { readsCommunity, type Rejection } from '#kernel';
 
 export function WhoDecides({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
   const { council } = visit.words;
   if (!isForCouncil(row)) return null;
   return (
     <p>
-      <b>{row.certificate === null ? council.decides : council.voted}</b>
+      <b>{row.atTable ? visit.words.councilTable.voted : row.certificate === null ? council.decides : council.voted}</b>
     </p>
   );
 }
 
-/** For members, since ballots are theirs to read. */
-export function renderCouncilVotes(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
-  if (!row.councillors || !readsCommunity(visit.viewer)) return undefined;
-  const { notYet, didNot } = visit.words.council;
-  const votes = row.councillors.map((person) => {
-    const ballot = ballotOf(tables, row, person);
-    const without = row.pollsClosedAt === null ? notYet : didNot;
-    return { name: visit.capitalisedName(person), said: ballot ? choiceInWords(visit, row, ballot.choice) : without };
-  });
+export const describeCouncillorVote = ({ words }: Visit, { vote, isDisowned }: CouncillorLine): string =>
+  isDisowned ? words.councilTable.disownedMark({ mark: words.council.votes[vote] }) : words.council.votes[vote];
+
+export function CouncillorVotes({
+  visit,
+  lines,
+}: {
+  readonly visit: Visit;
+  readonly lines: readonly CouncillorLine[];
+}) {
   return (
     <List>
-      {votes
+      {lines
+        .map((line) => ({ name: visit.capitalisedName(line.person), said: describeCouncillorVote(visit, line) }))
         .toSorted((a, b) => a.name.localeCompare(b.name, visit.say.language))
         .map(({ name, said }) => (
           <ListItem title={name}>
@@ -45,6 +54,60 @@ export function renderCouncilVotes(visit: Visit, tables: GovernanceTables, row: 
           </ListItem>
         ))}
     </List>
+  );
+}
+
+/** For members, since ballots are theirs to read. */
+export const renderCouncilVotes = (visit: Visit, tables: GovernanceTables, row: ProposalRow) =>
+  row.councillors && readsCommunity(visit.viewer) ? (
+    <CouncillorVotes visit={visit} lines={listCouncillorLines(tables, row, visit)} />
+  ) : undefined;
+
+/** @param row the proposal as it stood when its vote was counted */
+export function hasReturnedForLeavers(visit: Visit, tables: GovernanceTables, row: ProposalRow): boolean {
+  const leavers = listCouncillorLines(tables, row, visit).filter(({ vote }) => vote === 'left-office');
+  return (
+    row.certificate !== null &&
+    couldLeaversHaveCarried(row.certificate, leavers.length) &&
+    tables.proposal.get(row.key)?.frozenAt !== row.frozenAt
+  );
+}
+
+/** A vote that returned to discussion leaves no result on the page. One in a room has its own section. */
+function renderReturnedVote(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
+  const vote = awaitsVote(row) && row.round > 0 ? listCertifiedRounds(tables, row.key).at(-1) : undefined;
+  if (!vote || vote.room !== null || vote.round !== row.round || !hasReturnedForLeavers(visit, tables, vote))
+    return undefined;
+  const { result } = visit.words.room;
+  return (
+    <Section title={result.undecided}>
+      <p>
+        {visit.words.council.leaversCouldHaveCarried} {result.returned}
+      </p>
+      {renderCouncilVotes(visit, tables, vote)}
+    </Section>
+  );
+}
+
+/** Names the stewards whose terms have run out, and offers the election that would seat a council again. */
+export function TooFewCouncillors({ visit }: { readonly visit: Visit }) {
+  const { people, now, words } = visit;
+  const stayingOn = [...people.role.scan({ role: 'steward' })].filter(({ until }) => until !== null && until <= now);
+  const names = readsCommunity(visit.viewer)
+    ? visit.say.list(stayingOn.map(({ person }) => visit.name(person)).toSorted())
+    : '';
+  const seats = Math.max(MIN_COUNCILLORS - listCouncillors(people, now).length, stayingOn.length);
+  return (
+    <>
+      <p>{stayingOn.length > 0 ? words.council.termsOver({ names, count: stayingOn.length }) : words.council.tooFew}</p>
+      {mayPropose(visit) && (
+        <p class="acts no-print">
+          <ButtonLink variant="secondary" href={`${successorPath('steward')}&seats=${seats}`}>
+            {words.decisions.elections.terms.call}
+          </ButtonLink>
+        </p>
+      )}
+    </>
   );
 }
 
@@ -84,23 +147,33 @@ async function renderEndOffer(visit: Visit, tables: GovernanceTables, row: Propo
 }
 
 /** The members may have taken its powers or its subject since it was written, or stewards may have left. */
+export function findCouncilObstacle(visit: Visit, tables: GovernanceTables, row: ProposalRow): Rejection | undefined {
+  const { people, now } = visit;
+  if (!isForCouncil(row) || !awaitsVote(row)) return undefined;
+  const isExternal = (id: string): boolean => isOutsider(visit, id);
+  return (
+    whyCouncilCannotDecide(row, readCouncilRecord(tables), { now, isExternal }) ??
+    checkCouncilSize(row, listCouncillors(people, now))
+  );
+}
+
 function renderBeyondCouncil(
   visit: Visit,
   tables: GovernanceTables,
   row: ProposalRow,
   possible: AllowedProposalActions,
 ) {
-  const { people, now, words } = visit;
-  if (!isForCouncil(row) || !awaitsVote(row)) return undefined;
-  const isExternal = (id: string): boolean => isOutsider(visit, id);
-  const obstacle =
-    whyCouncilCannotDecide(row, readCouncilRecord(tables), { now, isExternal }) ??
-    checkCouncilSize(row, listCouncillors(people, now));
+  const { words } = visit;
+  const obstacle = findCouncilObstacle(visit, tables, row);
   const rewriting = possible.rebase ? 'rebase' : possible.revise ? 'revisions' : possible.amend && 'amendments';
   return (
     obstacle && (
       <section class="yours">
-        <p>{words.refusals(obstacle.name)}</p>
+        {obstacle.name === 'CouncilTooSmall' ? (
+          <TooFewCouncillors visit={visit} />
+        ) : (
+          <p>{words.refusals(obstacle.name)}</p>
+        )}
         {rewriting && (
           <ButtonLink href={`/proposals/${row.key}/${rewriting}?decidedBy=members`}>
             {words.council.toMembers}
@@ -118,6 +191,8 @@ export interface CouncilParts {
   readonly obstacle: ComponentChildren;
   readonly votes: ComponentChildren;
   readonly endOffer: ComponentChildren;
+  /** Says who left, if that is why the last vote decided nothing. */
+  readonly returned: ComponentChildren;
 }
 
 export const renderCouncilParts = async (
@@ -130,4 +205,5 @@ export const renderCouncilParts = async (
   obstacle: renderBeyondCouncil(visit, tables, row, possible),
   votes: renderCouncilVotes(visit, tables, row),
   endOffer: await renderEndOffer(visit, tables, row),
+  returned: renderReturnedVote(visit, tables, row),
 });

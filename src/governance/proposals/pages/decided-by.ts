@@ -2,7 +2,9 @@
 import type { Instant } from '#kernel';
 import { findDecisionTime } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
+import { describeTableVote } from '../../council-table/pages/table-vote.ts';
 import type { Mandates } from '../../mandates/pages/ratification.tsx';
+import { findTableVote } from '../../protocol-status/council.queries.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 
 export interface RuleBookSources {
@@ -31,5 +33,7 @@ export function describeWhoDecided(
   const first = guardian
     ? decided.guardian({ day, name: visit.name(guardian) })
     : decided[vote?.emergency ? 'emergency' : (vote?.decidedBy ?? 'members')]({ day });
+  const table = vote && findTableVote(tables, vote);
+  if (table) return [first, ...describeTableVote(visit, table)].join(' ');
   return ratifiedBy ? `${first} ${decided.ratified({ day: dayOf(ratifiedBy, visit.now) })}` : first;
 }

@@ -34,10 +34,10 @@ function TrusteeChoice({ visit, seen: { row, keys = [] } }: ProposalProps) {
 }
 
 export function RivalsWarning({ visit, seen: { rivals } }: ProposalProps) {
-  const { title, consequence } = visit.words.decisions.calling.rivals;
+  const { title, admitted, consequence } = visit.words.decisions.calling.rivals;
   if (rivals.length === 0) return null;
   return (
-    <Section class="yours" title={title}>
+    <Section class="yours" title={rivals.some(({ frozenAt }) => frozenAt !== null) ? title : admitted}>
       {rivals.map((rival) => (
         <p>
           <a href={`/proposals/${rival.key}`}>{rival.title}</a>

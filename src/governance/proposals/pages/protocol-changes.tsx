@@ -4,9 +4,9 @@ import { canonicalJson, type Instant } from '#kernel';
 import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
 import { HighlightedText } from '#web/kit/marked.tsx';
 import type { Visit } from '#web/visit.ts';
+import { earliestEnactment, findEarliestStart } from '../../proposal-state/earliest-start.ts';
 import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { proposalStageOf, isStillAhead } from './state.ts';
-import { earliestEnactment, findEarliestStart } from '../../counting/enactment-delays.ts';
 import { expectedEnactmentTime } from '../freezing.ts';
 import { materialsKeptBy } from '../../protocol-status/courses.rows.ts';
 

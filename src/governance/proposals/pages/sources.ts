@@ -51,7 +51,7 @@ export function describeSources(
   const total = certificate ? countVotesCast(certificate) : (running?.total ?? 0);
   const sentences: readonly (readonly [count: number | undefined, say: (of: { count: number }) => string])[] = [
     [certificate?.delegation?.carried ?? running?.carried, ({ count }) => sources.delegated({ count, total })],
-    [tables.tally.get(currentVoteKey(row))?.entered, sources.entered],
+    [row.atTable ? 0 : tables.tally.get(currentVoteKey(row))?.entered, sources.entered],
     [marked, sources.paper],
     [marked - counted, certificate ? sources.invalid : () => sources.papersLater],
     [countUnconfirmed(tables, row), sources.unconfirmed],

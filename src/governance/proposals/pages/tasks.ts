@@ -6,9 +6,12 @@ import type { Visit } from '#web/visit.ts';
 import { findChosenDelegate, ignoresDelegations } from '../../delegation/delegation.queries.ts';
 import { sessionOfScope } from '../../delegation/delegation.ts';
 import { delegationsView } from '../../delegation/delegation.view.ts';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
+import { proposalActionsFor } from '../possible.ts';
+import { findCouncilObstacle } from './council.tsx';
 import { listTermTasks } from './term-tasks.ts';
 import { findRenewal } from './renewal.ts';
 
@@ -42,11 +45,21 @@ async function withDelegationWarnings(visit: Visit, ballots: Waiting['ballots'])
 export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
   const governance = await visit.read(protocolStatusView);
+  const rowOf = (proposal: string) => governance.proposal.require(proposal);
+  const isRecorded = (proposal: string): boolean => findWaitingTableVote(governance, rowOf(proposal)) !== undefined;
+  const canBeCalled = ({ proposal }: Waiting['freezes'][number]): boolean =>
+    !isRecorded(proposal) && !findCouncilObstacle(visit, governance, rowOf(proposal));
+  const mayCall = ({ proposal }: Waiting['freezes'][number]): boolean =>
+    proposalActionsFor(governance, visit.viewer, rowOf(proposal), visit).freeze;
   const from = createTaskListMapper(visit, {
     ...waiting,
     ballots: await withDelegationWarnings(visit, waiting.ballots),
-    freezes: await withoutMeetingBusiness(visit, waiting.freezes),
-    ownFreezes: await withoutMeetingBusiness(visit, waiting.ownFreezes),
+    proposals: waiting.proposals.filter(({ proposal }) => !isRecorded(proposal)),
+    freezes: await withoutMeetingBusiness(
+      visit,
+      waiting.freezes.filter((one) => canBeCalled(one) && mayCall(one)),
+    ),
+    ownFreezes: await withoutMeetingBusiness(visit, waiting.ownFreezes.filter(canBeCalled)),
   });
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({

@@ -1,12 +1,12 @@
 // Warns members a month before a term of office ends, and for as long as somebody stays on without a successor.
 import type { Office } from '#community';
 import { successorPath } from '#community/membership/pages/held-role.tsx';
-import { after, dayOf, msOf } from '#kernel';
+import { after, dayOf, msOf, addDays } from '#kernel';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { listTermEnds, type TermEnd } from '../../calendar/terms.ts';
 import type { ProposalState } from '../../proposal-state/machine.ts';
-import { sharedTermOf } from '../../proposal-state/measure.ts';
+import { MAX_LEAD_TO_TERM, sharedTermOf } from '../../proposal-state/measure.ts';
 import { seatsOf } from '../../proposal-state/seats.ts';
 import { newestVisibleProposals, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -14,8 +14,6 @@ import { proposalsUnderWay } from '../clocks.ts';
 
 const MAX_ROWS = 50;
 const WARNING = { days: 31 };
-/** Whoever is elected this long before a term ends counts as a successor. */
-const SUCCESSION = { days: 92 };
 const BEFORE_THE_VOTE: readonly ProposalState[] = ['submitted', 'deliberation'];
 
 /** The term's seats for which nobody has lately been elected to serve beyond it. */
@@ -24,7 +22,7 @@ function countOpenSeats({ people }: Visit, tables: GovernanceTables, term: TermE
     ({ proposal, grantedAt, until }) =>
       proposal !== null &&
       grantedAt > term.grantedAt &&
-      after(grantedAt, SUCCESSION) >= term.until &&
+      after(grantedAt, MAX_LEAD_TO_TERM) >= term.until &&
       (until === null || until > term.until),
   );
   const election = tables.proposal.get(term.proposal ?? '');
@@ -34,6 +32,10 @@ function countOpenSeats({ people }: Visit, tables: GovernanceTables, term: TermE
 /** The last day of another term of the same length. */
 const suggestLastDay = ({ now, say }: Visit, { grantedAt, until }: TermEnd): string =>
   dayOf(Math.max(msOf(now), msOf(until)) + msOf(until) - msOf(grantedAt), say.timeZone);
+
+/** Successors begin on the day after a term that has yet to end, so that there is one council at a time. */
+const suggestFirstDay = ({ now, say }: Visit, { until }: TermEnd): string =>
+  until > now ? addDays(dayOf(msOf(until) - 1, say.timeZone), 1) : '';
 
 const findElection = ({ viewer }: Visit, tables: GovernanceTables, role: Office) =>
   [
@@ -64,7 +66,7 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
         action: election ? terms.see : terms.call,
         href: election
           ? `/proposals/${election.key}`
-          : `${successorPath(role)}&seats=${seats}&until=${suggestLastDay(visit, term)}`,
+          : `${successorPath(role)}&seats=${seats}&from=${suggestFirstDay(visit, term)}&until=${suggestLastDay(visit, term)}`,
         deadline: until <= now ? undefined : until,
       };
     });

@@ -5,11 +5,14 @@ import type { Visit } from '#web/visit.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { describeNextStewards, listNextStewards } from '../../proposals/pages/admitters.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
+import { RivalsNote } from '../../proposals/pages/rivals.tsx';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
+import { isAhead } from '../../sessions/sessions.queries.ts';
 import { wasAtSession } from '../../voting/presence.rows.ts';
 import { announceBy, whyMeetingCannotVote, whyNotForTheRoom, checkBody } from '../notice.ts';
-import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound } from '../room.queries.ts';
+import { awaitsVote, findAnnouncement, findRoomVote, findSecondRound, listAgendaProposals } from '../room.queries.ts';
 import { describeMajorityOfAll, isSitting, titleOfMotion, type RoomProps } from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
@@ -95,7 +98,7 @@ export function ItemInRoom({ item, leading, ...room }: ItemProps) {
   const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
   if (!row) return canVote ? <PlainItem {...room} item={item} /> : null;
   const vote = findRoomVote(tables.governance, row);
-  const consequence = vote?.room === meeting.key && describeConsequence(visit, vote);
+  const consequence = vote?.room === meeting.key && describeConsequence(visit, tables.governance, vote);
   const second = findSecondRound(tables.governance, row.key);
   return (
     <>
@@ -111,7 +114,17 @@ export function ItemInRoom({ item, leading, ...room }: ItemProps) {
           <span>{describeProposalStatus(visit, second, tables.governance)}</span>
         </p>
       )}
-      {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
+      {isAhead(meeting) && awaitsVote(row) && (
+        <RivalsNote
+          visit={visit}
+          tables={tables.governance}
+          row={row}
+          besides={listAgendaProposals(tables.governance, meeting)}
+        />
+      )}
+      {canVote && awaitsVote(row) && !findWaitingTableVote(tables.governance, row) && (
+        <VoteNowOffer {...room} row={row} />
+      )}
       {row.room === meeting.key && row.key !== leading?.key && <RunoffOffer visit={visit} tables={tables} row={row} />}
       {/* After moving it, the proposer's phone shows this item, and not the top of the page. */}
       <WithdrawalOffer visit={visit} tables={tables} row={row} />

@@ -1,6 +1,6 @@
 // What a meeting's page and Today lead with: the vote that is under way, or else the last result.
 import type { ComponentChildren } from 'preact';
-import { admissionsOf, ballotsFixedAtOf, isForCouncil } from '#community';
+import { isForCouncil } from '#community';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -45,12 +45,10 @@ export function chooseLeadingVote(room: RoomProps, reader = ''): ProposalRow | u
 
 function OpenVote(props: VoteProps) {
   const { visit, tables, row } = props;
-  const { viewer, people, now, words } = visit;
-  const admissions = admissionsOf(people, viewer.person ?? '');
-  const fixedAt = ballotsFixedAtOf(people, viewer.person);
+  const { viewer, words } = visit;
   const isSteward = followsTurnout(visit);
   const isConcerned = isSteward || dependsOnStewards(visit, tables.governance, row, viewer.person ?? '');
-  const possible = proposalActionsFor(tables.governance, viewer, row, admissions, now, fixedAt);
+  const possible = proposalActionsFor(tables.governance, viewer, row, visit);
   return (
     <>
       {/* This part and the last come and go. Their wrappers stay, so that an update leaves the ballot alone. */}

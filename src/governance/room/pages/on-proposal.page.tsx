@@ -66,7 +66,7 @@ export async function renderRoomOutcome(visit: Visit, row: ProposalRow) {
       {awaitsVote(row) ? (
         [<h2>{verdictOf(visit, vote)}</h2>, <Result {...props} />]
       ) : (
-        <p>{describeConsequence(visit, vote)}</p>
+        <p>{describeConsequence(visit, tables.governance, vote)}</p>
       )}
       <RunoffOffer {...props} />
       <WithdrawalOffer {...props} />

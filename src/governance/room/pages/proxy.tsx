@@ -1,17 +1,22 @@
 // Proxies on a meeting's page, and the form that names one.
+import { isForCouncil } from '#community';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatNames, searchMembersWithSignIn } from '#web/kit/members.ts';
+import type { Task } from '#web/task.ts';
+import type { Visit } from '#web/visit.ts';
 import { proxyScope } from '../../delegation/delegation.ts';
 import { delegationKey } from '../../delegation/delegation.view.ts';
 import { loadSession } from '../../sessions/pages/subject.ts';
 import { SendApology } from '../../sessions/session.commands.ts';
-import { isAhead } from '../../sessions/sessions.queries.ts';
+import { isAhead, type SessionRow, type SessionTables } from '../../sessions/sessions.queries.ts';
+import { presenceKey, wasAtSession } from '../../voting/presence.rows.ts';
 import { whyMeetingCannotVote } from '../notice.ts';
 import { listProxyHolders } from '../proxy.queries.ts';
 import { NameProxy } from '../room.commands.ts';
-import { isReaderPresent, type RoomProps } from './room.ts';
+import { listVotingMeetings } from '../room.queries.ts';
+import { isReaderPresent, readRoomTables, type RoomProps } from './room.ts';
 
 /** With more holders than this, the page names only those who concern the reader. */
 const MAX_HOLDERS_NAMED = 50;
@@ -19,11 +24,16 @@ const MAX_HOLDERS_NAMED = 50;
 const findOwnProxy = ({ visit, tables, meeting }: RoomProps): string | undefined =>
   tables.delegations.delegation.get(delegationKey(visit.viewer.person ?? '', proxyScope(meeting.key)))?.to;
 
+function hasSentApologies({ attendee }: SessionTables, { key, beginsAt }: SessionRow, person: string): boolean {
+  const { isListed, apologisedFor } = attendee.get(presenceKey(key, person)) ?? {};
+  return !isListed && apologisedFor === beginsAt;
+}
+
 const showsProxies = ({ visit, tables, meeting }: RoomProps): boolean =>
   visit.viewer.member &&
   !visit.isPast &&
   isAhead(meeting) &&
-  !meeting.council &&
+  !isForCouncil(meeting) &&
   tables.rules.delegation?.allowed === true;
 
 /** Somebody who has left early is offered one too. */
@@ -52,6 +62,7 @@ export function Proxies(room: RoomProps) {
   const sentences = named.flatMap(({ holder, isPresent, givers }) => [
     words.holds({ name: visit.capitalisedName(holder), names: formatNames(visit, givers) }),
     meeting.state === 'open' && !isPresent && words.absent({ name: visit.capitalisedName(holder) }),
+    hasSentApologies(tables.sessions, meeting, holder) && words.cannotCome({ name: visit.capitalisedName(holder) }),
     givers.length > cap && words.overCap({ cap }),
   ]);
   return (
@@ -73,9 +84,47 @@ export const proxyForm = commandForm(NameProxy, {
   subject: async (visit) => ({ ...(await loadSession(visit)), details: <p>{visit.words.room.proxy.limits}</p> }),
   text: (words) => words.room.proxy.form,
   pickers: {
-    to: async (visit, search) =>
-      (await searchMembersWithSignIn(visit, search)).filter(({ id }) => id !== visit.viewer.person),
+    to: async (visit, search, { tables, row }) =>
+      (await searchMembersWithSignIn(visit, search))
+        .filter(({ id }) => id !== visit.viewer.person)
+        .map(({ id, name }) => ({
+          id,
+          name: hasSentApologies(tables, row, id) ? visit.words.room.proxy.excused({ name }) : name,
+        })),
   },
   needsSignIn: 'delegate',
   sequel: ({ session }) => Object.assign(new SendApology(), { session }),
 });
+
+/** Tells a holder whose vote they carry, and tells a giver if their proxy cannot come either. */
+export async function proxyTasks(visit: Visit): Promise<Task[]> {
+  const { person, member } = visit.viewer;
+  if (person === undefined || !member || !visit.community?.rules.delegation?.allowed) return [];
+  const tables = await readRoomTables(visit);
+  const { proxy: words } = visit.words.room;
+  const meetings = listVotingMeetings(tables, visit.now);
+  const held = meetings.length > 0 ? [...tables.delegations.delegation.scan({ to: person })] : [];
+  return meetings.flatMap((meeting) => {
+    const { key, title, beginsAt } = meeting;
+    const task = { kind: 'proxies', urgency: 'normal', deadline: beginsAt } as const;
+    const isThere = (one: string): boolean => wasAtSession(tables.governance, key, one, visit.position);
+    const own = findOwnProxy({ visit, tables, meeting });
+    const givers = held.filter((one) => one.session === key && !isThere(one.person)).map((one) => one.person);
+    const tasks: Task[] = [];
+    if (givers.length > 0)
+      tasks.push({
+        ...task,
+        title: words.task({ title, names: formatNames(visit, givers) }),
+        action: visit.words.today.waits.sessions.act,
+        href: `/sessions/${key}`,
+      });
+    if (own && !isThere(person) && hasSentApologies(tables.sessions, meeting, own))
+      tasks.push({
+        ...task,
+        title: words.lostTask({ title, name: visit.name(own) }),
+        action: words.change,
+        href: `/sessions/${key}/proxy`,
+      });
+    return tasks;
+  });
+}

@@ -7,11 +7,12 @@ import { hasOpenAmendment } from '../../deliberation/amendments.queries.ts';
 import { amendmentsView } from '../../deliberation/amendments.view.ts';
 import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
+import { RivalsNote } from '../../proposals/pages/rivals.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { upcomingSessions } from '../../sessions/sessions.queries.ts';
 import { canDecideByShowOfHands, isOnAgenda } from '../../show-of-hands/pages/hands.ts';
 import { RunAgain, USUAL_MINUTES, VoteNow, WithdrawCandidacy, WithdrawMotion } from '../room.commands.ts';
-import { awaitsVote, findMeetingFor, listRoomVotes } from '../room.queries.ts';
+import { awaitsVote, findMeetingFor, listRoomVotes, listAgendaProposals } from '../room.queries.ts';
 import { assessItem, describeStarters } from './item.tsx';
 import { describeAttendance, readRoomTables, type RoomProps } from './room.ts';
 import { describeRunoff, findRunoff } from './runoff.tsx';
@@ -59,6 +60,12 @@ async function loadItem(visit: Visit) {
   const details = (
     <div class="before-vote">
       <OtherVotesWarning {...props} />
+      <RivalsNote
+        visit={visit}
+        tables={tables.governance}
+        row={row}
+        besides={listAgendaProposals(tables.governance, meeting)}
+      />
       {hasOpenAmendment(await visit.read(amendmentsView), tables.governance, row.key) && (
         <p class="explanation">
           <a href={`/proposals/${row.key}#amendments`}>{visit.words.room.amendmentWaits}</a>

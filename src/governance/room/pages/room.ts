@@ -8,6 +8,7 @@ import {
   isForCouncil,
   listCouncillors,
   MIN_COUNCILLORS,
+  rulesFor,
 } from '#community';
 import { after } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
@@ -15,6 +16,7 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { delegationsView } from '../../delegation/delegation.view.ts';
 import { decisionRuleFor } from '../../proposal-state/measure.ts';
+import { listPresentAtTable } from '../../protocol-status/council.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { countMembers } from '../../sessions/minutes/minutes.queries.ts';
@@ -24,7 +26,7 @@ import { wasAtSession } from '../../voting/presence.rows.ts';
 import { whyMeetingCannotVote, whyMeetingCannotVoteNow } from '../notice.ts';
 import { countRepresented, listProxyHolders } from '../proxy.queries.ts';
 import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
-import { noticeOf, rulesOfMeeting } from '../../sessions/notice-period.ts';
+import { noticeOf } from '../../sessions/notice-period.ts';
 
 export interface RoomProps {
   readonly visit: Visit;
@@ -67,7 +69,7 @@ export const countPresent = ({ sessions }: RoomTables, session: string): number 
   sessions.attendance.get(session)?.present ?? 0;
 
 export const describeNotice = (visit: Visit, meeting = { council: false }) => ({
-  notice: formatDuration(visit, noticeOf(rulesOfMeeting(meeting, visit.community?.rules ?? FOUNDING_RULES))),
+  notice: formatDuration(visit, noticeOf(rulesFor(meeting, visit.community?.rules ?? FOUNDING_RULES))),
 });
 
 const fewestVoters = ({ quorum, turnout = quorum, floor }: DecisionRule, roll: number): number =>
@@ -79,7 +81,10 @@ export const countCouncillorsPresent = (
   { governance }: RoomTables,
   session: string,
   councillors: readonly string[],
-): number => councillors.filter((person) => wasAtSession(governance, session, person, position)).length;
+): number => {
+  const atTable = listPresentAtTable(governance, session);
+  return councillors.filter((one) => atTable.includes(one) || wasAtSession(governance, session, one, position)).length;
+};
 
 function describeCouncilAttendance({ visit, tables, meeting }: RoomProps): string {
   const councillors = listCouncillors(visit.people, visit.now);
@@ -92,7 +97,7 @@ function describeCouncilAttendance({ visit, tables, meeting }: RoomProps): strin
 
 /** How many are present, and what they can decide if they all vote. */
 export function describeAttendance({ visit, tables, meeting }: RoomProps): string {
-  if (meeting.council) return describeCouncilAttendance({ visit, tables, meeting });
+  if (isForCouncil(meeting)) return describeCouncilAttendance({ visit, tables, meeting });
   const { present, enough, proxy } = visit.words.room;
   const represented = countRepresented(listProxyHolders(tables, meeting.key), tables.rules);
   const count = countPresent(tables, meeting.key);

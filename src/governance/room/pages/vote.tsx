@@ -4,19 +4,24 @@ import type { Instant } from '#kernel';
 import { formatTimeLeft } from '#web/kit/time-left.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findEarliestStart } from '../../counting/enactment-delays.ts';
+import { findEarliestStart } from '../../proposal-state/earliest-start.ts';
 import { describeMeasureEffects, writtenProseOf } from '../../proposals/pages/effect.ts';
 import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 import { VoteFigures } from '../../proposals/pages/standing.page.tsx';
-import { describeProposalState, disputableUntil, explainWait } from '../../proposals/pages/state.ts';
+import {
+  describeProposalState,
+  disputableUntil,
+  explainWait,
+  describeOvertaking,
+} from '../../proposals/pages/state.ts';
 import { runoffOf } from '../../proposal-state/measure.ts';
-import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '../../voting/early-close.queries.ts';
 import type { RoomTables } from '../room.queries.ts';
 import { isUndecidedInRoom } from '../../proposal-state/certificate.ts';
 import { DECIDED_STATES } from '../../proposal-state/machine.ts';
 import { countPresent, describeMajorityOfAll, titleOfMotion, countCouncillorsPresent } from './room.ts';
-import { renderCouncilVotes } from '../../proposals/pages/council.tsx';
+import { hasReturnedForLeavers, renderCouncilVotes } from '../../proposals/pages/council.tsx';
 import { compareWithProtocol, ProtocolChangeList } from '../../proposals/pages/protocol-changes.tsx';
 import { ProposalConflicts } from '../../proposals/pages/conflicts.tsx';
 
@@ -96,13 +101,17 @@ export function verdictOf(visit: Visit, row: ProposalRow): string {
 }
 
 /** What follows from a result, unless it is in effect already. */
-export function describeConsequence(visit: Visit, row: ProposalRow): string | undefined {
+export function describeConsequence(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   const { result } = visit.words.room;
   const { state, outcome } = row;
   if (state === 'withdrawn') return result.withdrawn;
+  if (hasReturnedForLeavers(visit, tables, row))
+    return `${visit.words.council.leaversCouldHaveCarried} ${result.returned}`;
   if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
   if (outcome === 'NoQuorum') return runoffOf(row.measure) ? result.runoffReturned : result.returned;
   if (state === 'passed' && runoffOf(row.measure)) return result.withFirstRound;
+  const overtaking = describeOvertaking(visit, tables, row);
+  if (overtaking) return overtaking;
   const when = (state === 'contestable' || state === 'timelocked') && findEarliestStart(row);
   const isDisputable = disputableUntil(visit, row) !== null;
   return when ? result.takesEffect({ when: visit.formatDayAndTime(when), isDisputable }) : undefined;
@@ -111,7 +120,7 @@ export function describeConsequence(visit: Visit, row: ProposalRow): string | un
 export function Result({ visit, tables, row }: VoteProps) {
   const standing = describeVoteStanding(visit, tables.governance, row);
   const wait = row.state === 'contestable' && explainWait(visit, row);
-  const consequence = [wait, describeConsequence(visit, row)].filter(Boolean).join(' ');
+  const consequence = [wait, describeConsequence(visit, tables.governance, row)].filter(Boolean).join(' ');
   // The verdict above says so already.
   const isPlain = row.kind !== 'choose-one' && (row.outcome === 'passed' || row.outcome === 'NotApproved');
   return (

@@ -3,6 +3,7 @@ import { defined, type Recorded } from '#kernel';
 import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { personsConcernedBy } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
+import { listPresent, type TableVoteEvent } from '../../proposal-state/table-vote.ts';
 import {
   APOLOGY_EVENTS,
   evolveAttendee,
@@ -36,7 +37,7 @@ import { listTurns, type Turn } from './turns.ts';
 import { listResults, listVotes, wasPublic, wordingAt, type MinutedVote, type Wording } from './votes.ts';
 
 export type SourceEvent = Recorded<
-  TextEvent | AttendeeEvent | ProposalEvent | MinutedDisputeEvent | NameEvent | DelegationEvent
+  TextEvent | AttendeeEvent | ProposalEvent | TableVoteEvent | MinutedDisputeEvent | NameEvent | DelegationEvent
 >;
 
 export interface Objection extends Signed {
@@ -170,7 +171,7 @@ function listAgreementOutcomes(events: readonly SourceEvent[], text: MinutesText
 
 function describeProposals(events: readonly SourceEvent[], text: MinutesText): Pick<Minutes, 'titles' | 'votes'> {
   const ofProposals = events.filter(
-    (event): event is Recorded<ProposalEvent> => 'proposal' in event.data && !isOfDispute(event),
+    (event): event is Recorded<ProposalEvent | TableVoteEvent> => 'proposal' in event.data && !isOfDispute(event),
   );
   const histories = Map.groupBy(ofProposals, ({ data }) => data.proposal);
   const items = itemsInMinutes(text).filter((item) => 'proposal' in item);
@@ -180,7 +181,9 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText): P
     const position = titlePositionOf(text, item, freezes) ?? Infinity;
     const wording = wordingAt(history, position);
     const isPublic = wasPublic(history, position, text.approved?.position ?? Infinity);
-    return wording ? [[item.id, { title: wording.title, measure: wording.measure, isPublic }] as const] : [];
+    if (!wording) return [];
+    const { prose: _, ...titled } = wording;
+    return [[item.id, { ...titled, isPublic }] as const];
   });
   const onAgenda = new Set(items.map(({ proposal }) => proposal));
   const votes = [...histories].flatMap(([id, history]) => listVotes(text, id, history, onAgenda.has(id)));
@@ -200,14 +203,17 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     .map(({ data }) => foldText(events, data.session))
     .map((earlier) => ({ title: earlier.title, ...describeApproving(events, earlier, text) }));
   const later = text.approved && foldText(events, text.approved.approvedIn);
-  const present = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const { titles, votes } = describeProposals(events, text);
+  const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
+  const atTable = votes.flatMap(({ table }) => (table?.state === 'counted' ? listPresent(table) : []));
+  const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {
     text,
     present,
     excused: attendees
       .filter(({ isListed, apologisedFor }) => apologisedFor === text.beginsAt && !isListed)
+      .filter(({ person }) => !atTable.includes(person))
       .map(({ person }) => person),
     proxies: listProxies(events, session, present),
     approvedHere,
@@ -238,5 +244,6 @@ export function listPeopleNamed({ text, present, excused, proxies, titles, votes
     ...changes.flatMap(({ of, subject }) => (of === 'attendance' ? subject : [])),
     ...wordings.flatMap(({ measure }) => personsConcernedBy(measure)),
     ...votes.flatMap(listResults).flatMap(({ certificate }) => certificate.hands?.tellers ?? []),
+    ...votes.flatMap(({ table }) => (table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [])),
   ]);
 }

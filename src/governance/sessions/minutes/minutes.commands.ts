@@ -117,11 +117,17 @@ export class PastSession {
 }
 
 export class EnterPastSession extends PastSession {
-  @Doc('What the session agreed.')
+  @Doc('True if the council met, and not the members. Its votes can then be recorded.')
+  @Optional()
+  @IsBoolean()
+  readonly council?: boolean;
+
+  @Doc('What the session agreed. Only a council’s session can leave it out.')
+  @ValidateIf(({ council }: EnterPastSession, agreements) => council !== true || agreements !== undefined)
   @ListOf(() => PastAgreement, MAX_AGREEMENTS)
   @ArrayMinSize(1)
   @PublicText('decision')
-  readonly agreements!: readonly PastAgreement[];
+  readonly agreements?: readonly PastAgreement[];
 }
 
 export class ApproveMinutes extends OnSession {

@@ -101,7 +101,7 @@ export class MinutesController {
     'For stewards. It is marked as entered afterwards, has no attendance and notifies nobody.',
   )
   @Creates()
-  @Rejects('CommunityNotInForce', 'MayNotConvene', 'NotInThePast')
+  @Rejects('CommunityNotInForce', 'MayNotConvene', 'NotInThePast', 'NoCouncil')
   enter(@Command(EnterPastSession) command: EnterPastSession, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -49,6 +49,8 @@ export type MinutesEvent =
         readonly heldOn: Day;
         /** The start of that day. */
         readonly beginsAt: Instant;
+        /** Set if the council met, and not the members. */
+        readonly council?: true;
       }
     >
   /** Corrects the minutes' list of those present. It changes no roll, quorum or count. */
@@ -77,8 +79,8 @@ export type MinutesEvent =
       InMinutes & {
         /** Id of the later session. */
         readonly approvedIn: string;
-        /** Set since 1.4, which words minutes differently. Those approved without it keep the words that they had. */
-        readonly edition?: 2;
+        /** Minutes keep the words that they were approved with. It is 2 from version 1.4, and 3 from 1.5. */
+        readonly edition?: 2 | 3;
       }
     >;
 

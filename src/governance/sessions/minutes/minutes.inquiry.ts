@@ -1,10 +1,12 @@
 // Reads from the log the events that a session's minutes are built from.
+import { isForCouncil } from '#community';
 import type { Event, Recorded } from '#kernel';
 import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { disputesStream } from '../../disputes/dispute.events.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import { proposalStream } from '../../proposal-state/proposal.ts';
+import type { TableVoteEvent } from '../../proposal-state/table-vote.ts';
 import { SESSIONS_STREAM, type SessionEvent } from '../session.events.ts';
 import { APOLOGY_EVENTS, PRESENCE_EVENTS, type AttendeeEvent } from './attendee.ts';
 import { buildMinutes, foldText, listPeopleNamed, type Minutes, type SourceEvent } from './document.ts';
@@ -29,6 +31,14 @@ const outlineOf = (events: readonly Recorded<TextEvent>[]) => events.filter(({ t
 
 const inLogOrder = <E extends Recorded>(events: readonly E[]): E[] =>
   [...new Map(events.map((event) => [event.position, event])).values()].toSorted((a, b) => a.position - b.position);
+
+/** A vote at the council's table can be recorded until the minutes are approved. */
+const listRecordedAtTable = (log: WholeLog, text: MinutesText): string[] =>
+  isForCouncil(text)
+    ? [
+        ...log.events<TableVoteEvent>(['CouncilVoteRecorded'], text.began ?? 0, text.approved?.position ?? Infinity),
+      ].flatMap(({ data }) => ('session' in data && data.session === text.session ? data.proposal : []))
+    : [];
 
 /** Returns a function that chooses a session's events. What all sessions need is read only once. */
 export function createSourceReader(log: WholeLog): (session: string) => SourceEvent[] {
@@ -71,7 +81,8 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     const decided = between<ProposalEvent>(['ProposalCertified', 'ProposalFrozen'], ...spanOf(text))
       .filter(({ type, data }) => type !== 'ProposalFrozen' || data.room === text.session)
       .map(({ data }) => data.proposal);
-    const ids = new Set([...text.items.flatMap((item) => ('proposal' in item ? item.proposal : [])), ...decided]);
+    const listed = text.items.flatMap((item) => ('proposal' in item ? item.proposal : []));
+    const ids = new Set([...listed, ...decided, ...listRecordedAtTable(log, text)]);
     return [...ids].flatMap((id) => readStreamEvents<ProposalEvent>(log, proposalStream(id)).filter(concernsMinutes));
   }
 

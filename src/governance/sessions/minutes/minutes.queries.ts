@@ -1,5 +1,13 @@
 // Queries for minutes and agreements.
-import { type CommunityTables, listCouncillors } from '#community';
+import {
+  listCouncillors,
+  type CommunityTables,
+  type Decided,
+  type Rules,
+  bodyOf,
+  hasCouncil,
+  isForCouncil,
+} from '#community';
 import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
 import type { Read } from '#runtime';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
@@ -106,13 +114,22 @@ export interface EarlierMinutes {
   readonly minutes: MinutesRow;
 }
 
+/** Each body approves its own minutes. A council without powers cannot meet again, so the members approve its last. */
+export const approvesMinutesOf = (later: Decided, earlier: Decided, rules: Rules | undefined): boolean =>
+  bodyOf(later) === bodyOf(earlier) || (isForCouncil(earlier) && !hasCouncil(rules));
+
 /** The earlier minutes that a session has approved or still could: the latest first, and emergencies last. */
-export function minutesBefore({ session, minutes }: SessionTables, later: SessionRow): EarlierMinutes[] {
+export function minutesBefore(
+  { session, minutes }: SessionTables,
+  later: SessionRow,
+  rules: Rules | undefined,
+): EarlierMinutes[] {
   // Entering many old sessions must not push last week's minutes off the list.
   const unapproved = [false, true].map((enteredAfterwards) => ({ state: 'unapproved' as const, enteredAfterwards }));
   return [{ approvedIn: later.key }, ...unapproved]
     .flatMap((where) => minutes.list({ where, order: 'newest', limit: MAX_TO_APPROVE }).rows)
     .map((one) => ({ row: session.require(one.key), minutes: one }))
-    .filter(({ row }) => row.beginsAt < later.beginsAt && row.council === later.council)
+    .filter(({ row }) => row.beginsAt < later.beginsAt)
+    .filter((one) => one.minutes.approvedIn === later.key || approvesMinutesOf(later, one.row, rules))
     .toSorted((a, b) => b.row.kind.localeCompare(a.row.kind) || b.row.beginsAt.localeCompare(a.row.beginsAt));
 }

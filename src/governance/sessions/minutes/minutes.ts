@@ -17,7 +17,18 @@ import {
   type Instant,
   type Rejection,
 } from '#kernel';
-import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership, bodyOf } from '#community';
+import {
+  communityRejections,
+  holdsRole,
+  isInForce,
+  isMember,
+  type Charter,
+  type Membership,
+  councilFlagOf,
+  hasCouncil,
+  isForCouncil,
+} from '#community';
+import { councilRejections } from '../../proposal-state/council.ts';
 import { sessionRejections } from '../rejections.ts';
 import type { Session } from '../session.events.ts';
 import { isRejection, isSecretaryOf, mayChair } from '../session.ts';
@@ -33,7 +44,7 @@ import type {
   TickAgreement,
 } from './minutes.commands.ts';
 import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
-import type { AgreementRow, MinutesRow } from './minutes.queries.ts';
+import { approvesMinutesOf, type AgreementRow, type MinutesRow } from './minutes.queries.ts';
 import { termsOf } from './minutes.rows.ts';
 import { minutesRejections } from './rejections.ts';
 import type { MinutesItem } from './text.ts';
@@ -191,16 +202,20 @@ export const minutesDecider = decider<MinutesEvent, number>()({
     },
 
     EnterPastSession(command: EnterPastSession, _, context: MinutesContext): Decision<MinutesEvent> {
-      const { heldOn, title, place, agreements } = command;
+      const { heldOn, title, place, agreements = [] } = command;
       const { charter, membership, actor, now, newId, onBehalfOf } = context;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
       if (onBehalfOf !== undefined || !mayChair('ordinary', charter, membership))
         return refuse(sessionRejections.MayNotConvene());
       if (heldOn > dayOf(msOf(now), charter.timeZone)) return refuse(minutesRejections.NotInThePast());
+      if (isForCouncil(command) && !hasCouncil(charter.rules)) return refuse(councilRejections.NoCouncil());
       const beginsAt = instantOf(boundsOfDay(heldOn, charter.timeZone).start);
       const entered = { session: newId(), by: actor };
       return accept<MinutesEvent>(
-        { type: 'PastSessionEntered', data: { ...entered, title, ...defined({ place }), heldOn, beginsAt } },
+        {
+          type: 'PastSessionEntered',
+          data: { ...entered, title, ...defined({ place }), heldOn, beginsAt, ...councilFlagOf(command) },
+        },
         ...agreements.map(({ text }, index) => ({
           type: 'AgreementRecorded' as const,
           data: { ...entered, agreement: newId(`agreement ${index}`), text, withSession: true as const },
@@ -209,12 +224,13 @@ export const minutesDecider = decider<MinutesEvent, number>()({
     },
 
     ApproveMinutes(command: ApproveMinutes, _, context: MinutesContext): Decision<MinutesEvent> {
-      const { session, minutes, later, membership, actor, onBehalfOf } = context;
+      const { session, minutes, later, charter, membership, actor, onBehalfOf } = context;
       if (!session || !minutes) return refuse(sessionRejections.NoSuchSession());
       if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
       if (minutes.state === 'open' || !later?.open || later.kind !== 'ordinary' || later.beginsAt <= session.beginsAt)
         return refuse(minutesRejections.NotALaterSession());
-      if (bodyOf(later) !== bodyOf(session) || (later.council && !holdsRole(membership, 'steward')))
+      const rules = isInForce(charter) ? charter.rules : undefined;
+      if (!approvesMinutesOf(later, session, rules) || (isForCouncil(later) && !holdsRole(membership, 'steward')))
         return refuse(minutesRejections.OtherBodysMinutes());
       if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
         return refuse(minutesRejections.NotAtSession());
@@ -222,7 +238,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',
-        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 2 },
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 3 },
       });
     },
   },

@@ -5,7 +5,7 @@ import { itemIdOf, withId } from '../agenda.ts';
 import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
 import { announcedEndOf } from '../session.ts';
 import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
-import type { ByCouncil } from '#community';
+import { councilFlagOf, type ByCouncil } from '#community';
 
 /** A log position, and its time in milliseconds. */
 export interface Stamp {
@@ -68,6 +68,8 @@ export interface MinutesText extends ByCouncil {
   readonly approved?: Signed & { readonly approvedIn: string };
   /** Set if they were approved before 1.4, and so keep the words of that time. */
   readonly isFirstEdition?: true;
+  /** Likewise, if they were approved with 1.4. */
+  readonly isSecondEdition?: true;
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
@@ -227,7 +229,8 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
     }
     case 'PastSessionEntered': {
       const { session, title, place = '', beginsAt } = event.data;
-      return { ...text, session, title, place, beginsAt, began: position, entered: signed(event) };
+      const details = { session, title, place, beginsAt, ...councilFlagOf(event.data) };
+      return { ...text, ...details, began: position, entered: signed(event) };
     }
     case 'SessionMoved':
       return { ...text, place: event.data.place, beginsAt: event.data.beginsAt, moved: signed(event) };
@@ -262,6 +265,7 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
         ...text,
         approved: { ...signed(event), approvedIn: event.data.approvedIn },
         ...(event.data.edition === undefined && { isFirstEdition: true }),
+        ...(event.data.edition === 2 && { isSecondEdition: true }),
       };
     case 'SessionCalledOff':
     case 'RepeatingStopped':

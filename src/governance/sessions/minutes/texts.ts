@@ -131,6 +131,7 @@ export const minutes = {
   enter: {
     title: 'Enter an earlier meeting',
     fields: {
+      body: { label: 'Who met?' },
       heldOn: { label: 'On which day did you meet?', hint: 'It can be before you began to use Biolithic.' },
       agreements: { label: 'What did you agree?', hint: 'One agreement on each line.' },
       title: { label: 'What was the meeting called?' },

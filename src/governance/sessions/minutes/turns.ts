@@ -19,7 +19,9 @@ export function listTurns(
   votes: readonly MinutedVote[],
 ): Turn[] {
   if (!opened) return [];
-  const calls = votes.flatMap(({ entries }) => entries.filter(({ what }) => what.type === 'ProposalFrozen'));
+  const calls = votes
+    .filter(({ table }) => !table)
+    .flatMap(({ entries }) => entries.filter(({ what }) => what.type === 'ProposalFrozen'));
   const firstCall = Math.min(...calls.map(({ position }) => position));
   const turns = new Map<string, Turn[]>();
   // The secretary may have listed somebody long before a steward ticked them off.

@@ -1,9 +1,15 @@
 // What minutes say about a proposal: its title at the meeting, and its votes.
 import { defined, type Recorded } from '#kernel';
 import { withoutNames } from '../../proposal-state/generated-titles.ts';
-import type { ProposedText } from '../../proposal-state/measure.ts';
+import { hasSameClauses, type ProposedText } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import type { ClosedPrivacy } from '../../proposal-state/privacy.ts';
+import {
+  evolveTableVote,
+  type TableVote,
+  type TableVoteEvent,
+  isTableVoteEvent,
+} from '../../proposal-state/table-vote.ts';
 import { spanOf, type MinutesText, type Stamp } from './text.ts';
 
 const MINUTED_EVENTS = [
@@ -27,7 +33,9 @@ export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS
 /** What is not worth telling of the time before the meeting. */
 const PROCEDURE: readonly MinutedEvent['type'][] = ['ProposalFrozen', 'VotingExtended', 'ProposalReturned'];
 
-export type Wording = Pick<ProposedText, 'title' | 'prose' | 'measure'>;
+export interface Wording extends Pick<ProposedText, 'title' | 'prose' | 'measure'> {
+  readonly isRenewal?: true;
+}
 
 export interface Entry extends Stamp {
   readonly what: MinutedEvent;
@@ -44,29 +52,36 @@ export interface MinutedVote {
   /** Set if this session started it, to be decided in the room. */
   readonly isInRoom?: true;
   readonly isFirstEdition?: true;
+  /** Set if the council took it at this meeting's table: its record, as it stood when the minutes were approved. */
+  readonly table?: TableVote;
   readonly entries: readonly Entry[];
   /** What followed, and is no part of the minutes. */
   readonly later: readonly Entry[];
 }
 
-type History = readonly Recorded<ProposalEvent>[];
+type Happened = Recorded<ProposalEvent | TableVoteEvent>;
+type History = readonly Happened[];
 
 /** Other withdrawals are left out, because minutes have been approved without them. */
-const isMinuted = (event: Recorded<ProposalEvent>): event is Recorded<MinutedEvent> =>
+const isMinuted = (event: Happened): event is Recorded<MinutedEvent> =>
   event.type === 'ProposalWithdrawn' ? event.data.inRoom === true : MINUTED_EVENTS.some((type) => type === event.type);
 
-const isWording = (event: Recorded<ProposalEvent>) =>
+const isWording = (event: Happened) =>
   event.type === 'ProposalDrafted' || event.type === 'ProposalRevised' || event.type === 'ProposalRebased';
 
 /** Whether the functions here read this event. */
-export const concernsMinutes = (event: Recorded<ProposalEvent>): boolean =>
-  isMinuted(event) || isWording(event) || event.type === 'ProposalAdmitted';
+export const concernsMinutes = (event: Happened): boolean =>
+  isMinuted(event) || isTableVoteEvent(event) || isWording(event) || event.type === 'ProposalAdmitted';
 
 export function wordingAt(history: History, position: number): Wording | undefined {
-  const last = history.filter(isWording).findLast((event) => event.position <= position);
+  const wordings = history.filter(isWording).filter((event) => event.position <= position);
+  const [first] = wordings;
+  const last = wordings.at(-1);
   if (!last) return undefined;
   const { title, prose, measure } = last.data;
-  return withoutNames({ title, prose, measure });
+  const isRenewal =
+    first?.type === 'ProposalDrafted' && first.data.renews && hasSameClauses(first.data.measure, measure);
+  return { ...withoutNames({ title, prose, measure }), ...(isRenewal && { isRenewal }) };
 }
 
 /** Whether the wording at `position` had become public by `upTo`. One that was replaced before admission never does. */
@@ -91,13 +106,25 @@ const toEntry = ({ position, time, type, data }: Recorded<MinutedEvent>): Entry 
   what: { type, data } as MinutedEvent,
 });
 
+/** The record that a vote was counted from, with what councillors said of it up to a log position. */
+function readTableVote(history: History, frozen: Recorded<MinutedEvent>, upTo: number): TableVote | undefined {
+  if (!('atTable' in frozen.data)) return undefined;
+  const events = history.filter(isTableVoteEvent).filter(({ position }) => position <= upTo);
+  const round = events.findLast(({ position }) => position < frozen.position)?.data.round;
+  return events.filter(({ data }) => data.round === round).reduce<TableVote | undefined>(evolveTableVote, undefined);
+}
+
 /**
  * The votes that the session held, those that ended while it was open and, for a proposal on its agenda, the last one
  * called before its end. The minutes follow the session's own votes until they are approved.
  */
 export function listVotes(text: MinutesText, proposal: string, history: History, isOnAgenda: boolean): MinutedVote[] {
   const [from, to] = spanOf(text);
-  const rounds = splitIntoRounds(history).filter(([frozen]) => frozen && frozen.position <= to);
+  const isAtOwnTable = ({ data }: Recorded<MinutedEvent>): boolean =>
+    'room' in data && data.atTable === true && data.room === text.session;
+  const rounds = splitIntoRounds(history).filter(
+    ([frozen]) => frozen && (frozen.position <= to || isAtOwnTable(frozen)),
+  );
   return rounds.flatMap((round) => {
     const [frozen] = round;
     const wording = frozen && wordingAt(history, frozen.position);
@@ -106,6 +133,8 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const isDecidedMeanwhile = round.some(
       ({ type, position }) => type === 'ProposalCertified' && position > from && position <= to,
     );
+    // Another meeting's vote may merely have been confirmed during this one.
+    if (frozen.data.atTable && !isOwn) return [];
     if (!isOwn && !isDecidedMeanwhile && !(isOnAgenda && round === rounds.at(-1))) return [];
     const last = isOwn ? (text.approved?.position ?? Infinity) : to;
     const told = round.filter(({ type, position }) => position > from || !PROCEDURE.includes(type)).map(toEntry);
@@ -114,7 +143,7 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const span: MinutedVote['span'] = next ? [frozen.position, next.position] : [frozen.position];
     const { privacy, room } = frozen.data;
     const terms = {
-      ...defined({ privacy, isFirstEdition: text.isFirstEdition }),
+      ...defined({ privacy, isFirstEdition: text.isFirstEdition, table: readTableVote(history, frozen, last) }),
       ...(room === text.session && { isInRoom: true as const }),
     };
     return { proposal, wording, span, ...terms, entries, later: told.slice(entries.length) };

@@ -8,6 +8,8 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { TableVoteOnAgenda } from '../../council-table/pages/on-meeting.tsx';
+import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
 import { Wording } from '../../room/pages/vote.tsx';
@@ -125,12 +127,13 @@ function ItemShowOfHandsStatus({ visit, seen: { row, possible }, item }: ItemPro
   );
 }
 
-function ItemTitle({ visit, item: { title, proposal, words, line } }: ItemProps) {
+function ItemTitle({ visit, seen, item: { title, proposal, words, line } }: ItemProps) {
   const { sessions } = visit.words;
   if (!proposal) return <b>{words ?? sessions.unseen}</b>;
   return (
     <>
       <a href={visit.to(`/proposals/${proposal.key}`)}>{title ?? sessions.unseen}</a>
+      {isRenewal(seen.governance, proposal) && <span>{visit.words.decisions.renewal}</span>}
       {title !== proposal.title && <span>{sessions.item.retitled({ title: proposal.title })}</span>}
       <span>{line}</span>
     </>
@@ -195,6 +198,7 @@ function AgendaListItem(props: ItemProps) {
       )}
       <ItemShowOfHandsStatus {...props} />
       {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
+      {item.proposal && <TableVoteOnAgenda {...seen.room} row={item.proposal} />}
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>

@@ -1,6 +1,5 @@
 // Loads a session's agenda as the reader may see it.
 import type { ComponentChildren } from 'preact';
-import { admissionsOf } from '#community';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
@@ -113,7 +112,7 @@ export function loadAgendaItems(
   sessions: SessionTables,
   governance: GovernanceTables,
 ): Promise<AgendaItemOnPage[]> {
-  const { viewer, people } = visit;
+  const { viewer } = visit;
   const { person } = viewer;
   const voice = voiceOf(visit);
   const written = writtenOf(sessions, row.key);
@@ -133,10 +132,7 @@ export function loadAgendaItems(
       ...common,
       proposal,
       line: describeProposalStatus(visit, proposal, governance),
-      isAwaited:
-        person !== undefined &&
-        isVotingOpen(proposal) &&
-        awaitsBallot(governance, proposal, person, admissionsOf(people, person)),
+      isAwaited: person !== undefined && isVotingOpen(proposal) && awaitsBallot(governance, proposal, person, visit),
       ...(await proposalStatusAtSession(visit, row, proposal, item.textRevision, governance)),
     };
   });

@@ -79,6 +79,7 @@ export class CallingPages {
       kind,
       kinds,
       limits,
+      governance,
       starts: kind === 'emergency' && kinds.includes(kind) && (await renderEmergencyStarts(visit)),
       proposals:
         kind === 'ordinary'
@@ -122,7 +123,7 @@ export class CallingPages {
     return this.pages.show(visit, {
       title: visit.words.sessions.revise,
       alone: true,
-      main: ReviseAgendaPage({ visit, row, proposals, isPossible }),
+      main: ReviseAgendaPage({ visit, row, proposals, governance, isPossible }),
     });
   }
 

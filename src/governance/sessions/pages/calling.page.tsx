@@ -9,7 +9,9 @@ import { cityOfTimeZone } from '#web/kit/locales.ts';
 import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { describeRivals } from '../../proposals/pages/rivals.tsx';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { describeNotice } from '../../room/pages/room.ts';
 import { withId } from '../agenda.ts';
 import type { EmergencyObstacles } from '../possible.ts';
@@ -24,6 +26,7 @@ interface CallSessionData {
   readonly kinds: readonly SessionKind[];
   /** The proposals that can go on the agenda. */
   readonly proposals: readonly ProposalRow[];
+  readonly governance: GovernanceTables;
   /** undefined if the charter does not allow emergency sessions. */
   readonly limits: EmergencyRule | undefined;
   readonly away: EmergencyObstacles;
@@ -87,9 +90,13 @@ function ListedItems({ visit, agenda, proposals }: ListedProps) {
 function AgendaFields({
   visit,
   proposals,
+  governance: tables,
   kind,
   before = [],
-}: Pick<CallSessionData, 'kind' | 'proposals'> & { readonly visit: Visit; readonly before?: readonly AgendaItem[] }) {
+}: Pick<CallSessionData, 'kind' | 'proposals' | 'governance'> & {
+  readonly visit: Visit;
+  readonly before?: readonly AgendaItem[];
+}) {
   const { decisions } = visit.words;
   const words = visit.words.sessions.calling;
   const listed = new Set(before.flatMap((item) => ('proposal' in item ? item.proposal : [])));
@@ -104,6 +111,10 @@ function AgendaFields({
     : hasCouncil(visit.community?.rules)
       ? visit.words.council.meeting.proposalsHint
       : withoutRoomVotes;
+  const noteOn = (row: ProposalRow): string =>
+    [isRenewal(tables, row) && decisions.renewal, describeRivals({ visit, tables, row, besides: proposals })]
+      .filter(Boolean)
+      .join(' ');
   const [legend, hint] = kind === 'emergency' ? [words.urgent, words.urgentHint] : [words.proposals, usual];
   return (
     <>
@@ -112,15 +123,16 @@ function AgendaFields({
           <legend>{legend}</legend>
           <p class="hint">{hint}</p>
           <div class="ticks">
-            {proposals.map(({ key, title, state, decidedBy }) => (
+            {proposals.map((row) => (
               <label class="tick-box">
-                <input type="checkbox" name={`proposals.${key}:boolean`} value="true" checked={isTicked(key)} />
+                <input type="checkbox" name={`proposals.${row.key}:boolean`} value="true" checked={isTicked(row.key)} />
                 <span>
-                  {title}
+                  {row.title}
                   <span class="hint">
-                    {decisions.state[state]}
-                    {isForCouncil({ decidedBy }) && `. ${visit.words.council.decides}`}
+                    {decisions.state[row.state]}
+                    {isForCouncil(row) && `. ${visit.words.council.decides}`}
                   </span>
+                  <span class="hint">{noteOn(row)}</span>
                 </span>
               </label>
             ))}
@@ -231,7 +243,7 @@ function CallSessionForm({ visit, calling }: Props) {
       <Field visit={visit} name="endsAt" type="datetime-local" label={words.ends} hint={words.endsHint} />
       <Field visit={visit} name="place" label={words.place} hint={words.placeHint} value={calling.lastPlace} required />
       {kind === 'emergency' && <Field visit={visit} name="reasons" label={words.reasons} rows={2} />}
-      <AgendaFields visit={visit} kind={kind} proposals={proposals} />
+      <AgendaFields visit={visit} {...calling} />
       <div class="lead">
         <SessionRules visit={visit} calling={calling} />
         {poll && <p class="soft">{words.closesPoll}</p>}
@@ -318,11 +330,13 @@ export function ReviseAgendaPage({
   visit,
   row,
   proposals,
+  governance,
   isPossible,
 }: {
   readonly visit: Visit;
   readonly row: SessionRow;
   readonly proposals: readonly ProposalRow[];
+  readonly governance: GovernanceTables;
   readonly isPossible: boolean;
 }) {
   const { calling: words } = visit.words.sessions;
@@ -351,7 +365,7 @@ export function ReviseAgendaPage({
             </ol>
           </ConcurrentEditGuard>
           <PublicNote visit={visit} when="decision" />
-          <AgendaFields visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
+          <AgendaFields visit={visit} kind="ordinary" proposals={proposals} governance={governance} before={agenda} />
           <div class="acts">
             <button class="btn">{words.save}</button>
           </div>

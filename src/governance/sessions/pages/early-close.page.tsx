@@ -31,7 +31,7 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
   const tables = await visit.read(protocolStatusView);
   const fullTime = explainFullTime(visit, tables, row);
   if (fullTime) return <p class="soft">{fullTime}</p>;
-  const outlook = earlyCloseOutlookOf(tables, row);
+  const outlook = earlyCloseOutlookOf(tables, row, visit);
   if (!outlook || ('missing' in outlook && isTooLateToCloseEarly(tables, row, now))) return null;
   // The running count includes delegated votes, but closing early waits for everybody's own ballot.
   const describeMissing = row.delegation === null ? words.missing : words.missingOwn;
@@ -62,7 +62,7 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
 export async function earlyCloseTasks(visit: Visit): Promise<Task[]> {
   if (!visit.viewer.roles.includes('steward')) return [];
   const words = visit.words.sessions.earlyClose;
-  return closableVotes(await visit.read(protocolStatusView), visit.now).map(({ key, title }) => ({
+  return closableVotes(await visit.read(protocolStatusView), visit).map(({ key, title }) => ({
     kind: 'earlyCloses',
     urgency: 'normal',
     title: words.task({ title }),

@@ -1,3 +1,4 @@
+import { isForCouncil } from '#community';
 import { after, instantOf, readsCommunity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
@@ -7,6 +8,8 @@ import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
+import { TableVotesSection } from '../../council-table/pages/on-meeting.tsx';
+import { listPresentAtTable } from '../../protocol-status/council.queries.ts';
 import { MotionOffer, RoomStatus } from '../../room/pages/floor.tsx';
 import { Proxies, ProxyOffer } from '../../room/pages/proxy.tsx';
 import { isRoomLive, isSitting } from '../../room/pages/room.ts';
@@ -29,7 +32,10 @@ export function describeRunningSince({ words: { sessions }, say }: Visit, { open
 }
 
 /** Says whether the session is under way, and how many people are present. */
-function describeStateAndAttendance(visit: Visit, { row, tables, present, room }: SessionPageData): string | undefined {
+function describeStateAndAttendance(
+  visit: Visit,
+  { row, tables, governance, present, room }: SessionPageData,
+): string | undefined {
   const { say, now } = visit;
   const { sessions } = visit.words;
   const { key: session, state, beginsAt } = row;
@@ -44,7 +50,12 @@ function describeStateAndAttendance(visit: Visit, { row, tables, present, room }
     const end = entered
       ? visit.words.minutes.enteredOn({ day: say.day(entered.time) })
       : sessions.state.closed({ when });
-    const count = tables.attendee.count({ session, isListed: true });
+    const unlisted = new Set(
+      listPresentAtTable(governance, session).filter(
+        (one) => !tables.attendee.get(presenceKey(session, one))?.isListed,
+      ),
+    );
+    const count = tables.attendee.count({ session, isListed: true }) + unlisted.size;
     return `${end}. ${sessions.wereThere({ count, formatted: say.number(count) })}`;
   }
   if (state === 'convened')
@@ -160,7 +171,7 @@ function SessionHeader({ visit, seen }: Props) {
   return (
     <>
       <Headline
-        detail={`${row.council ? visit.words.council.meeting.name : sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
+        detail={`${isForCouncil(row) ? visit.words.council.meeting.name : sessions.kind[row.kind]} · ${describeOrigin(visit, row)}`}
         actions={<HeaderButtons visit={visit} seen={seen} />}
       >
         <b>
@@ -315,6 +326,7 @@ export function SessionPage({ visit, seen }: Props) {
             {isAhead && row.kind === 'ordinary' && (
               <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
             )}
+            <TableVotesSection {...seen.room} />
             <AgendaSection visit={visit} seen={seen} />
             <NotReached visit={visit} {...seen} />
             {possible.close && !isPast && (

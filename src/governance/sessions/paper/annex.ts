@@ -1,5 +1,5 @@
 // Puts the annex into words: what each vote was on and how it was counted, and who came late or left early.
-import { votesNeededAgainstAllOthers, ballotsNeededForQuorum } from '#community';
+import { ballotsNeededForQuorum, isForCouncil, votesNeededAgainstAllOthers } from '#community';
 import type { Certificate } from '../../proposal-state/certificate.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Election } from '../../voting/election.ts';
@@ -53,12 +53,12 @@ function describeProcedure(
 ): Line {
   const { rule, roll, hands, delegation } = certificate;
   const sentences = [
-    annex.held[hands ? 'hands' : (vote.privacy ?? 'open')],
-    certificate.council
+    annex.held[hands ? 'hands' : certificate.atTable ? 'table' : (vote.privacy ?? 'open')],
+    isForCouncil(certificate)
       ? council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll })
       : terms && annex.needed({ majority: terms.majority, isElection: 'election' in certificate }),
     rule.ofAllMembers && annex.ofAllMembers({ needed: votesNeededAgainstAllOthers(rule, roll), roll }),
-    !certificate.council && annex.delegated({ count: delegation?.carried ?? 0 }),
+    !isForCouncil(certificate) && annex.delegated({ count: delegation?.carried ?? 0 }),
   ];
   return fact(sentences.filter(Boolean).join(' '));
 }
@@ -66,6 +66,8 @@ function describeProcedure(
 function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfVotes): Passage[] {
   const { title, measure } = withNames(voice, vote.wording);
   const labelOf = minutedLabelLookup(voice, measure);
+  // A record that was disowned or taken back decided nothing.
+  if (vote.table && vote.table.state !== 'counted') return [];
   return listResults(vote).map(({ position, time, certificate }) => {
     const terms = termsOfVotes[position];
     // The title of a proposal about a person is already its effect.

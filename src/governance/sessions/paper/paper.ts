@@ -1,12 +1,13 @@
 // Puts minutes into words. The page, the printout, Markdown, the workbook, a shared message and the case file only lay
 // these lines out.
+import { isForCouncil } from '#community';
 import { tellApart } from '#engine/kernel/names';
 import { localTimeOf, msOf } from '#kernel';
 import { runoffOf } from '../../proposal-state/measure.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
 import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
-import type { MinutedVote } from '../minutes/votes.ts';
+import type { MinutedVote, Wording } from '../minutes/votes.ts';
 import { describeAnnex, type TermsOfVotes } from './annex.ts';
 import { createVoice, fact, type Line, type Passage, type Voice } from './line.ts';
 import {
@@ -74,7 +75,7 @@ function describeCourse(voice: Voice, text: MinutesText): Line[] {
   const written = names(takers);
   const { course } = words;
   const lines = [
-    text.council && fact(words.council.met),
+    isForCouncil(text) && fact(words.council.met),
     called &&
       fact(
         course.called({
@@ -113,7 +114,10 @@ function describeAttendanceChanges(voice: Voice, { changes }: MinutesText, isLat
   );
 }
 
-function describePresent({ words, names }: Voice, { present, members, councillors }: CountedMinutes): string[] {
+function describePresent({ words, names }: Voice, minutes: CountedMinutes): string[] {
+  const { present, members, votes } = minutes;
+  // For a meeting that was entered afterwards, only the record of a vote says who sat on the council.
+  const councillors = minutes.councillors ?? votes.find(({ table }) => table)?.table?.votes.map(({ person }) => person);
   const count = (people: readonly string[]) => ({ count: people.length, names: names(people) });
   if (councillors) {
     const { council = [], guests } = Object.groupBy(present, (one) =>
@@ -167,6 +171,9 @@ function itemIdOfVote(text: MinutesText, { proposal, wording }: MinutedVote): st
   return [proposal, runoffOf(wording.measure)?.of].find((id) => id !== undefined && listed.includes(id));
 }
 
+const noteIfRenewal = ({ words }: Voice, text: MinutesText, wording?: Pick<Wording, 'isRenewal'>): Line[] =>
+  wording?.isRenewal && !text.isFirstEdition && !text.isSecondEdition ? [fact(words.renewal)] : [];
+
 function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
   const { text, votes } = minutes;
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
@@ -178,21 +185,28 @@ function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
       ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVote(voice, vote, setting)),
     ];
     if (lines.length === 0 && text.closed) lines.push(fact(voice.words.noOutcome));
+    lines.unshift(...noteIfRenewal(voice, text, minutes.titles[item.id]));
     return { ...titled, ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
   const other = describeOutcome(voice, minutes);
-  if (other.length === 0) return listed.length > 0 ? listed : [{ lines: [fact(voice.words.emptyMinutes)] }];
-  return [...listed, { ...(listed.length > 0 && { title: voice.words.other }), lines: other }];
+  const atTable = (votesByItem.get(undefined) ?? []).filter(({ table }) => table);
+  const all = [...listed, ...describeUnlistedVotes(voice, text, atTable)];
+  if (other.length === 0) return all.length > 0 ? all : [{ lines: [fact(voice.words.emptyMinutes)] }];
+  return [...all, { ...(all.length > 0 && { title: voice.words.other }), lines: other }];
 }
 
-const describeVotesBesides = (voice: Voice, { text, votes }: Minutes): Passage[] =>
-  votes
-    .filter((vote) => itemIdOfVote(text, vote) === undefined)
-    .map((vote) => {
-      const { title } = withNames(voice, vote.wording);
-      const lines = describeVote(voice, vote, { began: text.began ?? 0, heading: title });
-      return { title, proposal: vote.proposal, lines };
-    });
+const describeUnlistedVotes = (voice: Voice, text: MinutesText, votes: readonly MinutedVote[]): Passage[] =>
+  votes.map((vote) => {
+    const { title } = withNames(voice, vote.wording);
+    const lines = describeVote(voice, vote, { began: text.began ?? 0, heading: title });
+    return { title, proposal: vote.proposal, lines: [...noteIfRenewal(voice, text, vote.wording), ...lines] };
+  });
+
+/** What the council decided at its table is the meeting's own business, even if no agenda lists it. */
+function describeVotesBesides(voice: Voice, { text, votes }: Minutes): Passage[] {
+  const besides = votes.filter((vote) => !vote.table && itemIdOfVote(text, vote) === undefined);
+  return describeUnlistedVotes(voice, text, besides);
+}
 
 /** What was changed during the meeting, under the item that it concerns. */
 function describeCorrections(voice: Voice, minutes: Minutes): Passage[] {

@@ -1,6 +1,7 @@
 // The wording of agendas and minutes.
 import { message, translatable } from '#messages';
 import { outcomeWordsIn } from '../../proposal-state/outcome.words.ts';
+import type { ReturnReason } from '../../proposal-state/proposal.events.ts';
 import type { MinutedEvent } from '../minutes/votes.ts';
 
 export const paperWordsIn = translatable('papers', {
@@ -72,6 +73,15 @@ export const paperWordsIn = translatable('papers', {
       'The council voted. {needed} of its {roll} councillors had to say yes.',
     ),
   },
+  table: {
+    marks: { yes: 'Yes', no: 'No', abstain: 'Abstained', 'stepped-out': 'Stepped out', absent: 'Absent' },
+    vouched: message<{ name: string; names: string }>(
+      'The vote was taken at the table, and recorded by {name}. These councillors vouched for it: {names}.',
+    ),
+    unnamed: 'The vote was taken at the table. Two councillors vouched for its record.',
+    disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
+  },
+  renewal: 'This is a renewal: the protocol stays as it is, with a new last day.',
   approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),
   other: 'Anything else',
   noOutcome: 'No outcome was noted.',
@@ -139,6 +149,7 @@ export const paperWordsIn = translatable('papers', {
       secret: 'The ballots were secret.',
       sealed: 'The ballots were sealed.',
       hands: 'It was an open vote, by a show of hands.',
+      table: 'It was an open vote, taken at the table and recorded afterwards.',
     },
     needed: message<{ majority: string; isElection: boolean }>(
       '{isElection, select, true {To win, an option needed {majority}. A ballot that did not support it counted as no.} other {It needed {majority}.}}',
@@ -192,11 +203,11 @@ export const paperWordsIn = translatable('papers', {
       '{isEmergency, select, true {Put to the vote of those present} other {Vote called}}',
     ),
     ProposalReturned: message<{
-      reason: 'TooFewPresent' | 'NotOpenedInTime' | 'NotPassed' | 'NotCounted' | 'NotDecided';
+      reason: ReturnReason;
       present?: number | undefined;
       eligible?: number | undefined;
     }>(
-      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} other {Back in discussion}}',
+      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} CouncilChanged {Back in discussion: councillors who left office could have carried it} Disowned {This result does not count, because a councillor disowned the record. Back in discussion} TakenBack {This result does not count, because its record was taken back. Back in discussion} other {Back in discussion}}',
     ),
     VotingExtended: message<{ reason: 'LateSwing' | 'Outage' }>(
       '{reason, select, Outage {Vote extended, because people could not vote for a while} other {Vote extended, because the result changed shortly before the deadline}}',

@@ -1,10 +1,11 @@
 // Puts a vote into words: its text, its quorum and its result.
-import { ballotsNeededForQuorum } from '#community';
+import { ballotsNeededForQuorum, isForCouncil } from '#community';
 import type { Language } from '#messages';
 import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificate.ts';
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isElection, type Measure } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
+import { TABLE_MARKS, type TableVote } from '../../proposal-state/table-vote.ts';
 import type { Entry, MinutedEvent, MinutedVote, Wording } from '../minutes/votes.ts';
 import { titleLookup, withCandidatesNamed } from '../../proposal-state/option-labels.ts';
 import { fact, type Line, type Voice } from './line.ts';
@@ -83,9 +84,25 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
 const describeCouncilMajority = ({ words }: Voice, { rule, roll }: Certificate): Line =>
   fact(words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }));
 
+/** Only members read the names. */
+function describeTableVote({ words, names, name, isMember }: Voice, table: TableVote): Line[] {
+  const { votes, recordedBy, witnesses, disownedBy } = table;
+  if (!isMember) return [fact(words.table.unnamed)];
+  const marked = TABLE_MARKS.flatMap((mark) => {
+    const people = votes.filter(({ vote }) => vote === mark).map(({ person }) => person);
+    return people.length > 0 ? `${words.table.marks[mark]}: ${names(people)}.` : [];
+  });
+  return [
+    fact(marked.join(' ')),
+    fact(words.table.vouched({ name: name(recordedBy), names: names(witnesses) })),
+    ...disownedBy.map((person): Line => ({ kind: 'change', text: words.table.disowned({ name: name(person) }) })),
+  ];
+}
+
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
   const text = `${voice.when(time)} – ${describeEvent(voice, vote, what)}.`;
-  return what.type === 'ProposalCertified'
+  // A result whose record no longer stands is not stressed.
+  return what.type === 'ProposalCertified' && (vote.table?.state ?? 'counted') === 'counted'
     ? { kind: 'result', text, strong: nameOutcome(voice, vote, what.data), position }
     : fact(text, position);
 }
@@ -115,6 +132,7 @@ function quoteText(
 export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }: Setting): Line[] {
   return vote.entries.flatMap((entry): Line[] => {
     const { what, position } = entry;
+    if (vote.table && what.type === 'ProposalFrozen') return [];
     if (what.type === 'ProposalWithdrawn')
       return [
         ...quoteText(voice, vote, heading, { isEarlier: false, isOverride: false }),
@@ -124,7 +142,8 @@ export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [
       ...quoteText(voice, vote, heading, { isEarlier: position <= began, isOverride: what.data.override === true }),
-      ...(what.data.council ? [describeCouncilMajority(voice, what.data)] : describeQuorum(voice, what.data)),
+      ...(isForCouncil(what.data) ? [describeCouncilMajority(voice, what.data)] : describeQuorum(voice, what.data)),
+      ...(vote.table ? describeTableVote(voice, vote.table) : []),
       describeEntry(voice, vote, entry),
       ...(tellers ? [fact(voice.words.tellers({ names: tellers }))] : []),
     ];

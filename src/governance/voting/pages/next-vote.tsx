@@ -1,14 +1,15 @@
 // Leads from a ballot that was just cast to the next vote that waits for the voter.
-import { admissionsOf } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { votesAwaitingBallot, type AwaitedBallot } from '../../protocol-status/awaiting.queries.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 
 /** The votes that wait for the reader's ballot, soonest deadline first. */
-export function listWaitingVotes({ viewer: { person }, people, now, isPast }: Visit, tables: GovernanceTables) {
+export function listWaitingVotes(visit: Visit, tables: GovernanceTables) {
+  const { now, isPast } = visit;
+  const { person } = visit.viewer;
   if (person === undefined || isPast) return [];
-  return votesAwaitingBallot(tables, person, admissionsOf(people, person))
+  return votesAwaitingBallot(tables, person, visit)
     .filter(({ closesAt }) => closesAt > now)
     .toSorted((a, b) => a.closesAt.localeCompare(b.closesAt));
 }

@@ -9,6 +9,7 @@ import {
   isOnProposalRoll,
   type GovernanceTables,
   type ProposalRow,
+  listFormerCouncillors,
 } from '../../protocol-status/protocol-status.queries.ts';
 
 /** Counting stops here, so that the page stays quick with a large roll. */
@@ -60,7 +61,7 @@ export function reachOf(visit: Visit, row: ProposalRow, reaches: Reaches, person
   if (person === viewer.person) return 'you';
   if (reaches(person)) return 'reachable';
   const admissions = admissionsOf(people, person);
-  if (!isOnProposalRoll(row, person, admissions)) return 'gone';
+  if (!isOnProposalRoll(row, person, admissions) || listFormerCouncillors(row, visit).includes(person)) return 'gone';
   if (hasLeft(people, person)) return 'left';
   if (!people.member.get(person)?.onPaper && mayVoteOnline(row.frozenAt ?? 0, admissions)) return 'unreachable';
   if (row.enteredBallots) return 'entered';

@@ -1,5 +1,6 @@
 // Lists either a vote's roll or its ballots.
 import type { ComponentChildren } from 'preact';
+import { isForCouncil } from '#community';
 import { maySee } from '#kernel';
 import { SearchForm } from '#web/kit/find.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -82,14 +83,21 @@ export function VotersPage({
   voters,
 }: Props & { readonly list: VoterList; readonly voters: Voters }) {
   const words = visit.words.decisions.voters;
+  const describeSize = isForCouncil(row) ? visit.words.council.entitled : words.size;
   const size =
-    row.rollSize === null ? '' : words.size({ count: row.rollSize, formatted: visit.say.number(row.rollSize) });
+    row.rollSize === null ? '' : describeSize({ count: row.rollSize, formatted: visit.say.number(row.rollSize) });
   return (
     <div class="slim voters">
       <p class="when">
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </p>
-      <Headline detail={list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}>
+      <Headline
+        detail={
+          list === 'roll'
+            ? `${size} ${words.fixed}`
+            : `${words.named} ${row.atTable ? visit.words.councilTable.voted : words.others}`
+        }
+      >
         <b>{words[list]}</b>
       </Headline>
       <VoterNames visit={visit} voters={voters} none={visit.query['search'] ? words.nobody : words.noBallots}>

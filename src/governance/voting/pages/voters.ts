@@ -4,6 +4,7 @@ import { notFound } from '#http';
 import { runInSteps } from '#runtime';
 import { findPageOfPeople, collectPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
+import { findTableVote } from '../../protocol-status/council.queries.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
@@ -106,7 +107,9 @@ export function choiceInWords(visit: Visit, row: ProposalRow, choice: string | n
 export function describeBallot(visit: Visit, row: ProposalRow, ballot: ReturnType<typeof ballotOf>): string {
   const choice = choiceInWords(visit, row, ballot?.choice ?? null);
   const [first, second] = (ballot?.enteredBy ?? []).map((steward) => visit.name(steward));
-  return first && second ? visit.words.decisions.voters.entered({ choice, first, second }) : choice;
+  if (!first || !second) return choice;
+  const { decisions, councilTable } = visit.words;
+  return (row.atTable ? councilTable.ballot : decisions.voters.entered)({ choice, first, second });
 }
 
 export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {
@@ -117,6 +120,11 @@ export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, ro
   return loadVotersPage(
     visit,
     (person) => (few ? few.has(person) : ballotOf(tables, row, person) !== undefined),
-    (person) => describeBallot(visit, row, ballotOf(tables, row, person)),
+    (person) => {
+      const mark = describeBallot(visit, row, ballotOf(tables, row, person));
+      return findTableVote(tables, row)?.disownedBy.includes(person)
+        ? visit.words.councilTable.disownedMark({ mark })
+        : mark;
+    },
   );
 }

@@ -10,6 +10,8 @@ const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> =
   ProposalDrafted: ['proposer', 'actor'],
   ProposalFrozen: ['called', 'actor'],
   PollsClosed: ['closed', 'actor'],
+  CouncilVoteRecorded: ['recordedVote', 'by'],
+  CouncilVoteConfirmed: ['vouched', 'by'],
   VetoCast: ['vetoed', 'guardian'],
   DisputeOpened: ['complainant', 'by'],
   DisputeJoined: ['complainant', 'by'],
@@ -36,6 +38,8 @@ function listRolesInEvent({ type, actor, data }: Recorded): (readonly [person: s
   if (type === 'CustodyOffered' && keeper) return [[keeper, 'offered']];
   if (type === 'OfferAccepted' && keeper) return [[actor, 'recorded']];
   if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
+  // At a table, nobody called or closed the vote.
+  if (said['atTable']) return [];
   const found = PARTS[type];
   if (!found) return [];
   const [part, property] = found;

@@ -1,5 +1,7 @@
 // Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
+import { isForCouncil } from '#community';
+import { describeWitnesses } from '#governance/council-table/pages/table-vote.ts';
 import type { Language } from '#messages';
 import { describeGoods } from '#web/kit/amount.tsx';
 import type { Words } from '#web/visit.ts';
@@ -24,7 +26,7 @@ import { capitalise, CaseFileNames } from './names.ts';
 import { valueAt } from '#custody';
 import { describePrice } from '#custody/trade/pages/wording.ts';
 import { nameRules } from '#custody/breaches/pages/wording.ts';
-import { toldOutcomeOf } from '#governance';
+import { toldOutcomeOf, type TableVote } from '#governance';
 
 export interface Report {
   readonly title: string;
@@ -121,7 +123,17 @@ class CaseFileReportBuilder {
     return { checked: [checked.minutes], notShown: [notShown.minutes, notShown.oneHistory, personal] };
   }
 
-  private describeVote({ position, time, certificate, elected, isAnnulled, checked, agrees }: VoteFound): Lines {
+  private describeVote({
+    position,
+    time,
+    certificate,
+    elected,
+    isAnnulled,
+    voidedBy,
+    table,
+    checked,
+    agrees,
+  }: VoteFound): Lines {
     const { words, say } = this;
     const formatCount = (count: number): string => say.number(count);
     const counts =
@@ -149,22 +161,42 @@ class CaseFileReportBuilder {
         counts,
         roll: formatCount(certificate.roll),
       }),
-      ...(certificate.council ? [this.all.council.voted] : []),
-      ...(election?.elected === undefined ? [this.all.decisions.outcome[toldOutcomeOf(certificate)]] : []),
+      ...(isForCouncil(certificate)
+        ? [certificate.atTable ? this.all.councilTable.voted : this.all.council.voted]
+        : []),
+      ...(voidedBy ? [this.all.councilTable.voided[voidedBy]] : []),
+      ...(election?.elected === undefined && !voidedBy ? [this.all.decisions.outcome[toldOutcomeOf(certificate)]] : []),
       ...result.map(capitalise),
       ...(isAnnulled ? [words.outcome.annulled] : []),
     ];
     const hasBallots = checked !== 'certificate';
     return {
-      outcome: [sentences.join(' '), ...votes, !agrees && words.outcome.differs],
-      checked: [agrees && hasBallots && words.checked[checked]({ day: say.full(time) })],
+      outcome: [
+        sentences.join(' '),
+        ...(table ? this.tellRecord(table) : []),
+        ...votes,
+        !agrees && words.outcome.differs,
+      ],
+      checked: [
+        agrees && hasBallots && words.checked[checked]({ day: say.full(time) }),
+        agrees && table && words.checked.table,
+      ],
       word: [
         checked !== 'ballots' && words.word[checked]({ day: say.full(time) }),
         hasBallots && Boolean(certificate.delegation?.carried) && words.word.loads,
         hasBallots && Boolean(certificate.spoiled) && words.word.spoiled,
-        certificate.council && words.word.councillors,
+        isForCouncil(certificate) && words.word.councillors,
+        certificate.atTable && words.word.table,
       ],
     };
+  }
+
+  private tellRecord(table: TableVote): string[] {
+    const name = (person: string): string => this.names.person(person);
+    const marks = table.votes.map(
+      ({ person, vote }) => `${capitalise(name(person))}: ${this.all.council.votes[vote]}.`,
+    );
+    return [marks.join(' '), describeWitnesses({ words: this.all, say: this.say, name }, table).join(' ')];
   }
 
   private describeLot({ lot, held }: LotFound): Lines {

@@ -172,11 +172,11 @@ describe('a proposal’s list of next steps', () => {
 
   test('explains why a vote of 3 to 0 on a roll of 9 has to wait', () => {
     const until = after(CLOSES, { days: 2 });
-    const { row } = seen(...frozenWith(DISPUTABLE), pollsClosed, votingClosed(7), certified(3, 0, 'passed'), {
+    const { tables, row } = seen(...frozenWith(DISPUTABLE), pollsClosed, votingClosed(7), certified(3, 0, 'passed'), {
       type: 'ProposalContestable',
       data: { proposal: P, until, outcome: 'passed' },
     });
-    expect(explainProposalStatus(reader({ now: CLOSES }), row, [])).toMatch(
+    expect(explainProposalStatus(reader({ now: CLOSES }), tables, row, [])).toMatch(
       /^Only just enough members voted\. One ballot might have changed the result, so there is a waiting period\. The vote can be disputed until /,
     );
   });

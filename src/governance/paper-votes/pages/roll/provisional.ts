@@ -1,5 +1,4 @@
 // Whether the reader can cast a provisional ballot, and what became of the one they cast.
-import { admissionsOf } from '#community';
 import { isOwnBallotFixed } from '#governance/voting/pages/fixed-ballot.ts';
 import type { Visit } from '#web/visit.ts';
 import { claimStateIn } from '../../paper-votes.queries.ts';
@@ -37,7 +36,7 @@ export async function loadOwnProvisionalClaim(visit: Visit, row: ProposalRow): P
     findings: found.findings,
     isFixed: isVotingOpen(row) && isOwnBallotFixed(visit, found),
   };
-  const { standing } = ownBallotOf(votes, row, person, admissionsOf(visit.people, person));
+  const { standing } = ownBallotOf(votes, row, person, visit);
   const isOffRoll = ['no-member', 'too-late-a-member', 'struck-off'].includes(standing);
   const isTaken = isVotingOpen(row) && row.canvass !== null && row.sealing === null;
   return {

@@ -18,7 +18,7 @@ export class IdeaPages {
   async submission(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { row, href } = await loadProposalSubject(visit);
     const sheet = await openSheet(visit);
-    const { submit } = proposalActionsFor(sheet.choices.governance, visit.viewer, row, [], visit.now);
+    const { submit } = proposalActionsFor(sheet.choices.governance, visit.viewer, row, visit);
     if (!submit || visit.isPast || !isOnlyWords(row)) return new SeeOther(visit.to(href));
     return this.pages.show(visit, { title: row.title, alone: true, main: SubmissionPage({ sheet, row }) });
   }

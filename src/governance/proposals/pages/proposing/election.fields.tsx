@@ -1,4 +1,5 @@
 // The fields of an election: a vote between options that each give the same role, for the same term, to a candidate.
+import { defined } from '#kernel';
 import { generateTitle } from '../../../proposal-state/generated-titles.ts';
 import {
   ELECTION_METHODS,
@@ -54,7 +55,7 @@ function answersOf(measure: Measure | undefined): Answers | undefined {
 function answersInput(sheet: Sheet): Input<Answers> {
   const { options } = sheet.words;
   const { form: words } = sheet.visit.words.decisions.elections;
-  const { role, until } = officeAndTermInputs(sheet, 'option');
+  const { role, from, until } = officeAndTermInputs(sheet, 'option');
   const methods = ELECTION_METHODS.map((method) => [method, words.method[method]] as const);
   const ties = [
     ['status-quo', words.tie['status-quo']],
@@ -67,6 +68,7 @@ function answersInput(sheet: Sheet): Input<Answers> {
       seats: countInput(sheet, { label: words.seats }, MAX_OPTIONS),
       replacesHolders: checkboxInput(sheet, words.replaces, words.replacesHint),
       candidates: withSignInNote(sheet, checkboxListInput(sheet, words.candidates, { of: listCandidates(sheet) })),
+      from,
     },
     {
       label: words.rare,
@@ -112,12 +114,12 @@ export function electionInput(sheet: Sheet): Input<Measure> {
     read(at, before) {
       const answers = input.read(at, answersOf(before));
       if (!answers || !sheet.isSound) return undefined;
-      const { role, until, candidates, ...settings } = answers;
+      const { role, from, until, candidates, ...settings } = answers;
       if (candidates.length > MAX_OPTIONS)
         return sheet.addError('candidates', words.candidates.label, 'max', MAX_OPTIONS);
       if (candidates.length < Math.max(settings.seats, settings.replacesHolders ? 2 : 1))
         return sheet.addError('candidates', words.candidates.label, 'fewCandidates');
-      const term = { role, ...(until !== undefined && { until }) };
+      const term = { role, ...defined({ from, until }) };
       const options = candidates.map((person) => optionFor(sheet, person, term, optionsOf(before)));
       if (options.length === 1) return options[0]?.measure;
       return { kind: 'choose-one', ...settings, options: assignOptionCodes(options, optionsOf(before)) };

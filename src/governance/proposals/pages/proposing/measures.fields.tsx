@@ -1,11 +1,13 @@
 // The fields of each kind of measure that can stand alone, or be one of several options.
 import { PARTY_KINDS, TRANSITS, type BarrierScope, type Office, findOutsidePartyOf } from '#community';
-import type { SingleMeasure } from '../../../proposal-state/measure.ts';
+import { after, type Instant } from '#kernel';
+import { listTermEnds } from '../../../calendar/terms.ts';
+import { MAX_LEAD_TO_TERM, type SingleMeasure } from '../../../proposal-state/measure.ts';
 import { clauseListInput } from './clauses.fields.tsx';
 import { inputByKind, lockedInput, groupInput, type Inputs } from './fields/groups.tsx';
 import { boundPartiesInput, materialsInput, outsidersInput, roleOptions } from './fields/named.tsx';
 import type { Input, Sheet } from './fields/sheet.ts';
-import { lastDayInput, selectInput, radioInput, textInput } from './fields/values.tsx';
+import { lastDayInput, selectInput, radioInput, textInput, firstDayInput } from './fields/values.tsx';
 import { resolutionInput } from './resolution.fields.tsx';
 import { subjectInput, subjectChoicesFor, withSignInNote, type Subject } from './subjects.fields.tsx';
 
@@ -26,8 +28,19 @@ function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
   return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
 }
 
+/** Its hint names the day after each term that ends soon, so that successors need not sit beside today's holders. */
+function termStartInput(sheet: Sheet): Input<Instant> {
+  const { visit, words } = sheet;
+  const ending = listTermEnds(visit.people, visit.viewer)
+    .filter(({ until }) => visit.now < until && until < after(visit.now, MAX_LEAD_TO_TERM))
+    .map(({ role, until }) => words.measures.termEnds({ role: words.roles[role][0], day: visit.say.end.day(until) }));
+  const hint = [words.measures.startsAtOnce, ...new Set(ending)].join(' ');
+  return firstDayInput(sheet, { label: words.measures.firstDay, hint, isOptional: true });
+}
+
 export const officeAndTermInputs = (sheet: Sheet, standing: EditMode) => ({
   role: standing === 'settled' ? lockedInput(officeInput(sheet, standing)) : officeInput(sheet, standing),
+  from: termStartInput(sheet),
   until: lastDayInput(sheet, {
     label: sheet.words.measures.term,
     hint: findOutsidePartyOf(sheet.visit.people, sheet.get('person'))
@@ -95,6 +108,8 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
       };
     };
 
+  // Only a whole election can have a first day, and not one option among others.
+  const { from, ...term } = officeAndTermInputs(sheet, standing);
   const partyKinds = PARTY_KINDS.map((kind) => [kind, words.partyKind[kind]] as const);
   return inputByKind<SingleMeasure>(sheet, sheet.words.question.join(' '), {
     'adopt-protocol': () =>
@@ -110,7 +125,10 @@ export function singleMeasureInput(sheet: Sheet, standing: EditMode): Input<Sing
       groupInput(sheet, {
         name: textInput(sheet, { label: sheet.visit.words.charter.name.label, publicWhen: 'enacted' }, 200),
       }),
-    'grant-role': inputWithSubject('grant-role', officeAndTermInputs(sheet, standing)),
+    'grant-role': inputWithSubject(
+      'grant-role',
+      standing === 'option' ? term : { role: term.role, from, until: term.until },
+    ),
     'recall-role': inputWithSubject('recall-role'),
     'expel-member': inputWithSubject('expel-member'),
     'register-party': () =>

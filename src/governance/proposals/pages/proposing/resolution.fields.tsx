@@ -64,11 +64,11 @@ export async function fieldsFromResolution(visit: Visit): Promise<Entry[]> {
 
 /** The heading of a form that replaces or ends a resolution, and why it cannot if that is no longer in force. */
 export function describeResolutionForm(sheet: Sheet) {
-  const { words, refused } = sheet.visit;
+  const { words, refused, params } = sheet.visit;
   const id = sheet.get('replaces') || sheet.get('ends');
   if (id === '' || sheet.get('kind') !== 'resolution') return undefined;
   const { replacing, ending } = words.decisions.resolutions;
-  const isGone = !refused && sheet.choices.governance.resolution.get(id)?.state !== 'in-force';
+  const isGone = !refused && !params['proposal'] && sheet.choices.governance.resolution.get(id)?.state !== 'in-force';
   return {
     headline: (sheet.isBlank('ends') ? replacing : ending).headline,
     lack: isGone && words.refusals('ResolutionNotInForce'),

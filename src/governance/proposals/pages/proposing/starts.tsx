@@ -71,6 +71,7 @@ const PRESELECTED = [
   'forItem',
   'person',
   'role',
+  'from',
   'until',
   'party',
   'protocol',

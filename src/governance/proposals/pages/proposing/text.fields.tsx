@@ -1,10 +1,8 @@
 // The fields of a whole proposal: what it does, its title and reasons, and how it is voted on.
-import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ComponentChildren } from 'preact';
 import { PRIVACIES, type Privacy } from '#community';
 import { humaniseCode } from '#web/kit/clause.ts';
-import { slugify } from '#web/kit/slugify.ts';
 import {
   ELECTION_METHODS,
   ELECTION_TIES,
@@ -21,6 +19,7 @@ import { requirementsInput } from './fields/named.tsx';
 import { fieldPath, type Entry, type Input, type Sheet } from './fields/sheet.ts';
 import { selectInput, radioInput, RadioOption, textInput } from './fields/values.tsx';
 import { singleMeasureInput, type EditMode } from './measures.fields.tsx';
+import { deriveProtocolCode } from './protocol-code.ts';
 import { KindSwitcher } from './starts.tsx';
 import { MemberSearch } from './subjects.fields.tsx';
 import { isAboutPerson, hasGeneratedTitle, needsTitle, generateProposalTitle } from './titles.ts';
@@ -62,15 +61,9 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
   });
 }
 
-/** Derives a new protocol's code from its title, never reusing an earlier protocol's code. */
 function assignProtocolCode<M extends Measure>(sheet: Sheet, measure: M, title: string): M {
   if (measure.kind !== 'adopt-protocol' || Object.hasOwn(measure, 'protocol')) return measure;
-  const code = slugify(title);
-  const isFree =
-    code !== '' && sheet.choices.governance.milestone.list({ where: { about: code }, limit: 1 }).rows.length === 0;
-  // Derive the suffix from the idempotency key, so that submitting the same form twice gives the same code.
-  const suffix = hash('sha256', sheet.get('idempotency-key')).slice(0, 4);
-  return { ...measure, protocol: isFree ? code : `${code || 'protocol'}-${suffix}` };
+  return { ...measure, protocol: deriveProtocolCode(sheet.choices.governance, title, sheet.get('idempotency-key')) };
 }
 
 /**

@@ -1,12 +1,13 @@
 // The forms for recording, correcting and striking out an agreement, and for entering a past session.
-import { IsUUID } from 'class-validator';
+import { IsIn, IsUUID, ValidateIf } from 'class-validator';
+import { BODIES, councilFlagOf, hasCouncil } from '#community';
 import { notFound } from '#http';
 import { defined } from '#kernel';
 import { IsText, Optional, PublicText, IsLines, nonEmptyLinesOf } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { dayKind, lineKind, type FieldKind } from '#web/command-form/fields.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { Field } from '#web/kit/form.tsx';
+import { Field, Radios } from '#web/kit/form.tsx';
 import { searchMembers, MAX_LISTED } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -128,24 +129,51 @@ const removalForm = commandForm(StrikeAgreement, {
 });
 
 class FilledPastSession extends PastSession {
+  @Optional()
+  @IsIn(BODIES)
+  readonly body?: string;
+
+  @ValidateIf(({ body }: FilledPastSession, agreements) => body !== 'council' || agreements !== undefined)
   @IsText(MAX_AGREEMENTS * (MAX_AGREEMENT_LENGTH + 1))
   @IsLines('agreementLines', MAX_AGREEMENTS, MAX_AGREEMENT_LENGTH)
   @PublicText('decision')
-  readonly agreements!: string;
+  readonly agreements?: string;
 }
+
+/** Asked only where there is a council. Nothing is preselected, since the answer cannot be changed afterwards. */
+const whoMetKind: FieldKind = {
+  Input({ field: { visit, name } }) {
+    if (!hasCouncil(visit.community?.rules)) return <></>;
+    const options = BODIES.toReversed().map((body) => [body, visit.words.council.bodies[body][0]] as const);
+    return <Radios visit={visit} name={name} {...visit.words.minutes.enter.fields.body} options={options} required />;
+  },
+  read: (typed, name) => typed.get(name),
+};
+
+/** Only a council's meeting can do without agreements, because its votes are recorded next. */
+const pastAgreementsKind: FieldKind = {
+  Input({ field }) {
+    const { label, hint } = field.visit.words.minutes.enter.fields.agreements;
+    const isNeeded = !hasCouncil(field.visit.community?.rules);
+    const hints = isNeeded ? hint : `${hint} ${field.visit.words.councilTable.votesComeNext}`;
+    return <Field {...field} label={label} hint={hints} required={isNeeded} rows={5} />;
+  },
+  read: (typed, name) => typed.get(name)?.replaceAll('\r\n', '\n').trim() || undefined,
+};
 
 const pastSessionForm = commandForm(FilledPastSession, {
   path: 'sessions/past',
   subject: ({ words }) => ({ title: words.sessions.back, href: '/sessions' }),
   text: (words) => words.minutes.enter,
-  lists: { heldOn: dayKind, place: lineKind },
+  lists: { body: whoMetKind, heldOn: dayKind, agreements: pastAgreementsKind, place: lineKind },
   initial: (_, { words }) => ({ title: words.minutes.earlier }),
   sample: () => ({ heldOn: '2000-01-01', title: '…', agreements: '…' }),
-  sends: ({ agreements, ...filled }) =>
-    Object.assign(new EnterPastSession(), filled, {
+  sends: ({ agreements = '', body, ...filled }) =>
+    Object.assign(new EnterPastSession(), filled, councilFlagOf({ council: body === 'council' }), {
       agreements: nonEmptyLinesOf(agreements).map((text) => ({ text })),
     }),
-  next: (_, { id }) => `/sessions/${id}/minutes`,
+  next: ({ body, agreements }, { id }) =>
+    `/sessions/${id}/${body === 'council' && !agreements ? 'council-votes' : 'minutes'}`,
 });
 
 export const agreementForms = [agreementForm, correctionForm, removalForm, pastSessionForm];

@@ -1,5 +1,5 @@
 // What a session starts with: the earlier minutes, their approval, the objections to them, and what is still to do.
-import { hasLeft } from '#community';
+import { hasLeft, isForCouncil } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -60,7 +60,7 @@ function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pi
   const { viewer, isPast, say } = visit;
   const words = visit.words.minutes.approval;
   if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
-  if (row.council && !viewer.roles.includes('steward')) return null;
+  if (isForCouncil(row) && !viewer.roles.includes('steward')) return null;
   const hint = (text: string) => <p class="soft no-print">{text}</p>;
   const { checkedIn } = tables.attendance.require(row.key);
   const lacks = listShortfalls(approvingOf(textOf(tables, key), textOf(tables, row.key), checkedIn), say.timeZone);
@@ -150,7 +150,7 @@ function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list:
 export function LastTime(props: LastTimeProps) {
   const { visit, tables, row } = props;
   const { lastTime: words, all } = visit.words.minutes;
-  const [last, ...older] = minutesBefore(tables, row);
+  const [last, ...older] = minutesBefore(tables, row, visit.community?.rules);
   const page = tables.agreement.list({ where: { state: 'to-do' }, limit: MAX_TO_DO });
   const toDo = page.rows.filter(({ session }) => session !== row.key);
   return (

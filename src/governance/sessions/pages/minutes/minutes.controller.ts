@@ -12,6 +12,8 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { TableVotesSection } from '../../../council-table/pages/on-meeting.tsx';
+import { readRoomTables } from '../../../room/pages/room.ts';
 import { SessionDocuments } from '../../documents.service.ts';
 import { TickAgreement, WithdrawMinutesObjection } from '../../minutes/minutes.commands.ts';
 import type { AgreementRow } from '../../minutes/minutes.queries.ts';
@@ -62,11 +64,12 @@ export class MinutesPages {
     const paper = minutes && composePaper(voiceOf(visit), { ...minutes, terms });
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}/minutes`;
     const publicKey = formatPublicKey(this.proofs.publicKey());
+    const tableVotes = TableVotesSection({ visit, tables: await readRoomTables(visit), meeting: row });
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
       marks: timelineMarksOf(visit, row, this.log),
       scripts: SHARE_SCRIPTS,
-      main: MinutesPage({ visit, row, tables, paper, address, publicKey }),
+      main: MinutesPage({ visit, row, tables, paper, address, publicKey, tableVotes }),
     });
   }
 

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -27,6 +28,8 @@ interface Props {
   readonly address: string;
   /** The community's public key, with which a case file is checked. */
   readonly publicKey: string;
+  /** The votes at a council's table, and the way to record one. */
+  readonly tableVotes: ComponentChildren;
 }
 
 function PassageOfMinutes({ visit, row, passage }: Props & { readonly passage: Passage }) {
@@ -91,6 +94,9 @@ function MinutesActions({ visit, row, tables }: Props) {
       <More visit={visit}>
         {mayWrite && <a href={`${at}/attendance`}>{words.attendance.title}</a>}
         {mayWrite && <a href={`${at}/title`}>{words.retitle.title}</a>}
+        {mayWrite && row.enteredAt !== null && visit.actsAs('steward') && (
+          <a href={`${at}/secretary`}>{words.secretary.act}</a>
+        )}
         {readsCommunity(viewer) && <CaseFileLink visit={visit} kind="meeting" id={row.key} />}
       </More>
     </>
@@ -120,6 +126,7 @@ export function MinutesPage(props: Props) {
         <br />
         {paper?.place}
       </p>
+      {props.tableVotes}
       {paper?.parts.map((part) => (
         <PartOfMinutes {...props} part={part} />
       ))}

@@ -70,16 +70,20 @@ export const countInput = (sheet: Sheet, asked: FieldSpec, most: number): Input<
 });
 
 /** A date, read as the end of that day in the community's time zone. */
-export const lastDayInput = (sheet: Sheet, asked: FieldSpec): Input<Instant> => ({
+const dayInput = (sheet: Sheet, asked: FieldSpec, time: string): Input<Instant> => ({
   fill: (value, at) => [[at, sheet.visit.say.local(value).slice(0, 10)]],
   read: (at) =>
     parseField(sheet, asked, at, (typed) => {
-      const ms = parseLocalTime(typed, sheet.visit.say.timeZone);
+      const ms = parseLocalTime(`${typed}T${time}`, sheet.visit.say.timeZone);
       const isDay = ms !== undefined && sheet.visit.say.local(ms).slice(0, 10) === typed;
       return isDay ? instantOf(ms) : sheet.addError(at, asked.label, 'isDay');
     }),
   show: (at) => <Field {...fieldPropsOf(sheet, asked, at)} type="date" />,
 });
+
+export const firstDayInput = (sheet: Sheet, asked: FieldSpec): Input<Instant> => dayInput(sheet, asked, '00:00');
+
+export const lastDayInput = (sheet: Sheet, asked: FieldSpec): Input<Instant> => dayInput(sheet, asked, '23:59');
 
 export const checkboxInput = (sheet: Sheet, label: string, hint?: string): Input<boolean> => ({
   fill: (value, at) => (value ? [[at, 'true']] : []),

@@ -1,0 +1,207 @@
+// Decides on the record of a vote at the council's table. Once two councillors vouch for it, it becomes an ordinary
+// vote that is already over. During the wait that follows, a councillor can still disown it.
+import { communityRejections, isInForce } from '#community';
+import { type Act, type Decision, type Fold, type Instant, accept, after, decider, defined, refuse } from '#kernel';
+import { enactmentDelaysFor } from '../counting/enactment-delays.ts';
+import type { DisputeEvent } from '../disputes/dispute.events.ts';
+import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
+import { longerDuration } from '../proposal-state/earliest-start.ts';
+import type { ProposalEvent, ReturnReason } from '../proposal-state/proposal.events.ts';
+import { type ExistingProposal, type Proposal, type RollSummary, proposalFold } from '../proposal-state/proposal.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import {
+  RECORDABLE_STATES,
+  type TableVote,
+  type TableVoteEvent,
+  awaitsWitnesses,
+  canStillBeDisowned,
+  listStandingVotes,
+  markOf,
+  survivesDisowning,
+  tookPart,
+} from '../proposal-state/table-vote.ts';
+import {
+  type FreezeContext,
+  type TermsInput,
+  type VotingTerms,
+  fixTerms,
+  outageTermsFor,
+} from '../proposals/freezing.ts';
+import { checkBody } from '../room/notice.ts';
+import { mayWrite } from '../sessions/minutes/minutes.ts';
+import type { BallotEvent } from '../voting/ballot.events.ts';
+import { ballotRejections } from '../voting/rejections.ts';
+import {
+  ConfirmCouncilVote,
+  DisownCouncilVote,
+  RecordCouncilVote,
+  TakeBackCouncilVote,
+} from './council-table.commands.ts';
+import { checkMarks, checkSameCouncil, type TableMeeting, whyMeetingTakesNoRecord } from './meeting.ts';
+import { tableRejections } from './rejections.ts';
+
+/** A meeting on paper cannot prove any notice, so councillors get at least this long to check its record. */
+const SHORTEST_WAIT = { days: 3 };
+
+type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent | DisputeEvent;
+
+interface Context extends FreezeContext, Act {
+  readonly table: TableVote | undefined;
+  readonly meeting: TableMeeting | undefined;
+  /** The council at each of `listTimesHeld`. */
+  readonly councilsThen: readonly (readonly string[])[];
+  readonly disputes: Disputes;
+  /** The seal of the next round's roll, if that is today's council. */
+  readonly sealRoll: () => RollSummary;
+}
+
+function tableTerms({ present, rules }: TermsInput, session: string, now: Instant): VotingTerms {
+  const ordinary = longerDuration(rules.contest?.ordinary, SHORTEST_WAIT);
+  return {
+    opensAt: now,
+    // The polls close in the same append. Until then, its ballots must not count as late.
+    closesAt: after(now, { minutes: 1 }),
+    room: session,
+    atTable: true,
+    ...outageTermsFor(rules, now, after(now, ordinary)),
+    ...defined({ aftermath: enactmentDelaysFor(present.text.measure, { ...rules, contest: { ordinary } }) }),
+  };
+}
+
+/** The freeze that a record would lead to, or why the council cannot decide this at that meeting. */
+function freezeAtTable(present: ExistingProposal, session: string, context: Context): Decision<ProposalEvent> {
+  const { charter, meeting, councilsThen, councillors = [], now } = context;
+  if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
+  const fault =
+    whyMeetingTakesNoRecord(meeting, charter.rules, now) ??
+    checkBody(present.text, { decidedBy: 'council' }) ??
+    checkSameCouncil(councilsThen, councillors);
+  return fault ? refuse(fault) : fixTerms(present, context, (asked) => tableTerms(asked, session, now));
+}
+
+function countAtTable(
+  present: ExistingProposal,
+  table: TableVote,
+  enteredBy: readonly [string, string],
+  context: Context,
+): Decision<TableEvent> {
+  const { proposal, round, session } = table;
+  const { sealRoll, now } = context;
+  const freeze = freezeAtTable(present, session, context);
+  if (!freeze.accepted) return freeze;
+  // Nobody admits their own proposal, and at most one of the two wrote it.
+  const admitter = enteredBy[1] === present.proposer ? enteredBy[0] : enteredBy[1];
+  const admission: ProposalEvent[] =
+    present.status === 'deliberation' ? [] : [{ type: 'ProposalAdmitted', data: { proposal, by: admitter } }];
+  const ballots = listStandingVotes(table).map(({ person: voter, vote: choice }): BallotEvent => ({
+    type: 'BallotCast',
+    data: { proposal, round, voter, choice, enteredBy },
+  }));
+  return accept<TableEvent>(
+    ...admission,
+    ...freeze.events,
+    { type: 'RollSealed', data: { proposal, ...sealRoll(), opensAt: now } },
+    { type: 'VotingOpened', data: { proposal, closesAt: after(now, { minutes: 1 }), inRoom: true } },
+    ...ballots,
+    { type: 'PollsClosed', data: { proposal, early: true } },
+  );
+}
+
+/** Runs `decide` if this is the proposal's record, and it waits for witnesses or is counted but not yet final. */
+function withOpenRecord(
+  record: string,
+  state: Proposal,
+  { table, disputes, now, onBehalfOf }: Context,
+  decide: (table: TableVote, present: ExistingProposal) => Decision<TableEvent>,
+): Decision<TableEvent> {
+  if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+  if (onBehalfOf !== undefined) return refuse(ballotRejections.VotesInOwnName());
+  if (table?.record !== record) return refuse(tableRejections.RecordChanged());
+  if (awaitsWitnesses(table, state.status, state)) return decide(table, state);
+  if (table.state !== 'counted' || table.round !== state.round || !state.frozen)
+    return refuse(tableRejections.RecordChanged());
+  const isBeingRemedied = blockingDisputes(disputes, state.round).some(({ status }) => status === 'upheld');
+  if (!state.certificate || isBeingRemedied) return refuse(proposalRejections.WrongPhase({ phase: state.status }));
+  return canStillBeDisowned(state.status, state.contestableUntil, now)
+    ? decide(table, state)
+    : refuse(tableRejections.RecordIsFinal());
+}
+
+/** Sends a counted vote back to discussion. Its disputes have lost their subject. */
+function returnToDiscussion(table: TableVote, reason: ReturnReason, { disputes }: Context): TableEvent[] {
+  const { proposal, round, state } = table;
+  if (state !== 'counted') return [];
+  const lapses = blockingDisputes(disputes, round).map(({ dispute }): DisputeEvent => ({
+    type: 'DisputeLapsed',
+    data: { proposal, dispute, reason: 'VoteReturned' },
+  }));
+  return [...lapses, { type: 'ProposalReturned', data: { proposal, reason } }];
+}
+
+const signedBy = ({ proposal, round }: TableVote, by: string) => ({ proposal, round, by });
+
+export const councilTableDecider = decider<TableEvent, Proposal>()({
+  ...(proposalFold as Fold<TableEvent, Proposal>),
+  decide: {
+    RecordCouncilVote(command: RecordCouncilVote, state, context: Context): Decision<TableEvent> {
+      const { proposal, session } = command;
+      const { meeting, councillors = [], actor: by, newId } = context;
+      if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
+      const { status: phase, textRevision, round } = state;
+      if (!RECORDABLE_STATES.includes(phase))
+        return refuse(proposalRejections.WrongPhase({ phase, needed: RECORDABLE_STATES }));
+      if (meeting && !mayWrite(meeting.session, context)) return refuse(tableRejections.MayNotRecordVote());
+      if (command.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
+      const freeze = freezeAtTable(state, session, context);
+      if (!freeze.accepted) return freeze;
+      const votes = command.votes
+        .map(({ person, vote }) => ({ person, vote }))
+        .toSorted((a, b) => (a.person < b.person ? -1 : 1));
+      const fault = checkMarks(votes, councillors);
+      if (fault) return refuse(fault);
+      const data = { proposal, round: round + 1, by, record: newId(), session, textRevision, votes };
+      return accept({ type: 'CouncilVoteRecorded', data });
+    },
+
+    ConfirmCouncilVote({ record }: ConfirmCouncilVote, state, context: Context): Decision<TableEvent> {
+      const { councillors = [], actor } = context;
+      return withOpenRecord(record, state, context, (table, present) => {
+        const { witnesses, disownedBy, votes } = table;
+        if (!tookPart(table, actor)) return refuse(tableRejections.TookNoPart());
+        if ([...witnesses, ...disownedBy].includes(actor)) return refuse(tableRejections.RecordAnsweredAlready());
+        const confirmed: TableEvent = { type: 'CouncilVoteConfirmed', data: signedBy(table, actor) };
+        if (table.state === 'counted') return accept(confirmed);
+        if (checkMarks(votes, councillors)) return refuse(tableRejections.CouncilHasChanged());
+        const [first] = witnesses;
+        const count = countAtTable(present, table, [first ?? actor, actor], context);
+        if (!count.accepted) return count;
+        return first === undefined ? accept(confirmed) : accept(confirmed, ...count.events);
+      });
+    },
+
+    /** Somebody who was outvoted cannot stop a decision this way, but anybody can reopen a defeat. */
+    DisownCouncilVote({ record }: DisownCouncilVote, state, context: Context): Decision<TableEvent> {
+      const { actor } = context;
+      return withOpenRecord(record, state, context, (table) => {
+        if (!markOf(table, actor)) return refuse(tableRejections.NotAtTheTable());
+        if (table.disownedBy.includes(actor)) return refuse(tableRejections.RecordAnsweredAlready());
+        const data = signedBy(table, actor);
+        if (survivesDisowning(table, actor)) return accept({ type: 'CouncilVoteDisowned', data });
+        return accept<TableEvent>(
+          { type: 'CouncilVoteDisowned', data: { ...data, overturns: true } },
+          ...returnToDiscussion(table, 'Disowned', context),
+        );
+      });
+    },
+
+    TakeBackCouncilVote({ record }: TakeBackCouncilVote, state, context: Context): Decision<TableEvent> {
+      return withOpenRecord(record, state, context, (table) => {
+        if (table.recordedBy !== context.actor) return refuse(tableRejections.NotTheRecorder());
+        return accept<TableEvent>(
+          { type: 'CouncilVoteTakenBack', data: signedBy(table, context.actor) },
+          ...returnToDiscussion(table, 'TakenBack', context),
+        );
+      });
+    },
+  },
+});

@@ -1,0 +1,20 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { provideTasks } from '#web/provide-tasks.ts';
+import { CouncilTableController } from './council-table.controller.ts';
+import { councilTableRegistry } from './index.ts';
+import { answerForms } from './pages/answer.forms.tsx';
+import { CouncilTablePages } from './pages/council-table.controller.ts';
+import { tableVoteTasks } from './pages/tasks.ts';
+import * as handlers from './council-table.handlers.ts';
+
+@Module(
+  featureModule({
+    registry: councilTableRegistry,
+    handlers: [handlers],
+    controllers: [CouncilTableController],
+    pages: [CouncilTablePages, ...answerForms],
+    providers: [provideTasks(tableVoteTasks)],
+  }),
+)
+export class CouncilTableModule {}

@@ -1,0 +1,3 @@
+import type { Registered } from '#runtime';
+import { tableVoteEvents } from '../proposal-state/table-vote.ts';
+export const councilTableRegistry: Registered = { events: [tableVoteEvents] };

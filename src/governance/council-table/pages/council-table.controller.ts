@@ -1,0 +1,131 @@
+// Serves the council's page, and the form that records a vote at its table.
+import { Controller } from '@nestjs/common';
+import { assertMembersOnly, communityView, listCouncillors } from '#community';
+import { Acting, Command, Commands, ForLinkedPersons, type Html, SeeOther, toValidatedCommand } from '#http';
+import { derivedId, msOf, type Instant } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { checkCouncilSize } from '../../proposal-state/council.ts';
+import { loadProposalChoices } from '../../proposals/pages/proposing/fields/choices.ts';
+import { deriveProtocolCode } from '../../proposals/pages/proposing/protocol-code.ts';
+import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
+import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { readRoomTables } from '../../room/pages/room.ts';
+import { listAgendaProposals } from '../../room/room.queries.ts';
+import { requireSession } from '../../sessions/pages/subject.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { RecordCouncilVote } from '../council-table.commands.ts';
+import { checkMarks, checkSameCouncil, listTimesHeld } from '../meeting.ts';
+import { tableRejections } from '../rejections.ts';
+import { CouncilPage } from './council.page.tsx';
+import { FilledCouncilVote, NEW_QUESTION, readMarks, toQuestionText } from './recording.form.ts';
+import { RecordingPage, type Recording } from './recording.page.tsx';
+import { findMeetingObstacle, isRecordable, mayRecordAt } from './table-vote.ts';
+
+const MAX_PROPOSALS = 30;
+
+/** The council at each time at which the meeting may have been held. */
+async function readCouncilsThen(visit: Visit, meeting: SessionRow): Promise<string[][]> {
+  const councilAt = async (time: Instant) =>
+    time < visit.now
+      ? listCouncillors(await visit.atPosition(visit.positionBefore(msOf(time) + 1)).read(communityView), time)
+      : listCouncillors(visit.people, visit.now);
+  return Promise.all(listTimesHeld(meeting).map(councilAt));
+}
+
+async function loadRecording(visit: Visit): Promise<Recording> {
+  const tables = await readRoomTables(visit);
+  const meeting = requireSession(visit, tables.sessions);
+  const { governance } = tables;
+  const councillors = listCouncillors(visit.people, visit.now);
+  const obstacle =
+    findMeetingObstacle(visit, tables, meeting.key) ??
+    (mayRecordAt(visit, tables, meeting) ? undefined : tableRejections.MayNotRecordVote()) ??
+    checkCouncilSize(meeting, councillors) ??
+    checkSameCouncil(await readCouncilsThen(visit, meeting), councillors);
+  const newest = (['submitted', 'deliberation'] as const).flatMap(
+    (state) =>
+      governance.proposal.find({ where: { state, decidedBy: 'council' }, order: 'newest', limit: MAX_PROPOSALS }).rows,
+  );
+  const asked = governance.proposal.get(visit.query['proposal'] ?? '');
+  const all = [...listAgendaProposals(governance, meeting), ...(asked ? [asked] : []), ...newest];
+  const proposals = [...new Map(all.map((row) => [row.key, row])).values()].filter((row) =>
+    isRecordable(visit, governance, row),
+  );
+  const { materials } = await loadProposalChoices(visit, new Map());
+  return { visit, tables, meeting, councillors, proposals, materials, obstacle };
+}
+
+@Controller()
+export class CouncilTablePages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('council')
+  async council(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    assertMembersOnly(visit.viewer);
+    const main = CouncilPage({ visit, tables: await visit.read(protocolStatusView) });
+    return this.pages.show(visit, { title: visit.words.councilTable.page.title, main });
+  }
+
+  @Page('sessions/:session/council-votes')
+  async recording(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    assertMembersOnly(visit.viewer);
+    const recording = await loadRecording(visit);
+    if (visit.isPast) return new SeeOther(visit.to(`/sessions/${recording.meeting.key}`));
+    const { obstacle } = recording;
+    const title = visit.words.councilTable.record.title;
+    return this.pages.show(visit, {
+      title,
+      main: RecordingPage(recording),
+      ...(obstacle && { status: obstacle.status }),
+    });
+  }
+
+  /** Each step has its own command id, so a form that is sent again finishes the rest. */
+  @Form('sessions/:session/council-votes', 'recording')
+  @ForLinkedPersons()
+  async record(
+    @Command(FilledCouncilVote) filled: FilledCouncilVote,
+    @Visiting() visit: Visit,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    const { session, question } = filled;
+    const { tables, meeting, councillors, obstacle } = await loadRecording(visit);
+    // Check first, so that a refused record leaves no proposal behind.
+    if (obstacle) throw obstacle;
+    const votes = readMarks(filled, councillors);
+    const fault = checkMarks(votes, councillors);
+    if (fault) throw fault;
+    const [proposal, revision = 1] =
+      question === NEW_QUESTION ? [await this.submit(filled, tables.governance, acting)] : question.split('/');
+    const command = await toValidatedCommand(RecordCouncilVote, {
+      proposal,
+      textRevision: Number(revision),
+      session,
+      votes,
+    });
+    const page = meeting.enteredAt === null ? `/sessions/${session}` : `/sessions/${session}/minutes`;
+    return this.forms.carryOut(
+      command,
+      { ...acting, commandId: derivedId(acting.commandId, 'records it') },
+      `${page}#council-votes`,
+    );
+  }
+
+  private async submit(filled: FilledCouncilVote, governance: GovernanceTables, acting: Acting): Promise<string> {
+    const text = toQuestionText(filled, (title) => deriveProtocolCode(governance, title, acting.commandId));
+    const { id: proposal } = await this.commands.run(await toValidatedCommand(DraftProposal, text), acting);
+    const commandId = derivedId(acting.commandId, 'submits it');
+    await this.commands.run(Object.assign(new SubmitProposal(), { proposal }), { ...acting, commandId });
+    return proposal as string;
+  }
+}

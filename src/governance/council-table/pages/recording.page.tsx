@@ -1,0 +1,186 @@
+// The one form on which a steward or the secretary records how the council voted.
+import { councilMajorityOf, isForCouncil } from '#community';
+import type { Rejection } from '#kernel';
+import { Checkbox, ErrorSummary, Field, FieldGroup, PostForm, Radios, Select } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import type { Named } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
+import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { refusalText } from '#web/refused.tsx';
+import { isHandedToCouncil } from '../../proposal-state/council.ts';
+import { markOf, TABLE_MARKS } from '../../proposal-state/table-vote.ts';
+import { TooFewCouncillors } from '../../proposals/pages/council.tsx';
+import { RadioOption, type Options } from '../../proposals/pages/proposing/fields/values.tsx';
+import { describeRivals } from '../../proposals/pages/rivals.tsx';
+import { findWaitingTableVote, listRecordedAt } from '../../protocol-status/council.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { findRepeatedDecision } from '../../protocol-status/repeats.queries.ts';
+import { isRenewal } from '../../protocol-status/rivals.queries.ts';
+import type { RoomProps } from '../../room/pages/room.ts';
+import { listAgendaProposals } from '../../room/room.queries.ts';
+import { markField, NEW_QUESTION, questionValueOf } from './recording.form.ts';
+
+export interface Recording extends RoomProps {
+  readonly councillors: readonly string[];
+  /** The proposals that the council could have voted on. */
+  readonly proposals: readonly ProposalRow[];
+  readonly materials: readonly Named[];
+  /** Why no vote of this meeting can be recorded. */
+  readonly obstacle: Rejection | undefined;
+}
+
+function NewQuestionFields({ visit, tables, materials }: Recording) {
+  const { record: words } = visit.words.councilTable;
+  const { standing, once } = visit.words.decisions.resolutions.kind;
+  const canResolve = isHandedToCouncil('resolution', tables.rules);
+  const canKeep = isHandedToCouncil('adopt-protocol', tables.rules) && materials.length > 0;
+  const effects: Options = [
+    ...(canResolve
+      ? [['standing', standing.label, words.standingHint] as const, ['once', once.label, once.hint] as const]
+      : []),
+    ...(canKeep ? [['keep', ...words.keep] as const] : []),
+  ];
+  const chosen = visit.refused?.typed.get('effect');
+  const replaceable = [...tables.governance.resolution.scan({ state: 'in-force' })].filter(isForCouncil);
+  return (
+    <div class="new-question">
+      <Field visit={visit} name="text" label={words.text} hint={words.textHint} publicWhen="enacted" rows={2} />
+      <FieldGroup visit={visit} name="effect" label={words.effect}>
+        {effects.map((option) => (
+          <RadioOption name="effect" option={option} checked={option[0] === chosen} />
+        ))}
+      </FieldGroup>
+      {canKeep && (
+        <div class="if-kept">
+          <FieldGroup visit={visit} name="materials" label={words.materials}>
+            {materials.map(({ id, name }) => (
+              <Checkbox visit={visit} name={`materials.${id}`} label={name} checked={false} />
+            ))}
+          </FieldGroup>
+        </div>
+      )}
+      {replaceable.length > 0 && (
+        <div class="if-resolved">
+          <Select
+            visit={visit}
+            name="replaces"
+            label={words.replaces}
+            options={[['', words.replacesNone], ...replaceable.map(({ key, title }) => [key, title] as const)]}
+          />
+        </div>
+      )}
+      <p class="hint">
+        <Phrase of={words.otherKinds({ link: linkTo('/proposals/new?decidedBy=council') })} />
+      </p>
+    </div>
+  );
+}
+
+function QuestionFields(props: Recording) {
+  const { visit, tables, meeting, proposals } = props;
+  const { record: words } = visit.words.councilTable;
+  const asked = proposals.find(({ key }) => key === visit.query['proposal']);
+  const chosen = visit.refused?.typed.get('question') ?? (asked && questionValueOf(asked));
+  const besides = [
+    ...listAgendaProposals(tables.governance, meeting),
+    ...listRecordedAt(tables.governance, meeting.key),
+  ];
+  const noteOn = (row: ProposalRow): string => {
+    const repeated = findRepeatedDecision(tables.governance, row, visit.now, visit.say.timeZone);
+    return [
+      isRenewal(tables.governance, row) && visit.words.decisions.renewal,
+      findWaitingTableVote(tables.governance, row) && words.replacesRecord,
+      describeRivals({ visit, tables: tables.governance, row, besides }),
+      repeated && visit.words.council.repeats[repeated.how]({ day: visit.say.dayAndYear(repeated.decidedAt) }),
+    ]
+      .filter(Boolean)
+      .join(' ');
+  };
+  return (
+    <div class="question">
+      {proposals.length === 0 ? (
+        <input type="hidden" name="question" value={NEW_QUESTION} />
+      ) : (
+        <FieldGroup visit={visit} name="question" label={words.question}>
+          {proposals.map((row) => (
+            <RadioOption
+              name="question"
+              option={[questionValueOf(row), row.title, noteOn(row)]}
+              checked={questionValueOf(row) === chosen}
+              required
+            />
+          ))}
+          <RadioOption
+            name="question"
+            option={[NEW_QUESTION, words.newQuestion]}
+            checked={chosen === NEW_QUESTION}
+            required
+          />
+        </FieldGroup>
+      )}
+      <NewQuestionFields {...props} />
+    </div>
+  );
+}
+
+/** Nothing is preselected, unless a record is being corrected. */
+function MarkFields({ visit, tables, councillors, proposals }: Recording) {
+  const asked = proposals.find(({ key }) => key === visit.query['proposal']);
+  const before = asked && findWaitingTableVote(tables.governance, asked);
+  const options = TABLE_MARKS.map((mark) => [mark, visit.words.council.votes[mark]] as const);
+  const named = sortByName(councillors.map((id) => ({ id, name: visit.capitalisedName(id) })));
+  return (
+    <div class="marks">
+      <h2>{visit.words.councilTable.record.marks}</h2>
+      {named.map(({ id, name }) => (
+        <Radios
+          visit={visit}
+          name={markField(id)}
+          label={name}
+          value={before && markOf(before, id)}
+          options={options}
+          required
+        />
+      ))}
+    </div>
+  );
+}
+
+export function RecordingPage(props: Recording) {
+  const { visit, meeting, councillors, obstacle } = props;
+  const { record: words } = visit.words.councilTable;
+  const at = `/sessions/${meeting.key}`;
+  const labels = {
+    question: words.question,
+    text: words.text,
+    effect: words.effect,
+    materials: words.materials,
+    ...Object.fromEntries(councillors.map((id) => [markField(id), visit.capitalisedName(id)])),
+  };
+  const size = councillors.length;
+  return (
+    <div class="slim recording">
+      <p class="when">
+        <a href={at}>{meeting.title}</a>, {visit.say.day(meeting.beginsAt)}
+      </p>
+      <Headline detail={obstacle && refusalText(visit, obstacle)}>
+        <b>{words.title}</b>
+      </Headline>
+      {obstacle?.name === 'CouncilTooSmall' && <TooFewCouncillors visit={visit} />}
+      {(!obstacle || visit.refused) && (
+        <PostForm action={`${at}/council-votes`}>
+          <ErrorSummary visit={visit} labels={labels} />
+          <QuestionFields {...props} />
+          <MarkFields {...props} />
+          <p class="consequence">
+            {visit.words.council.needs({ needed: councilMajorityOf(size).floor.n, size })} {words.consequence}
+          </p>
+          <div class="acts">
+            <button class="btn">{words.submit}</button>
+            <a href={at}>{visit.words.form.cancel}</a>
+          </div>
+        </PostForm>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,117 @@
+// Where the record of a vote at the council's table stands, and the sentences that every page uses for it.
+import { isForCouncil, listCouncillors } from '#community';
+import { readsCommunity, type Rejection } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+import { proposalRejections } from '../../proposal-state/rejections.ts';
+import {
+  awaitsWitnesses,
+  WITNESSES_NEEDED,
+  type TableVote,
+  canStillBeDisowned,
+  listStandingVotes,
+  markOf,
+  tookPart,
+} from '../../proposal-state/table-vote.ts';
+import { findCouncilObstacle } from '../../proposals/pages/council.tsx';
+import { isBasedOnOutdatedCharter } from '../../protocol-status/charter-changes.rows.ts';
+import type { GovernanceTables, ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import { describeConsequence } from '../../room/pages/vote.tsx';
+import { awaitsVote, type RoomTables } from '../../room/room.queries.ts';
+import { mayWriteMinutes } from '../../sessions/possible.ts';
+import type { SessionRow } from '../../sessions/sessions.queries.ts';
+import { checkMarks, readTableMeeting, whyMeetingTakesNoRecord } from '../meeting.ts';
+import { tableRejections } from '../rejections.ts';
+
+/** Says who recorded a vote, who vouches for it, and who disowned it. */
+export function describeWitnesses(
+  { words, say, name }: Pick<Visit, 'words' | 'say' | 'name'>,
+  { recordedBy, witnesses, disownedBy }: TableVote,
+): string[] {
+  const { recorded, vouched, disowned } = words.councilTable;
+  return [
+    recorded({ name: name(recordedBy) }),
+    ...(witnesses.length > 0 ? [vouched({ names: say.list(witnesses.map(name)) })] : []),
+    ...disownedBy.map((person) => disowned({ name: name(person) })),
+  ];
+}
+
+/** Only members read the names. */
+export const describeTableVote = (visit: Visit, table: TableVote): string[] =>
+  readsCommunity(visit.viewer)
+    ? describeWitnesses({ words: visit.words, say: visit.say, name: (id) => visit.name(id) }, table)
+    : [visit.words.councilTable.unnamed];
+
+/** Why the votes of this meeting cannot be recorded or confirmed now. */
+export const findMeetingObstacle = (visit: Visit, { sessions, rules }: RoomTables, session: string) =>
+  whyMeetingTakesNoRecord(readTableMeeting(sessions, session), rules, visit.now);
+
+export const mayRecordAt = (visit: Visit, tables: RoomTables, meeting: SessionRow): boolean =>
+  !visit.isPast &&
+  !findMeetingObstacle(visit, tables, meeting.key) &&
+  mayWriteMinutes(tables.sessions, visit.viewer, tables.rules, meeting);
+
+/** Whether the council could have voted on it as it stands. */
+export const isRecordable = (visit: Visit, tables: GovernanceTables, row: ProposalRow): boolean =>
+  isForCouncil(row) &&
+  awaitsVote(row) &&
+  !isBasedOnOutdatedCharter(tables, row) &&
+  !findCouncilObstacle(visit, tables, row);
+
+export interface RecordStanding {
+  /** Whether it waits for witnesses, and can still get them. */
+  readonly isWaiting: boolean;
+  /** Why a record that waits can no longer be confirmed. */
+  readonly obstacle: Rejection | undefined;
+  /** What the reader can do. */
+  readonly may: Readonly<Record<'confirm' | 'disown' | 'takeBack', boolean>>;
+}
+
+function whyCannotBeConfirmed(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote) {
+  const { governance } = tables;
+  return (
+    findMeetingObstacle(visit, tables, table.session) ??
+    (checkMarks(table.votes, listCouncillors(visit.people, visit.now)) && tableRejections.CouncilHasChanged()) ??
+    findCouncilObstacle(visit, governance, row) ??
+    (isBasedOnOutdatedCharter(governance, row) ? proposalRejections.NeedsRebase() : undefined)
+  );
+}
+
+export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): RecordStanding {
+  const { person = '' } = visit.viewer;
+  const isUnconfirmed = awaitsWitnesses(table, row.state, row);
+  const obstacle = isUnconfirmed ? whyCannotBeConfirmed(visit, tables, row, table) : undefined;
+  const isWaiting = isUnconfirmed && !obstacle;
+  const isCurrent = table.state === 'counted' && table.round === row.round;
+  const isOpen =
+    !visit.isPast && (isWaiting || (isCurrent && canStillBeDisowned(row.state, row.contestableUntil, visit.now)));
+  const mayAnswer = isOpen && markOf(table, person) !== undefined && !table.disownedBy.includes(person);
+  return {
+    isWaiting,
+    obstacle,
+    may: {
+      confirm: mayAnswer && tookPart(table, person) && !table.witnesses.includes(person),
+      disown: mayAnswer && table.recordedBy !== person,
+      takeBack: (isOpen || (isUnconfirmed && !visit.isPast)) && table.recordedBy === person,
+    },
+  };
+}
+
+export const recordingPath = (session: string, proposal?: string): string =>
+  `/sessions/${session}/council-votes${proposal === undefined ? '' : `?proposal=${proposal}`}`;
+
+/** The state of a record, and what follows from it. */
+export function describeRecordState(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): string {
+  const { councilTable: words, refusals } = visit.words;
+  if (table.state === 'disowned') return words.voided.Disowned;
+  if (table.state === 'taken-back') return words.voided.TakenBack;
+  if (table.state === 'waiting') {
+    const { isWaiting, obstacle } = assessRecord(visit, tables, row, table);
+    if (isWaiting) return words.waitsFor({ count: WITNESSES_NEEDED - table.witnesses.length });
+    return [words.lapsed, obstacle && refusals(obstacle.name)].filter(Boolean).join(' ');
+  }
+  const isCurrent = row.round === table.round && row.frozenAt !== null;
+  if (!isCurrent) return `${visit.words.room.result.undecided}. ${visit.words.room.result.returned}`;
+  const yes = listStandingVotes(table).filter(({ vote }) => vote === 'yes').length;
+  const stillStands = table.disownedBy.length > 0 && words.stillStands({ yes, size: table.votes.length });
+  return [stillStands, describeConsequence(visit, tables.governance, row)].filter(Boolean).join(' ');
+}

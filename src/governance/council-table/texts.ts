@@ -1,0 +1,97 @@
+// Texts for votes at the council's table, and for the council's page.
+import { message, sentence, type Link } from '#messages';
+import { told } from '../proposals/writing.texts.ts';
+import { councilTableEvents } from './event.texts.ts';
+
+export const councilTable = {
+  ...councilTableEvents,
+  heading: 'The vote at the table',
+  ofMeeting: 'The council’s votes',
+  hint: 'If the council voted by raising hands, record it here. An agreement or a note in the minutes decides nothing.',
+  offer: message<{ title: string; day: string }>('Did the council vote on this at “{title}” on {day}?'),
+  votesComeNext: 'Leave out what the council voted on: you record its votes in the next step.',
+  voted: 'The council voted on this at its table.',
+  unconfirmed: 'Recorded, but not confirmed',
+  step: 'Two councillors vouched for the record of the council’s vote.',
+  waits: 'It waits, so that each councillor can check the record.',
+  recorded: message<{ name: string }>('The vote was taken at the table, and recorded by {name}.'),
+  vouched: message<{ names: string }>('Vouched for by {names}.'),
+  disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
+  unnamed: 'The vote was taken at the table. Two councillors vouched for its record.',
+  ballot: message<{ choice: string; first: string; second: string }>('{choice} (vouched for by {first} and {second})'),
+  disownedMark: message<{ mark: string }>('{mark} (disowned)'),
+  waitsFor: message<{ count: number }>(
+    'It counts once {count, plural, =1 {one more councillor who took part confirms} other {two councillors who took part confirm}} it.',
+  ),
+  lapsed: 'This record was never confirmed, and does not count.',
+  stillStands: message<{ yes: number; size: number }>(
+    'That leaves {yes} yes votes of {size}, which is still a majority.',
+  ),
+  voided: {
+    Disowned: 'This record does not count, because a councillor disowned it.',
+    TakenBack: 'This record does not count, because it was taken back.',
+  },
+  yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
+  task: message<{ title: string; mark: string }>('The council’s vote on “{title}”. You are recorded as: {mark}'),
+  check: 'Check the record',
+  again: 'Correct the record',
+  record: {
+    title: 'Record the council’s vote',
+    question: 'What did the council vote on?',
+    newQuestion: 'Another question',
+    replacesRecord: 'A record of this waits already. Yours replaces it.',
+    text: 'What was the question?',
+    textHint: 'Write it as a decision, such as “The yearly fee is €20”.',
+    effect: 'What kind of decision is it?',
+    standingHint: 'Such as a fee. It goes into the rule book, and people carry it out.',
+    keep: told('Keep a material here', 'From then on, nobody can sell or give it to an outsider.'),
+    materials: 'Which materials stay here?',
+    replaces: 'Does it replace an earlier resolution of the council?',
+    replacesNone: 'No',
+    otherKinds: sentence<{ link: Link }>(
+      'For any other protocol, or a barrier, <link>write the proposal</link> first. Its page leads back here.',
+    ),
+    marks: 'How did each councillor vote?',
+    consequence:
+      'Each councillor is told how they are recorded. It counts once two who took part vouch for it, and you are the first if you did. It then waits at least three days.',
+    submit: 'Record the vote',
+  },
+  confirm: {
+    title: 'Confirm the record',
+    fields: {},
+    consequence: 'You vouch that the council voted on this text, and that every mark is right.',
+    submit: 'Yes, that is how we voted',
+  },
+  disown: {
+    title: 'That was not my vote',
+    fields: {},
+    consequence: 'Members see that you said so, and the minutes say it too. You cannot undo this.',
+    submit: 'Yes, that was not my vote',
+  },
+  ifDisowned: {
+    stands: 'A majority is recorded as saying yes without you, so the decision would stand.',
+    falls: 'The record would no longer count. The vote can then be recorded correctly, or held again.',
+  },
+  takeBack: {
+    title: 'Take back the record',
+    fields: {},
+    consequence: 'It no longer counts. You can then record the vote again.',
+    submit: 'Yes, take it back',
+  },
+  page: {
+    title: 'The council',
+    seats: 'Who sits on it',
+    until: message<{ day: string }>('Until {day}.'),
+    noEnd: 'Until a vote ends the term.',
+    ranOut: message<{ day: string }>('The term ran out on {day}. Stays on as a steward, without a vote.'),
+    suspended: 'Suspended, and left off new votes.',
+    empty: message<{ count: number }>('{count, plural, =1 {1 seat is} other {{count} seats are}} empty.'),
+    elected: message<{ names: string; day: string }>('Elected, and in office from {day}: {names}'),
+    powers: 'Its powers',
+    decisions: 'Its decisions',
+    decision: 'Decision',
+    atTable: message<{ names: string }>('Taken at the table, and vouched for by {names}.'),
+    none: 'The council held no vote in this time.',
+    earlier: 'The year before',
+  },
+};

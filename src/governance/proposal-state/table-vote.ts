@@ -1,0 +1,149 @@
+// A vote that the council took round a table, as somebody recorded it afterwards. Its events are in the proposal's
+// stream. Deciders, the view and minutes all read them through `evolveTableVote`.
+import { councilMajorityOf } from '#community';
+import { type Event, type Fold, type Instant, type Recorded, describeEvents, ignoreUnknown } from '#kernel';
+import { isChoice } from './choice.ts';
+import type { ProposalState } from './machine.ts';
+
+export const TABLE_MARKS = ['yes', 'no', 'abstain', 'stepped-out', 'absent'] as const;
+export type TableMark = (typeof TABLE_MARKS)[number];
+
+/** How one councillor is recorded. */
+export interface CouncillorVote {
+  /** The councillor’s id. */
+  readonly person: string;
+  /** How they voted, or why they did not. */
+  readonly vote: TableMark;
+}
+
+interface OnRecord {
+  readonly proposal: string;
+  /** The round of voting that the record is for, from 1. */
+  readonly round: number;
+  readonly by: string;
+}
+
+export type TableVoteEvent =
+  /** A steward or the secretary recorded how the council voted at a meeting. It replaces a record that still waits. */
+  | Event<
+      'CouncilVoteRecorded',
+      OnRecord & {
+        /** The record’s id. */
+        readonly record: string;
+        readonly session: string;
+        readonly textRevision: number;
+        /** One for each councillor in office, sorted by id. */
+        readonly votes: readonly CouncillorVote[];
+      }
+    >
+  /** A councillor who took part vouched for the record. With the second, the vote is counted. */
+  | Event<'CouncilVoteConfirmed', OnRecord>
+  /** A councillor said that the record is wrong about them. */
+  | Event<
+      'CouncilVoteDisowned',
+      OnRecord & {
+        /** Set if the record no longer stands. */
+        readonly overturns?: true;
+      }
+    >
+  /** Whoever recorded the vote took it back. */
+  | Event<'CouncilVoteTakenBack', OnRecord>;
+
+export const tableVoteEvents = describeEvents<TableVoteEvent>({
+  CouncilVoteRecorded: { wire: 'governance.council-vote-recorded.v1', visibility: 'community' },
+  CouncilVoteConfirmed: { wire: 'governance.council-vote-confirmed.v1', visibility: 'community' },
+  CouncilVoteDisowned: { wire: 'governance.council-vote-disowned.v1', visibility: 'community' },
+  CouncilVoteTakenBack: { wire: 'governance.council-vote-taken-back.v1', visibility: 'community' },
+});
+
+export const isTableVoteEvent = (event: Recorded): event is Recorded<TableVoteEvent> =>
+  Object.hasOwn(tableVoteEvents, event.type);
+
+export const TABLE_VOTE_STATES = ['waiting', 'counted', 'disowned', 'taken-back'] as const;
+export type TableVoteState = (typeof TABLE_VOTE_STATES)[number];
+
+export interface TableVote {
+  readonly proposal: string;
+  readonly round: number;
+  readonly record: string;
+  readonly session: string;
+  readonly textRevision: number;
+  readonly state: TableVoteState;
+  readonly recordedBy: string;
+  readonly votes: readonly CouncillorVote[];
+  /** The councillors who vouch for it, in the order in which they did. */
+  readonly witnesses: readonly string[];
+  readonly disownedBy: readonly string[];
+}
+
+export const WITNESSES_NEEDED = 2;
+
+export const markOf = ({ votes }: Pick<TableVote, 'votes'>, person: string | undefined): TableMark | undefined =>
+  votes.find((one) => one.person === person)?.vote;
+
+/** Only they can vouch. Otherwise one steward and her chosen clerk could decide. */
+export const tookPart = (table: Pick<TableVote, 'votes'>, person: string | undefined): boolean =>
+  isChoice(markOf(table, person));
+
+export const listPresent = ({ votes }: Pick<TableVote, 'votes'>): string[] =>
+  votes.filter(({ vote }) => vote !== 'absent').map(({ person }) => person);
+
+/** Disowning strikes only one's own Yes. */
+export const listStandingVotes = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): CouncillorVote[] =>
+  votes.filter(({ person, vote }) => isChoice(vote) && !(vote === 'yes' && disownedBy.includes(person)));
+
+/** Whether more than half of the council would still stand recorded as saying yes. */
+export function survivesDisowning({ votes, disownedBy }: TableVote, person: string): boolean {
+  const left = listStandingVotes({ votes, disownedBy: [...disownedBy, person] });
+  return left.filter(({ vote }) => vote === 'yes').length >= councilMajorityOf(votes.length).floor.n;
+}
+
+export function evolveTableVote(table: TableVote | undefined, event: TableVoteEvent): TableVote | undefined {
+  if (event.type === 'CouncilVoteRecorded') {
+    const { by, ...record } = event.data;
+    return { ...record, state: 'waiting', recordedBy: by, witnesses: tookPart(record, by) ? [by] : [], disownedBy: [] };
+  }
+  if (!table) return table;
+  switch (event.type) {
+    case 'CouncilVoteConfirmed': {
+      const witnesses = [...table.witnesses, event.data.by];
+      return { ...table, witnesses, state: witnesses.length < WITNESSES_NEEDED ? 'waiting' : 'counted' };
+    }
+    case 'CouncilVoteDisowned': {
+      const { by, overturns } = event.data;
+      // Once the vote is counted, it stays on record who had vouched for it.
+      const witnesses = table.witnesses.filter((one) => one !== by || table.state === 'counted');
+      return { ...table, witnesses, disownedBy: [...table.disownedBy, by], ...(overturns && { state: 'disowned' }) };
+    }
+    case 'CouncilVoteTakenBack':
+      return { ...table, state: 'taken-back' };
+    default:
+      return ignoreUnknown(table, event);
+  }
+}
+
+/** A proposal's latest record. */
+export const tableVoteFold: Fold<TableVoteEvent, TableVote | undefined> = {
+  name: 'table-vote',
+  initial: undefined,
+  evolve: (table, event) => (isTableVoteEvent(event) ? evolveTableVote(table, event) : table),
+};
+
+/** One steward cannot stop a record by declining its proposal: two who vouch for it admit that. */
+export const RECORDABLE_STATES: readonly ProposalState[] = ['submitted', 'inadmissible', 'deliberation'];
+
+interface VotedOn {
+  readonly round: number;
+  readonly textRevision: number;
+}
+
+/** A record stops waiting once its text has changed, or a vote by ballot was called instead. */
+export const awaitsWitnesses = (table: TableVote, state: ProposalState, { round, textRevision }: VotedOn): boolean =>
+  table.state === 'waiting' &&
+  RECORDABLE_STATES.includes(state) &&
+  table.round === round + 1 &&
+  table.textRevision === textRevision;
+
+/** For a counted vote. A dispute that lengthens the wait of a decision lengthens this too. */
+export const canStillBeDisowned = (state: ProposalState, waitsUntil: Instant | null | undefined, now: Instant) =>
+  state === 'contestable' || (state === 'failed' && now < (waitsUntil ?? now));
