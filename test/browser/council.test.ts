@@ -5,26 +5,25 @@ import { inBrowser } from '../support/browser.ts';
 import { Person, type Townsperson } from '../support/person.ts';
 import { join } from '../support/town.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
-import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, vote } from './founders.ts';
+import {
+  admit,
+  follow,
+  found,
+  home,
+  openProposal,
+  propose,
+  sees,
+  sellCopper,
+  submit,
+  takeIn,
+  turnTo,
+  vote,
+} from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const TITLE = 'Copper stays here';
 const HANDOVER = 'Let the council decide everyday matters';
 const plain = async (page: Page) => (await page.getByRole('main').innerText()).replaceAll(/[\u2066-\u2069]/g, '');
-
-async function propose(page: Page): Promise<string> {
-  await submit(page, 'See what it would do');
-  await submit(page, 'Submit it');
-  return /proposals\/([\w-]+)/.exec(page.url())?.[1] ?? '';
-}
-
-async function sell(keeper: Page): Promise<void> {
-  await turnTo(keeper, 'Materials');
-  await follow(keeper, /40 kg of copper/);
-  await follow(keeper, 'Sell or give away');
-  await keeper.getByLabel('Who gets it?').selectOption('Private buyers');
-  await submit(keeper, 'Record the sale or gift');
-}
 
 async function readRuleBook(page: Page, name: string): Promise<string> {
   await turnTo(page, 'Decisions', 'In force');
@@ -144,7 +143,7 @@ inBrowser('a town with a council', (browser) => {
     await clock.passes({ days: 3 });
     expect(await readRuleBook(mara, 'copper')).toMatch(/Copper stays here[^]*Decided by the council on/);
 
-    await sell(zara);
+    await sellCopper(zara);
     await sees(zara, `Protocol: ${TITLE}`);
 
     await openProposal(mara, TITLE, 'Decided');
@@ -162,7 +161,7 @@ inBrowser('a town with a council', (browser) => {
     const book = await readRuleBook(mara, 'ended');
     expect(book).toMatch(/No longer in force\s+Copper stays here/);
     expect(book).not.toContain('Decided by the council');
-    await sell(zara);
+    await sellCopper(zara);
     await sees(zara, 'Entered by Zara, not confirmed by Private buyers.');
   }, 400_000);
 });

@@ -102,3 +102,18 @@ export async function takeIn(keeper: Page, material: string, kg: number, place =
   await keeper.getByRole('button', { name: /^Take in/ }).click();
   await keeper.getByRole('link', { name: new RegExp(`${kg} kg of ${material}`, 'i') }).waitFor();
 }
+
+/** Submits the proposal whose form is filled in, and returns its id. */
+export async function propose(page: Page): Promise<string> {
+  await submit(page, 'See what it would do');
+  await submit(page, 'Submit it');
+  return /proposals\/([\w-]+)/.exec(page.url())?.[1] ?? '';
+}
+
+export async function sellCopper(keeper: Page): Promise<void> {
+  await turnTo(keeper, 'Materials');
+  await follow(keeper, /40 kg of copper/);
+  await follow(keeper, 'Sell or give away');
+  await keeper.getByLabel('Who gets it?').selectOption('Private buyers');
+  await submit(keeper, 'Record the sale or gift');
+}

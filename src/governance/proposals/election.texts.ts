@@ -21,7 +21,7 @@ export const elections = {
     replaces: 'Replace the present holders',
     replacesHint: 'Whoever holds the role now loses it, unless they are elected.',
     about: 'Say something about the candidates',
-    rare: 'Term, ranking and ties',
+    rare: 'Ranking and ties',
     method: { approval: 'Tick every candidate they accept', ranked: 'Rank the candidates' },
     tie: { label: 'What if there is a tie for the last seat?', 'status-quo': 'The seat stays empty' },
   },

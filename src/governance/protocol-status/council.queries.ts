@@ -83,7 +83,7 @@ export function listCouncillorLines(
   if (table) return listTableLines(table);
   const { councillors, pollsClosedAt, closesAt } = row;
   function withoutBallot(person: string): CouncillorLine['vote'] {
-    const key = officeKey(person, 'steward');
+    const key = officeKey('steward', person);
     const office = pollsClosedAt === null ? people.role.get(key) : people.role.getAt(key, pollsClosedAt);
     const at = pollsClosedAt === null ? now : (closesAt ?? now);
     if (!office || (office.until !== null && office.until <= at)) return 'left-office';

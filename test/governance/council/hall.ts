@@ -1,5 +1,7 @@
 // A town of nine with a council of five, over HTTP. Every vote opens at once and lasts a day.
+import type { Clause } from '#community';
 import type { Townsperson } from '../../support/person.ts';
+import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { openTownWithYard } from '../../support/town-builders.ts';
 
 export type Hall = Awaited<ReturnType<typeof openHall>>;
@@ -18,6 +20,18 @@ export const keeps = (protocol: string, material: string, more: object = {}) => 
   protocol,
   clauses: [{ kind: 'untouchable', id: 'stays', parties: 'all-external', materials: [material], ...more }],
 });
+
+/** A clause of each kind that stands in an outsider's way. */
+export const OBSTRUCTIONS = {
+  allocation: { kind: 'allocation', shares: [{ to: 'repairs', share: { n: 1, d: 1 } }], days: 7 },
+  'barrier-response': { kind: 'barrier-response', closes: { attempts: 1, within: { days: 30 }, lasting: { days: 30 } } },
+  'certified-keeper': { kind: 'certified-keeper', roles: ['keeper'] },
+  dwell: { kind: 'dwell', longest: { hours: 1 } },
+  ration: { kind: 'ration', quantity: { amount: '1', unit: 'KGM' }, window: { days: 1 } },
+  reporting: { kind: 'reporting', report: 'Stock', every: { days: 1 }, closes: true },
+  'two-person': { kind: 'two-person', second: 'steward' },
+  untouchable: { kind: 'untouchable', parties: 'all-external', exceptions: [] },
+} satisfies Record<Clause['kind'], object>;
 
 export async function openHall(rules: object = {}) {
   const council = { decides: EVERYTHING, ...PERIODS };
@@ -59,9 +73,34 @@ export async function openHall(rules: object = {}) {
     return proposal;
   }
 
+  const councillors = [zara, oren, iva, noor, paz];
+
+  /** Enters a council's meeting that was held on paper yesterday. */
+  const metOnPaper = (heldOn = town.in({ days: -1 }).slice(0, 10)) =>
+    makes(zara, 'POST /sessions/past', { title: 'Council', heldOn, council: true });
+
+  /** The body of a record. The marks are those of Zara, Oren, Iva, Noor and Paz. */
+  const marked = (session: string, marks: string) => ({
+    session,
+    textRevision: 1,
+    votes: marks.split(' ').map((vote, n) => ({ person: councillors[n]?.id, vote })),
+  });
+
+  const resigns = (one: Townsperson) => does(one, 'POST /roles/steward/resignation');
+
+  /** The text of a page, for a member or a visitor. */
+  async function sees(reader: Townsperson | undefined, path: string) {
+    await town.passes({});
+    const browser = reader ? await browserOf(town.service, reader.id) : new Browser(town.url);
+    const { status, text } = await browser.open(path);
+    if (status !== 200) throw new Error(`${path} answered ${status}: ${text}`);
+    return text.replaceAll(/[\u2066-\u2069]/g, '');
+  }
+
   const shown = (proposal: string) => town.reads(zara, `/proposals/${proposal}`);
 
   for (const { id } of [noor, paz]) await carries('members', { kind: 'grant-role', person: id, role: 'steward' });
   await town.passes({ days: 3 });
-  return Object.assign(town, { noor, paz, rui, members, text, admitted, opens, voting, votes, carries, shown });
+  const steps = { text, admitted, opens, voting, votes, carries, shown, metOnPaper, marked, resigns, sees };
+  return Object.assign(town, { noor, paz, rui, members, councillors, ...steps });
 }

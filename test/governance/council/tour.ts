@@ -5,11 +5,17 @@ import { MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const council: CastTour = {
-  sight: { CouncilListed: MEMBERS },
+  sight: {
+    CouncilListed: MEMBERS,
+    CouncilVoteRecorded: MEMBERS,
+    CouncilVoteConfirmed: MEMBERS,
+    CouncilVoteDisowned: MEMBERS,
+    CouncilVoteTakenBack: MEMBERS,
+  },
   rules: { council: { ...USUAL_COUNCIL, reading: { seconds: 0 }, voting: { days: 1 } } },
 
   async walk(town) {
-    const { zara, oren, mira, founders, does, makes, readsAll } = town;
+    const { zara, oren, iva, mira, founders, does, makes, readsAll } = town;
     async function forCouncil(title: string, measure: object) {
       const text = { title, prose: 'As told.', measure, writtenAgainst: await charterNow(town.url) };
       const proposal = await makes(mira, 'POST /proposals', { ...text, decidedBy: 'council' });
@@ -38,6 +44,25 @@ export const council: CastTour = {
     await does(zara, `POST /sessions/${session}/close`);
     await town.passes({ days: 4 });
     for (const proposal of [protocol, barrier, fee]) await town.expectState(proposal, 'enacted');
+
+    // A vote at the table is taken back, then disowned, and stands the third time.
+    const hours = await forCouncil('The yard opens at nine', { kind: 'resolution' });
+    const onPaper = { title: 'Council', heldOn: town.in({ days: -1 }).slice(0, 10), council: true };
+    const table = await makes(zara, 'POST /sessions/past', onPaper);
+    const atTable = `/proposals/${hours}/council-vote`;
+    async function records() {
+      const votes = [zara, oren, iva].map((one) => ({ person: one.id, vote: one === iva ? 'no' : 'yes' }));
+      const record = await makes(zara, `POST ${atTable}`, { session: table, textRevision: 1, votes });
+      await does(iva, `POST ${atTable}/confirmation`, { record });
+      await town.expectState(hours, 'contestable');
+      return { record };
+    }
+    await does(zara, `POST ${atTable}/withdrawal`, await records());
+    await does(oren, `POST ${atTable}/disowning`, await records());
+    await records();
+    await town.passes({ days: 4 });
+    await town.expectState(hours, 'enacted');
+    await readsAll(mira, atTable, `/proposals/${hours}`, '/council/votes', `/sessions/${table}/minutes`);
 
     await town.approves({ kind: 'repeal-protocol', protocol: 'brass' }, { kind: 'resolution', ends: fee });
     await readsAll(mira, `/proposals/${protocol}`, `/proposals/${protocol}/recount`, '/proposals?decidedBy=council');

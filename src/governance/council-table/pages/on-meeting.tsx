@@ -9,7 +9,8 @@ import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { RoomProps } from '../../room/pages/room.ts';
-import { describeRecordState, describeTableVote, isRecordable, mayRecordAt, recordingPath } from './table-vote.ts';
+import { describeRecordState, isRecordable, mayRecordAt, recordingPath } from './table-vote.ts';
+import { describeTableVote } from './witnesses.ts';
 
 function describeStatus({ visit, tables }: RoomProps, row: ProposalRow, table: TableVote): string {
   const isCurrent = table.state === 'counted' && row.round === table.round && row.frozenAt !== null;

@@ -1,5 +1,5 @@
 // What a proposal's page says about a vote at the council's table, and what its councillors can do about the record.
-import type { ComponentChildren } from 'preact';
+import { type TableParts } from '../../proposals/pages/proposal.ts';
 import { isForCouncil } from '#community';
 import { readsCommunity } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
@@ -17,11 +17,11 @@ import {
   assessRecord,
   describeRecordState,
   type RecordStanding,
-  describeTableVote,
   isRecordable,
   mayRecordAt,
   recordingPath,
 } from './table-vote.ts';
+import { describeTableVote } from './witnesses.ts';
 
 const MAX_MEETINGS = 30;
 
@@ -108,13 +108,6 @@ function RecordingOffer({ visit, tables, row }: Omit<Props, 'table'>) {
       </div>
     </section>
   );
-}
-
-export interface TableParts {
-  /** While a record waits for its witnesses, nobody needs to admit the proposal or call its vote. */
-  readonly isWaiting: boolean;
-  readonly record?: ComponentChildren;
-  readonly offer?: ComponentChildren;
 }
 
 export async function renderTableParts(

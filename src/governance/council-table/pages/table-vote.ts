@@ -1,6 +1,6 @@
-// Where the record of a vote at the council's table stands, and the sentences that every page uses for it.
+// Where the record of a vote at the council's table stands, and what the reader can do about it.
 import { isForCouncil, listCouncillors } from '#community';
-import { readsCommunity, type Rejection } from '#kernel';
+import { type Rejection } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { proposalRejections } from '../../proposal-state/rejections.ts';
 import {
@@ -21,25 +21,6 @@ import { mayWriteMinutes } from '../../sessions/possible.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { checkMarks, readTableMeeting, whyMeetingTakesNoRecord } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
-
-/** Says who recorded a vote, who vouches for it, and who disowned it. */
-export function describeWitnesses(
-  { words, say, name }: Pick<Visit, 'words' | 'say' | 'name'>,
-  { recordedBy, witnesses, disownedBy }: TableVote,
-): string[] {
-  const { recorded, vouched, disowned } = words.councilTable;
-  return [
-    recorded({ name: name(recordedBy) }),
-    ...(witnesses.length > 0 ? [vouched({ names: say.list(witnesses.map(name)) })] : []),
-    ...disownedBy.map((person) => disowned({ name: name(person) })),
-  ];
-}
-
-/** Only members read the names. */
-export const describeTableVote = (visit: Visit, table: TableVote): string[] =>
-  readsCommunity(visit.viewer)
-    ? describeWitnesses({ words: visit.words, say: visit.say, name: (id) => visit.name(id) }, table)
-    : [visit.words.councilTable.unnamed];
 
 /** Why the votes of this meeting cannot be recorded or confirmed now. */
 export const findMeetingObstacle = (visit: Visit, { sessions, rules }: RoomTables, session: string) =>

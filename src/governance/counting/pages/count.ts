@@ -2,7 +2,7 @@
 // Pure.
 import { ballotsNeededForQuorum, type DecisionRule, type Fraction, isForCouncil } from '#community';
 import type { Visit } from '#web/visit.ts';
-import { describeTableVote } from '../../council-table/pages/table-vote.ts';
+import { describeTableVote } from '../../council-table/pages/witnesses.ts';
 import type { TableVote } from '../../proposal-state/table-vote.ts';
 import { describeMajorityOfAll } from '../../room/pages/room.ts';
 import type { RecountedVote } from '../recount.ts';

@@ -2,7 +2,7 @@
 import type { Instant } from '#kernel';
 import { findDecisionTime } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
-import { describeTableVote } from '../../council-table/pages/table-vote.ts';
+import { describeTableVote } from '../../council-table/pages/witnesses.ts';
 import type { Mandates } from '../../mandates/pages/ratification.tsx';
 import { findTableVote } from '../../protocol-status/council.queries.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';

@@ -1,7 +1,7 @@
 // Tells what a case file says, and how much of it is proven. The file, the verify page and the command line all use
 // this report.
 import { isForCouncil } from '#community';
-import { describeWitnesses } from '#governance/council-table/pages/table-vote.ts';
+import { describeWitnesses } from '#governance/council-table/pages/witnesses.ts';
 import type { Language } from '#messages';
 import { describeGoods } from '#web/kit/amount.tsx';
 import type { Words } from '#web/visit.ts';

@@ -69,11 +69,11 @@ function answersInput(sheet: Sheet): Input<Answers> {
       replacesHolders: checkboxInput(sheet, words.replaces, words.replacesHint),
       candidates: withSignInNote(sheet, checkboxListInput(sheet, words.candidates, { of: listCandidates(sheet) })),
       from,
+      until,
     },
     {
       label: words.rare,
       inputs: {
-        until,
         method: radioInput(sheet, { label: options.method.label }, methods, 'approval'),
         tie: radioInput(sheet, { label: words.tie.label, hint: options.tie.hint }, ties, 'status-quo'),
       },

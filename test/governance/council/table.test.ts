@@ -1,0 +1,224 @@
+// A council votes round a table, and somebody records it afterwards.
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
+import { verifyCaseFile as checkFile } from '#history/case-files';
+import { catalogue } from '#registry.ts';
+import { keyShownTo, roundsChecked } from '../../support/case-file.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { differingViews } from '../../support/rebuilt.ts';
+import { handsOver, keeps, openHall, RESOLUTION, type Hall } from './hall.ts';
+
+let h: Hall;
+const stateOf = async (proposal: string) => (await h.shown(proposal))['state'];
+
+/** Zara records a vote of yesterday's meeting. */
+async function recorded(marks: string, measure: object = RESOLUTION) {
+  const [proposal, session] = [await h.admitted('council', measure), await h.metOnPaper()];
+  const at = `/proposals/${proposal}/council-vote`;
+  const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, marks));
+  const answers = (who: Townsperson, how: string) => h.does(who, `POST ${at}/${how}`, { record });
+  const refuses = (name: string, who: Townsperson, how: string) =>
+    h.refuses(name, who, `POST ${at}/${how}`, { record });
+  return { proposal, session, at, answers, refuses };
+}
+
+/** Oren is its second witness. */
+async function confirmed(...what: Parameters<typeof recorded>) {
+  const vote = await recorded(...what);
+  await vote.answers(h.oren, 'confirmation');
+  await h.passes({});
+  return vote;
+}
+
+/** A later meeting, at which Oren records that it approved the minutes. */
+async function approvesMinutes(session: string, body: object, present: readonly Townsperson[]) {
+  const meeting = { title: 'Later', place: 'The shed', beginsAt: h.in({ days: 8 }), ...body };
+  const approvedIn = await h.makes(h.zara, 'POST /sessions', meeting);
+  await h.passes({ days: 8 });
+  await h.does(h.zara, `POST /sessions/${approvedIn}/opening`);
+  for (const one of present) await h.does(one, `PUT /sessions/${approvedIn}/presence`);
+  const { revision } = await h.reads(h.zara, `/sessions/${session}/approval`);
+  await h.does(h.oren, `POST /sessions/${session}/approval`, { approvedIn, revision });
+  await h.does(h.zara, `POST /sessions/${approvedIn}/close`);
+}
+
+async function roundsInFile(proposal: string) {
+  const browser = await browserOf(h.service, h.rui.id);
+  const { html } = await browser.open(`/case-files/vote/${proposal}`);
+  return checkFile(Buffer.from(html), await keyShownTo(browser), catalogue).summary.findings.votes;
+}
+
+describe('a vote at the table', () => {
+  beforeAll(async () => void (h = await openHall({ disputes: { arbiters: 3, ruling: { days: 3 } } })));
+  afterAll(() => h.close());
+
+  test('counts once two who took part vouch for it, and takes effect three days later', async () => {
+    const { proposal, answers, refuses } = await recorded('yes yes yes stepped-out absent');
+    await refuses('RecordAnsweredAlready', h.zara, 'confirmation');
+    for (const bystander of [h.noor, h.paz, h.mara]) await refuses('TookNoPart', bystander, 'confirmation');
+    await h.passes({ days: 5 });
+    expect(await stateOf(proposal)).toBe('deliberation');
+    await answers(h.oren, 'confirmation');
+    await h.passes({ hours: 71 });
+    expect(await stateOf(proposal)).toBe('contestable');
+    await h.passes({ hours: 1 });
+    expect(await h.shown(proposal)).toMatchObject({
+      state: 'enacted',
+      certificate: { council: true, atTable: true, roll: 5, yes: 3, no: 0 },
+    });
+    await refuses('RecordIsFinal', h.iva, 'disowning');
+    expect(await roundsChecked({ url: h.url, token: h.rui.token }, proposal)).toEqual(['ballots']);
+  });
+
+  test('needs two more witnesses if its recorder stepped out', async () => {
+    const { proposal, answers } = await confirmed('stepped-out yes yes yes absent');
+    expect(await stateOf(proposal)).toBe('deliberation');
+    await answers(h.iva, 'confirmation');
+    expect(await stateOf(proposal)).toBe('contestable');
+  });
+
+  test('tells each councillor how they are recorded', async () => {
+    await recorded('yes yes no abstain absent');
+    expect(await h.sees(h.iva, '/')).toContain('You are recorded as: No');
+    expect(await h.sees(h.paz, '/')).toContain('You are recorded as: Absent');
+  });
+
+  test('says on every page how it was taken, with names for members only', async () => {
+    const { proposal, session } = await confirmed('yes yes yes no stepped-out');
+    await h.passes({ days: 3 });
+    const paths = [`/proposals/${proposal}`, `/proposals/${proposal}/recount`, `/sessions/${session}/minutes`];
+    for (const path of [...paths, '/council']) expect(await h.sees(h.rui, path)).toMatch(/at the table.*Zara and Oren/);
+    expect(await h.sees(h.rui, `/sessions/${session}/minutes`)).toMatch(/No: Noor.*Stepped out: Paz/);
+    for (const path of paths) expect(await h.sees(undefined, path)).not.toMatch(/Oren|Noor|Paz|without a sign-in/);
+    await h.refuses('MembersOnly', h.rana, `GET /proposals/${proposal}/council-vote`);
+  });
+
+  test('goes back to discussion when a yes that it needed is disowned, and can be recorded again', async () => {
+    const { proposal, session, at, answers } = await confirmed('yes yes yes no no');
+    await answers(h.iva, 'disowning');
+    await h.passes({ days: 4 });
+    expect(await stateOf(proposal)).toBe('deliberation');
+    for (const path of [`/proposals/${proposal}`, `/sessions/${session}/minutes`]) {
+      const text = await h.sees(h.rui, path);
+      expect(text).toContain('Iva said: “That was not my vote.”');
+      expect(text).not.toContain('Carried');
+    }
+    const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes no yes no'));
+    await h.does(h.noor, `POST ${at}/confirmation`, { record });
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).toBe('enacted');
+    expect(await roundsInFile(proposal)).toMatchObject([
+      { agrees: true, voidedBy: 'Disowned' },
+      { agrees: true, table: { witnesses: [h.zara.id, h.noor.id] } },
+    ]);
+  });
+
+  test('stands if the outvoted disown it, or if a majority is left', async () => {
+    const { proposal, answers, refuses } = await confirmed('yes yes yes yes no');
+    for (const one of [h.paz, h.noor]) await answers(one, 'disowning');
+    await refuses('RecordAnsweredAlready', h.noor, 'disowning');
+    await refuses('NotAtTheTable', h.mara, 'disowning');
+    expect(await h.sees(h.rui, `/proposals/${proposal}`)).toContain('That leaves 3 yes votes of 5');
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).toBe('enacted');
+  });
+
+  test('that was lost is reopened by any councillor who disowns it', async () => {
+    const { proposal, answers } = await confirmed('no no yes yes absent');
+    expect(await stateOf(proposal)).toBe('failed');
+    await answers(h.paz, 'disowning');
+    expect(await stateOf(proposal)).toBe('deliberation');
+  });
+
+  test('can be corrected before it is confirmed, and taken back by its recorder during the wait', async () => {
+    const { proposal, session, at, refuses } = await recorded('yes yes no no no');
+    const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes yes no no'));
+    await refuses('RecordChanged', h.oren, 'confirmation');
+    await h.does(h.oren, `POST ${at}/confirmation`, { record });
+    await h.passes({ days: 1 });
+    await h.refuses('NotTheRecorder', h.oren, `POST ${at}/withdrawal`, { record });
+    await h.does(h.zara, `POST ${at}/withdrawal`, { record });
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).toBe('deliberation');
+  });
+
+  test('takes its open disputes with it when it is disowned', async () => {
+    const { proposal, answers } = await confirmed('yes yes yes no no');
+    const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
+    const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
+    await answers(h.iva, 'disowning');
+    await h.passes({ days: 7 });
+    const path = `/proposals/${proposal}/disputes/${dispute}`;
+    expect(await h.reads(h.rui, path)).toMatchObject({ state: 'lapsed' });
+    await h.sees(h.rui, path);
+    expect(await stateOf(proposal)).toBe('deliberation');
+  });
+
+  test('is refused if a mark is missing, too few took part, or it is not the council’s to record', async () => {
+    const [proposal, theirs] = [await h.admitted('council'), await h.admitted('members')];
+    const session = await h.metOnPaper();
+    const refuses = (name: string, marks: string, who = h.zara, of = proposal) =>
+      h.refuses(name, who, `POST /proposals/${of}/council-vote`, h.marked(session, marks));
+    await refuses('NotEveryCouncillor', 'yes yes yes');
+    await refuses('TooFewTookPart', 'yes absent absent stepped-out absent');
+    await refuses('MayNotRecordVote', 'yes yes yes yes yes', h.mara);
+    await refuses('ForTheOtherBody', 'yes yes yes yes yes', h.zara, theirs);
+    await h.passes({ days: 30 });
+    await refuses('MeetingTooLongAgo', 'yes yes yes yes yes');
+  });
+
+  test('can no longer be confirmed once a later meeting has approved the minutes', async () => {
+    const { session, refuses } = await recorded('yes yes yes yes yes');
+    await approvesMinutes(session, { council: true }, h.councillors);
+    await refuses('MinutesAreApproved', h.oren, 'confirmation');
+  });
+
+  test('gives way to what the members decide during its wait', async () => {
+    const lead = await h.material();
+    const { proposal } = await confirmed('yes yes yes yes yes', keeps('lead', lead));
+    const theirs = await h.carries('members', keeps('lead', lead, { exceptions: [h.meridian] }));
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).not.toBe('enacted');
+    expect(await h.reads(h.zara, '/protocols/lead')).toMatchObject({ proposal: theirs });
+  });
+
+  test('leaves no proposal behind if its form is refused, and only one if the form is sent twice', async () => {
+    const [session, browser] = [await h.metOnPaper(), await browserOf(h.service, h.zara.id)];
+    const marks = Object.fromEntries(h.councillors.map(({ id }) => [`votes.${id}`, 'yes']));
+    const form = { question: 'new', text: 'The fee is €20', effect: 'standing' };
+    const path = `/sessions/${session}/council-votes`;
+    expect((await browser.send(path, form)).status).toBe(400);
+    const whole = { ...form, ...marks, 'idempotency-key': crypto.randomUUID() };
+    for (const _ of [1, 2]) expect((await browser.send(path, whole)).status).toBe(303);
+    const { rows } = await h.reads<{ rows: { title: string }[] }>(h.zara, '/proposals?limit=100');
+    expect(rows.filter(({ title }) => title === form.text)).toHaveLength(1);
+  });
+
+  test('is listed with each councillor’s vote, also as a spreadsheet', async () => {
+    await confirmed('yes yes yes no stepped-out');
+    const { html } = await (await browserOf(h.service, h.rui.id)).open('/council/votes.csv');
+    expect(html).toMatch(/stepped-out|Stepped out/);
+    expect(await h.sees(h.rui, '/council')).toMatch(/Iva.*Noor.*Oren.*Paz.*Zara.*Stepped out/);
+    expect(await differingViews(h.service.data)).toEqual([]);
+  });
+});
+
+describe('a record that waits', () => {
+  beforeEach(async () => void (h = await openHall()));
+  afterEach(() => h.close());
+
+  test('cannot turn two of five into a majority after two resignations', async () => {
+    const { session, at, refuses } = await recorded('yes yes no no no');
+    for (const one of [h.noor, h.paz]) await h.resigns(one);
+    await refuses('CouncilHasChanged', h.oren, 'confirmation');
+    await h.refuses('CouncilHasChanged', h.zara, `POST ${at}`, h.marked(session, 'yes yes no'));
+  });
+
+  test('lapses when the council loses its powers, and the members approve its last minutes', async () => {
+    const { session, refuses } = await recorded('yes yes yes yes yes');
+    await h.carries('members', handsOver([]));
+    await refuses('NoCouncil', h.oren, 'confirmation');
+    await approvesMinutes(session, {}, h.members);
+    expect(await h.reads(h.rui, `/sessions/${session}/approval`)).toMatchObject({ state: 'approved' });
+  });
+});
