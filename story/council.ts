@@ -1,29 +1,42 @@
-// The council settles two everyday matters. The members end one of its resolutions.
+// The council settles two everyday matters, one of them at its table. The members end one of its resolutions.
 import { FOUNDERS, MEMBERS } from './cast.ts';
 import type { Script } from './script.ts';
 import { ballot, ELECTORATE, propose } from './voting.ts';
 
-const RESOLUTIONS = [
-  { name: 'dogs', title: 'No dogs in the sorting shed', prose: 'They scatter what we have sorted.' },
-  { name: 'handcart', title: 'Handcarts are back by dusk', prose: 'The night shift needs them too.' },
-];
+const DOGS = { name: 'dogs', title: 'No dogs in the sorting shed', prose: 'They scatter what we have sorted.' };
+const HANDCARTS = { title: 'Handcarts are back by dusk', prose: 'The night shift needs them too.' };
+
+/** Kaito runs the carts, so he steps out. He writes it down the next morning, and two who voted vouch for it. */
+function recordHandcarts(s: Script): void {
+  const text = { ...HANDCARTS, decidedBy: 'council', measure: { kind: 'resolution' } };
+  const meeting = { title: 'Council at the kitchen table', heldOn: '2147-08-04', council: true };
+  const votes = FOUNDERS.map(({ name }) => ({ person: `{${name}}`, vote: name === 'kaito' ? 'stepped-out' : 'yes' }));
+  const at = 'POST /proposals/{handcart}/council-vote';
+  s.send('kaito', 'POST /sessions/past', meeting, { save: { 'kitchen-table': 'id' } });
+  s.send('kaito', 'POST /proposals', text, { save: { handcart: 'id' } });
+  s.send('kaito', 'POST /proposals/{handcart}/submission');
+  s.send('kaito', at, { session: '{kitchen-table}', textRevision: 1, votes }, { save: { 'handcart-record': 'id' } });
+  for (const witness of ['zara', 'iva']) s.send(witness, `${at}/confirmation`, { record: '{handcart-record}' });
+}
 
 export function planCouncil(s: Script): void {
   s.plan('2147-08-04T09:00:00Z', () => {
     const times = { opensAt: '2147-08-04T16:00:00Z', closesAt: '2147-08-05T16:00:00Z' };
     const by = { proposer: 'kaito', admittedBy: 'iva', decidedBy: 'council' } as const;
-    for (const text of RESOLUTIONS) propose(s, { ...text, ...times, ...by, measure: { kind: 'resolution' } });
+    propose(s, { ...DOGS, ...times, ...by, measure: { kind: 'resolution' } });
   });
   s.plan('2147-08-04T18:00:00Z', () => {
-    for (const { name: voter } of FOUNDERS) {
-      ballot(s, 'dogs', voter, voter === 'oren' ? 'no' : 'yes');
-      ballot(s, 'handcart', voter, 'yes');
-    }
+    for (const { name: voter } of FOUNDERS) ballot(s, 'dogs', voter, voter === 'oren' ? 'no' : 'yes');
   });
+  s.plan('2147-08-05T09:00:00Z', () => recordHandcarts(s));
   s.plan('2147-08-11T09:00:00Z', () => {
+    s.send('iva', 'GET /proposals/{handcart}', undefined, {
+      answer: { state: 'enacted', certificate: { atTable: true, yes: 3 } },
+      tell: 'The four stewards are the council. Round a kitchen table, they decide that the handcarts are back by dusk.',
+    });
     s.send('iva', 'GET /proposals/{dogs}', undefined, {
       answer: { state: 'enacted', certificate: { council: true, yes: 3, no: 1 } },
-      tell: 'The four stewards are the council. They want the handcarts back by dusk, and no dogs in the sorting shed.',
+      tell: 'By ballot, they also ban dogs from the sorting shed.',
     });
     propose(s, {
       name: 'dogs-back',
