@@ -166,7 +166,7 @@ export {
   type DatedBinding,
   type StandingBarrier,
 } from './protocol-status/binding.queries.ts';
-export { listProtocolBindings } from './protocol-status/council.queries.ts';
+export { findLatestTableVote, isVoidedAtTable, listProtocolBindings } from './protocol-status/council.queries.ts';
 export {
   findTimeInForce,
   listCoursesUnderWay,

@@ -50,7 +50,7 @@ describe('a wrong address', () => {
     ['GET /blocked-offers', '`GET /denied-offers`'],
     ['GET /alarms', '`GET /incidents`'],
     ['GET /decisions', '`GET /proposals`'],
-    ['GET /votes', '`GET /proposals` or `POST /sessions/{session}/votes`'],
+    ['GET /votes', '`GET /proposals` or `GET /council/votes`'],
     ['GET /rules', '`GET /protocols`'],
     ['GET /books', '`GET /ledger`'],
     ['GET /annual-reports', '`GET /documentaries`'],

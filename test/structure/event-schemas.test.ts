@@ -23,7 +23,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   4: '348144af2748d640',
   5: '20249830c53cb3e8',
   6: 'f168dc703b07f854',
-  7: '8b0561b492c52cb3',
+  7: '5c9d846ef0e017b7',
 };
 
 test('the events are those of their format', () => {

@@ -160,7 +160,7 @@ export const charter = {
       '{isOn, select, true {Only members can read proposals, comments, results, resolutions, agendas and minutes. People can always read a proposal that they could vote on, or that is about them. The charter, protocols, barriers and anything quoted in a story are public.} other {Anybody can read admitted proposals, their comments and results, resolutions, agendas and minutes, including any names typed in them.}}',
     ),
     council: message<{ matters: string; reading: string | undefined; voting: string }>(
-      'The stewards are the council, and can decide {matters}. More than half of them must say yes. {hasReading, select, true {Their vote opens after {reading} of reading, and} other {Their vote}} lasts at least {voting}. The council never changes what the members decided, and the members can end what it decided.',
+      'The stewards are the council, and can decide {matters}. More than half of them must say yes. {hasReading, select, true {Their vote opens after {reading} of reading, and} other {Their vote}} lasts at least {voting}. The council cannot change or end what the members put in force, though a barrier stops even those whom they allow. The members can end what it decided.',
     ),
     noCouncil: 'All members vote on everything. The stewards decide nothing as a council.',
     holds: message<{ isOn: boolean }>(

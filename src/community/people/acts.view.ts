@@ -25,9 +25,10 @@ export const actsView = view<PersonEvent>()({
     ),
   },
   project: {
-    '*'({ actor, onBehalfOf = null, type, stream, time }, rows) {
-      // Skip events caused by the service itself or by the operator.
-      if (isUuid(actor)) rows.act.add({ person: actor, actor, onBehalfOf, what: type, stream, at: instantOf(time) });
+    '*'({ actor, onBehalfOf = null, type, stream, time, data }, rows) {
+      // Skip events caused by the service itself or by the operator, and those that only repeat a council's record.
+      if (isUuid(actor) && !('atTable' in (data as object)))
+        rows.act.add({ person: actor, actor, onBehalfOf, what: type, stream, at: instantOf(time) });
     },
     TokenMinted({ actor, onBehalfOf = null, type, stream, time, data: { person } }, rows) {
       if (actor !== person) rows.act.add({ person, actor, onBehalfOf, what: type, stream, at: instantOf(time) });

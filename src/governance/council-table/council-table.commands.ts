@@ -5,7 +5,7 @@ import { OnProposal, OnText } from '../proposal-state/on-proposal.commands.ts';
 import { TABLE_MARKS, type TableMark } from '../proposal-state/table-vote.ts';
 
 /** Well above any real council. */
-export const MAX_COUNCILLORS = 200;
+const MAX_COUNCILLORS = 200;
 
 class StatedVote {
   @Doc('The councillor’s id.')

@@ -51,6 +51,7 @@ const tableVoteRow = rowOf(protocolStatusView.tables.tableVote, {
   round: 'The round of voting that the record is for.',
   record: 'The record’s id, which you send to confirm it, disown it or take it back.',
   session: 'Id of the session that took the vote.',
+  heldAt: 'When that session began.',
   textRevision: 'The revision of the text that was voted on. A record that still waits lapses if that changes.',
   state: { enum: TABLE_VOTE_STATES, description: 'Whether it waits for witnesses, was counted, or no longer stands.' },
   recordedBy: 'Id of the steward or secretary who recorded it.',
@@ -70,7 +71,11 @@ const councilVoteSchema = objectOf<CouncilVote>({
   proposal: { type: 'string', format: 'uuid', description: 'The proposal’s id.' },
   round: { type: 'integer', description: 'The round of voting, from 1.' },
   title: { type: 'string', description: 'The title that was voted on.' },
-  decidedAt: { type: 'string', format: 'date-time', description: 'When the vote was counted.' },
+  decidedAt: {
+    type: 'string',
+    format: 'date-time',
+    description: 'When the vote was counted. For one at a table, when its session began.',
+  },
   outcome: { type: 'string', enum: OUTCOMES, description: '`passed`, or why the proposal failed.' },
   stands: { type: 'boolean', description: 'False if the proposal went back to discussion after this vote.' },
   votes: listOf(
@@ -131,6 +136,7 @@ export class CouncilTableController {
     'MayNotRecordVote',
     'NotEveryCouncillor',
     'TooFewTookPart',
+    'YesWasDisowned',
   )
   record(@Command(RecordCouncilVote) command: RecordCouncilVote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -19,6 +19,7 @@ import {
   markOf,
   survivesDisowning,
   tookPart,
+  type TableVotes,
 } from '../proposal-state/table-vote.ts';
 import {
   type FreezeContext,
@@ -37,7 +38,7 @@ import {
   RecordCouncilVote,
   TakeBackCouncilVote,
 } from './council-table.commands.ts';
-import { checkMarks, checkSameCouncil, type TableMeeting, whyMeetingTakesNoRecord } from './meeting.ts';
+import { checkMarks, checkSameCouncil, type TableMeeting, whyMeetingTakesNoRecord, listTimesHeld } from './meeting.ts';
 import { tableRejections } from './rejections.ts';
 
 /** A meeting on paper cannot prove any notice, so councillors get at least this long to check its record. */
@@ -45,8 +46,7 @@ const SHORTEST_WAIT = { days: 3 };
 
 type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent | DisputeEvent;
 
-interface Context extends FreezeContext, Act {
-  readonly table: TableVote | undefined;
+interface Context extends FreezeContext, TableVotes, Act {
   readonly meeting: TableMeeting | undefined;
   /** The council at each of `listTimesHeld`. */
   readonly councilsThen: readonly (readonly string[])[];
@@ -95,7 +95,7 @@ function countAtTable(
     present.status === 'deliberation' ? [] : [{ type: 'ProposalAdmitted', data: { proposal, by: admitter } }];
   const ballots = listStandingVotes(table).map(({ person: voter, vote: choice }): BallotEvent => ({
     type: 'BallotCast',
-    data: { proposal, round, voter, choice, enteredBy },
+    data: { proposal, round, voter, choice, enteredBy, atTable: true },
   }));
   return accept<TableEvent>(
     ...admission,
@@ -103,7 +103,7 @@ function countAtTable(
     { type: 'RollSealed', data: { proposal, ...sealRoll(), opensAt: now } },
     { type: 'VotingOpened', data: { proposal, closesAt: after(now, { minutes: 1 }), inRoom: true } },
     ...ballots,
-    { type: 'PollsClosed', data: { proposal, early: true } },
+    { type: 'PollsClosed', data: { proposal, early: true, atTable: true } },
   );
 }
 
@@ -159,7 +159,10 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
         .toSorted((a, b) => (a.person < b.person ? -1 : 1));
       const fault = checkMarks(votes, councillors);
       if (fault) return refuse(fault);
-      const data = { proposal, round: round + 1, by, record: newId(), session, textRevision, votes };
+      const denial = context.denials.find((one) => one.session === session && markOf({ votes }, one.person) === 'yes');
+      if (denial) return refuse(tableRejections.YesWasDisowned({ person: denial.person }));
+      const [heldAt] = listTimesHeld((meeting as TableMeeting).session);
+      const data = { proposal, round: round + 1, by, record: newId(), session, heldAt, textRevision, votes };
       return accept({ type: 'CouncilVoteRecorded', data });
     },
 

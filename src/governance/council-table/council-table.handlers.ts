@@ -40,7 +40,7 @@ const tableStreams: StreamsOf<typeof councilTableDecider> = {
   stream: ({ proposal }) => proposalStream(proposal),
   async context(command, load, act, state) {
     const { proposal } = command;
-    const table = load(tableVoteFold, proposalStream(proposal));
+    const { table, denials } = load(tableVoteFold, proposalStream(proposal));
     const session = command instanceof RecordCouncilVote ? command.session : table?.session;
     const meeting = session === undefined ? undefined : await loadTableMeeting(session, load);
     const times = meeting ? listTimesHeld(meeting.session) : [];
@@ -48,6 +48,7 @@ const tableStreams: StreamsOf<typeof councilTableDecider> = {
     return {
       ...freezing,
       table,
+      denials,
       meeting,
       councilsThen: await Promise.all(times.map((time) => loadCouncilAt(time, load, act.now))),
       disputes: load(disputes, disputesStream(proposal)),

@@ -35,7 +35,7 @@ export function toCouncilVote(tables: GovernanceTables, vote: VoteRow, people: C
     proposal,
     round,
     title: then.title,
-    decidedAt,
+    decidedAt: table?.heldAt ?? decidedAt,
     outcome,
     stands: now.frozenAt === then.frozenAt,
     votes: listCouncillorLines(tables, then, { people, now: decidedAt }),

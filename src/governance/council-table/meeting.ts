@@ -30,8 +30,6 @@ export const listTimesHeld = (session: SessionRow): readonly [Instant, Instant] 
   after(heldFrom(session), session.enteredAt === null ? {} : { hours: 23, minutes: 58 }),
 ];
 
-export const recordableUntil = (session: SessionRow): Instant => after(listTimesHeld(session)[1], TIME_TO_RECORD);
-
 export function whyMeetingTakesNoRecord(
   meeting: TableMeeting | undefined,
   rules: Rules,
@@ -43,7 +41,7 @@ export function whyMeetingTakesNoRecord(
   if (!hasCouncil(rules)) return councilRejections.NoCouncil();
   if (!minutes) return sessionRejections.SessionNotOpen();
   if (minutes.state === 'approved') return minutesRejections.MinutesAreApproved();
-  return now < recordableUntil(session) ? undefined : tableRejections.MeetingTooLongAgo();
+  return now < after(listTimesHeld(session)[1], TIME_TO_RECORD) ? undefined : tableRejections.MeetingTooLongAgo();
 }
 
 const areSamePeople = (some: readonly string[], others: readonly string[]): boolean =>

@@ -11,13 +11,18 @@ export const tableRejections = defineRejections({
   CouncilHasChanged: [
     409,
     'the council is no longer the one that met',
-    'Somebody has joined or left it since. Let today’s council vote again.',
+    'Somebody has joined or left it since, or the community had not been founded here yet. Let today’s council vote again.',
   ],
   NotEveryCouncillor: [422, 'each councillor must be marked once, and nobody else', 'Check who sits on the council.'],
   TooFewTookPart: [
     422,
     'fewer than two councillors took part, so nobody could confirm this vote',
     'Check the marks. If they are right, note in the minutes that the council could not decide.',
+  ],
+  YesWasDisowned: [
+    409,
+    'this marks a councillor as saying yes who has already said that they did not',
+    'Ask them how they voted, or let the council vote again.',
   ],
   RecordChanged: [
     409,

@@ -9,6 +9,7 @@ export const councilTable = {
   ofMeeting: 'The council’s votes',
   hint: 'If the council voted by raising hands, record it here. An agreement or a note in the minutes decides nothing.',
   offer: message<{ title: string; day: string }>('Did the council vote on this at “{title}” on {day}?'),
+  byHandsOnly: 'This meeting was called or moved too late to vote on phones. Raise hands, and record the vote.',
   votesComeNext: 'Leave out what the council voted on: you record its votes in the next step.',
   voted: 'The council voted on this at its table.',
   unconfirmed: 'Recorded, but not confirmed',
@@ -33,6 +34,7 @@ export const councilTable = {
   },
   yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
   task: message<{ title: string; mark: string }>('The council’s vote on “{title}”. You are recorded as: {mark}'),
+  voidedTask: message<{ title: string }>('Your record of the vote on “{title}” was disowned, and does not count'),
   check: 'Check the record',
   again: 'Correct the record',
   record: {
@@ -65,7 +67,7 @@ export const councilTable = {
   disown: {
     title: 'That was not my vote',
     fields: {},
-    consequence: 'Members see that you said so, and the minutes say it too. You cannot undo this.',
+    consequence: 'Members see that you said so. You cannot undo this.',
     submit: 'Yes, that was not my vote',
   },
   ifDisowned: {
@@ -88,7 +90,7 @@ export const councilTable = {
     empty: message<{ count: number }>('{count, plural, =1 {1 seat is} other {{count} seats are}} empty.'),
     elected: message<{ names: string; day: string }>('Elected, and in office from {day}: {names}'),
     powers: 'Its powers',
-    decisions: 'Its decisions',
+    decisions: message<{ from: string; to: string }>('Its decisions from {from} to {to}'),
     decision: 'Decision',
     atTable: message<{ names: string }>('Taken at the table, and vouched for by {names}.'),
     none: 'The council held no vote in this time.',

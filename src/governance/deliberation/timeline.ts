@@ -11,6 +11,8 @@ export interface PhaseChange {
   readonly by: string;
   /** The event's own `reason`, if it has one. */
   readonly reason: string | undefined;
+  /** Set on the freeze of a vote that was taken at the council's table. */
+  readonly atTable?: true;
 }
 
 const TYPES = new Map(
@@ -27,6 +29,7 @@ export const readProposalTimeline = (
 ): PhaseChange[] =>
   log.readStream(proposalStream(proposal), { upTo, touchedAfter: 0 }).flatMap((event) => {
     const type = event.void ? undefined : TYPES.get(event.type);
-    const { reason, proposal: about } = event.data as { readonly reason?: string; readonly proposal: string };
-    return type && about === proposal ? [{ type, at: instantOf(event.time), by: event.metadata.actor, reason }] : [];
+    const { reason, atTable, proposal: about } = event.data as Partial<PhaseChange> & { readonly proposal: string };
+    if (!type || about !== proposal) return [];
+    return [{ type, at: instantOf(event.time), by: event.metadata.actor, reason, ...(atTable && { atTable }) }];
   });

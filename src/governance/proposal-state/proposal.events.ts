@@ -168,8 +168,11 @@ export type ProposalEvent =
         readonly eligible?: number;
       }
     >
-  /** `early` means that the polls closed because everyone had voted: on the roll or, at a meeting, in the room. */
-  | Event<'PollsClosed', { readonly proposal: string; readonly early?: true }>
+  /**
+   * `early` means that the polls closed because everyone had voted: on the roll or, at a meeting, in the room.
+   * `atTable` means that they had done so at the council’s table.
+   */
+  | Event<'PollsClosed', { readonly proposal: string; readonly early?: true; readonly atTable?: true }>
   /**
    * The vote was extended, because of an outage or because the outcome changed just before the close (a late swing).
    * The event does not say which way it changed, since the vote is still open. `missed` lists the outages.

@@ -31,6 +31,8 @@ export type TableVoteEvent =
         /** The record’s id. */
         readonly record: string;
         readonly session: string;
+        /** When that meeting began. */
+        readonly heldAt: Instant;
         readonly textRevision: number;
         /** One for each councillor in office, sorted by id. */
         readonly votes: readonly CouncillorVote[];
@@ -67,6 +69,7 @@ export interface TableVote {
   readonly round: number;
   readonly record: string;
   readonly session: string;
+  readonly heldAt: Instant;
   readonly textRevision: number;
   readonly state: TableVoteState;
   readonly recordedBy: string;
@@ -122,11 +125,23 @@ export function evolveTableVote(table: TableVote | undefined, event: TableVoteEv
   }
 }
 
-/** A proposal's latest record. */
-export const tableVoteFold: Fold<TableVoteEvent, TableVote | undefined> = {
+export interface TableVotes {
+  /** The proposal's latest record. */
+  readonly table: TableVote | undefined;
+  /** Who has denied saying yes at which meeting, in any record. */
+  readonly denials: readonly { readonly session: string; readonly person: string }[];
+}
+
+export const tableVoteFold: Fold<TableVoteEvent, TableVotes> = {
   name: 'table-vote',
-  initial: undefined,
-  evolve: (table, event) => (isTableVoteEvent(event) ? evolveTableVote(table, event) : table),
+  initial: { table: undefined, denials: [] },
+  evolve(state, event) {
+    if (!isTableVoteEvent(event)) return state;
+    const { by: person } = event.data;
+    const table = evolveTableVote(state.table, event);
+    const isDenial = table && event.type === 'CouncilVoteDisowned' && markOf(table, person) === 'yes';
+    return { table, denials: isDenial ? [...state.denials, { session: table.session, person }] : state.denials };
+  },
 };
 
 /** One steward cannot stop a record by declining its proposal: two who vouch for it admit that. */

@@ -38,7 +38,7 @@ export const proposal = {
     override: 'It passed, but guardians stopped it. Voting yes now means overriding their veto.',
     upheld: 'It passed, but guardians stopped it, and the vote to override their veto failed.',
     rebase:
-      'Another decision has changed the same protocol or part of the charter. This proposal must be rewritten before members vote on it.',
+      'Another decision has changed the same protocol or part of the charter. This proposal must be rewritten before it is voted on.',
     annulled: 'The vote was annulled after a dispute.',
     superseded: 'Another decision has already done this, or made it impossible.',
     firstDay: message<{ day: string }>('It takes effect on {day}, the first day of the term.'),

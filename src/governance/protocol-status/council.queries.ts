@@ -40,6 +40,10 @@ export const findOwnFreezeTime = (tables: GovernanceTables, row: ProposalRow): I
 export const findTableVote = ({ tableVote }: GovernanceTables, row: ProposalRow): TableVote | undefined =>
   row.atTable ? tableVote.get(voteKey(row.key, row.round)) : undefined;
 
+/** Whether a vote's record was later disowned or taken back. `row` is the proposal as it stood at the count. */
+export const isVoidedAtTable = (tables: GovernanceTables, row: ProposalRow): boolean =>
+  (findTableVote(tables, row)?.state ?? 'counted') !== 'counted';
+
 /** The record that waits for councillors to vouch for it. */
 export function findWaitingTableVote({ tableVote }: GovernanceTables, row: ProposalRow): TableVote | undefined {
   const table = tableVote.get(currentVoteKey(row));

@@ -2,6 +2,7 @@
 import { defined, maySee, type Period, type Viewer } from '#kernel';
 import { cursorRejections, mapPage, type Page, type RequestedPage } from '#runtime';
 import { voteKey } from '../voting/vote-key.ts';
+import { isVoidedAtTable } from './council.queries.ts';
 import {
   findVisibleProposal,
   toProposalShown,
@@ -9,6 +10,7 @@ import {
   type ProposalPage,
   type ProposalQuery,
   type ProposalShown,
+  type ProposalRow,
 } from './protocol-status.queries.ts';
 import { findTitleVotedOn, findVotesDecidedIn, type VoteRow } from './votes.queries.ts';
 
@@ -39,7 +41,8 @@ export function findVisibleVotes(
   const matching = search === undefined ? undefined : findProposalsMatching(tables, search);
   const wanted = Object.entries(defined(columns)) as [keyof typeof columns, string][];
   // Only admitted proposals come to a vote.
-  const isListed = ({ proposal }: VoteRow): boolean =>
+  const isListed = ({ proposal, since }: VoteRow): boolean =>
+    !(decidedBy === 'council' && isVoidedAtTable(tables, tables.proposal.getAt(proposal, since) as ProposalRow)) &&
     maySee(viewer, [{ decision: proposal }]) &&
     (matching?.has(proposal) ?? true) &&
     wanted.every(([column, value]) => tables.proposal.get(proposal)?.[column] === value);

@@ -362,7 +362,8 @@ export function ownBallotOf(
   if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };
   if (claim) return { choice: null, castAt: claim.castAt, standing: STANDING_BY_CLAIM_STATE[claim.state] };
   if (row.corrections?.struck.includes(voter)) return { ...none, standing: 'struck-off' };
-  if (listFormerCouncillors(row, electorate).includes(voter)) return { ...none, standing: 'left-council' };
+  if (isVotingOpen(row) && listFormerCouncillors(row, electorate).includes(voter))
+    return { ...none, standing: 'left-council' };
   const admissions = admissionsOf(electorate.people, voter);
   if (!isOnProposalRoll(row, voter, admissions)) {
     if (isForCouncil(row)) return { ...none, standing: 'not-on-council' };

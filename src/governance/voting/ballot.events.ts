@@ -19,6 +19,8 @@ type Entered = {
    * council’s table, the two councillors who vouched for its record.
    */
   readonly enteredBy?: readonly [string, string];
+  /** Set if it repeats the record of a vote at the council’s table. */
+  readonly atTable?: true;
 };
 type BallotWithdrawnV1 = {
   readonly proposal: string;

@@ -26,9 +26,12 @@ export interface Facts {
     | 'councilMeets'
     | 'repeatsMembers'
     | 'comesSecond'
+    | 'atTable'
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */
   readonly mark?: TableMark;
+  /** Set if a council's vote went back to discussion after its count. */
+  readonly isUndecided?: true;
   /** Set for a veto that no vote can override. */
   readonly isFinal?: true;
   /** Set if a session or a gathering was moved: its place from now on. */

@@ -165,6 +165,8 @@ export const letterWordsIn = translatable('letters', {
       'This vote is secret, so delegations do not count. If you usually vote for somebody, tell them to vote.',
     councilVotes: 'The council decides this, and you are on it.',
     councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
+    atTable:
+      'The council voted at its table. For three days a councillor can still disown the record, which can undo this result. Any member can ask the members to end what the council decided.',
     councilVoted: 'This was a vote of the council.',
     repeatsMembers: 'The members have ended or rejected something with this title or text within the last year.',
     comesSecond:
@@ -177,6 +179,10 @@ export const letterWordsIn = translatable('letters', {
   finalVeto: pair<{ title: string }>(
     'Your proposal was vetoed: {title}',
     'Guardians have vetoed “{title}”. The council cannot override that, but you can propose it to the members.',
+  ),
+  undecided: pair<{ title: string }>(
+    'Not decided after all: {title}',
+    'The council’s vote on “{title}” does not count, and the proposal is back in discussion. Its page says why.',
   ),
   /** Replaces `vote-opens` for a vote by show of hands. */
   showOfHands: pair<{ title: string; at: string }>(

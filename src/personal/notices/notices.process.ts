@@ -240,6 +240,12 @@ export const noticesProcess = process<
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,
     ProposalCertified: (event) => scheduleNotice(event, 'result', event.data.proposal),
+    ProposalReturned: (event) =>
+      ['Disowned', 'TakenBack', 'CouncilChanged'].includes(event.data.reason)
+        ? scheduleNotice(event, 'result', `${event.data.proposal}.returned`, {
+            facts: { returned: event.data.proposal },
+          })
+        : undefined,
     UnsealingBegan: (event) =>
       event.data.until === undefined
         ? undefined

@@ -20,7 +20,7 @@ const SALE = {
   material: 'copper',
   party: DEALER,
   external: true,
-  gets: 'both',
+  gets: 'ownership-and-custody',
   roles: [],
   seconded: [],
   attempts: [NOON],
@@ -59,9 +59,30 @@ describe('a council’s clause', () => {
 
   const theirs = protocolOf('members', ALLOWANCES[0]!, ['copper']);
 
+  const councilsBan = protocolOf('council', ban, ['copper'], true);
+
   test('can still ask any second member to confirm', () => {
     const ours = protocolOf('council', { kind: 'two-person', second: 'member' }, ['copper'], true);
     expect(evaluateClauses([theirs, ours], SALE).allowed).toBe(false);
+  });
+
+  test('still bars a party from a share that is not its own', () => {
+    const shares = [DEALER, 'repairs'].map((to) => ({ to, share: { n: 1, d: 2 } }));
+    const both = [protocolOf('members', { kind: 'allocation', shares, days: 7 }, ['copper']), councilsBan];
+    expect(evaluateClauses(both, { ...SALE, allotted: { to: 'repairs', of: {} } }).allowed).toBe(false);
+  });
+
+  test('lets the members’ carrier carry, but not buy', () => {
+    const both = [protocolOf('members', { ...ban, carriers: [DEALER] }, ['copper']), councilsBan];
+    expect(evaluateClauses(both, { ...SALE, gets: 'custody' }).allowed).toBe(true);
+    expect(evaluateClauses(both, SALE)).toMatchObject({ denied: [{ protocol: 'members' }, { protocol: 'council' }] });
+  });
+
+  test('yields to an exception from a duty only if it is of the same kind', () => {
+    const keepers = OBSTRUCTIONS['certified-keeper'];
+    const excepted = protocolOf('members', { ...keepers, exceptions: [DEALER] }, ['copper']);
+    expect(evaluateClauses([excepted, protocolOf('council', keepers, ['copper'], true)], SALE).allowed).toBe(true);
+    expect(evaluateClauses([excepted, councilsBan], SALE).allowed).toBe(false);
   });
 
   test('still keeps brass that has a little of the allowed copper in it', () => {
@@ -121,7 +142,11 @@ describe('the members', () => {
   test('are not told that both of two rivals take effect', async () => {
     const brass = await h.material();
     const first = await h.admitted('council', keeps('brass', brass));
-    const second = await h.makes(h.mara, 'POST /proposals', await h.text('council', keeps('brass', brass, { id: 'other' })));
+    const second = await h.makes(
+      h.mara,
+      'POST /proposals',
+      await h.text('council', keeps('brass', brass, { id: 'other' })),
+    );
     await h.does(h.mara, `POST /proposals/${second}/submission`);
     const session = await h.metOnPaper();
     expect(await h.sees(h.zara, `/proposals/${second}`)).toContain('This conflicts with another proposal');

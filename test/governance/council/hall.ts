@@ -24,7 +24,10 @@ export const keeps = (protocol: string, material: string, more: object = {}) => 
 /** A clause of each kind that stands in an outsider's way. */
 export const OBSTRUCTIONS = {
   allocation: { kind: 'allocation', shares: [{ to: 'repairs', share: { n: 1, d: 1 } }], days: 7 },
-  'barrier-response': { kind: 'barrier-response', closes: { attempts: 1, within: { days: 30 }, lasting: { days: 30 } } },
+  'barrier-response': {
+    kind: 'barrier-response',
+    closes: { attempts: 1, within: { days: 30 }, lasting: { days: 30 } },
+  },
   'certified-keeper': { kind: 'certified-keeper', roles: ['keeper'] },
   dwell: { kind: 'dwell', longest: { hours: 1 } },
   ration: { kind: 'ration', quantity: { amount: '1', unit: 'KGM' }, window: { days: 1 } },
@@ -33,9 +36,9 @@ export const OBSTRUCTIONS = {
   untouchable: { kind: 'untouchable', parties: 'all-external', exceptions: [] },
 } satisfies Record<Clause['kind'], object>;
 
-export async function openHall(rules: object = {}) {
+export async function openHall(rules: object = {}, argv: readonly string[] = []) {
   const council = { decides: EVERYTHING, ...PERIODS };
-  const town = await openTownWithYard({ rules: { ...PERIODS, token: { days: 365 }, council, ...rules } });
+  const town = await openTownWithYard({ argv, rules: { ...PERIODS, token: { days: 365 }, council, ...rules } });
   const { zara, oren, iva, kim, lee, mara, does, makes } = town;
   const [noor, paz, rui] = [await town.member('Noor'), await town.member('Paz'), await town.member('Rui')];
   const members = [zara, oren, iva, noor, paz, kim, lee, mara, rui];

@@ -122,7 +122,7 @@ async function triesAtTable(h: Hall, id: string, { how }: Step, seen: Set<string
   const entered = await h.tries(h.zara, 'POST /sessions/past', {
     title: 'Council',
     heldOn: h.in({ days: -1 }).slice(0, 10),
-   
+
     council: true,
   });
   if (entered.status >= 400) return undefined;

@@ -6,6 +6,7 @@ import { keyShownTo, roundsChecked } from '../../support/case-file.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import { differingViews } from '../../support/rebuilt.ts';
+import { smtpServer } from '../../support/smtp-server.ts';
 import { handsOver, keeps, openHall, RESOLUTION, type Hall } from './hall.ts';
 
 let h: Hall;
@@ -89,7 +90,15 @@ describe('a vote at the table', () => {
     const paths = [`/proposals/${proposal}`, `/proposals/${proposal}/recount`, `/sessions/${session}/minutes`];
     for (const path of [...paths, '/council']) expect(await h.sees(h.rui, path)).toMatch(/at the table.*Zara and Oren/);
     expect(await h.sees(h.rui, `/sessions/${session}/minutes`)).toMatch(/No: Noor.*Stepped out: Paz/);
-    for (const path of paths) expect(await h.sees(undefined, path)).not.toMatch(/Oren|Noor|Paz|without a sign-in/);
+    for (const path of paths) expect(await h.sees(undefined, path)).not.toMatch(/Zara|Oren|Noor|Paz|without a sign-in/);
+    const { heldAt } = await h.reads<{ heldAt: string }>(h.rui, `/proposals/${proposal}/council-vote`);
+    const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'Europe/Lisbon' }).format(
+      new Date(heldAt),
+    );
+    expect(await h.sees(h.rui, '/protocols')).toContain(
+      `Decided by the council on ${day}. The vote was taken at the table`,
+    );
+    expect(await h.sees(h.oren, '/my-page')).not.toMatch(/Closed a vote early|Called a vote/);
     await h.refuses('MembersOnly', h.rana, `GET /proposals/${proposal}/council-vote`);
   });
 
@@ -103,6 +112,15 @@ describe('a vote at the table', () => {
       expect(text).toContain('Iva said: “That was not my vote.”');
       expect(text).not.toContain('Carried');
     }
+    expect(await h.sees(h.rui, `/proposals/${proposal}`)).not.toContain('The vote opened');
+    expect(await h.sees(h.zara, '/')).toContain('was disowned, and does not count');
+    const decided = await h.reads<{ rows: object[] }>(
+      h.rui,
+      '/proposals?decidedBy=council&from=2147-01-01&to=2147-12-31',
+    );
+    expect(decided.rows).not.toContainEqual(expect.objectContaining({ key: proposal }));
+    await h.does(h.zara, `POST ${at}`, h.marked(session, 'yes yes absent no no'));
+    await h.refuses('YesWasDisowned', h.zara, `POST ${at}`, h.marked(session, 'yes yes yes no no'));
     const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes no yes no'));
     await h.does(h.noor, `POST ${at}/confirmation`, { record });
     await h.passes({ days: 3 });
@@ -221,4 +239,27 @@ describe('a record that waits', () => {
     await approvesMinutes(session, {}, h.members);
     expect(await h.reads(h.rui, `/sessions/${session}/approval`)).toMatchObject({ state: 'approved' });
   });
+});
+
+test('a councillor is emailed how she is recorded, and that a result no longer counts', async () => {
+  const server = await smtpServer();
+  h = await openHall({}, ['--mail', `smtp://127.0.0.1:${server.port}?from=town@quay.example`]);
+  try {
+    const latest = async () => {
+      await h.passes({ seconds: 1 });
+      return server.taken.at(-1)?.message.replaceAll(/=\r?\n/g, '') ?? '';
+    };
+    await h.does(h.noor, 'PUT /my-page/contact', { address: 'noor@quay.example' });
+    const [, code] = /: ([0-9a-f]{12})$/m.exec(await latest()) ?? [];
+    await h.does(h.noor, 'POST /my-page/contact/confirmation', { code });
+    const { answers } = await recorded('yes yes yes stepped-out no');
+    expect(await latest()).toContain('You are recorded as: Stepped out');
+    await answers(h.oren, 'confirmation');
+    expect(await latest()).toContain('The council voted at its table');
+    await answers(h.iva, 'disowning');
+    expect(await latest()).toContain('Subject: Not decided after all');
+  } finally {
+    await h.close();
+    await server.close();
+  }
 });

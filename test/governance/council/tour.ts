@@ -50,8 +50,8 @@ export const council: CastTour = {
     const onPaper = { title: 'Council', heldOn: town.in({ days: -1 }).slice(0, 10), council: true };
     const table = await makes(zara, 'POST /sessions/past', onPaper);
     const atTable = `/proposals/${hours}/council-vote`;
-    async function records() {
-      const votes = [zara, oren, iva].map((one) => ({ person: one.id, vote: one === iva ? 'no' : 'yes' }));
+    async function records(against = iva) {
+      const votes = [zara, oren, iva].map((one) => ({ person: one.id, vote: one === against ? 'no' : 'yes' }));
       const record = await makes(zara, `POST ${atTable}`, { session: table, textRevision: 1, votes });
       await does(iva, `POST ${atTable}/confirmation`, { record });
       await town.expectState(hours, 'contestable');
@@ -59,7 +59,7 @@ export const council: CastTour = {
     }
     await does(zara, `POST ${atTable}/withdrawal`, await records());
     await does(oren, `POST ${atTable}/disowning`, await records());
-    await records();
+    await records(oren);
     await town.passes({ days: 4 });
     await town.expectState(hours, 'enacted');
     await readsAll(mira, atTable, `/proposals/${hours}`, '/council/votes', `/sessions/${table}/minutes`);

@@ -244,6 +244,16 @@ describe('a proposal that passed', () => {
     expect(folded(proposalFold, ...waits, released('TimelockOver'))).toMatchObject({ status: 'passed' });
   });
 
+  test('is not vetoable again if the service was down only on the term’s first day', () => {
+    const [ends, notBefore] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 30 })];
+    const waits = timelocked('ContestOver', notBefore, after(ends, { days: 3 }));
+    const past = [...held({ ...WITH, notBefore }), contestable()];
+    given(preEnactmentDecider, past, undisputed).when('EndContest', { proposal: P }, { now: ends }).then(waits);
+    given(preEnactmentDecider, past, waits, undisputed)
+      .when('EndTimelock', { proposal: P }, { now: after(notBefore, { days: 1 }) })
+      .then(released('TimelockOver'));
+  });
+
   test('gets its full contest and veto periods again if the service was down when they ended', () => {
     const ends = after(CLOSES, { days: 2 });
     const back = after(CLOSES, { days: 2, hours: 13 });

@@ -16,7 +16,7 @@ import {
 } from '#history/proofs';
 import { undisclosedSpans, PartialTree } from '#history/proofs/tree.ts';
 import { catalogue } from '#registry.ts';
-import { EVIDENCE_SAMPLE, MEETING_SAMPLE, NAMED_SAMPLE, sample, SAMPLE_KEY } from './samples.ts';
+import { EVIDENCE_SAMPLE, MEETING_SAMPLE, NAMED_SAMPLE, sample, SAMPLE_KEY, TABLE_SAMPLE } from './samples.ts';
 
 function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   try {
@@ -161,6 +161,12 @@ describe('a file that a dishonest service has signed', () => {
     },
   );
 
+  test('is refused if a vote at the council’s table lacks its second witness', () => {
+    const { file, key } = TABLE_SAMPLE;
+    expect(verdictOnForged(file, { key })).toBe('genuine');
+    expect(verdictOnForged(file, { key, without: 'governance.council-vote-confirmed.v1' })).toBe('CaseFileContradicts');
+  });
+
   test('is refused if a yes was turned into a no', () => {
     const changes = ({ entries }: Block) => ({
       entries: entries.map(([chain, salt, text]) => [chain, salt, text.replace('"choice":"yes"', '"choice":"no"')]),
@@ -253,4 +259,10 @@ test('a stored file of a meeting says what was first agreed, who changed it and 
       'Approved at “Next round” on 3 March 2026, confirmed by Oren.',
     ]),
   );
+});
+
+test('a stored file of a vote at the table marks the disowned round, and calls everybody by their letter', () => {
+  const outcome = reportOn(TABLE_SAMPLE.file, TABLE_SAMPLE.key).outcome.join(' ');
+  expect(outcome).toMatch(/because a councillor disowned it.*Person [A-Z] said: “That was not my vote.”/);
+  expect(outcome).not.toMatch(/[Pp]erson \d/);
 });

@@ -23,3 +23,6 @@ export const EVIDENCE_SAMPLE = {
 
 /** A meeting's copy with names: an agreement that was changed the next day, an objection and the approval. */
 export const MEETING_SAMPLE = { file: stored('meeting.case-file'), key: String(stored('meeting.key')).trim() };
+
+/** A member's copy of a vote at the council's table, whose first record was disowned. It has event format 7. */
+export const TABLE_SAMPLE = { file: stored('table-vote.case-file'), key: String(stored('table-vote.key')).trim() };

@@ -25,7 +25,8 @@ export const allocation: ClauseRules<Allocation> = {
   allows(clause, movement, setting) {
     const hasShare = (recipient: string | undefined) => clause.shares.some(({ to }) => to === recipient);
     if (allocation.denies(clause, movement, setting)) return 'nothing';
-    if (hasShare(movement.party)) return 'wholly';
+    const isOwnShare = movement.act === 'request' || movement.allotted?.to === movement.party;
+    if (isOwnShare && hasShare(movement.party)) return 'wholly';
     return hasShare(movement.allotted?.to) ? 'in-kind' : 'nothing';
   },
   sentence({ shares, days }, materials) {

@@ -24,7 +24,7 @@ interface RefusedRecipient {
   readonly passes: Acquired | null;
 }
 
-export type Allowance = 'wholly' | 'in-kind' | 'nothing';
+type Allowance = 'wholly' | 'in-kind' | 'nothing';
 
 export interface ClauseRules<C> {
   /**

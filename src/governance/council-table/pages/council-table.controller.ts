@@ -1,8 +1,8 @@
 // Serves the council's page, and the form that records a vote at its table.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly, communityView, listCouncillors } from '#community';
+import { assertMembersOnly, listCouncillors } from '#community';
 import { Acting, Command, Commands, ForLinkedPersons, type Html, SeeOther, toValidatedCommand } from '#http';
-import { derivedId, msOf, type Instant } from '#kernel';
+import { derivedId } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -16,25 +16,15 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 import { readRoomTables } from '../../room/pages/room.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
 import { requireSession } from '../../sessions/pages/subject.ts';
-import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { RecordCouncilVote } from '../council-table.commands.ts';
-import { checkMarks, checkSameCouncil, listTimesHeld } from '../meeting.ts';
+import { checkMarks } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
 import { CouncilPage } from './council.page.tsx';
 import { FilledCouncilVote, NEW_QUESTION, readMarks, toQuestionText } from './recording.form.ts';
 import { RecordingPage, type Recording } from './recording.page.tsx';
-import { findMeetingObstacle, isRecordable, mayRecordAt } from './table-vote.ts';
+import { findMeetingObstacle, isRecordable, mayRecordAt, checkCouncilOf } from './table-vote.ts';
 
 const MAX_PROPOSALS = 30;
-
-/** The council at each time at which the meeting may have been held. */
-async function readCouncilsThen(visit: Visit, meeting: SessionRow): Promise<string[][]> {
-  const councilAt = async (time: Instant) =>
-    time < visit.now
-      ? listCouncillors(await visit.atPosition(visit.positionBefore(msOf(time) + 1)).read(communityView), time)
-      : listCouncillors(visit.people, visit.now);
-  return Promise.all(listTimesHeld(meeting).map(councilAt));
-}
 
 async function loadRecording(visit: Visit): Promise<Recording> {
   const tables = await readRoomTables(visit);
@@ -45,7 +35,7 @@ async function loadRecording(visit: Visit): Promise<Recording> {
     findMeetingObstacle(visit, tables, meeting.key) ??
     (mayRecordAt(visit, tables, meeting) ? undefined : tableRejections.MayNotRecordVote()) ??
     checkCouncilSize(meeting, councillors) ??
-    checkSameCouncil(await readCouncilsThen(visit, meeting), councillors);
+    (await checkCouncilOf(visit, meeting));
   const newest = (['submitted', 'deliberation'] as const).flatMap(
     (state) =>
       governance.proposal.find({ where: { state, decidedBy: 'council' }, order: 'newest', limit: MAX_PROPOSALS }).rows,

@@ -15,7 +15,6 @@ import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
-import { describePeriod } from '#web/kit/period.ts';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -105,6 +104,8 @@ function Successors({ visit, tables }: Props) {
 export function describeCouncilResult(visit: Visit, tables: GovernanceTables, vote: CouncilVote): string {
   const { room, councilTable } = visit.words;
   const row = tables.proposal.require(vote.proposal);
+  const record = vote.session === null ? undefined : tables.tableVote.get(vote.key)?.state;
+  if (record && record !== 'counted') return councilTable.voided[record === 'disowned' ? 'Disowned' : 'TakenBack'];
   const verdict = vote.outcome === 'passed' ? room.result.carried : room.result.notCarried;
   const state = vote.stands && vote.outcome === 'passed' && describeProposalState(visit, row, tables);
   const names = visit.say.list(vote.witnesses.map((one) => visit.name(one)));
@@ -173,8 +174,9 @@ export function CouncilPage(props: Props) {
           <p>{community && describeCharterRule(visit, community.rules, 'council')}</p>
         </Section>
       </div>
-      <Section title={words.decisions}>
-        <p class="soft">{describePeriod(visit, period)}</p>
+      <Section
+        title={words.decisions({ from: say.dayAndYear(say.noonOn(period.from)), to: say.dayAndYear(say.noonOn(to)) })}
+      >
         {votes.length === 0 ? <p>{words.none}</p> : <VoteTable {...props} votes={votes} />}
         <p class="foot no-print">
           {votes.length > 0 && (

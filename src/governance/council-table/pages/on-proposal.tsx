@@ -20,6 +20,7 @@ import {
   isRecordable,
   mayRecordAt,
   recordingPath,
+  checkCouncilOf,
 } from './table-vote.ts';
 import { describeTableVote } from './witnesses.ts';
 
@@ -91,12 +92,12 @@ function RecordSection(props: Props) {
 }
 
 /** The latest meeting whose votes the reader can record. */
-function RecordingOffer({ visit, tables, row }: Omit<Props, 'table'>) {
+async function renderRecordingOffer({ visit, tables, row }: Omit<Props, 'table'>) {
   const recent = tables.sessions.session.list({ order: 'newest', limit: MAX_MEETINGS }).rows;
   const [meeting] = recent
     .filter((one) => mayRecordAt(visit, tables, one))
     .toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt));
-  if (!meeting) return null;
+  if (!meeting || (await checkCouncilOf(visit, meeting))) return null;
   const { offer, record } = visit.words.councilTable;
   return (
     <section class="no-print">
@@ -123,6 +124,6 @@ export async function renderTableParts(
   return {
     isWaiting: table !== undefined && assessRecord(visit, tables, row, table).isWaiting,
     record: isShown && <RecordSection visit={visit} tables={tables} row={row} table={table} />,
-    offer: isRecordable(visit, governance, row) && <RecordingOffer visit={visit} tables={tables} row={row} />,
+    offer: isRecordable(visit, governance, row) && (await renderRecordingOffer({ visit, tables, row })),
   };
 }

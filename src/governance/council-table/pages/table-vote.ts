@@ -1,6 +1,6 @@
 // Where the record of a vote at the council's table stands, and what the reader can do about it.
-import { isForCouncil, listCouncillors } from '#community';
-import { type Rejection } from '#kernel';
+import { communityView, isForCouncil, listCouncillors } from '#community';
+import { msOf, type Instant, type Rejection } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { proposalRejections } from '../../proposal-state/rejections.ts';
 import {
@@ -19,12 +19,22 @@ import { describeConsequence } from '../../room/pages/vote.tsx';
 import { awaitsVote, type RoomTables } from '../../room/room.queries.ts';
 import { mayWriteMinutes } from '../../sessions/possible.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
-import { checkMarks, readTableMeeting, whyMeetingTakesNoRecord } from '../meeting.ts';
+import { checkMarks, readTableMeeting, whyMeetingTakesNoRecord, checkSameCouncil, listTimesHeld } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
 
 /** Why the votes of this meeting cannot be recorded or confirmed now. */
 export const findMeetingObstacle = (visit: Visit, { sessions, rules }: RoomTables, session: string) =>
   whyMeetingTakesNoRecord(readTableMeeting(sessions, session), rules, visit.now);
+
+/** Refuses a meeting whose council is not today's. */
+export async function checkCouncilOf(visit: Visit, meeting: SessionRow): Promise<Rejection | undefined> {
+  const today = listCouncillors(visit.people, visit.now);
+  const councilAt = async (time: Instant) =>
+    time < visit.now
+      ? listCouncillors(await visit.atPosition(visit.positionBefore(msOf(time) + 1)).read(communityView), time)
+      : today;
+  return checkSameCouncil(await Promise.all(listTimesHeld(meeting).map(councilAt)), today);
+}
 
 export const mayRecordAt = (visit: Visit, tables: RoomTables, meeting: SessionRow): boolean =>
   !visit.isPast &&

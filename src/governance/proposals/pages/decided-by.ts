@@ -26,14 +26,14 @@ export function describeWhoDecided(
   const { decided } = visit.words.decisions.ruleBook;
   if (decision === undefined) return decided.founders({ day: visit.say.dayAndYear(since) });
   const dayOf = (id: string, latest: Instant): string => visit.say.dayAndYear(findDecisionTime(tables, id, latest));
-  const day = dayOf(decision, since);
   const guardian = mandates.barrier.get(decision)?.orderedBy;
   const ratifiedBy = mandates.decision.get(decision)?.ratifiedBy;
   const vote = tables.proposal.get(decision);
+  const table = vote && findTableVote(tables, vote);
+  const day = table ? visit.say.dayAndYear(table.heldAt) : dayOf(decision, since);
   const first = guardian
     ? decided.guardian({ day, name: visit.name(guardian) })
     : decided[vote?.emergency ? 'emergency' : (vote?.decidedBy ?? 'members')]({ day });
-  const table = vote && findTableVote(tables, vote);
   if (table) return [first, ...describeTableVote(visit, table)].join(' ');
   return ratifiedBy ? `${first} ${decided.ratified({ day: dayOf(ratifiedBy, visit.now) })}` : first;
 }

@@ -1,4 +1,5 @@
 // What a meeting's page says about the room as a whole, and the form for a motion from the floor.
+import { isForCouncil } from '#community';
 import { Checkbox, ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { whyMeetingCannotVote } from '../notice.ts';
@@ -18,7 +19,14 @@ export function RoomStatus(props: RoomProps) {
   const { visit, tables, meeting } = props;
   const { room: words } = visit.words;
   const obstacle = whyMeetingCannotVote(meeting, tables.rules, visit.now)?.name;
-  if (obstacle === 'CalledTooLate') return <p class="soft">{words.calledTooLate(describeNotice(visit, meeting))}</p>;
+  if (obstacle === 'CalledTooLate')
+    return (
+      <p class="soft">
+        {isForCouncil(meeting)
+          ? visit.words.councilTable.byHandsOnly
+          : words.calledTooLate(describeNotice(visit, meeting))}
+      </p>
+    );
   if (obstacle === 'NoCouncil') return <p class="soft">{visit.words.council.meeting.powerless}</p>;
   if (obstacle === 'TimeToVoteOver') return <p class="soft no-print">{words.timeOver}</p>;
   if (obstacle === 'NoRoomVotes' && meeting.kind === 'ordinary' && visit.viewer.member && !visit.isPast)

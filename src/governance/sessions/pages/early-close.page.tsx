@@ -4,6 +4,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { buttonClass, type ButtonStyle } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
+import { listLeavers } from '../../protocol-status/awaiting.queries.ts';
 import { CloseEarly } from '../../voting/ballot.commands.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
@@ -42,6 +43,8 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
         {words.quiet({ time: describeQuietPeriod(visit, row), isOpen: row.privacy === 'open' })}
       </p>
     );
+  const hasLeavers = listLeavers(tables, row, visit).length > 0;
+  if (hasLeavers && (now < outlook.from || !viewer.roles.includes('steward'))) return <p>{words.noneLeft}.</p>;
   if (now < outlook.from) return <p>{words.from({ when: visit.formatDayAndTime(outlook.from) })}</p>;
   if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
   return (
@@ -50,7 +53,7 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
       class={variant === 'secondary' ? undefined : 'yours'}
       id="early-close"
     >
-      <h2>{words.complete}</h2>
+      <h2>{hasLeavers ? words.noneLeft : words.complete}</h2>
       <p>{words.form.consequence}</p>
       <div class="acts">
         <button class={buttonClass({ variant })}>{words.form.submit}</button>
@@ -62,11 +65,13 @@ export async function renderEarlyCloseOffer(visit: Visit, row: ProposalRow, vari
 export async function earlyCloseTasks(visit: Visit): Promise<Task[]> {
   if (!visit.viewer.roles.includes('steward')) return [];
   const words = visit.words.sessions.earlyClose;
-  return closableVotes(await visit.read(protocolStatusView), visit).map(({ key, title }) => ({
+  const tables = await visit.read(protocolStatusView);
+  return closableVotes(tables, visit).map((row) => ({
     kind: 'earlyCloses',
     urgency: 'normal',
-    title: words.task({ title }),
+    title:
+      listLeavers(tables, row, visit).length > 0 ? `${row.title}: ${words.noneLeft}` : words.task({ title: row.title }),
     action: words.form.title,
-    href: `/proposals/${key}#early-close`,
+    href: `/proposals/${row.key}#early-close`,
   }));
 }

@@ -62,6 +62,9 @@ export function keepLabelsInFindings(labels: Wording['labels'], findings: Findin
     ...listParties(findings),
     ...listHearings(findings).flatMap(listPeopleHeard),
     ...listIdsInMinutes(findings.meeting),
+    ...(findings.votes ?? []).flatMap(({ table }) =>
+      table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [],
+    ),
   ]);
   return Object.fromEntries(Object.entries(labels).filter(([id]) => needed.has(id)));
 }

@@ -158,3 +158,15 @@ test('a proxy has no say in overriding a veto', async () => {
   expect(await a.town.reads(a.zara, `/proposals/${soup}/recount`)).toMatchObject({ agrees: true });
   expect(await roundsChecked({ url: a.town.url, token: a.zara.token }, soup)).toEqual(['ballots', 'ballots']);
 });
+
+test('a proxy’s holder is told, and two who name each other are warned', async () => {
+  await open();
+  const session = await a.calls([await a.admitted('Buy a scale')]);
+  await (await as(a.dina)).send(`/sessions/${session}/proxy`, { to: a.oren.id });
+  await a.town.passes({});
+  expect(await textOf(a.oren, '/')).toMatch(/You are the proxy for \W*Dina/);
+  await (await as(a.oren)).send(`/sessions/${session}/proxy`, { to: a.dina.id });
+  await a.town.passes({});
+  expect(await textOf(a.dina, '/')).toMatch(/Your proxy, \W*Oren\W*, cannot come/);
+  expect(await textOf(a.oren, `/sessions/${session}`)).toMatch(/Dina\W* cannot come either/);
+});
