@@ -15,7 +15,7 @@ const viewsWith =
   async (view) => {
     const tables = Object.keys(view.tables).map((name) => [
       name,
-      { list: () => ({ rows: filled.includes(name) ? [{}] : [] }) },
+      { get: () => undefined, list: () => ({ rows: filled.includes(name) ? [{}] : [] }) },
     ]);
     return Object.fromEntries(tables);
   };

@@ -157,7 +157,8 @@ export type ProposalEvent =
    * attended an emergency vote. `NotPassed`: an emergency vote failed. `NotOpenedInTime`: the vote did not open in
    * time. `NotCounted`: the session ended without its show of hands. `NotDecided`: a vote in the room lacked only its
    * quorum or the majority of all members. `CouncilChanged`: councillors who left office without voting could have
-   * carried it. `Disowned`, `TakenBack`: the record of a vote at the council’s table no longer stands. `present` and `eligible` are set only for an emergency vote.
+   * carried it. `Disowned`, `TakenBack`: the record of a vote at the council’s table no longer stands. `present` and
+   * `eligible` are set only for an emergency vote.
    */
   | Event<
       'ProposalReturned',

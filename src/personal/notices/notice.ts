@@ -13,6 +13,8 @@ import {
   type Decision,
   type Event,
   type Instant,
+  defined,
+  instantOf,
 } from '#kernel';
 import type { NewObligation } from '#runtime';
 import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
@@ -250,4 +252,21 @@ export const mailLeaseDecider = decider<PostEvent, MailLease>()({
 /** Encodes a contact id as the last part of an email's id. */
 export function encodeContactId(contact: string): string {
   return Buffer.from(contact.replaceAll('-', ''), 'hex').toString('base64url');
+}
+
+export const noticeKey = (kind: NoticeKind, subject: string): string => `${kind}.${subject}`;
+
+export interface Happened {
+  readonly time: number;
+}
+
+export function scheduleNotice<Kind extends NoticeKind>(
+  { time }: Happened,
+  kind: Kind,
+  subject: string,
+  rest: Pick<PendingNotice, 'persons' | 'facts'> = {},
+  due?: Instant,
+): Scheduled<Kind> {
+  const data = { kind, subject, since: due ?? instantOf(time), ...rest };
+  return { key: noticeKey(kind, subject), data, ...defined({ due }) };
 }

@@ -17,34 +17,26 @@ import type {
 } from '#governance';
 import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
-import { defined, instantOf, msOf, type Instant } from '#kernel';
+import { instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
+import { scheduleTableNotices, scheduleUndecidedNotice } from './council-notices.ts';
 import { remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
-import type { Ending, NoticeEvent, NoticeKind, PendingNotice, Scheduled } from './notice.ts';
+import {
+  type Ending,
+  type NoticeEvent,
+  type PendingNotice,
+  type Scheduled,
+  type Happened,
+  noticeKey,
+  scheduleNotice,
+} from './notice.ts';
 import { reminderNoticeKey, scheduleReminder } from './reminder-notice.ts';
 
 const DAY = 86_400_000;
 
-export const noticeKey = (kind: NoticeKind, subject: string): string => `${kind}.${subject}`;
-
-interface Happened {
-  readonly time: number;
-}
-
 /** An event that has these ids among its data. */
 interface Naming<Id extends string> {
   readonly data: Readonly<Record<Id, string>>;
-}
-
-function scheduleNotice<Kind extends NoticeKind>(
-  { time }: Happened,
-  kind: Kind,
-  subject: string,
-  rest: Pick<PendingNotice, 'persons' | 'facts'> = {},
-  due?: Instant,
-): Scheduled<Kind> {
-  const data = { kind, subject, since: due ?? instantOf(time), ...rest };
-  return { key: noticeKey(kind, subject), data, ...defined({ due }) };
 }
 
 /** When to send a reminder: `days` before the end, or when a quarter of the period is left, whichever is later. */
@@ -120,18 +112,6 @@ function scheduleMoveNotice(event: Happened & Extract<SessionEvent, { type: 'Ses
     ...scheduleNotice(event, 'session', session, { facts: { title, at, until, movedTo } }),
     key: moveNoticeKey(session),
   };
-}
-
-/** Tells each councillor how they are recorded. Those with the same mark share a notice. */
-function scheduleTableNotices(event: Happened & Extract<TableVoteEvent, { type: 'CouncilVoteRecorded' }>): Scheduled[] {
-  const { proposal, record, by, votes } = event.data;
-  const others = votes.filter(({ person }) => person !== by);
-  return [...Map.groupBy(others, ({ vote }) => vote)].map(([mark, marked]) =>
-    scheduleNotice(event, 'council-vote', `${record}.${mark}`, {
-      persons: marked.map(({ person }) => person),
-      facts: { proposal, mark },
-    }),
-  );
 }
 
 const announcementKey = ({ data: { proposal } }: Naming<'proposal'>): string => noticeKey('session', proposal);
@@ -240,12 +220,7 @@ export const noticesProcess = process<
     OverrideVotingOpened: scheduleVoteNotices,
     VotersReminded: scheduleReminder,
     ProposalCertified: (event) => scheduleNotice(event, 'result', event.data.proposal),
-    ProposalReturned: (event) =>
-      ['Disowned', 'TakenBack', 'CouncilChanged'].includes(event.data.reason)
-        ? scheduleNotice(event, 'result', `${event.data.proposal}.returned`, {
-            facts: { returned: event.data.proposal },
-          })
-        : undefined,
+    ProposalReturned: scheduleUndecidedNotice,
     UnsealingBegan: (event) =>
       event.data.until === undefined
         ? undefined

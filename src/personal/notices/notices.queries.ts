@@ -5,8 +5,7 @@ import type { Viewer, Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { RecordReturn } from './notice.commands.ts';
-import { noticeEvents, noticeStream, parseLetterId, type MailTransport } from './notice.ts';
-import { noticeKey } from './notices.process.ts';
+import { noticeEvents, noticeStream, parseLetterId, type MailTransport, noticeKey } from './notice.ts';
 import { CONTACT_STATES, type noticesView, type ServiceState } from './notices.view.ts';
 
 type T = (typeof noticesView)['tables'];

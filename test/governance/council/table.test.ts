@@ -200,7 +200,7 @@ describe('a vote at the table', () => {
     expect(await h.reads(h.zara, '/protocols/lead')).toMatchObject({ proposal: theirs });
   });
 
-  test('leaves no proposal behind if its form is refused, and only one if the form is sent twice', async () => {
+  test('leaves no proposal behind if its form is refused, and only one if the question is entered twice', async () => {
     const [session, browser] = [await h.metOnPaper(), await browserOf(h.service, h.zara.id)];
     const marks = Object.fromEntries(h.councillors.map(({ id }) => [`votes.${id}`, 'yes']));
     const form = { question: 'new', text: 'The fee is €20', effect: 'standing' };
@@ -208,6 +208,8 @@ describe('a vote at the table', () => {
     expect((await browser.send(path, form)).status).toBe(400);
     const whole = { ...form, ...marks, 'idempotency-key': crypto.randomUUID() };
     for (const _ of [1, 2]) expect((await browser.send(path, whole)).status).toBe(303);
+    await h.passes({});
+    expect((await browser.send(path, { ...form, ...marks })).status).toBe(303);
     const { rows } = await h.reads<{ rows: { title: string }[] }>(h.zara, '/proposals?limit=100');
     expect(rows.filter(({ title }) => title === form.text)).toHaveLength(1);
   });

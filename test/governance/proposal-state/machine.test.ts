@@ -116,7 +116,7 @@ const disown: Decides = (_, vote, context) => {
     table,
     disputes: [],
   } as never);
-  if (!decision.accepted) return decision as Decision<ProposalEvent>;
+  if (!decision.accepted) return decision;
   return { ...decision, events: decision.events.filter((event) => event.type === 'ProposalReturned') };
 };
 const DECIDERS = [

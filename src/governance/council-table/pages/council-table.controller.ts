@@ -11,6 +11,7 @@ import { checkCouncilSize } from '../../proposal-state/council.ts';
 import { loadProposalChoices } from '../../proposals/pages/proposing/fields/choices.ts';
 import { deriveProtocolCode } from '../../proposals/pages/proposing/protocol-code.ts';
 import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
+import { listRecordedAt } from '../../protocol-status/council.queries.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { readRoomTables } from '../../room/pages/room.ts';
@@ -20,7 +21,14 @@ import { RecordCouncilVote } from '../council-table.commands.ts';
 import { checkMarks } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
 import { CouncilPage } from './council.page.tsx';
-import { FilledCouncilVote, NEW_QUESTION, readMarks, toQuestionText } from './recording.form.ts';
+import {
+  FilledCouncilVote,
+  NEW_QUESTION,
+  readMarks,
+  toQuestionText,
+  isSameQuestion,
+  questionValueOf,
+} from './recording.form.ts';
 import { RecordingPage, type Recording } from './recording.page.tsx';
 import { findMeetingObstacle, isRecordable, mayRecordAt, checkCouncilOf } from './table-vote.ts';
 
@@ -95,8 +103,12 @@ export class CouncilTablePages {
     const votes = readMarks(filled, councillors);
     const fault = checkMarks(votes, councillors);
     if (fault) throw fault;
+    const isTyped = question === NEW_QUESTION;
+    const again = isTyped && listRecordedAt(tables.governance, session).find((row) => isSameQuestion(filled, row));
     const [proposal, revision = 1] =
-      question === NEW_QUESTION ? [await this.submit(filled, tables.governance, acting)] : question.split('/');
+      isTyped && !again
+        ? [await this.submit(filled, tables.governance, acting)]
+        : (again ? questionValueOf(again) : question).split('/');
     const command = await toValidatedCommand(RecordCouncilVote, {
       proposal,
       textRevision: Number(revision),

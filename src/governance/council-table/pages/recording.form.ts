@@ -60,6 +60,19 @@ const missingFields = (names: readonly string[]) =>
     problems: names.map((property) => ({ property, code: 'missing', faults: ['is missing'] })),
   });
 
+/** Whether the proposal is the one that this typed question would make, as when it is entered a second time. */
+export function isSameQuestion(
+  { text = '', effect, replaces, materials = {} }: FilledCouncilVote,
+  row: ProposalRow,
+): boolean {
+  const { prose, measure, state } = row;
+  if (prose !== text.trim() || state === 'withdrawn') return false;
+  if (measure.kind === 'resolution')
+    return effect === (measure.once ? 'once' : 'standing') && measure.replaces === replaces;
+  const kept = measure.kind === 'adopt-protocol' ? measure.clauses.flatMap((clause) => clause.materials) : [];
+  return effect === 'keep' && kept.toSorted().join() === Object.keys(materials).toSorted().join();
+}
+
 /** The proposal for a typed question: a resolution, or a protocol that keeps materials here. */
 export function toQuestionText(
   { text = '', effect, replaces, materials = {} }: FilledCouncilVote,

@@ -7,6 +7,7 @@ import { findChosenDelegate, ignoresDelegations } from '../../delegation/delegat
 import { sessionOfScope } from '../../delegation/delegation.ts';
 import { delegationsView } from '../../delegation/delegation.view.ts';
 import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
+import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { findAwaitedMeeting } from '../../room/pages/on-proposal.page.tsx';
 import { isCalledToDecide } from '../../sessions/pages/emergency-offer.page.tsx';
@@ -45,21 +46,24 @@ async function withDelegationWarnings(visit: Visit, ballots: Waiting['ballots'])
 export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
   const governance = await visit.read(protocolStatusView);
-  const rowOf = (proposal: string) => governance.proposal.require(proposal);
-  const isRecorded = (proposal: string): boolean => findWaitingTableVote(governance, rowOf(proposal)) !== undefined;
-  const canBeCalled = ({ proposal }: Waiting['freezes'][number]): boolean =>
-    !isRecorded(proposal) && !findCouncilObstacle(visit, governance, rowOf(proposal));
-  const mayCall = ({ proposal }: Waiting['freezes'][number]): boolean =>
-    proposalActionsFor(governance, visit.viewer, rowOf(proposal), visit).freeze;
+  const without = <T extends { readonly proposal: string }>(
+    all: readonly T[],
+    isLeftOut: (row: ProposalRow) => unknown,
+  ) =>
+    all.filter(({ proposal }) => {
+      const row = governance.proposal.get(proposal);
+      return !row || !isLeftOut(row);
+    });
+  const isRecorded = (row: ProposalRow) => findWaitingTableVote(governance, row);
+  const nobodyCanCall = (row: ProposalRow) => isRecorded(row) ?? findCouncilObstacle(visit, governance, row);
+  const cannotCall = (row: ProposalRow) =>
+    nobodyCanCall(row) ?? !proposalActionsFor(governance, visit.viewer, row, visit).freeze;
   const from = createTaskListMapper(visit, {
     ...waiting,
     ballots: await withDelegationWarnings(visit, waiting.ballots),
-    proposals: waiting.proposals.filter(({ proposal }) => !isRecorded(proposal)),
-    freezes: await withoutMeetingBusiness(
-      visit,
-      waiting.freezes.filter((one) => canBeCalled(one) && mayCall(one)),
-    ),
-    ownFreezes: await withoutMeetingBusiness(visit, waiting.ownFreezes.filter(canBeCalled)),
+    proposals: without(waiting.proposals, isRecorded),
+    freezes: await withoutMeetingBusiness(visit, without(waiting.freezes, cannotCall)),
+    ownFreezes: await withoutMeetingBusiness(visit, without(waiting.ownFreezes, nobodyCanCall)),
   });
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({

@@ -34,8 +34,8 @@ const suggestLastDay = ({ now, say }: Visit, { grantedAt, until }: TermEnd): str
   dayOf(Math.max(msOf(now), msOf(until)) + msOf(until) - msOf(grantedAt), say.timeZone);
 
 /** Successors begin on the day after a term that has yet to end, so that there is one council at a time. */
-const suggestFirstDay = ({ now, say }: Visit, { until }: TermEnd): string =>
-  until > now ? addDays(dayOf(msOf(until) - 1, say.timeZone), 1) : '';
+const firstDayQuery = ({ now, say }: Visit, { until }: TermEnd): string =>
+  until > now ? `&from=${addDays(dayOf(msOf(until) - 1, say.timeZone), 1)}` : '';
 
 const findElection = ({ viewer }: Visit, tables: GovernanceTables, role: Office) =>
   [
@@ -66,7 +66,7 @@ export async function listTermTasks(visit: Visit): Promise<Task[]> {
         action: election ? terms.see : terms.call,
         href: election
           ? `/proposals/${election.key}`
-          : `${successorPath(role)}&seats=${seats}&from=${suggestFirstDay(visit, term)}&until=${suggestLastDay(visit, term)}`,
+          : `${successorPath(role)}&seats=${seats}${firstDayQuery(visit, term)}&until=${suggestLastDay(visit, term)}`,
         deadline: until <= now ? undefined : until,
       };
     });

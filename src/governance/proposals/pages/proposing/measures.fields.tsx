@@ -28,7 +28,7 @@ function officeInput(sheet: Sheet, standing: EditMode): Input<Office> {
   return (standing === 'option' ? selectInput : radioInput)(sheet, { label: sheet.words.measures.role }, offices);
 }
 
-/** Its hint names the day after each term that ends soon, so that successors need not sit beside today's holders. */
+/** Its hint names the end of each term that ends soon, so that successors need not sit beside today's holders. */
 function termStartInput(sheet: Sheet): Input<Instant> {
   const { visit, words } = sheet;
   const ending = listTermEnds(visit.people, visit.viewer)
