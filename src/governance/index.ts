@@ -226,7 +226,7 @@ export {
   type SessionTables,
 } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
-export { ALL_TIME, listCouncilVotes, type CouncilVote } from './council-table/council-votes.queries.ts';
+export { listCouncilVotes, type CouncilVote } from './council-table/council-votes.queries.ts';
 export { councilTableRegistry } from './council-table/index.ts';
 export {
   evolveTableVote,

@@ -191,15 +191,16 @@ export function readMember(
 export const listActiveHolders = (tables: Pick<CommunityTables, 'role'>, role: Office): string[] =>
   [...tables.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
+const listRunningTerms = ({ role }: Pick<CommunityTables, 'role'>, now: Instant) =>
+  [...role.scan({ role: 'steward' })].filter(({ until }) => until === null || now < until);
+
 /** The stewards who would be on the roll of a council's vote. */
-export const listCouncillors = ({ role }: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
-  [...role.scan({ role: 'steward' })]
-    .filter(({ resting, until }) => !resting && (until === null || now < until))
-    .map(({ person }) => person);
+export const listCouncillors = (tables: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
+  listRunningTerms(tables, now).flatMap(({ resting, person }) => (resting ? [] : person));
 
 /** Like `listCouncillors`, with those who are suspended. A vote that is under way still takes their ballots. */
-export const listStewardsInOffice = ({ role }: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
-  [...role.scan({ role: 'steward' })].filter(({ until }) => until === null || now < until).map(({ person }) => person);
+export const listStewardsInOffice = (tables: Pick<CommunityTables, 'role'>, now: Instant): string[] =>
+  listRunningTerms(tables, now).map(({ person }) => person);
 
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
 export function listRoleHolders(

@@ -25,7 +25,7 @@ import {
   parsePeriod,
   rowOf,
 } from '#http';
-import type { Viewer } from '#kernel';
+import { ALL_TIME, type Viewer } from '#kernel';
 import { mapPage, toListOptions } from '#runtime';
 import { DocsFrom } from '#validation';
 import { BEYOND_THE_COUNCIL } from '../proposal-state/council.ts';
@@ -40,7 +40,7 @@ import {
   RecordCouncilVote,
   TakeBackCouncilVote,
 } from './council-table.commands.ts';
-import { ALL_TIME, toCouncilVote, type CouncilVote } from './council-votes.queries.ts';
+import { toCouncilVote, type CouncilVote } from './council-votes.queries.ts';
 
 const councillorIds = (description: string) => listOf({ type: 'string', format: 'uuid' }, description);
 const person = { type: 'string', format: 'uuid', description: 'The councillor’s id.' };

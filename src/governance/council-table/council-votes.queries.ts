@@ -1,12 +1,10 @@
 // The council's votes of a period, each with how every councillor voted. Only members may read these.
 import type { CommunityTables, Outcome } from '#community';
-import { FIRST_DAY, LAST_DAY, type Instant, type Period } from '#kernel';
+import { type Instant, type Period } from '#kernel';
 import { findTableVote, listCouncillorLines, type CouncillorLine } from '../protocol-status/council.queries.ts';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
 import { findVotesDecidedIn, type VoteRow } from '../protocol-status/votes.queries.ts';
 import { voteKey } from '../voting/vote-key.ts';
-
-export const ALL_TIME: Period = { from: FIRST_DAY, to: LAST_DAY };
 
 export interface CouncilVote {
   /** The `voteKey`. */

@@ -21,7 +21,7 @@ export const tableRejections = defineRejections({
   ],
   YesWasDisowned: [
     409,
-    'this marks a councillor as saying yes who has already said that they did not',
+    'a councillor whom you marked Yes has already said that this was not their vote',
     'Ask them how they voted, or let the council vote again.',
   ],
   RecordChanged: [

@@ -94,6 +94,5 @@ export const councilTable = {
     decision: 'Decision',
     atTable: message<{ names: string }>('Taken at the table, and vouched for by {names}.'),
     none: 'The council held no vote in this time.',
-    earlier: 'The year before',
   },
 };

@@ -325,7 +325,7 @@ export const sessions = {
     ),
     bySteward: 'Everybody has voted. A steward can close the vote now.',
     complete: 'Everybody has voted',
-    noneLeft: 'Nobody who is still on the council has yet to vote',
+    noneLeft: 'No more ballots are expected from the council',
     task: message<{ title: string }>('Everybody has voted on “{title}”'),
     form: {
       title: 'Close the vote',

@@ -1,7 +1,8 @@
 // The spreadsheet of the council's votes. The workbook has a column for each councillor.
+import { ALL_TIME } from '#kernel';
 import { describeCouncilResult, listNamedCouncillors } from '#governance/council-table/pages/council.page.tsx';
 import { describeCouncillorVote } from '#governance/proposals/pages/council.tsx';
-import { ALL_TIME, listCouncilVotes, type CouncilVote } from '#governance';
+import { listCouncilVotes, type CouncilVote } from '#governance';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { readAskedPeriod } from './naming.ts';

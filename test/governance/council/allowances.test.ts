@@ -7,15 +7,20 @@ import { kg } from '../../support/town-builders.ts';
 import { keeps, OBSTRUCTIONS, openHall, RESOLUTION, type Hall } from './hall.ts';
 
 const DEALER = 'dealer';
-const protocolOf = (protocol: string, clause: object, materials: string[], council = false): Binding => ({
+const protocolOf = (
+  protocol: string,
+  clause: { kind: string; [term: string]: unknown },
+  materials: string[],
+  council = false,
+): Binding => ({
   protocol,
   title: protocol,
-  clauses: [{ id: 'one', materials, ...clause } as unknown as Clause],
+  clauses: [{ id: 'one', materials, ...clause } as Clause],
   council,
 });
 
 /** A sale to the dealer that every one of the obstructions refuses. */
-const SALE = {
+const SALE: Movement = {
   act: 'acceptance',
   material: 'copper',
   party: DEALER,
@@ -30,7 +35,7 @@ const SALE = {
   allotted: { to: DEALER, of: { [clauseKey('council', 'one')]: { yielded: kg(10), taken: kg(0) } } },
   rationed: { quantity: kg(10), earlier: [] },
   at: NOON,
-} as unknown as Movement;
+};
 
 const ban = { kind: 'untouchable', parties: 'all-external', exceptions: [] };
 const ALLOWANCES = [

@@ -103,12 +103,8 @@ export class CouncilTablePages {
     const votes = readMarks(filled, councillors);
     const fault = checkMarks(votes, councillors);
     if (fault) throw fault;
-    const isTyped = question === NEW_QUESTION;
-    const again = isTyped && listRecordedAt(tables.governance, session).find((row) => isSameQuestion(filled, row));
-    const [proposal, revision = 1] =
-      isTyped && !again
-        ? [await this.submit(filled, tables.governance, acting)]
-        : (again ? questionValueOf(again) : question).split('/');
+    const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, tables.governance, acting) : question;
+    const [proposal, revision] = chosen.split('/');
     const command = await toValidatedCommand(RecordCouncilVote, {
       proposal,
       textRevision: Number(revision),
@@ -123,11 +119,14 @@ export class CouncilTablePages {
     );
   }
 
-  private async submit(filled: FilledCouncilVote, governance: GovernanceTables, acting: Acting): Promise<string> {
+  /** The proposal for a typed question, as `questionValueOf` gives it. */
+  private async findOrSubmit(filled: FilledCouncilVote, governance: GovernanceTables, acting: Acting): Promise<string> {
+    const known = listRecordedAt(governance, filled.session).find((row) => isSameQuestion(filled, row));
+    if (known) return questionValueOf(known);
     const text = toQuestionText(filled, (title) => deriveProtocolCode(governance, title, acting.commandId));
     const { id: proposal } = await this.commands.run(await toValidatedCommand(DraftProposal, text), acting);
     const commandId = derivedId(acting.commandId, 'submits it');
     await this.commands.run(Object.assign(new SubmitProposal(), { proposal }), { ...acting, commandId });
-    return proposal as string;
+    return questionValueOf({ key: proposal as string, textRevision: 1 });
   }
 }

@@ -8,7 +8,6 @@ import {
   minimumHoldersOf,
 } from '#community';
 import { describeCharterRule } from '#community/charter/pages/sentences.ts';
-import { parsePeriod } from '#http';
 import { addDays, dayOf, msOf } from '#kernel';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -23,9 +22,8 @@ import { grantsTo, seatsOf } from '../../proposal-state/seats.ts';
 import { describeCouncillorVote, TooFewCouncillors } from '../../proposals/pages/council.tsx';
 import { describeProposalState } from '../../proposals/pages/state.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
-import { findVotesDecidedIn } from '../../protocol-status/votes.queries.ts';
 import { PaperHead } from '../../sessions/pages/paper.tsx';
-import { ALL_TIME, listCouncilVotes, type CouncilVote } from '../council-votes.queries.ts';
+import { listCouncilVotes, type CouncilVote } from '../council-votes.queries.ts';
 
 const YEAR_IN_DAYS = 365;
 
@@ -150,13 +148,9 @@ export function CouncilPage(props: Props) {
   const { visit, tables } = props;
   const { say, community, people, now } = visit;
   const { page: words } = visit.words.councilTable;
-  const today = dayOf(msOf(now), say.timeZone);
-  const asked = parsePeriod(visit.query, say.timeZone);
-  const to = asked && asked.to < today ? asked.to : today;
+  const to = dayOf(msOf(now), say.timeZone);
   const period = { from: addDays(to, 1 - YEAR_IN_DAYS), to };
   const votes = listCouncilVotes(tables, period, say.timeZone, people);
-  const dayBefore = addDays(period.from, -1);
-  const hasEarlier = findVotesDecidedIn(tables, { ...ALL_TIME, to: dayBefore }, say.timeZone, 'council').length > 0;
   const size = listCouncillors(people, now).length;
   const canDecide = size >= MIN_COUNCILLORS && hasCouncil(community?.rules);
   return (
@@ -178,14 +172,13 @@ export function CouncilPage(props: Props) {
         title={words.decisions({ from: say.dayAndYear(say.noonOn(period.from)), to: say.dayAndYear(say.noonOn(to)) })}
       >
         {votes.length === 0 ? <p>{words.none}</p> : <VoteTable {...props} votes={votes} />}
-        <p class="foot no-print">
-          {votes.length > 0 && (
+        {votes.length > 0 && (
+          <p class="foot no-print">
             <a href={visit.to(`/council/votes.xlsx?from=${period.from}&to=${to}`)}>
               {visit.words.readable.spreadsheet}
             </a>
-          )}
-          {hasEarlier && <a href={visit.to(`/council?to=${dayBefore}`)}>{words.earlier}</a>}
-        </p>
+          </p>
+        )}
       </Section>
     </div>
   );

@@ -6,10 +6,9 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { TableVote } from '../../proposal-state/table-vote.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
-import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { RoomProps } from '../../room/pages/room.ts';
-import { describeRecordState, isRecordable, mayRecordAt, recordingPath } from './table-vote.ts';
+import { describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
 import { describeTableVote } from './witnesses.ts';
 
 function describeStatus({ visit, tables }: RoomProps, row: ProposalRow, table: TableVote): string {
@@ -56,20 +55,4 @@ export function TableVotesSection(room: RoomProps) {
       )}
     </Section>
   );
-}
-
-export function TableVoteOnAgenda({ visit, tables, meeting, row }: RoomProps & { readonly row: ProposalRow }) {
-  const { governance } = tables;
-  const isOffered =
-    mayRecordAt(visit, tables, meeting) &&
-    isRecordable(visit, governance, row) &&
-    !findWaitingTableVote(governance, row);
-  return isOffered ? (
-    <p class="no-print">
-      <ButtonLink variant="secondary" href={recordingPath(meeting.key, row.key)}>
-        {visit.words.councilTable.record.title}
-        <span class="unseen">: {row.title}</span>
-      </ButtonLink>
-    </p>
-  ) : null;
 }

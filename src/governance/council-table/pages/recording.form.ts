@@ -10,7 +10,8 @@ import { titleOfMotion } from '../../room/pages/room.ts';
 /** The value of `question` for one that is typed. Otherwise it is a proposal's id and the revision that was shown. */
 export const NEW_QUESTION = 'new';
 
-export const questionValueOf = ({ key, textRevision }: ProposalRow): string => `${key}/${textRevision}`;
+export const questionValueOf = ({ key, textRevision }: Pick<ProposalRow, 'key' | 'textRevision'>): string =>
+  `${key}/${textRevision}`;
 
 export const markField = (person: string): string => `votes.${person}`;
 

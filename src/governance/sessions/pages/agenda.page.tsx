@@ -8,7 +8,6 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { TableVoteOnAgenda } from '../../council-table/pages/on-meeting.tsx';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
@@ -198,7 +197,6 @@ function AgendaListItem(props: ItemProps) {
       )}
       <ItemShowOfHandsStatus {...props} />
       {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
-      {item.proposal && <TableVoteOnAgenda {...seen.room} row={item.proposal} />}
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>
