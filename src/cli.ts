@@ -19,6 +19,8 @@ import { addVerifyFileCommand } from '#cli/verify-file.command.ts';
 import { addViewCommands } from '#cli/views.command.ts';
 import { addWitnessCommand } from '#cli/witness.command.ts';
 import { VERSION } from '#kernel';
+import { addConfirmDateCommand } from '#cli/clock.command.ts';
+import { exitSoon } from '#app/exit.ts';
 
 const program = new Command('biolithic')
   .description('Run and manage Biolithic, the service where a community decides how its materials are used.')
@@ -44,6 +46,7 @@ addVerifyDocumentaryCommand(verify);
 addProofCommand(verify);
 addWitnessCommand(program);
 addBackupCommands(program);
+addConfirmDateCommand(program);
 addRecountCommand(program);
 addBallotCommand(program);
 addTrusteeCommands(program);
@@ -65,6 +68,7 @@ try {
 } catch (error) {
   process.exitCode = reportError(error);
 }
+exitSoon();
 
 function* everyCommand(of: Command): Generator<Command> {
   for (const command of of.commands) {

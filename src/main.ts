@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { ConfigError, formatOptionsHelp, readConfig, TRIAL_DATA, type Config } from '#app/config.ts';
 import type { Service } from '#app/service.ts';
 import type { LogFileRejected } from '#event-log';
+import { exitSoon } from '#app/exit.ts';
 
 /** The command line, as it is called from the working directory. */
 const COMMAND = relative('', fileURLToPath(new URL('../bin/biolithic', import.meta.url)));
@@ -106,6 +107,8 @@ function formatStartupMessage(service: Service): string {
     `Biolithic listens on ${url} (API: ${url}/docs)`,
     `Data: ${config.data}, on ${log}${service.stores.clock.kind === 'simulated' ? ', with a simulated clock' : ''}`,
   ];
+  const doubt = service.clockKeeper?.describeDoubt();
+  if (doubt !== undefined) return `${lines.join('\n')}\nNot ready: ${doubt}\n`;
   if (service.openIdIssuer)
     lines.push(
       `People sign in with ${service.openIdIssuer.name}, which has to lead them back to ${service.openIdIssuer.returnUrl}`,
@@ -127,4 +130,7 @@ const foundingInstructions = (service: Service): string[] =>
         `There is no community here yet. Whoever has a token of ${service.config.issuer} can found one: POST ${service.url}/community`,
       ];
 
-if (import.meta.main) process.exitCode = await start(process.argv.slice(2));
+if (import.meta.main) {
+  process.exitCode = await start(process.argv.slice(2));
+  exitSoon();
+}

@@ -15,6 +15,7 @@ import {
   peopleRegistry,
   phonesRegistry,
   registerRegistry,
+  restoresRegistry,
 } from '#community';
 import {
   containersRegistry,
@@ -146,6 +147,7 @@ export const features: readonly Registered[] = [
   tradeRegistry,
   breachesRegistry,
   factorsRegistry,
+  restoresRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

@@ -74,6 +74,7 @@ import { ErasureModule } from '#personal/erasure/erasure.module.ts';
 import { MyPageModule } from '#personal/my-page/my-page.module.ts';
 import { NoticesModule } from '#personal/notices/notices.module.ts';
 import { SiteModule } from '#site/site.module.ts';
+import { RestoresModule } from '#community/restores/restores.module.ts';
 
 /**
  * Tasks that are equally urgent are shown in the order of their modules.
@@ -152,6 +153,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   NoticesModule,
   MyPageModule,
   AccessKeysModule,
+  RestoresModule,
 ];
 
 @Module({})

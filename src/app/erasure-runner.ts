@@ -2,7 +2,6 @@
 // every replica, because each replica has its own key cache and its own stored mail.
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { contactEvents, contactStream, erasureEvents, type ContactEvent, type PersonErased } from '#community';
 import { erasuresView, deleteEmailFiles } from '#personal/erasure';
@@ -10,11 +9,11 @@ import { followWithRetry, type Following, type StoredEvent } from '#event-log';
 import { isUuid, Rejection, SYSTEM_ACTOR } from '#kernel';
 import type { SendingParts } from './mail-runner.ts';
 import { listErasedPeople } from '#runtime';
+import { retryWhileUnavailable } from './retry.ts';
 
 type Entered = Extract<ContactEvent, { type: 'ContactEntered' }>;
 
 const ERASED = erasureEvents.PersonErased.wire;
-const RETRY_DELAY_MS = 1_000;
 
 const erasedPersonOf = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
 
@@ -55,7 +54,7 @@ export class ErasureRunner {
   private async catchUp(position: number): Promise<void> {
     const { config, views, secrets } = this.parts;
     const destroyed = new Set(listErasedPeople(config.secrets));
-    const { tables } = await this.retryWhileUnavailable(() => views.read(erasuresView, { waitFor: position }));
+    const { tables } = await this.retry(() => views.read(erasuresView, { waitFor: position }));
     const onRecord = new Set([...tables.erasure.scan({ state: 'erased' })].map(({ key }) => key));
     for (const person of onRecord) if (!destroyed.has(person)) secrets.destroy(person);
     for (const person of destroyed) if (!onRecord.has(person) && isUuid(person)) await this.recordErasure(person);
@@ -70,21 +69,14 @@ export class ErasureRunner {
     const { executor } = this.parts;
     const command = executor.commandNamed('OrderErasure', { person });
     const submission = { command, actor: SYSTEM_ACTOR, commandId: randomUUID() };
-    await this.retryWhileUnavailable(() => executor.execute(submission)).catch((error: unknown) => {
+    await this.retry(() => executor.execute(submission)).catch((error: unknown) => {
       if (!(error instanceof Rejection && ['NobodyToErase', 'AlreadyErased'].includes(error.name))) throw error;
     });
   }
 
-  /** Retries on a 503, because the views take a while to build after a restore. */
-  private async retryWhileUnavailable<T>(attempt: () => Promise<T>): Promise<T> {
-    for (;;) {
-      try {
-        return await attempt();
-      } catch (error) {
-        if (this.isStopped || !(error instanceof Rejection && error.status === 503)) throw error;
-        await sleep(RETRY_DELAY_MS, undefined, { ref: false });
-      }
-    }
+  /** The views take a while to build after a restore. */
+  private retry<T>(attempt: () => Promise<T>): Promise<T> {
+    return retryWhileUnavailable(attempt, () => this.isStopped);
   }
 
   private async removeLettersTo(people: readonly string[]): Promise<void> {

@@ -2,7 +2,7 @@
 import { ConfigError } from './config.ts';
 import { LogError, LogFileRejected } from '#event-log';
 import { Rejection } from '#kernel';
-import { NoHardLinks, SecretsMissing, ViewsLocked } from '#runtime';
+import { NoHardLinks, SecretsMissing, ViewsLocked, KeyFileDamaged, KeyMissing } from '#runtime';
 
 /** Exit codes, as `biolithic --help` lists them. */
 export const EXIT = {
@@ -38,6 +38,7 @@ export function toFailure(error: unknown): Failure | undefined {
   if (error instanceof LogFileRejected && BROKEN.has(error.why)) return new Failure(error.name, error.message);
   if (error instanceof ViewsLocked || error instanceof SecretsMissing || error instanceof NoHardLinks)
     return new Failure(error.name, error.message, EXIT.unreachable);
+  if (error instanceof KeyMissing || error instanceof KeyFileDamaged) return new Failure(error.name, error.message);
   if (error instanceof LogError) return new Failure(error.name, error.message, EXIT.unreachable);
   if (error instanceof Rejection) return new Failure(error.name, [error.message, ...formatDetails(error)].join(': '));
   if (error instanceof Error && isSystemError(error)) return systemErrorToFailure(error);

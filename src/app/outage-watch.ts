@@ -31,6 +31,7 @@ export class OutageWatch implements Staleness {
   private hasBeenOk = false;
   /** True if an append failed although the log's status is ok, as when a nearly full disk accepts only small writes. */
   private failsUnnoticed = false;
+  private hasDiverged = false;
 
   constructor(
     log: OutageWatch['log'],
@@ -66,7 +67,11 @@ export class OutageWatch implements Staleness {
 
   checkLogStatus(steadyMs = STEADY_MS): void {
     const { state, reason = state } = this.readStatus();
-    if (state === 'ok') {
+    if (state === 'diverged') {
+      // This usually follows an outage, and it never ends, so it gets a line of its own.
+      if (!this.hasDiverged) this.logger.error({ reason }, 'the event log is diverged');
+      this.hasDiverged = true;
+    } else if (state === 'ok') {
       this.hasBeenOk = true;
       if (!this.failsUnnoticed) this.noteSuccess(steadyMs);
     } else if (state !== 'catching-up' || this.hasBeenOk) {

@@ -4,12 +4,14 @@ import type { Readiness, ReadinessCheck, ReadinessReport } from '#engine/http/op
 import { VERSION } from '#kernel';
 import type { ClockWatch, ObligationsRunner } from '#runtime';
 import type { LiveViews } from '#engine/runtime/views';
+import { type ClockKeeper } from './clock/clock-keeper.ts';
 
 interface Watched {
   readonly log: Pick<EventLog, 'status' | 'head'>;
   readonly views: Pick<LiveViews, 'status'>;
   readonly obligations: Pick<ObligationsRunner, 'status'>;
   readonly clockWatch: Pick<ClockWatch, 'trusted' | 'trustedIn' | 'drift'>;
+  readonly clockKeeper?: Pick<ClockKeeper, 'describeDoubt'> | undefined;
   /** How far the log and the views may lag, in ms. */
   readonly maxLag: number;
 }
@@ -78,15 +80,12 @@ export class ServiceReadiness implements Readiness {
   }
 
   private checkClock(): ReadinessCheck {
-    const { clockWatch } = this.watched;
+    const { clockWatch, clockKeeper } = this.watched;
     if (clockWatch.trusted()) return { ok: true };
     const driftMs = Math.round(clockWatch.drift());
     const seconds = Math.ceil(clockWatch.trustedIn() / 1000);
-    return {
-      ok: false,
-      reason: `the clock has jumped by ${driftMs} ms; if it runs steadily, the service resumes in ${seconds} s`,
-      driftMs,
-    };
+    const jumped = `the clock has jumped by ${driftMs} ms; if it runs steadily, the service resumes in ${seconds} s`;
+    return { ok: false, reason: clockKeeper?.describeDoubt() ?? jumped, driftMs };
   }
 
   private checkAcceptingRequests(): ReadinessCheck {

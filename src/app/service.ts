@@ -5,7 +5,7 @@ import { OBLIGATIONS } from '#engine/runtime/views';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import { listEventLogWarnings, type Config } from './config.ts';
-import { charter, CHARTER_STREAM, createFoundingLink, signInPath } from '#community';
+import { charter, CHARTER_STREAM } from '#community';
 import { toDiskError, linksStreamOf } from '#event-log';
 import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
 import {
@@ -15,18 +15,16 @@ import {
   Feed,
   FeedReaders,
   Metrics,
-  NoLocalIssuer,
   openEdge,
-  OpenIdIssuer,
+  type OpenIdIssuer,
   RateLimit,
   SigningIssuer,
-  TokenVerifier,
   type Edge,
   type EdgeParts,
   type Logger,
 } from '#engine/http/opening';
 import { Standing } from '#community/people/standing.service.ts';
-import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock } from '#kernel';
+import { instantOf, SimulatedClock, type Clock } from '#kernel';
 import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
@@ -42,6 +40,9 @@ import { openStores, type Stores } from './stores.ts';
 import { isVoterOrSubject } from '#governance';
 import { DENIAL_DETAILS } from '#custody/enforcement/denial.schemas.ts';
 import { privateDecisionRejections } from '#governance/proposals/private-decisions.guard.ts';
+import { ClockKeeper } from './clock/clock-keeper.ts';
+import { recordRestore } from './backups/restore-marker.ts';
+import { createIssuers, founderIdOf, foundingPath } from './issuers.ts';
 
 /**
  * How long shutdown waits before it cuts connections that are still busy, in ms. That is long enough to answer every
@@ -51,6 +52,9 @@ const GRACE = 10_000;
 /** Rejections that mean an outage of the log. `OutageWatch` logs that once, instead of at every retry. */
 const LOG_OUTAGES = ['LogUnavailable', 'OutcomeUnknown'];
 
+const KEY_REPLACED =
+  'What the old key signed or encrypted can no longer be checked or read. Stop the service now, and copy this file back from a backup';
+
 export interface Service {
   readonly config: Config;
   /** The URL that the service listens on, without a trailing slash. */
@@ -59,6 +63,7 @@ export interface Service {
   readonly executor: CommandExecutor;
   readonly obligations: ObligationsRunner;
   readonly backups: BackupRunner | undefined;
+  readonly clockKeeper: ClockKeeper | undefined;
   /** The local token issuer. undefined if an external one is configured. */
   readonly issuer: SigningIssuer | undefined;
   readonly edge: Edge;
@@ -102,6 +107,7 @@ export async function startService(
       committed: (appends) => metrics.recordCommit(appends),
       checked: () => logger.debug('the log file is intact'),
       viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
+      keyReplaced: (file) => logger.error({ file, reason: KEY_REPLACED }, 'a missing key of the service was replaced'),
       skipped: ({ stream, type }) =>
         logger.warn({ stream: `${config.namespace}.${stream}`, type }, 'a foreign event was skipped'),
       linking: (reason) =>
@@ -161,11 +167,12 @@ async function assembleService(
     throw error;
   }
   announceAddress(config, url, logger);
+  runtime.clockKeeper?.start();
   runtime.outages.start();
   runtime.erasureRunner.start();
   runtime.backups?.start();
   // Alerts start at once, whereas mail waits until the overdue obligations have run.
-  const ready = Promise.all([obligations.start(), alerts.start()])
+  const ready = Promise.all([recordRestore(runtime).then(() => obligations.start()), alerts.start()])
     .then(() => obligations.ready)
     .then(() => post.start());
   // If the obligations view cannot be read, the service stays up but not ready, and logs why.
@@ -179,6 +186,7 @@ async function assembleService(
     executor,
     obligations,
     backups: runtime.backups,
+    clockKeeper: runtime.clockKeeper,
     issuer,
     openIdIssuer: parts.openIdIssuer,
     edge,
@@ -198,7 +206,7 @@ type Runtime = ReturnType<typeof createRuntime>;
 /** Creates what decides commands and what works in the background. Nothing is started yet. */
 function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores: Stores, site: PublicUrl) {
   const { clock, log, views, inquiries, secrets } = stores;
-  const clockWatch = new ClockWatch(clock);
+  const clockWatch = new ClockWatch(clock, (byMs) => logger.warn({ byMs }, 'the clock has jumped'));
   const executor = new CommandExecutor({
     log,
     catalogue,
@@ -215,6 +223,10 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
   const obligations = createMainRunner(sending);
   const post = createMailRunner({ ...sending, written: (outcome) => metrics.countLetter(outcome) });
   const alerts = createAlertRunner(sending);
+  const readTimeZone = () => readCommunityTimeZone(executor);
+  // A replica compares its clock with the cluster's instead.
+  const hasOwnClock = clock.kind === 'system' && config.eventLog === 'sqlite';
+  const clockKeeper = hasOwnClock ? new ClockKeeper(sending, readTimeZone) : undefined;
   return {
     ...sending,
     metrics,
@@ -222,10 +234,11 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
     post,
     alerts,
     erasureRunner: new ErasureRunner(sending),
-    backups: hasBackups(config, clock) ? new BackupRunner(sending, () => readCommunityTimeZone(executor)) : undefined,
+    backups: hasBackups(config, clock) ? new BackupRunner(sending, readTimeZone) : undefined,
+    clockKeeper,
     outages: new OutageWatch(log, logger, () => clock.now()),
     issuer: config.issuer ?? new SigningIssuer(secrets, config.namespace, config.audience),
-    readiness: new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag }),
+    readiness: new ServiceReadiness({ log, views, obligations, clockWatch, clockKeeper, maxLag: config.maxLag }),
     moveClock:
       clock instanceof SimulatedClock
         ? (to: string) => passTime(clock, combineRunners(obligations, alerts, post), to)
@@ -287,7 +300,10 @@ function registerGauges(
   });
 }
 
-const openServiceEdge = ({ config, logger, log, clock, executor, metrics, outages }: Runtime, parts: EdgeParts) =>
+const openServiceEdge = (
+  { config, logger, log, clock, clockWatch, executor, metrics, outages }: Runtime,
+  parts: EdgeParts,
+) =>
   openEdge(AppModule.of(parts), {
     bodyLimit: config.bodyLimit,
     evidenceLimit: config.evidenceLimit,
@@ -304,6 +320,7 @@ const openServiceEdge = ({ config, logger, log, clock, executor, metrics, outage
       timeZone: () => readCommunityTimeZone(executor),
     },
     staleness: outages,
+    clockWatch,
     onProblem: (name) => metrics.countRejection(name),
   });
 
@@ -323,6 +340,7 @@ async function shutDown(runtime: Runtime, { outbound, readers, feed }: EdgeParts
   await Promise.all([runtime.obligations.stop(), posted, backupStopped]);
   await runtime.executor.close();
   runtime.outages.stop();
+  runtime.clockKeeper?.stop();
 }
 
 /** The service runs without the record too: commands then have to be told the port. */
@@ -370,43 +388,6 @@ function readCommunityTimeZone({ folds }: CommandExecutor): string {
   const { state } = folds.load(charter, CHARTER_STREAM);
   return state.status === 'absent' ? 'UTC' : state.timeZone;
 }
-
-/** Sets up token verification and sign-in, with either the local issuer or the URL of an external one. */
-function createIssuers(
-  config: Config,
-  clock: Clock,
-  site: PublicUrl,
-  issuer: SigningIssuer | string,
-): Pick<EdgeParts, 'tokens' | 'localIssuer' | 'openIdIssuer'> {
-  if (issuer instanceof SigningIssuer)
-    return { tokens: TokenVerifier.local(issuer, config.audience, clock), localIssuer: issuer };
-  const { jwks, audience, operator, clientId, clientSecret, issuerName } = config;
-  const openIdIssuer =
-    clientId === undefined
-      ? undefined
-      : new OpenIdIssuer({ issuer, clientId, clientSecret, issuerName, operator }, site);
-  // Without --jwks, the OpenID provider's keys are found by discovery.
-  const keys = jwks ?? (() => (openIdIssuer as OpenIdIssuer).keySetUrl());
-  return {
-    tokens: TokenVerifier.external(keys, issuer, audience, clock, operator),
-    localIssuer: new NoLocalIssuer(issuer),
-    openIdIssuer,
-  };
-}
-
-/**
- * The person id to put in the founding link. With an OpenID provider this id is only a placeholder: whoever opens the
- * link founds the community with their own account.
- */
-function founderIdOf({ clientId, namespace }: Config, issuer: SigningIssuer | undefined): string {
-  if (issuer) return issuer.firstFounder;
-  if (clientId === undefined) throw new Error('the first founder comes with a token of another issuer');
-  return personIdOf(`urn:biolithic:${namespace}:founding`, 'first-founder');
-}
-
-/** The founder's sign-in link, valid for a day. */
-const foundingPath = ({ secrets, clock }: Stores, founder: string): string =>
-  signInPath(secrets.key(SIGN_IN_KEY), createFoundingLink(founder, after(instantOf(clock.now()), { days: 1 })));
 
 function certificateFilesOf({ tlsCert, tlsKey }: Config): { cert: string; key: string } | undefined {
   return tlsCert === undefined || tlsKey === undefined ? undefined : { cert: tlsCert, key: tlsKey };

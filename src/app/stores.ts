@@ -40,6 +40,8 @@ export interface StoresObserver {
   readonly checked?: () => void;
   /** Called when a view fails. It keeps serving the data that it has. */
   readonly viewFailed?: (view: string, reason: string) => void;
+  /** Called for each of the service's keys that was missing from a log in use, and has been replaced. */
+  readonly keyReplaced?: (file: string) => void;
   /** Called for each event that somebody else wrote into the log's namespace in the cluster. */
   readonly skipped?: (event: { readonly stream: string; readonly type: string }) => void;
   /** Called with the reason when the cluster's stream of links cannot be written, and without one when it can again. */
@@ -126,7 +128,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
       throw new ConfigError([
         '--clock simulated needs a new log; the cluster has one under this name. Give another --namespace',
       ]);
-    const secrets = openSecretsDirectory(config.secrets, { create: isFresh });
+    const secrets = openSecretsDirectory(config.secrets, { create: isFresh, onKeyReplaced: observer.keyReplaced });
     for (const purpose of KEY_PURPOSES) secrets.key(purpose);
     const views = await openViews({
       directory: config.data,

@@ -7,12 +7,12 @@ import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts'
 import type { Config } from '#app/config.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
-import { readErasureList, reapplyErasures } from './erasures.ts';
+import { readErasureList } from './erasures.ts';
 import { openConfiguredLog } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { restoreForOwner } from './ownership.ts';
 import { restoreAll } from './restore-all.ts';
-import { restoreConfiguredLog } from './restore-log.ts';
+import { restoreConfiguredLog, type RestoreRequest } from './restore-log.ts';
 import { printNote, Progress, printLine } from './terminal.ts';
 
 const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
@@ -21,6 +21,11 @@ const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
 interface BackupOptions {
   readonly all?: true;
   readonly keep?: number;
+}
+
+interface RestoreOptions {
+  readonly erasures?: string;
+  readonly move?: true;
 }
 
 export function addBackupCommands(program: Command): void {
@@ -50,8 +55,12 @@ export function addBackupCommands(program: Command): void {
       '--erasures <file>',
       'the output of biolithic erase --list, so that people erased since the backup stay erased',
     )
-    .action((backup: string, { erasures }: { readonly erasures?: string }, command: Command) =>
-      runRestore(readCommandConfig(command, RESTORE_OPTIONS), backup, readErasureList(erasures)),
+    .option('--move', 'nothing was written after the backup, so do not tell the town that entries are lost')
+    .action((backup: string, { erasures, move }: RestoreOptions, command: Command) =>
+      runRestore(readCommandConfig(command, RESTORE_OPTIONS), backup, {
+        erased: readErasureList(erasures),
+        isMove: move === true,
+      }),
     );
 }
 
@@ -72,7 +81,9 @@ async function runFullBackup(config: Config, target: string, progress: Progress,
     at,
     onProgress: reportProgressTo(progress),
   });
-  printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
+  printLine(
+    `${directory}: keys, evidence and ${progress.end(position)}, ${fault ? 'with faults' : 'checked'}. Chain ${chain}`,
+  );
   await recordBackup(config.data, at).catch(({ message }: Error) =>
     printNote(`The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`),
   );
@@ -91,14 +102,12 @@ async function runLogBackup(config: Config, target: string, progress: Progress):
   printNote('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
 }
 
-async function runRestore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
+async function runRestore(config: Config, backup: string, request: RestoreRequest): Promise<void> {
   const isFull = statSync(backup).isDirectory();
   const { summary, chain } = await restoreForOwner(config, backup, () =>
-    isFull
-      ? restoreAll(config, backup, erased)
-      : restoreConfiguredLog(config, backup, async () => reapplyErasures(config, erased)),
+    (isFull ? restoreAll : restoreConfiguredLog)(config, backup, request),
   );
   printLine(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
   printNote('The views are built from it when the service starts.');
-  printNote('If this is a move, delete the old data directory once all is well: its keys keep erased names readable.');
+  if (request.isMove) printNote('Delete the old data directory once all is well: its keys keep erased names readable.');
 }

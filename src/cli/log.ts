@@ -32,7 +32,7 @@ export const resolveLogFile = ({ data }: Pick<Config, 'data'>): string =>
 export function openConfiguredLog(
   { data, namespace }: Config,
   file = logFileIn(data),
-): LogReader & { readonly namespace: string } {
+): ReturnType<typeof openLogReader> {
   if (!existsSync(file))
     throw new Failure(
       'NoLog',

@@ -5,17 +5,18 @@ import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } fro
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
-import { differsByErasure, reapplyErasures } from './erasures.ts';
+import { differsByErasure } from './erasures.ts';
 import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
-import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
+import { restoreConfiguredLog, type RestoredLog, type RestoreRequest } from './restore-log.ts';
 import { printNote } from './terminal.ts';
+import { FAULTS, isComplete } from '#app/backups/full-backup.ts';
 
 /**
  * Checks everything before writing anything. Existing keys and evidence are kept. Media withdrawn since the backup stay
  * withdrawn, provided that the evidence directory still exists.
  */
-export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
+export async function restoreAll(config: Config, backup: string, request: RestoreRequest): Promise<RestoredLog> {
   assertHasNoLog(config.data);
   const { at, hashes } = await readAndVerifyManifest(backup);
   openConfiguredLog(config, logFileIn(backup)).close();
@@ -34,10 +35,11 @@ export async function restoreAll(config: Config, backup: string, erased: readonl
       );
     }
   }
-  return restoreConfiguredLog(config, logFileIn(backup), async () => {
+  const restore = async (): Promise<void> => {
     for (const [path, file] of missing) await copyDurably(join(backup, path), file);
-    reapplyErasures(config, erased);
     await recordBackup(config.data, at);
     printNote(`The backup is from ${at}.`);
-  });
+    if (!isComplete(backup)) printNote(`It has faults, which may stop the service: see ${join(backup, FAULTS)}`);
+  };
+  return restoreConfiguredLog(config, logFileIn(backup), request, { at, restore });
 }

@@ -2,6 +2,11 @@
 import type { Config } from '#app/config.ts';
 import { restoreLog, type RestoreOptions } from '#event-log';
 import { formatNumber, printNote, Progress } from './terminal.ts';
+import { deleteRestoreMarker, leaveRestoreMarker } from '#app/backups/restore-marker.ts';
+import { deleteRunNote } from '#app/clock/last-run.ts';
+import { instantOf, type Instant } from '#kernel';
+import { reapplyErasures } from './erasures.ts';
+import { openConfiguredLog } from './log.ts';
 
 export interface RestoredLog {
   /** The number of events restored and the time taken, formatted for printing. */
@@ -9,17 +14,44 @@ export interface RestoredLog {
   readonly chain: string;
 }
 
-/** @param prepare restores the files that the log depends on. It runs once all checks have passed. */
+export interface RestoreRequest {
+  readonly erased: readonly string[];
+  /** Nothing was written after the backup, so the town need not be told. */
+  readonly isMove: boolean;
+}
+
+/** What a full backup has besides its log. */
+interface OtherFiles {
+  readonly at: Instant;
+  /** Runs once all checks have passed. */
+  restore(): Promise<void>;
+}
+
+function markRestore(config: Config, file: string, at: Instant | undefined): void {
+  const log = openConfiguredLog(config, file);
+  const { position, time } = log.head();
+  log.close();
+  leaveRestoreMarker(config.data, position, at ?? instantOf(time));
+  printNote('At its next start, the service tells the town that later entries are lost. For a mere move, use --move.');
+}
+
 export async function restoreConfiguredLog(
   config: Config,
   file: string,
-  prepare: () => Promise<void>,
+  { erased, isMove }: RestoreRequest,
+  others?: OtherFiles,
 ): Promise<RestoredLog> {
   const progress = new Progress('Checking the log', 'events');
   const options: RestoreOptions = {
     namespace: config.namespace,
     onProgress: ({ position, of }) => progress.update(position, of),
-    prepare,
+    async prepare(isInCluster) {
+      await others?.restore();
+      reapplyErasures(config, erased);
+      deleteRunNote(config.data);
+      if (isMove) deleteRestoreMarker(config.data);
+      else if (!isInCluster) markRestore(config, file, others?.at);
+    },
   };
   const { position, chain } = await (config.eventLog === 'sqlite'
     ? restoreLog(file, config.data, options)

@@ -63,6 +63,8 @@ export class ServiceClient {
         await this.pause(100 * 2 ** broken);
         continue;
       }
+      if (!request.isOnce && response.status === 503 && isClockInDoubt(text))
+        throw new Failure('ClockUntrusted', 'the service does not believe its clock. See: biolithic status');
       const wait = request.isOnce ? undefined : retryDelayOf(response);
       if (wait !== undefined && systemClock.monotonic() + wait < giveUp) {
         await this.pause(wait);
@@ -143,6 +145,10 @@ export function formatProblem(problem: Readonly<Record<string, unknown>>): strin
   const facts = details === undefined || JSON.stringify(details) === '{}' ? '' : ` ${JSON.stringify(details)}`;
   return `${typeof detail === 'string' ? `: ${detail}.` : ''}${typeof rule === 'string' ? ` ${rule}` : ''}${facts}`;
 }
+
+/** Only a person can end that wait. */
+const isClockInDoubt = (text: string): boolean =>
+  text.includes('"name":"ClockUntrusted"') && text.includes('"lastRan"');
 
 function retryDelayOf(response: Response): number | undefined {
   if (response.status !== 429 && response.status !== 503) return undefined;

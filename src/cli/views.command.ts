@@ -18,6 +18,7 @@ import {
   verifyViewsLocally,
   viewNames,
 } from './views.ts';
+import { findClockDoubt } from './clock.command.ts';
 
 const NAMES = `one of ${viewNames().join(', ')}; default: all`;
 
@@ -52,11 +53,13 @@ export function addViewCommands(program: Command, verify: Command): void {
     const { position, time, chain } = reader.head();
     reader.close();
     const served = await readStatusFromService(config, service);
-    const views = served ?? readStatusFromFiles(config);
+    const views = served?.views ?? readStatusFromFiles(config);
+    const clockFault = served ? served.clockFault : findClockDoubt(config);
     printLine(`Service  ${served ? `runs at ${service.url}` : describeSilence(config.data, service.url)}`);
     printLine(
       `Log      ${formatNumber(position)} events${position > 0 ? `, the last of ${instantOf(time)}` : ''}; chain ${chain.slice(0, 16)}…`,
     );
+    if (clockFault !== undefined) printLine(`Clock    ${clockFault}`);
     printLine();
     printLine(
       formatTable(

@@ -65,21 +65,31 @@ export async function findRunningService(config: Config, service: ServiceClient)
   };
 }
 
+interface ServiceStatus {
+  readonly views: readonly ViewStatusRow[];
+  /** Why the service does not trust its clock. */
+  readonly clockFault?: string | undefined;
+}
+
+interface HealthReport {
+  readonly checks?: { readonly views?: ViewsReport; readonly clock?: { readonly reason?: string } };
+}
+
 /**
- * Reads the views' status from the service that runs on this data, or returns undefined if none answers. One with an
- * external issuer takes no token from here, but it holds the data's lock, and its health report is public.
+ * Reads the status from the service that runs on this data, or returns undefined if none answers. One that doubts its
+ * clock, or has an external issuer, takes no token from here. But it holds the data's lock, and its health report is
+ * public.
  */
 export async function readStatusFromService(
   config: Config,
   service: ServiceClient,
-): Promise<readonly ViewStatusRow[] | undefined> {
-  const running = await findRunningService(config, service);
-  if (running) return (await running.standing()).views;
-  if (!findServiceAddress(config.data)) return undefined;
-  const reply = await service
-    .send({ method: 'GET', path: '/health/ready', isOnce: true })
-    .catch(ignoreServiceNotReached);
-  return (reply?.body as { readonly checks?: { readonly views?: ViewsReport } } | undefined)?.checks?.views?.views;
+): Promise<ServiceStatus | undefined> {
+  const reply =
+    findServiceAddress(config.data) &&
+    (await service.send({ method: 'GET', path: '/health/ready', isOnce: true }).catch(ignoreServiceNotReached));
+  const { views, clock } = (reply?.body as HealthReport | undefined)?.checks ?? {};
+  const running = clock?.reason === undefined ? await findRunningService(config, service) : undefined;
+  return running ? running.standing() : views && { views: views.views, clockFault: clock?.reason };
 }
 
 export const viewNames = (): string[] => viewsOf({ views: declared, processes }).map(({ name }) => name);

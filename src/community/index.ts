@@ -9,5 +9,6 @@ export * from './parties/index.ts';
 export * from './people/index.ts';
 export * from './phones/index.ts';
 export * from './register/index.ts';
+export * from './restores/index.ts';
 export * from './sheets/index.ts';
 export * from './wordings/index.ts';

@@ -1,5 +1,5 @@
 // Renders responses that have no page of their own: rejections, plain data and spreadsheet downloads.
-import { Injectable } from '@nestjs/common';
+import { Injectable, Inject, Optional } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import {
@@ -14,19 +14,31 @@ import {
   type SheetFormat,
   type WholeList,
   type Row,
+  ClockConfirmation,
+  isSameOrigin,
+  submittedFieldsOf,
 } from '#http';
 import type { Rejection } from '#kernel';
 import { isLagging } from '#runtime';
 import { describeCatchingUpPage } from '#web/catching-up.tsx';
 import { Readable, titleOf } from './frame/readable.tsx';
-import { Refused, titleOfRefusal } from '#web/refused.tsx';
+import { Refused, titleOfRefusal, Kept } from '#web/refused.tsx';
 import { Pages } from '#web/pages.ts';
 import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from '#web/visits.ts';
 import { describePhoneRefusal } from '#community/phones/pages/refusal.ts';
+import { describeClockDoubtPage } from './clock/clock-doubt.page.tsx';
+import { type Visit } from '#web/visit.ts';
 
 /** Refusals that can come before the guard has noted who is asking. */
 const BEFORE_IDENTIFYING = new Set(['NoSuchRoute', 'MethodNotAllowed', 'NoSpreadsheet', 'RoleRequired']);
+
+/** The guard has not checked where this form came from. What another site has sent is never offered to be sent again. */
+function keepOwnForm(visit: Visit, request: FastifyRequest) {
+  const typed = submittedFieldsOf(request);
+  const isKept = typed.length > 0 && isSameOrigin(request) && !visit.phone;
+  return isKept && Kept({ visit, url: request.url, typed });
+}
 
 @Injectable()
 export class PlainPages extends BrowserPages {
@@ -36,18 +48,22 @@ export class PlainPages extends BrowserPages {
     private readonly guard: AccessGuard,
     private readonly documents: SessionDocuments,
     private readonly log: LogReader,
+    @Optional() @Inject(ClockConfirmation) private readonly clock?: ClockConfirmation,
   ) {
     super();
   }
 
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
-    if (BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request)) await this.guard.identifyForErrorPage(request);
+    const doubt = rejection.name === 'ClockUntrusted' ? this.clock?.doubt() : undefined;
+    if (doubt || BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request))
+      await this.guard.identifyForErrorPage(request);
     // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
     // rejection.
     const visit = await this.visits.beginEvenWithoutViews(
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
     );
+    if (doubt) return this.pages.show(visit, describeClockDoubtPage(visit, doubt, keepOwnForm(visit, request)));
     const onPhone = describePhoneRefusal(visit, request, rejection, this.log);
     if (onPhone) return this.pages.show(visit, onPhone);
     const progress = this.visits.rebuildProgress();

@@ -20,6 +20,7 @@ import { combineTasks } from '#web/provide-tasks.ts';
 import { Lookups } from '#governance/voting/pages/lookups.ts';
 import { TodayPages } from './today/today.controller.ts';
 import { Visits } from '#web/visits.ts';
+import { ConfirmDatePages } from './clock/confirm-date.controller.ts';
 
 @Module({})
 export class SiteModule {
@@ -29,7 +30,7 @@ export class SiteModule {
       module: SiteModule,
       global: true,
       imports: [DirectoryModule, SessionsModule],
-      controllers: [ExamplePages, LinksController, SearchPages, TodayPages],
+      controllers: [ConfirmDatePages, ExamplePages, LinksController, SearchPages, TodayPages],
       providers: [
         Core,
         Forms,

@@ -82,6 +82,8 @@ import {
   units,
 } from '#web/words/general.ts';
 import { refusalsIn, type Refusals } from '#web/words/refusals.ts';
+import { restores } from '#community/restores/texts.ts';
+import { clockDoubt } from './clock/texts.ts';
 
 const textsIn = translatable('', {
   frame,
@@ -168,6 +170,8 @@ const textsIn = translatable('', {
   disputes,
   record,
   accessKeys,
+  restores,
+  clockDoubt,
 });
 
 export type Words = ReturnType<typeof textsIn> & { readonly refusals: Refusals };

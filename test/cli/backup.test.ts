@@ -27,6 +27,7 @@ import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
 import { BIN, biolithic } from './biolithic.ts';
+import { createLogger } from '#engine/http/opening';
 
 const KEY = 'secrets/service/issuer.key';
 
@@ -70,9 +71,9 @@ afterAll(async () => {
 });
 
 test('a restored town has its names, tokens, evidence and pictures', async () => {
-  expect(await biolithic('restore', backup, '--data', at('new'), '--secrets', at('keys'))).toMatchObject({
+  expect(await biolithic('restore', backup, '--data', at('new'), '--secrets', at('keys'), '--move')).toMatchObject({
     code: 0,
-    stderr: expect.stringContaining('delete the old data directory'),
+    stderr: expect.stringContaining('Delete the old data directory'),
   });
   expect(readFileSync(at('new', photo), 'utf8')).toBe('a cut fence');
   expect(readdirSync(at('new/evidence/published')).toSorted()).toEqual([kept, regretted].toSorted());
@@ -134,6 +135,31 @@ test.each([
   expect(outcome).toMatchObject(failure(1, town.oren.id));
   expect(outcome.stderr).not.toContain(town.zara.id);
   expect(readdirSync(at(`saved-${how}`))).toEqual([expect.stringMatching(/Z$/)]);
+});
+
+test.each([
+  ['gone', (key: string) => rmSync(key)],
+  ['damaged', (key: string) => writeFileSync(key, readFileSync(key, 'latin1').replace(/\n./, '\n!'))],
+])('a key of the service that is %s is named, and no older backup is deleted', async (how, spoil) => {
+  const keys = join(copyOfBackup(`own-key-${how}`), 'secrets');
+  await backUp(at(`kept-${how}`));
+  spoil(join(keys, 'service/receipt.key'));
+  const outcome = await backUp(at(`kept-${how}`), '--secrets', keys, '--keep', '1');
+  expect(outcome).toMatchObject(failure(1, 'receipt.key'));
+  expect(outcome.stdout).not.toContain('checked');
+  expect(readdirSync(at(`kept-${how}`))).toHaveLength(2);
+});
+
+test('only a starting service replaces a missing key of its own, and it says so', async () => {
+  const data = copyOfBackup('without-a-key');
+  rmSync(join(data, KEY));
+  expect(await biolithic('token', '--operator', '--data', data)).toMatchObject(
+    failure(1, 'issuer.key: the key is missing'),
+  );
+  let logged = '';
+  const logger = createLogger('error', { write: (line) => void (logged += line) });
+  await (await startTestService({ data, logger })).close();
+  expect(JSON.parse(logged)).toMatchObject({ file: join(data, KEY), msg: 'a missing key of the service was replaced' });
 });
 
 test('--keep deletes the oldest backups of this history, and nothing else', async () => {

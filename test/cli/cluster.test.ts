@@ -207,3 +207,13 @@ test('a user who may not read the whole log is told so', async () => {
   expect(code).toBe(1);
   await denying.stop();
 });
+
+test('a command ends although no node answers, where the client alone would look for one for hours', async () => {
+  const frozen = await TestServer.start();
+  frozen.faults.hang = true;
+  const node = new URL(frozen.connectionString).host;
+  const cluster = `esdb://${node},${node}?tls=false&maxDiscoverAttempts=1000`;
+  const outcome = await biolithic('verify', 'log', '--data', replica.data, '--event-log', cluster);
+  await frozen.stop();
+  expect(outcome).toMatchObject({ code: 3, stderr: expect.stringContaining('LogUnavailable') });
+});

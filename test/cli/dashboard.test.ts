@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -125,6 +125,19 @@ test('the projection has the totals of the books, despite void events, a crash a
   const { log } = service.stores;
   const books = await call(service.url, 'GET', `/balances?waitFor=${log.head().position}`, { token: town.oren.token });
   expect(books.body['balanced']).toMatchObject([{ material: 'copper', quantity: kg('1227') }]);
+});
+
+test.each([
+  ['belongs to another event', { time: '2020-01-01T00:00:00.000Z' }],
+  ['does not exist', { position: 1_000_000 }],
+])('the projection starts again if its last position %s, as after a restore', async (_, lost) => {
+  dashboard!.kill('SIGKILL');
+  await once(dashboard!, 'exit');
+  const file = join(place.path, 'stock.json');
+  const state = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify({ ...state, ...lost, nanograms: { copper: '1' } }));
+  const printed = await startDashboard()(5);
+  expect([printed[0], printed[4]]).toEqual(['The history has changed. Starting again.', 'copper: 1227 kg']);
 });
 
 test('an outage of the cluster is logged when it begins and when it ends, without the password', async () => {

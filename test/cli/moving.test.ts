@@ -124,7 +124,7 @@ test('a replica’s backup becomes a SQLite log', async () => {
 
 test('the town moves to a cluster, although the restore is killed midway; no service starts in between', async () => {
   const before = await leave();
-  const restore = ['restore', before.backup, '--data', at('replica'), ...on(cluster)];
+  const restore = ['restore', '--move', before.backup, '--data', at('replica'), ...on(cluster)];
   const killed = begin(restore);
   const forget = cluster.store.onAppended(() => {
     if (cluster.store.records.length < before.head.position / 2) return;
@@ -147,9 +147,16 @@ test('the town moves to a cluster, although the restore is killed midway; no ser
   expect(verified.stdout).toContain('The copy is what the cluster holds');
 });
 
+test('a restore that finds the cluster filled only sets up a replica, and tells nobody of a loss', async () => {
+  const { stdout } = await biolithic('backup', '--all', at('again'), '--data', service.data);
+  const restored = await biolithic('restore', stdout.split(': ')[0]!, '--data', at('third-replica'), ...on(cluster));
+  expect(restored).toMatchObject({ code: 0, stderr: expect.stringContaining('already holds') });
+  expect(existsSync(at('third-replica/restored'))).toBe(false);
+});
+
 test('and back to SQLite, although that restore is killed too', async () => {
   const before = await leave();
-  const restore = ['restore', before.backup, '--data', at('back')];
+  const restore = ['restore', '--move', before.backup, '--data', at('back')];
   // A pipe that nobody reads holds the restore up while it copies the keys.
   const pipe = at('back/secrets/service/.draft-push.key');
   mkdirSync(join(pipe, '..'), { recursive: true });

@@ -1,5 +1,5 @@
 // What somebody finds who opens the cluster: no void events from one replica, and links to all that took effect.
-import { jsonEvent, type EventStoreDBClient } from '@eventstore/db-client';
+import { jsonEvent, type EventStoreDBClient, binaryEvent } from '@eventstore/db-client';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { verifyLinks } from '#engine/event-log/eventstoredb';
@@ -8,6 +8,7 @@ import { CommandAlreadyAppended, RevisionConflict, type EventLog } from '#event-
 import { linkedPositions, positionOfLink, positionsInEffect, readLinks } from '../support/links.ts';
 import { appendVoid } from '../support/void-append.ts';
 import { everything, notes, request, settled } from './requests.ts';
+import { until } from '../support/until.ts';
 
 interface Cluster {
   readonly connectionString: string;
@@ -97,6 +98,19 @@ export function describeLinks(name: string, make: () => Promise<Cluster>): void 
     test('finds the links closed to users whom nobody has named', async () => {
       await linkedPositions(client, log);
       await expectClosed();
+    });
+
+    test('gets all links again if one that was on its way reopened the deleted stream', async () => {
+      await log.append(request({ events: notes(2) }));
+      await linkedPositions(client, log);
+      const stream = `${log.namespace}-events`;
+      const { data, metadata } = (await readLinks(client, log.namespace)).at(-1)!.link!;
+      await client.deleteStream(stream);
+      const late = binaryEvent({ type: '$>', data: data as Uint8Array, metadata: metadata as Record<string, unknown> });
+      await client.appendToStream(stream, late);
+      await log.append(request());
+      await until(async () => (await readLinks(client, log.namespace)).length === 4, 'the links to be written again');
+      expect(await linkedPositions(client, log)).toEqual([1, 2, 3, 4]);
     });
 
     test('gets all links again after an admin has deleted them', async () => {

@@ -96,7 +96,9 @@ describe('a server’s reply', () => {
     const answers = {
       '554 5.7.1 policy': 'deferred',
       '550 5.7.26 who sends is not known': 'deferred',
-      '550 5.1.8 bad sender': 'deferred',
+      '550 5.1.8 bad system': 'deferred',
+      '550 5.1.0 address rejected': 'deferred',
+      '550 5.1.1 <sender@quay.example>: Recipient address rejected': 'refused',
       '552 5.2.2 over quota': 'deferred',
       '554 no': 'deferred',
       '550 5.2.1 disabled': 'refused',
@@ -111,6 +113,17 @@ describe('a server’s reply', () => {
         expect.objectContaining({ outcome }),
       ]);
     }
+    mail.close();
+  });
+
+  test.each([
+    '550 5.1.0 <town@quay.example>: Sender address rejected: User unknown in virtual mailbox table',
+    '550 5.1.1 <town@quay.example>: Sender address rejected: undeliverable address',
+    '550 Sender verify failed',
+  ])('about the sender is not blamed on the mailbox: %s', async (said) => {
+    const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
+    server.answers.set('innocent@quay.example', said);
+    await expect(mail.send(letter({ to: 'innocent@quay.example' }))).rejects.toThrow('refused the sender');
     mail.close();
   });
 

@@ -33,6 +33,12 @@ const environment = () => ({
 
 const run = (program: string, ...args: string[]) => promisify(execFile)(program, args, { env: environment() });
 
+/** The tags of each copy. */
+async function listCopies(): Promise<string[]> {
+  const copies: { tags: string[] }[] = JSON.parse((await run('restic', 'snapshots', '--json')).stdout);
+  return copies.map(({ tags }) => tags.join()).toSorted();
+}
+
 beforeEach(() => {
   files = temporaryDirectory();
 });
@@ -54,9 +60,10 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   const { position, chain } = here.service.stores.log.head();
   await passNight();
   await run('restic', 'init');
-  // A copy from long ago, made on another machine, whose keys must not outlive an erasure.
+  // Copies from long ago, made on other machines. Only two may stay beside the new one.
   const longAgo = ['--time', '2020-01-01 06:00:00', at('data/secrets')];
-  await run('restic', 'backup', '--host', 'old', '--tag', 'biolithic', ...longAgo);
+  for (const host of ['oldest', 'older', 'old'])
+    await run('restic', 'backup', '--host', host, '--tag', 'biolithic', ...longAgo);
   await run('restic', 'backup', '--tag', 'somebody-else', ...longAgo);
   const killed = spawn('restic', ['backup', '--stdin'], { env: environment() });
   await until(
@@ -67,10 +74,7 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   await once(killed, 'exit');
   await run(SCRIPT, at('data/backups'));
   expect(await readLastCopy(at('data/backups'))).toMatch(INSTANT);
-  expect(JSON.parse((await run('restic', 'snapshots', '--json')).stdout)).toMatchObject([
-    { tags: ['somebody-else'] },
-    { tags: ['biolithic'] },
-  ]);
+  expect(await listCopies()).toEqual(['biolithic', 'biolithic', 'biolithic', 'somebody-else']);
 
   await here.close();
   rmSync(at('data'), { recursive: true });
@@ -85,6 +89,28 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   });
   expect(JSON.stringify(body)).toContain('Zara');
 });
+
+resticTest(
+  'a backup with faults is copied, but fails, and displaces no faultless copy until it is mended',
+  async () => {
+    const backup = at('backups/biolithic-2147-07-02T02-00-00.000Z');
+    mkdirSync(backup, { recursive: true });
+    writeFileSync(join(backup, 'manifest.txt'), '');
+    await run('restic', 'init');
+    await run('restic', 'backup', '--tag', 'biolithic', '--time', '2020-01-01 06:00:00', backup);
+    writeFileSync(join(backup, 'faults.txt'), 'receipt.key is damaged');
+    for (let night = 0; night < 3; night += 1)
+      await expect(run(SCRIPT, at('backups'))).rejects.toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('receipt.key'),
+      });
+    expect(await listCopies()).toEqual(['biolithic', ...Array(3).fill('biolithic,faults')]);
+
+    rmSync(join(backup, 'faults.txt'));
+    await run(SCRIPT, at('backups'));
+    expect((await run('restic', 'snapshots', '--json')).stdout).not.toContain('"2020-01-01');
+  },
+);
 
 async function tokenFor(service: ServiceHere, person: string): Promise<string> {
   const { body } = await done(service.url, 'POST', '/tokens', {

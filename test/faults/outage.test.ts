@@ -73,3 +73,9 @@ test('a service that stops during an outage does not say that it is over', () =>
   watch.stop();
   expect(lines).toMatchObject([BEGAN]);
 });
+
+test('a cluster that comes back with an older history is named, once, although the outage was logged already', () => {
+  stays('unavailable', 5);
+  stays('diverged', 60, 'another history');
+  expect(lines).toMatchObject([BEGAN, { msg: 'the event log is diverged', reason: 'another history' }]);
+});

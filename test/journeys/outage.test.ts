@@ -1,12 +1,13 @@
 // The service is down for a night during a vote. The vote is extended, and the log says why.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { after, SimulatedClock } from '#kernel';
+import { after, SimulatedClock, instantOf } from '#kernel';
 import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { Person, told } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
+import { Browser } from '../support/plain-browser.ts';
 
 journey();
 
@@ -25,6 +26,8 @@ const shown = async () => {
     )
   ).body;
 };
+const pageOf = async (id: string) =>
+  (await new Browser(later.url).open(`/proposals/${id}?waitFor=${later.service.stores.log.head().position}`)).text;
 const again = ({ token = '' }: Person): Person => new Person(later.url, { token });
 const votes = (who: Person, choice: string, on = `/proposals/${proposal}`) => who.puts(`${on}/ballot`, { choice });
 
@@ -64,9 +67,38 @@ describe('given a two-day vote, under a charter that counts outages of more than
       reason: 'Outage',
       missed: [{ from: away, to: back }],
     });
+    expect(await pageOf(proposal)).toMatch(
+      /The service was down from about .+ to .+\. The vote was extended by the time that was lost\./,
+    );
     expect(told(await votes(again(town.iva), 'no'))).toBe('200 BallotCast');
     await later.passTime(closesAt);
     expect(await shown()).toMatchObject({ state: 'enacted', certificate: { yes: 2, no: 1, extended: 'Outage' } });
+  });
+
+  /** Nobody votes. The service is down from each first hour of the vote to the second. */
+  async function holdVoteWithOutages(name: string, ...outages: (readonly [number, number])[]): Promise<string> {
+    const id = await town.at(later.url).proposal(name, []);
+    const called = instantOf(later.service.stores.clock.now());
+    const atHour = (hours: number) => after(called, { days: 3, hours });
+    for (const [from, to] of outages) {
+      await later.passTime(atHour(from));
+      await later.close();
+      later = await startTestService({ data: files.path, clock: new SimulatedClock(atHour(to)) });
+    }
+    await later.passTime(atHour(72));
+    return pageOf(id);
+  }
+
+  test('when a second outage takes the extension away, then the result says that the vote was cut short', async () => {
+    const page = await holdVoteWithOutages('dawn-bell', [10, 20], [49, 57]);
+    expect(page.match(/The service was down from about/g)).toHaveLength(2);
+    expect(page).toContain('That cut the vote short');
+    expect(page).toContain('Too few people voted.');
+  });
+
+  test('when a short outage covers the deadline, then the result says that too, and otherwise speaks of none', async () => {
+    expect(await holdVoteWithOutages('noon-bell', [47.5, 48.25])).toContain('The service was down at the deadline');
+    expect(await holdVoteWithOutages('dusk-bell', [10, 10.25])).not.toContain('was down');
   });
 
   test('when no vote is open, then no heartbeats are written to the log', async () => {

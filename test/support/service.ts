@@ -54,8 +54,7 @@ export interface ServiceThere extends TestService {
 }
 
 const flagsOf = (data: string, argv: readonly string[]): string[] => [
-  '--port',
-  '0',
+  ...(argv.includes('--port') ? [] : ['--port', '0']),
   '--data',
   data,
   ...(argv.includes('--log-level') ? [] : ['--log-level', process.env['BIOLITHIC_TEST_LOG'] ?? 'silent']),

@@ -232,7 +232,7 @@ export class TestTown {
 
   /** Freezes a proposal to adopt a protocol, and returns its id. Without `closesAt`, the charter decides when the vote closes. */
   proposal(protocol: string, clauses: readonly object[], closesAt?: string, title = protocol): Promise<string> {
-    return this.#freeze({ title, measure: { kind: 'adopt-protocol', protocol, clauses } }, closesAt);
+    return this.callsVote({ title, measure: { kind: 'adopt-protocol', protocol, clauses } }, closesAt);
   }
 
   /** Puts a protocol in force by a vote of the founders. Returns the log's last position. */
@@ -246,7 +246,7 @@ export class TestTown {
 
   /** Holds a vote of the founders. Returns the log's last position, and the proposal at that point. */
   async decides(measure: object, choices: readonly string[] = ['yes', 'yes', 'yes']) {
-    const proposal = await this.#freeze({ title: 'As told', measure });
+    const proposal = await this.callsVote({ title: 'As told', measure });
     const closed = await this.#holdVote(proposal, choices);
     return { closed, page: (await this.anybody.reads(`/proposals/${proposal}`, closed)).body };
   }
@@ -259,7 +259,7 @@ export class TestTown {
     const proposals: string[] = [];
     for (const [role, persons = []] of Object.entries(offices))
       for (const person of persons)
-        proposals.push(await this.#freeze({ title: `A new ${role}`, measure: { kind: 'grant-role', person, role } }));
+        proposals.push(await this.callsVote({ title: `A new ${role}`, measure: { kind: 'grant-role', person, role } }));
     const reach = async (wanted: string): Promise<void> => {
       for (const proposal of proposals) {
         for (;;) {
@@ -301,7 +301,7 @@ export class TestTown {
   }
 
   /** Oren drafts and submits, and Zara admits and freezes. */
-  async #freeze(draft: object, closesAt?: string): Promise<string> {
+  async callsVote(draft: object, closesAt?: string): Promise<string> {
     const body = { prose: 'As told.', writtenAgainst: await charterNow(this.url), ...draft };
     const proposal = dataOf(await this.#send(done, this.oren, 'POST /proposals', body))['proposal'] as string;
     await this.#send(done, this.oren, `POST /proposals/${proposal}/submission`);

@@ -68,6 +68,7 @@ import { myPage } from '../personal/my-page/tour.ts';
 import { notices } from '../personal/notices/tour.ts';
 import type { Sight } from './sight.ts';
 import type { CastTour, YardTour } from './tour.ts';
+import { restores } from '../community/restores/tour.ts';
 
 export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   charter,
@@ -78,6 +79,7 @@ export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
   register,
   evidence,
   accessKeys,
+  restores,
   proposals,
   deliberation,
   polls,

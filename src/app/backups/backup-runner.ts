@@ -26,7 +26,7 @@ const AFTER_MIDNIGHT_MS = msOfDuration({ hours: 3 });
 const RETRY_AFTER_MS = msOfDuration({ hours: 1 });
 const MAX_REASON_LENGTH = 2_000;
 
-type Parts = Pick<SendingParts, 'config' | 'log' | 'views' | 'clock' | 'logger'>;
+type Parts = Pick<SendingParts, 'config' | 'log' | 'views' | 'clock' | 'clockWatch' | 'logger'>;
 
 /** Resolves with what is wrong although the backup was made, if anything. */
 const runWorker = (job: NightlyJob, signal: AbortSignal): Promise<string> =>
@@ -106,7 +106,8 @@ export class BackupRunner implements Backups {
   }
 
   private async attempt(): Promise<void> {
-    const { config, clock, logger } = this.parts;
+    const { config, clock, clockWatch, logger } = this.parts;
+    if (!clockWatch.trusted()) return;
     const { data, secrets, evidence, keepBackups: keep } = config;
     const target = nightlyTargetOf(config);
     if (target === undefined || clock.monotonic() < (this.failedAt ?? -Infinity) + RETRY_AFTER_MS) return;

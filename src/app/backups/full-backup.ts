@@ -14,7 +14,15 @@ import {
   type VerificationProgress,
 } from '#event-log';
 import type { Instant } from '#kernel';
-import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, SealBroken, syncDirectory } from '#runtime';
+import {
+  KeyFileDamaged,
+  KeyMissing,
+  openSecretsDirectory,
+  PUBLISHED,
+  SealBroken,
+  syncDirectory,
+  KEY_PURPOSES,
+} from '#runtime';
 import type { Config } from '../config.ts';
 import {
   backupNameOf,
@@ -30,7 +38,7 @@ const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
 /** Skips temporary key files, unfinished uploads and the file system's own entries. */
 const LEFT_OUT = /^(\.|incoming$|lost\+found$)/;
 const MAX_PEOPLE_LISTED = 20;
-const FAULTS = 'faults.txt';
+export const FAULTS = 'faults.txt';
 
 export type BackupSource = Pick<Config, 'data' | 'secrets' | 'evidence'>;
 
@@ -87,7 +95,8 @@ export async function backUpAll(
       const file = join(config.evidence, path);
       if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
     }
-    const fault = toFault(damaged, findPeopleWithoutKeys(log, join(draft, 'secrets')), config.secrets);
+    const keys = join(draft, 'secrets');
+    const fault = toFault(damaged, findPeopleWithoutKeys(log, keys), findFaultyServiceKeys(keys), config.secrets);
     if (fault) await writeFile(join(draft, FAULTS), `${fault.message}\n`, { mode: 0o600, flush: true });
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
@@ -106,8 +115,14 @@ export const isComplete = (backup: string): boolean => !existsSync(join(backup, 
 /**
  * @param damaged evidence and published files that are missing or do not match their hash
  * @param keyless people whose key is missing although they were not erased
+ * @param serviceKeys the names of the service's own key files that are missing or damaged
  */
-function toFault(damaged: readonly string[], keyless: readonly string[], secrets: string): Failure | undefined {
+function toFault(
+  damaged: readonly string[],
+  keyless: readonly string[],
+  serviceKeys: readonly string[],
+  secrets: string,
+): Failure | undefined {
   const faults: string[] = [];
   if (damaged.length > 0)
     faults.push(
@@ -120,6 +135,10 @@ function toFault(damaged: readonly string[], keyless: readonly string[], secrets
       `the keys of these people are missing or wrong; copy them from an older backup into ${join(secrets, 'person')}: ${named}`,
     );
   }
+  if (serviceKeys.length > 0)
+    faults.push(
+      `these keys of the service are missing or damaged; before it restarts, copy them from an older backup into ${join(secrets, 'service')}: ${serviceKeys.join(', ')}`,
+    );
   if (faults.length === 0) return undefined;
   return new Failure(
     damaged.length > 0 ? 'EvidenceDamaged' : 'KeyMissing',
@@ -208,6 +227,20 @@ function findPeopleWithoutKeys(file: string, keys: string): string[] {
   } finally {
     log.close();
   }
+}
+
+/** Reads each key as a starting service would. */
+function findFaultyServiceKeys(keys: string): string[] {
+  const secrets = openSecretsDirectory(keys, { create: false });
+  return KEY_PURPOSES.flatMap((purpose) => {
+    try {
+      secrets.key(purpose);
+      return [];
+    } catch (error) {
+      if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged)) throw error;
+      return [`${purpose}.key`];
+    }
+  });
 }
 
 function assertCanBackUp(config: BackupSource, target: string): void {

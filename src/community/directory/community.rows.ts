@@ -89,6 +89,8 @@ export const communityTables = {
     },
     [['status'], ['status', 'onPaper']],
   ),
+  /** Restores from a backup, keyed by their event's position. */
+  restore: temporal({ lastPosition: 'integer', upTo: 'instant', at: 'instant' }, []),
   /** The admissions that one steward decided alone. */
   soleAdmission: facts({ person: 'text', by: 'text', at: 'instant' }),
   /**

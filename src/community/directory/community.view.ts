@@ -12,6 +12,7 @@ import { partyProjection } from './party.rows.ts';
 import type { PartyEvent } from './party.ts';
 import type { PersonEvent } from './person.ts';
 import type { RegisterEvent } from '../register/register.ts';
+import type { BackupRestored } from '../restores/restore.ts';
 import { beginTerm, endTerm, grantRole, removeRole } from './role.rows.ts';
 
 /** Key of the only row in the `community` table. */
@@ -59,10 +60,17 @@ function endMembership(rows: Rows, event: Ended, status: 'left' | 'expelled'): v
 }
 
 export const communityView = view<
-  RegisterEvent | CharterEvent | InvitationEvent | MembershipEvent | PartyEvent | PersonEvent | PersonErased
+  | RegisterEvent
+  | CharterEvent
+  | InvitationEvent
+  | MembershipEvent
+  | PartyEvent
+  | PersonEvent
+  | PersonErased
+  | BackupRestored
 >()({
   name: 'community',
-  version: 21,
+  version: 22,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -108,6 +116,9 @@ export const communityView = view<
     BarrierEnded: updateCharterRevision,
     CommunityInForce: ({ time }, rows) =>
       rows.community.change(SELF, { status: 'in-force', inForceSince: instantOf(time) }),
+
+    BackupRestored: ({ data, position, time }, rows) =>
+      rows.restore.open(String(position), { ...data, at: instantOf(time) }),
 
     InvitationIssued({ data, time, actor }, rows) {
       const party = data.purpose === 'representative' ? data.party : null;

@@ -213,6 +213,13 @@ export const intake = {
     ofOthers: message<{ count: number }>(
       '{count, plural, =1 {One entry is} other {{count} entries are}} waiting for somebody else to sign in on this phone.',
     ),
+    lost: {
+      title: message<{ count: number }>(
+        'The record was restored from a backup. {count, plural, =1 {One entry} other {{count} entries}} from this phone may be missing.',
+      ),
+      hint: 'Sending again doubles nothing. But first drop any entry that somebody has typed in anew since.',
+      send: message<{ count: number }>('{count, plural, =1 {Send it again} other {Send them again}}'),
+    },
     leftBehind: {
       title: message<{ name: string; count: number }>(
         '{name} is no longer an active member, and left {count, plural, =1 {one entry} other {{count} entries}} unsent.',

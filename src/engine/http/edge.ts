@@ -35,6 +35,8 @@ import { installResponseCache } from './responses/response-cache.ts';
 import { announceStaleness, type Staleness } from './responses/staleness.ts';
 import { PHONE } from './auth/shared-phone.ts';
 import { admitOnlyPlayer } from './requests/sole-writer.ts';
+import type { ClockWatch } from '#runtime';
+import { refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
@@ -55,6 +57,7 @@ export interface EdgeSettings {
   readonly logger: Logger;
   readonly timeline: Timeline;
   readonly staleness: Staleness;
+  readonly clockWatch?: ClockWatch;
   readonly onProblem: (name: string) => void;
 }
 
@@ -104,6 +107,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   await installSecurityHeaders(server);
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   if (settings.playerKey !== undefined) admitOnlyPlayer(server, settings.playerKey);
+  if (settings.clockWatch) refuseWhileClockIsInDoubt(server, settings.clockWatch);
   server.decorateRequest(CALLER, undefined);
   server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);

@@ -38,6 +38,7 @@ import {
   Secrets,
   ServiceClock,
   Views,
+  ClockConfirmation,
 } from './ports.ts';
 import { RateLimit } from './auth/rate-limit.ts';
 import { Readiness } from './operations/readiness.ts';
@@ -74,6 +75,7 @@ export interface EdgeParts {
   readonly post: Post;
   readonly outbound: Outbound;
   readonly backups?: Backups | undefined;
+  readonly clockKeeper?: ClockConfirmation | undefined;
   /** Reports on the views and rebuilds them. */
   readonly viewKeeping?: ViewKeeping;
   /** Moves the clock. Set only if the clock is simulated. */
@@ -110,6 +112,7 @@ const providersOf = (parts: EdgeParts): Provider[] => [
   { provide: Outbound, useValue: parts.outbound },
   ...(parts.viewKeeping ? [{ provide: ViewKeeping, useValue: parts.viewKeeping }] : []),
   ...(parts.backups ? [{ provide: Backups, useValue: parts.backups }] : []),
+  ...(parts.clockKeeper ? [{ provide: ClockConfirmation, useValue: parts.clockKeeper }] : []),
   ...(parts.dial ? [{ provide: ClockDial, useValue: parts.dial }] : []),
   ...(parts.example ? [{ provide: ExampleCast, useValue: parts.example }] : []),
   ...(parts.openIdIssuer ? [{ provide: OpenIdIssuer, useValue: parts.openIdIssuer }] : []),
@@ -163,6 +166,7 @@ export class HttpModule {
         CallerStanding,
         ...(parts.viewKeeping ? [ViewKeeping] : []),
         ...(parts.backups ? [Backups] : []),
+        ...(parts.clockKeeper ? [ClockConfirmation] : []),
         ...(parts.dial ? [ClockDial] : []),
         ...(parts.example ? [ExampleCast] : []),
         ...(parts.openIdIssuer ? [OpenIdIssuer] : []),

@@ -65,7 +65,7 @@ export { isPageOfRows, type PagedRows, type Row } from './responses/whole-list.t
 export { readAssetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY, recordedPositionOf } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
-export { BrowserSessions, type PhoneCookie, type SignedInBrowser } from './auth/browser-sessions.ts';
+export { BrowserSessions, isSameOrigin, type PhoneCookie, type SignedInBrowser } from './auth/browser-sessions.ts';
 export {
   authorOf,
   EvenWhenLocked,
@@ -100,6 +100,7 @@ export { LocalIssuer, type MintedToken } from './auth/local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './auth/openid-issuer.ts';
 export {
   Backups,
+  ClockConfirmation,
   type BackupStatus,
   Blobs,
   EvidenceLimit,
@@ -116,6 +117,7 @@ export {
   createPositionTimeLookup,
   Views,
 } from './ports.ts';
+export { CONFIRM_DATE_PATH, isLaterDate } from './requests/clock-gate.ts';
 export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
 export { Shared } from './responses/response-cache.ts';
 export { Embedded } from './responses/embeds.ts';

@@ -1,20 +1,21 @@
 // The runtime's ports as classes, so that Nest can inject them by type.
 import type { LogLocation, LogReader as LogReaderPort } from '#event-log';
 import type { Clock, Instant } from '#kernel';
-import type {
-  KeyPurpose,
-  InquiryRequest,
-  Blobs as BlobsPort,
-  Delivery,
-  Inquiry,
-  Letter,
-  Mail,
-  OpenObligation,
-  ReadAt,
-  Secrets as SecretsPort,
-  Snapshot,
-  Tables,
-  View,
+import {
+  type KeyPurpose,
+  type InquiryRequest,
+  type Blobs as BlobsPort,
+  type Delivery,
+  type Inquiry,
+  type Letter,
+  type Mail,
+  type OpenObligation,
+  type ReadAt,
+  type Secrets as SecretsPort,
+  type Snapshot,
+  type Tables,
+  type View,
+  type ClockDoubt,
 } from '#runtime';
 
 /** Reads views; see `Views` in the runtime. */
@@ -138,6 +139,13 @@ export interface BackupStatus {
 /** Tells the state of the backups. It is not provided where none are expected, as in the example town. */
 export abstract class Backups {
   abstract status(): Promise<BackupStatus>;
+}
+
+/** Provided only where the clock is held to the last run: not if it is simulated, and not on a replica. */
+export abstract class ClockConfirmation {
+  abstract doubt(): ClockDoubt | undefined;
+  /** Accepts what the clock says now. */
+  abstract confirm(): void;
 }
 
 /** Largest evidence file, in bytes, as configured. */

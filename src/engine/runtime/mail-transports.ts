@@ -233,6 +233,9 @@ function describeOutage({ code, message, response, command }: SmtpFailure, statu
   return message;
 }
 
+/** Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. An address may contain the word too. */
+const namesSender = (response: string): boolean => /\bsender\b/i.test(response.replaceAll(/\S*@\S*/g, ''));
+
 /** @throws MailUnavailable if the failure does not concern this particular letter */
 function classifyFailure(failure: SmtpFailure): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
@@ -240,6 +243,8 @@ function classifyFailure(failure: SmtpFailure): Delivery {
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
   if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
+  if (command === 'RCPT TO' && namesSender(response))
+    throw new MailUnavailable(`the server refused the sender (${cause}); check from= in the mail URL`);
   // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
   const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced);
   return { outcome: isGone ? 'refused' : 'deferred', cause };

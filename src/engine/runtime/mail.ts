@@ -46,6 +46,6 @@ export class MailUnavailable extends Error {
 
 /**
  * Whether an enhanced status code (RFC 3463) proves that the recipient's mailbox does not exist. 5.1.7 and 5.1.8 do
- * not, because they are about the sender's address.
+ * not, because they are about the sender's address, and 5.1.0 can be about either.
  */
-export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![78]$)\d+|2\.1)$/.test(status);
+export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![078]$)\d+|2\.1)$/.test(status);

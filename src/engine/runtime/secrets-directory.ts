@@ -39,7 +39,7 @@ export class SecretsMissing extends Error {
   }
 }
 
-/** A person's key is missing, although the service never destroyed it. */
+/** A key is missing, although the service never destroyed it. */
 export class KeyMissing extends Error {
   constructor(file: string) {
     super(`${file}: the key is missing; restore it from a backup of the secrets`);
@@ -58,6 +58,8 @@ export class SealBroken extends Error {
 export interface SecretsDirectoryOptions {
   /** Whether to create the store if it is missing. Must be false if replicas on several machines share one store. */
   readonly create: boolean;
+  /** Lets a store that is in use replace a missing service key, and is told of each. Without it, that is an error. */
+  readonly onKeyReplaced?: ((file: string) => void) | undefined;
   /** The clock that expires cached keys. */
   readonly clock?: Pick<Clock, 'monotonic'>;
 }
@@ -65,7 +67,7 @@ export interface SecretsDirectoryOptions {
 /** @throws SecretsMissing, or Error if the directory holds unrelated files */
 export function openSecretsDirectory(
   directory: string,
-  { create, clock = systemClock }: SecretsDirectoryOptions,
+  { create, onKeyReplaced, clock = systemClock }: SecretsDirectoryOptions,
 ): Secrets {
   const marker = join(directory, MARKER);
   if (!existsSync(marker)) {
@@ -77,7 +79,7 @@ export function openSecretsDirectory(
     writeFileSync(marker, MARKER_TEXT, { mode: 0o600 });
   }
   removeStaleDrafts(directory);
-  return new SecretsDirectory(directory, clock);
+  return new SecretsDirectory(directory, clock, create ? () => {} : onKeyReplaced);
 }
 
 const erasedMarkersDirectory = (directory: string): string => join(directory, 'person', 'erased');
@@ -96,10 +98,12 @@ interface CachedKey {
 class SecretsDirectory implements Secrets {
   private readonly directory: string;
   private readonly clock: Pick<Clock, 'monotonic'>;
+  private readonly onKeyMade: ((file: string) => void) | undefined;
   private readonly purposes = new Map<string, Uint8Array>();
   private readonly persons = new Map<string, CachedKey>();
 
-  constructor(directory: string, clock: Pick<Clock, 'monotonic'>) {
+  constructor(directory: string, clock: Pick<Clock, 'monotonic'>, onKeyMade: SecretsDirectory['onKeyMade']) {
+    this.onKeyMade = onKeyMade;
     this.directory = directory;
     this.clock = clock;
   }
@@ -173,7 +177,9 @@ class SecretsDirectory implements Secrets {
     let key = readKeyFile(file);
     if (key === undefined) {
       this.assertDirectoryExists();
+      if (!this.onKeyMade) throw new KeyMissing(file);
       key = makeKeyFile(file);
+      this.onKeyMade(file);
     }
     if (key === 'destroyed') throw new Error(`${file}: the service's key was destroyed`);
     this.purposes.set(purpose, key);

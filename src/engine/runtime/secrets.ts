@@ -55,6 +55,6 @@ export interface Secrets {
   open(sealed: Encrypted): string | undefined;
   /** Destroys the person's key, for good. */
   destroy(person: string): void;
-  /** A service-wide key, shared by all replicas. It is created if it is missing. */
+  /** A service-wide key, shared by all replicas. @throws KeyMissing, unless the store may create it */
   key(purpose: KeyPurpose): Uint8Array;
 }

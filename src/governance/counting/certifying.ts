@@ -185,6 +185,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
           type: 'VotingClosed',
           data: {
             ...closed,
+            ...(!closedEarly && missed.length > 0 && { missed }),
             ...(needed && canvass
               ? { canvassUntil: needed === 'open' ? after(currentTime, canvass) : currentTime }
               : {}),

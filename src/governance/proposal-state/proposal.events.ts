@@ -200,7 +200,13 @@ export type ProposalEvent =
   /** `canvassUntil` is the deadline for counting paper ballots, if the vote takes them. */
   | Event<
       'VotingClosed',
-      { readonly proposal: string; readonly pollsClosedAt: number; readonly canvassUntil?: Instant }
+      {
+        readonly proposal: string;
+        readonly pollsClosedAt: number;
+        readonly canvassUntil?: Instant;
+        /** Every long outage during the vote, including those that extended it. Only the first extension is granted. */
+        readonly missed?: readonly MissedPeriod[];
+      }
     >
   /** The canvass deadline passed during an outage, so the full period starts again. */
   | Event<'CanvassExtended', { readonly proposal: string; readonly reason: 'Outage'; readonly canvassUntil: Instant }>

@@ -65,6 +65,8 @@ export const decisionsEvents = {
     'BallotCast choice=yes': '{voter} voted yes on {proposal}.',
     'BallotCast choice=no': '{voter} voted no on {proposal}.',
     'BallotCast choice=abstain': '{voter} abstained on {proposal}.',
+    'VotingExtended reason=Outage':
+      'Voting on {proposal} was extended until {closesAt}, because the service had been down.',
     VotingExtended: 'Voting on {proposal} was extended until {closesAt}.',
     PollsClosed: 'The polls closed on {proposal}.',
     'PollsClosed atTable': 'The council’s vote on {proposal} was ready to be counted.',

@@ -61,6 +61,15 @@ export const proposal = {
   ruleThen: 'If this passes:',
   chosen: 'Chosen',
   seeProtocol: 'See the protocol',
+  outage: {
+    down: message<{ from: string; to: string }>('The service was down from about {from} to {to}.'),
+    extended: 'The vote was extended by the time that was lost.',
+    notAgain: 'That cut the vote short, because a vote is extended only once.',
+    atTheEnd: message<{ back: string }>(
+      'The service was down at the deadline, and came back on {back}. The vote was not extended for that, so some people may have been unable to vote.',
+    ),
+    step: 'The vote was extended, because the service had been down.',
+  },
   step: {
     proposed: message<{ name: string }>('{name} proposed it.'),
     admitted: message<{ name: string }>('{name} admitted it.'),

@@ -18,6 +18,7 @@ import type { NextStep } from './guide.ts';
 import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.tsx';
 import { Greeting, ToDoList } from './to-do.page.tsx';
 import { renderOutsideAudit } from './audit.page.tsx';
+import { renderRestoreNotice } from '#community/restores/pages/restore-notice.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -63,8 +64,9 @@ function renderToDosAndAllClear(props: Props) {
     : shown.toDos;
   const toDos = listed.length > 0 && <ToDoList visit={visit} toDos={listed} notes={shown.notes} />;
   const allClear = renderEntries(visit, visit.words.incidents.allClear, shown.allClear);
+  const restored = renderRestoreNotice(visit, 'everything');
   // An all-clear must never stand above an alarm that is still on.
-  return hasAlarm(shown) ? [toDos, allClear] : [allClear, toDos];
+  return hasAlarm(shown) ? [toDos, allClear, restored] : [allClear, restored, toDos];
 }
 
 export function ForYou(props: Props) {

@@ -43,6 +43,7 @@ import { joinTasks } from './to-do.ts';
 import { Visitors } from './visitors.page.tsx';
 import { WATCHING } from '../example/cast.tsx';
 import { renderThingsToTry } from '../example/things-to-try.tsx';
+import { renderRestoreNotice } from '#community/restores/pages/restore-notice.tsx';
 
 const isInside = ({ viewer }: Visit): boolean => maySee(viewer, ['community']);
 
@@ -78,9 +79,11 @@ export class TodayPages {
       const inRoom = room.isLive ? { scripts: ['time-left'], follows: feedInRoom(visit) } : {};
       return this.show(visit, title, await this.withThingsToTry(visit, await this.forMember(visit, room)), inRoom);
     }
+    const restored = renderRestoreNotice(visit, 'everything');
     if (visit.viewer.parties.length > 0)
-      return this.show(visit, title, await this.withThingsToTry(visit, await this.forOutsider(visit)));
-    return this.show(visit, '', await this.forVisitor(visit));
+      return this.show(visit, title, [restored, await this.withThingsToTry(visit, await this.forOutsider(visit))]);
+    // Whoever first signed in after the backup is a visitor now.
+    return this.show(visit, '', [restored, await this.forVisitor(visit)]);
   }
 
   @Form('today/sabotage/:sabotage/saw-nothing', 'today')

@@ -16,9 +16,10 @@ import {
 } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, AppendExpectedRevision, EventData } from '@eventstore/db-client';
 import { randomUUID } from 'node:crypto';
-import { disconnect } from '#engine/event-log/eventstoredb/connection.ts';
+import { connect, disconnect } from '#engine/event-log/eventstoredb/connection.ts';
 import { readBackwards } from '#engine/event-log/eventstoredb/reads.ts';
 import { TestServer } from '../../support/eventstoredb-server/index.ts';
+import { until } from '../../support/until.ts';
 
 const event = (id = randomUUID(), data: object = { words: 'as they were' }): EventData =>
   jsonEvent({ id, type: 'facts.tried.v1', data: { ...data } });
@@ -40,20 +41,17 @@ const places = ['23.10', '24.2', ...(real ? ['real'] : [])] as const;
 describe.each(places)('EventStoreDB (%s)', (place) => {
   let server: TestServer | undefined;
   let client: EventStoreDBClient;
-  /** Without credentials an append travels with others, with them as a call of its own; both are to be the same. */
-  let paths: [string, object][];
+  /** Our own client sends each append as a call of its own. Both ways are to give the same answers. */
+  let singleAppender: EventStoreDBClient;
 
   beforeAll(async () => {
     server = place === 'real' ? undefined : await TestServer.start({ version: place as '23.10' | '24.2' });
     client = EventStoreDBClient.connectionString(server?.connectionString ?? real!);
-    paths = [
-      ['batch', {}],
-      ['call', place === 'real' ? {} : { credentials: { username: 'anyone', password: 'ignored when insecure' } }],
-    ];
+    singleAppender = connect(server?.connectionString ?? real!);
   });
 
   afterAll(async () => {
-    await disconnect(client);
+    await Promise.all([client, singleAppender].map(disconnect));
     await server?.stop();
   });
 
@@ -66,11 +64,8 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
       ) => ReturnType<EventStoreDBClient['appendToStream']>,
     ) => Promise<void>,
   ): Promise<void> {
-    for (const [, options] of paths) {
-      await tried((stream, events, expectedRevision) =>
-        client.appendToStream(stream, events, { expectedRevision, ...options }),
-      );
-    }
+    for (const sender of [client, singleAppender])
+      await tried((stream, events, expectedRevision) => sender.appendToStream(stream, events, { expectedRevision }));
   }
 
   async function idsOf(stream: string): Promise<string[]> {
@@ -207,6 +202,8 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
       await client.deleteStream(stream, { expectedRevision: 1n });
       expect(await errorOf(idsOf(stream))).toBeInstanceOf(StreamNotFoundError);
       await expect(append(stream, [event()], NO_STREAM)).resolves.toMatchObject({ nextExpectedRevision: 2n });
+      // The server reopens it in a later record.
+      await until(async () => (await idsOf(stream).catch(() => [])).length > 0, 'the stream to be reopened');
       expect(await idsOf(stream)).toHaveLength(1);
     });
   });

@@ -52,6 +52,8 @@ interface StreamState {
 }
 
 const SOFT_DELETED = Number.MAX_SAFE_INTEGER;
+/** Far longer than on a real server, so that a client which does not allow for it fails every time. */
+const REOPENING_MS = 100;
 const EMPTY = new Uint8Array(0);
 const encoder = new TextEncoder();
 
@@ -60,6 +62,7 @@ export class Store {
   private readonly streams = new Map<string, StreamState>();
   /** The last record with each event id. It detects repeated appends that expect no exact revision. */
   private readonly byId = new Map<string, StoreRecord>();
+  private readonly reopening = new Map<string, number>();
   private readonly listeners = new Set<(appended: readonly StoreRecord[]) => void>();
   private readonly file: string | undefined;
   private descriptor: number | undefined;
@@ -103,6 +106,7 @@ export class Store {
   }
 
   append(stream: string, expected: Expected, proposed: readonly Proposed[]): AppendOutcome {
+    this.finishReopening(stream);
     const size = proposed.reduce((sum, e) => sum + e.data.length + e.metadata.length + 2 * e.type.length, 0);
     if (size > MAX_APPEND_SIZE) return { kind: 'too-large' };
     const state = this.streams.get(stream);
@@ -115,13 +119,25 @@ export class Store {
     if (again === 'wrong') return wrong;
     if (again !== 'write') return again;
     if (proposed.length === 0) return { kind: 'ok', revision: Math.max(current, 0), position: 0, again: false };
-    if (state && isSoftDeleted(state)) this.writeMetadata(stream, { ...state.metadata, $tb: current + 1 });
+    if (state && isSoftDeleted(state)) this.reopenSoon(stream, current + 1);
     const described = stream.startsWith('$$') ? this.streams.get(stream.slice(2)) : undefined;
-    const reopens = described !== undefined && isSoftDeleted(described);
-    const outcome = this.write(stream, current + 1, proposed);
     // Writing a deleted stream's metadata reopens it, without its events.
-    if (reopens) this.writeMetadata(stream.slice(2), { ...described.metadata, $tb: described.events.length });
-    return outcome;
+    if (described && isSoftDeleted(described)) this.reopenSoon(stream.slice(2), described.events.length);
+    return this.write(stream, current + 1, proposed);
+  }
+
+  /** The server writes `$tb` in a later record. Until then, readers still miss the stream, or see its deleted events. */
+  private reopenSoon(stream: string, $tb: number): void {
+    this.reopening.set(stream, $tb);
+    setTimeout(() => this.finishReopening(stream), REOPENING_MS).unref();
+  }
+
+  /** Also comes before the next write to the stream or its metadata, since the server has one writer. */
+  private finishReopening(written: string): void {
+    const stream = written.replace(/^\$\$/, '');
+    const $tb = this.reopening.get(stream);
+    this.reopening.delete(stream);
+    if ($tb !== undefined) this.writeMetadata(stream, { ...this.stateOf(stream).metadata, $tb });
   }
 
   /** Soft delete: the stream reads as missing and loses its other metadata, and later appends continue its revisions. */
@@ -241,6 +257,7 @@ export class Store {
   }
 
   private refuseDelete(stream: string, expected: Expected): AppendOutcome | undefined {
+    this.finishReopening(stream);
     const state = this.streams.get(stream);
     if (state?.tombstoned) return { kind: 'stream-deleted' };
     const current = state && state.events.length > 0 ? state.events.length - 1 : -1;

@@ -284,6 +284,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     openMatters:
       yard.matter.count({ state: 'open' }) + (await visit.read(breachesView)).breach.count({ state: 'waiting' }),
     published: listPublishedNotes(visit),
+    restores: [...people.restore.scan()].map(({ at, lastPosition }) => ({ at, lastPosition })),
     takesOpeningStock: isOpeningStockInTime(readFirstEntryTime(yard), now),
     photos: describePhotoField(visit),
   };

@@ -10,10 +10,10 @@ import { Appender } from './appender.ts';
 import { describeClientError } from './client-errors.ts';
 import { withTimeout } from './connection.ts';
 import type { Follower } from './follower.ts';
-import { readSettings, toRestrictingEvent } from './link-settings.ts';
+import { readSettings, toRestrictingEvent, type StreamSettings } from './link-settings.ts';
 import { listDueLinks, parseLink, toLinkEvent, type Link } from './links.ts';
 import type { Progress } from './progress.ts';
-import { readLastEvent } from './reads.ts';
+import { readLastEvent, readPage } from './reads.ts';
 import type { StreamNaming, WireEvent } from './wire.ts';
 
 /** How long new events gather before a round, in ms. */
@@ -124,15 +124,15 @@ export class Linker {
 
   /** @returns the delay before the next round, in ms */
   private async linkNewEvents(): Promise<number> {
-    const { client, naming, copy, follower, user } = this.parts;
+    const { client, naming, copy, follower } = this.parts;
     const { position } = copy.reader.head();
-    const [settings, last] = await Promise.all([readSettings(client, this.stream), readLastEvent(client, this.stream)]);
-    if (!settings.acl.$r) {
-      const isRestricted = await this.append(`$$${this.stream}`, settings.revision, [
-        toRestrictingEvent(settings, user),
-      ]);
-      return isRestricted ? 0 : GIVING_WAY;
-    }
+    // The settings come first, so that the last event is never read while they still hide too little.
+    const settings = await readSettings(client, this.stream);
+    if (settings.isReopening) throw new LogError(`${this.stream} is still being reopened; ${SEE_THE_MANUAL}`);
+    if (!settings.acl.$r) return this.writeSettings(settings);
+    const last = await readLastEvent(client, this.stream);
+    if (last && (await this.lacksHistory(settings)))
+      return this.writeSettings({ ...settings, truncatedBefore: Number(last.revision) + 1 });
     const lastLink = last && parseLink(last);
     if (last && !lastLink)
       throw new LogError(`somebody else wrote event ${last.revision} of ${this.stream}; ${SEE_THE_MANUAL}`);
@@ -149,6 +149,22 @@ export class Linker {
     }
     this.reached = position;
     return GATHERING;
+  }
+
+  /** A link that was on its way during a deletion reopens the stream without the earlier ones. */
+  private async lacksHistory({ truncatedBefore }: StreamSettings): Promise<boolean> {
+    if (!truncatedBefore) return false;
+    const [first] = await readPage(this.parts.client, this.stream, {
+      fromRevision: BigInt(truncatedBefore),
+      maxCount: 1,
+    });
+    return ((first && parseLink(first))?.position ?? 1) > 1;
+  }
+
+  /** @returns the delay before the next round, in ms */
+  private async writeSettings(settings: StreamSettings): Promise<number> {
+    const event = toRestrictingEvent(settings, this.parts.user);
+    return (await this.append(`$$${this.stream}`, settings.revision, [event])) ? 0 : GIVING_WAY;
   }
 
   /** @returns false if somebody else has written first */

@@ -105,7 +105,7 @@ class Restore {
   }
 
   /** @returns how many events it wrote */
-  async run(prepare: () => Promise<void>): Promise<number> {
+  async run(prepare: NonNullable<RestoreOptions['prepare']>): Promise<number> {
     const held = await this.copyAndCompare(() => this.namespaceTakenError('holds another history than the backup'));
     const isFinished = await isRestoreFinished(this.client, this.naming).catch(throwUnreadable);
     const isOpen = !isFinished && (held === 0 || this.isRestored);
@@ -115,7 +115,7 @@ class Restore {
       throw new NamespaceTaken(
         `namespace ${this.naming.namespace} is partly filled from a later backup; restore that one`,
       );
-    await prepare();
+    await prepare(!isOpen);
     if (!isOpen) return 0;
     await this.writeRemainingEvents(held);
     await this.verifyAndMarkFinished();

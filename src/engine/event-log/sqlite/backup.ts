@@ -74,8 +74,9 @@ export interface RestoreOptions {
   readonly onProgress?: (progress: VerificationProgress) => void;
   /**
    * Restores the files that the log depends on. Called after all checks have passed, and before a service can start.
+   * @param isInCluster whether the cluster holds this history already, so that only another replica is being set up
    */
-  readonly prepare?: () => Promise<void>;
+  readonly prepare?: (isInCluster: boolean) => Promise<void>;
 }
 
 /**
@@ -91,7 +92,7 @@ export function restoreLog(from: string, directory: string, options: RestoreOpti
     await copyPages(from, file);
     convertCopyToLog(file);
     const verified = await verifyLog(file, options.onProgress);
-    await prepare();
+    await prepare(false);
     return verified;
   });
 }
@@ -122,7 +123,7 @@ export async function restoreThroughDraft<T>(
   directory: string,
   from: string,
   { namespace, prepare }: RestoreOptions,
-  make: (draft: string, prepare: () => Promise<void>) => Promise<T>,
+  make: (draft: string, prepare: NonNullable<RestoreOptions['prepare']>) => Promise<T>,
 ): Promise<T> {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const file = logFileIn(directory);
@@ -135,9 +136,9 @@ export async function restoreThroughDraft<T>(
     mkdirSync(draft, { recursive: true, mode: 0o700 });
     syncToDisk(directory);
     for (const leftover of readdirSync(draft)) rmSync(join(draft, leftover));
-    const made = await make(draft, async () => {
+    const made = await make(draft, async (isInCluster) => {
       isUnfinished = true;
-      await prepare?.();
+      await prepare?.(isInCluster);
     });
     renameDurably(logFileIn(draft), file);
     isUnfinished = false;

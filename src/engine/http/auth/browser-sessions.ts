@@ -168,16 +168,18 @@ export class BrowserSessions {
   }
 }
 
+export function isSameOrigin(request: FastifyRequest): boolean {
+  const { 'sec-fetch-site': site, origin } = request.headers;
+  // Browsers omit Sec-Fetch-Site over plain HTTP, except on localhost, so fall back to Origin.
+  return site === undefined
+    ? origin !== undefined && URL.canParse(origin) && new URL(origin).host === request.host
+    : site === 'same-origin';
+}
+
 /**
  * CSRF protection: browsers attach cookies to requests from other sites, so commands must come from our own pages.
  * @throws Rejection ForeignOrigin
  */
 export function assertSameOrigin(request: FastifyRequest): void {
-  const { 'sec-fetch-site': site, origin } = request.headers;
-  // Browsers omit Sec-Fetch-Site over plain HTTP, except on localhost, so fall back to Origin.
-  const isOwn =
-    site === undefined
-      ? origin !== undefined && URL.canParse(origin) && new URL(origin).host === request.host
-      : site === 'same-origin';
-  if (!isOwn) throw edgeRejections.ForeignOrigin();
+  if (!isSameOrigin(request)) throw edgeRejections.ForeignOrigin();
 }

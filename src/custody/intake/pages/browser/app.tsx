@@ -24,6 +24,7 @@ import { OfferForm } from './offer.tsx';
 import type { Outbox } from './outbox.ts';
 import { useRoute } from './route.ts';
 import { StoreTimeout } from './store.ts';
+import { LostEntries } from './lost-entries.tsx';
 
 interface Props {
   readonly outbox: Outbox;
@@ -140,6 +141,7 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   const offlineSince = outbox.connection === 'offline' ? outbox.yard.now : undefined;
   return (
     <YardHomeScreen {...listing} offlineSince={offlineSince}>
+      <LostEntries {...props} yard={outbox.yard} />
       <LeftBehindEntries {...props} yard={outbox.yard} />
       <OutboxEntries {...props} yard={outbox.yard} />
     </YardHomeScreen>

@@ -110,7 +110,8 @@ function EntryRow(props: EntryProps) {
 export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
   const { drop, reallyDrop } = say.words.entries;
   const isOwn = entry.keeper === outbox.yard.keeper.id;
-  const discard = () => (isOwn ? outbox.change(entry, null) : outbox.dropLeftBehind(entry));
+  const dropOwn = () => (entry.status.state === 'lost' ? outbox.dropLost(entry) : outbox.change(entry, null));
+  const discard = () => (isOwn ? dropOwn() : outbox.dropLeftBehind(entry));
   const confirmAndDiscard = () => confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(discard);
   return (
     <button class="as-link" onClick={confirmAndDiscard}>
@@ -233,6 +234,8 @@ export function OutboxEntries(props: OutboxProps) {
     },
   } = props;
   const awaitingOthers = ofOthers.length - leftBehind.length;
+  const isRecentlyIn = (state: Entry['status']['state']) => (entry: Entry) =>
+    entry.status.state === state && props.outbox.isRecent(entry);
   const renderEntryList = (title: string, belongs: (entry: Entry) => boolean) =>
     entries.some(belongs) && (
       <>
@@ -258,8 +261,8 @@ export function OutboxEntries(props: OutboxProps) {
         <RefusedEntryAlert key={entry.order} {...props} entry={entry} />
       ))}
       {renderEntryList(words.waiting, isPending)}
-      {renderEntryList(words.openMatters, ({ status }) => status.state === 'open-matter')}
-      {renderEntryList(words.recorded, ({ status }) => status.state === 'recorded')}
+      {renderEntryList(words.openMatters, isRecentlyIn('open-matter'))}
+      {renderEntryList(words.recorded, isRecentlyIn('recorded'))}
       {awaitingOthers > 0 && <p class="yard-note">{words.ofOthers({ count: awaitingOthers })}</p>}
       {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
       {!isPersistent && (hasUnrecorded || ofOthers.length > 0) && <p class="yard-note">{words.mayBeCleared}</p>}

@@ -13,7 +13,7 @@ import {
 /** Replaces the temporary id of a lot created on this phone with its real id, once the server has assigned one. */
 export function resolveLotId(lot: string, entries: readonly Entry[]): string {
   const status = entries.find(({ key }) => TEMPORARY_LOT_PREFIX + key === lot)?.status;
-  return status?.state === 'recorded' ? status.id : lot;
+  return status?.state === 'recorded' || status?.state === 'lost' ? (status.id ?? lot) : lot;
 }
 
 const lotIdOfEntry = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
@@ -26,7 +26,7 @@ export const suppliesLotOf = ({ draft }: Entry, earlier: Entry): boolean =>
 /** Whether an entry must wait because an earlier entry that supplies its lot is stuck. Other entries can go ahead. */
 export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
   const isStuck = ({ order, draft, status }: Entry) =>
-    order < entry.order && draft.kind !== 'offer' && (status.state === 'refused' || status.state === 'needs-second');
+    order < entry.order && draft.kind !== 'offer' && ['refused', 'needs-second', 'lost'].includes(status.state);
   return (
     entry.status.state === 'waiting' &&
     entries.some((one) => isStuck(one) && lotIdOfEntry(one, entries) === lotIdOfEntry(entry, entries))

@@ -18,12 +18,19 @@ import { unsentKeyOf } from '#web/browser/phone/requests.ts';
 import { showStaleness, STALE_HEADER } from '#web/browser/staleness.ts';
 import { tryStorage } from '#web/browser/try-storage.ts';
 
-/** How long the phone keeps showing entries that the server has recorded. */
-const KEEP_RECORDED_MS = 86_400_000;
+/** How long the phone shows entries that the server has recorded, and how long it keeps them in case of a restore. */
+const SHOW_RECORDED_MS = 86_400_000;
+const KEEP_RECORDED_MS = 14 * SHOW_RECORDED_MS;
+/** The localStorage key that lists the restores which this phone has dealt with. */
+const KNOWN_RESTORES_KEY = 'yard-restores';
 /** The localStorage key that holds how far the phone's clock is behind the server's. */
 const CLOCK_OFFSET_KEY = 'yard-clock';
 
 const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
+
+const isLost = ({ status }: Entry): boolean => status.state === 'lost';
+
+const answerTimeOf = (entry: Entry): number => entry.answeredAt ?? (entry.takenOver ?? entry).at;
 
 /**
  * Asks the browser to make storage persistent, or whether it already is. Returns false where `navigator.storage` is
@@ -71,6 +78,14 @@ export class Outbox {
   /** The entries of people who have left, which nobody would ever send. */
   get leftBehind(): readonly Entry[] {
     return this.ofOthers.filter(({ keeper }) => this.yard.departed?.some(({ id }) => id === keeper));
+  }
+
+  get lost(): readonly Entry[] {
+    return this.entries.filter(isLost);
+  }
+
+  isRecent(entry: Entry): boolean {
+    return answerTimeOf(entry) >= this.yard.now - SHOW_RECORDED_MS;
   }
 
   async load(): Promise<void> {
@@ -139,6 +154,18 @@ export class Outbox {
       // An entry that may have been recorded must stay unchangeable.
       status: { state: isChangeable(stored) ? 'waiting' : 'sent' },
     }));
+  }
+
+  /** They keep their keys, so one that the record does have is not doubled. */
+  async resendLost(): Promise<void> {
+    for (const { order } of this.lost)
+      await this.store.replace(order, isLost, (stored) => ({ ...stored, status: { state: 'sent' } }));
+    await this.loadAfterWrite();
+  }
+
+  async dropLost({ order }: Entry): Promise<void> {
+    await this.store.replace(order, isLost, () => null);
+    await this.loadAfterWrite();
   }
 
   dropLeftBehind(entry: Entry): Promise<void> {
@@ -214,7 +241,7 @@ export class Outbox {
       await this.store.replace(
         order,
         (stored) => stored.key === entry.key && isSent(stored),
-        (stored) => ({ ...stored, status }),
+        (stored) => ({ ...stored, status, answeredAt: this.now }),
       );
     } finally {
       await this.load();
@@ -230,6 +257,7 @@ export class Outbox {
       this.connection = 'signed-out';
       return;
     }
+    await this.markLostEntries(yard);
     this.connection = 'online';
     this.yard = yard;
     localStorage.setItem(CLOCK_OFFSET_KEY, String(yard.now - Date.now()));
@@ -239,9 +267,26 @@ export class Outbox {
     );
   }
 
+  /** Runs before anything is sent, so every entry that is on record here was recorded before a new restore. */
+  private async markLostEntries({ restores = [] }: Yard): Promise<void> {
+    const known = localStorage.getItem(KNOWN_RESTORES_KEY) ?? '';
+    const unknown = restores.filter(({ at }) => !known.includes(at));
+    if (unknown.length === 0) return;
+    const kept = Math.min(...unknown.map(({ lastPosition }) => lastPosition));
+    // An open matter has no position, so it may be lost too.
+    const mayBeLost = ({ status }: Entry) =>
+      status.state === 'open-matter' || (status.state === 'recorded' && status.position > kept);
+    for (const { order, status } of (await this.store.all()).filter(mayBeLost)) {
+      const id = status.state === 'recorded' ? status.id : undefined;
+      await this.store.replace(order, mayBeLost, (stored) => ({ ...stored, status: { state: 'lost', id } }));
+    }
+    localStorage.setItem(KNOWN_RESTORES_KEY, restores.map(({ at }) => at).join());
+    await this.load();
+  }
+
   private async removeOldRecordedEntries(): Promise<void> {
     const old = (await this.store.all()).filter(
-      (entry) => isOnRecord(entry) && (entry.takenOver ?? entry).at < this.yard.now - KEEP_RECORDED_MS,
+      (entry) => isOnRecord(entry) && answerTimeOf(entry) < this.yard.now - KEEP_RECORDED_MS,
     );
     await Promise.all(old.map(({ order }) => this.store.replace(order, isOnRecord, () => null)));
   }

@@ -117,6 +117,8 @@ export interface Yard {
   readonly openMatters: number;
   /** What to say of a time in the period of each published report. */
   readonly published?: readonly { readonly from: string; readonly to: string; readonly text: string }[];
+  /** Each restore from a backup, with the last position that it kept. */
+  readonly restores?: readonly { readonly at: string; readonly lastPosition: number }[];
   /** Whether stock that was already here can still be entered. */
   readonly takesOpeningStock?: boolean;
   /** The size limit for photos in bytes, and the messages shown with the photo field. */
@@ -200,6 +202,13 @@ interface Refused {
 
 export type EntryResult = Recorded | Refused | { readonly state: 'needs-second' };
 
+/** It was on record, but the record has since been restored from an earlier backup. */
+interface Lost {
+  readonly state: 'lost';
+  /** The id that it had, and gets again if it is sent again. */
+  readonly id: string | undefined;
+}
+
 export interface FilledForm {
   readonly draft: Draft;
   readonly fields: Fields;
@@ -217,7 +226,9 @@ export interface Entry extends FilledForm {
   /** When the entry was made, in epoch ms by the server's clock. */
   readonly at: number;
   /** `sent` means that no response has arrived, so the entry may or may not have been recorded. */
-  readonly status: EntryResult | { readonly state: 'waiting' | 'sent' };
+  readonly status: EntryResult | Lost | { readonly state: 'waiting' | 'sent' };
+  /** When the server answered, in epoch ms by its clock. */
+  readonly answeredAt?: number;
 }
 
 export const isPending = ({ status }: Entry): boolean => ['waiting', 'sent', 'needs-second'].includes(status.state);

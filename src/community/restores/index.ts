@@ -1,0 +1,4 @@
+import type { Registered } from '#runtime';
+import { restoreEvents } from './restore.ts';
+
+export const restoresRegistry: Registered = { events: [restoreEvents] };
