@@ -53,7 +53,7 @@ const GRACE = 10_000;
 const LOG_OUTAGES = ['LogUnavailable', 'OutcomeUnknown'];
 
 const KEY_REPLACED =
-  'What the old key signed or encrypted can no longer be checked or read. Stop the service now, and copy this file back from a backup';
+  'What the old key signed or encrypted can no longer be checked or read. Stop the service now, copy this file back from a backup, and delete the .replaced file beside it';
 
 export interface Service {
   readonly config: Config;

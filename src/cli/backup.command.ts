@@ -14,6 +14,7 @@ import { restoreForOwner } from './ownership.ts';
 import { restoreAll } from './restore-all.ts';
 import { restoreConfiguredLog, type RestoreRequest } from './restore-log.ts';
 import { printNote, Progress, printLine } from './terminal.ts';
+import { findClockDoubt } from './clock.command.ts';
 
 const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
 const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
@@ -76,7 +77,12 @@ const reportProgressTo =
 
 async function runFullBackup(config: Config, target: string, progress: Progress, keep?: number): Promise<void> {
   const at = instantOf(systemClock.now());
-  const surplus = keep === undefined ? [] : (await findRedundantBackups(config, target, printNote)).slice(keep - 1);
+  const doubt = findClockDoubt(config);
+  if (doubt !== undefined) printNote(`The backup’s date may be wrong, so no older one is deleted: ${doubt}`);
+  const surplus =
+    keep === undefined || doubt !== undefined
+      ? []
+      : (await findRedundantBackups(config, target, printNote)).slice(keep - 1);
   const { directory, position, chain, fault } = await backUpAll(config, target, {
     at,
     onProgress: reportProgressTo(progress),

@@ -4,7 +4,7 @@ import { restoreLog, type RestoreOptions } from '#event-log';
 import { formatNumber, printNote, Progress } from './terminal.ts';
 import { deleteRestoreMarker, leaveRestoreMarker } from '#app/backups/restore-marker.ts';
 import { deleteRunNote } from '#app/clock/last-run.ts';
-import { instantOf, type Instant } from '#kernel';
+import { instantOf, type Instant, msOf, systemClock } from '#kernel';
 import { reapplyErasures } from './erasures.ts';
 import { openConfiguredLog } from './log.ts';
 
@@ -31,7 +31,9 @@ function markRestore(config: Config, file: string, at: Instant | undefined): voi
   const log = openConfiguredLog(config, file);
   const { position, time } = log.head();
   log.close();
-  leaveRestoreMarker(config.data, position, at ?? instantOf(time));
+  // A wrong clock may have dated the backup.
+  const isDated = at !== undefined && msOf(at) >= time && msOf(at) <= systemClock.now();
+  leaveRestoreMarker(config.data, position, isDated ? at : instantOf(time));
   printNote('At its next start, the service tells the town that later entries are lost. For a mere move, use --move.');
 }
 

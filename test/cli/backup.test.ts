@@ -160,6 +160,9 @@ test('only a starting service replaces a missing key of its own, and it says so'
   const logger = createLogger('error', { write: (line) => void (logged += line) });
   await (await startTestService({ data, logger })).close();
   expect(JSON.parse(logged)).toMatchObject({ file: join(data, KEY), msg: 'a missing key of the service was replaced' });
+  expect(await biolithic('backup', '--all', at('after-the-loss'), '--data', data)).toMatchObject(
+    failure(1, 'issuer.key.replaced'),
+  );
 });
 
 test('--keep deletes the oldest backups of this history, and nothing else', async () => {

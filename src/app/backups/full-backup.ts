@@ -22,6 +22,7 @@ import {
   SealBroken,
   syncDirectory,
   KEY_PURPOSES,
+  REPLACED_KEY_SUFFIX,
 } from '#runtime';
 import type { Config } from '../config.ts';
 import {
@@ -137,7 +138,7 @@ function toFault(
   }
   if (serviceKeys.length > 0)
     faults.push(
-      `these keys of the service are missing or damaged; before it restarts, copy them from an older backup into ${join(secrets, 'service')}: ${serviceKeys.join(', ')}`,
+      `these keys of the service are missing, damaged or replaced; stop it, and copy them from an older backup into ${join(secrets, 'service')}: ${serviceKeys.join(', ')}`,
     );
   if (faults.length === 0) return undefined;
   return new Failure(
@@ -235,7 +236,8 @@ function findFaultyServiceKeys(keys: string): string[] {
   return KEY_PURPOSES.flatMap((purpose) => {
     try {
       secrets.key(purpose);
-      return [];
+      const marker = `${purpose}.key${REPLACED_KEY_SUFFIX}`;
+      return existsSync(join(keys, 'service', marker)) ? [`${purpose}.key (then delete ${marker})`] : [];
     } catch (error) {
       if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged)) throw error;
       return [`${purpose}.key`];

@@ -26,7 +26,8 @@ export class ClockKeeper implements ClockConfirmation {
   private known: number | undefined;
   /** When this process last tried to write it. */
   private notedAt = -Infinity;
-  private isWaiting = false;
+  /** Why the service waits, as last logged. */
+  private reason: string | undefined;
 
   constructor(parts: Parts, readTimeZone: () => string) {
     this.parts = parts;
@@ -65,9 +66,10 @@ export class ClockKeeper implements ClockConfirmation {
     const { clock, clockWatch, logger } = this.parts;
     if (!clockWatch.trusted()) this.adoptNewNote();
     const reason = this.describeDoubt();
-    if (reason !== undefined && !this.isWaiting) logger.error({ reason }, 'the service does not believe its clock');
-    if (reason === undefined && this.isWaiting) logger.warn('the service believes its clock again');
-    this.isWaiting = reason !== undefined;
+    if (reason !== undefined && reason !== this.reason)
+      logger.error({ reason }, 'the service does not believe its clock');
+    if (reason === undefined && this.reason !== undefined) logger.warn('the service believes its clock again');
+    this.reason = reason;
     if (clockWatch.trusted() && Math.abs(clock.now() - this.notedAt) >= NOTE_EVERY_MS) this.writeNote();
   }
 

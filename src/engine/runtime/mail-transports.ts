@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defined, errorCodeOf } from '#kernel';
-import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail } from './mail.ts';
+import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail, SenderRefused } from './mail.ts';
 
 /** The most simultaneous connections to the server. */
 const CONNECTIONS = 5;
@@ -233,19 +233,18 @@ function describeOutage({ code, message, response, command }: SmtpFailure, statu
   return message;
 }
 
-/** Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. An address may contain the word too. */
-const namesSender = (response: string): boolean => /\bsender\b/i.test(response.replaceAll(/\S*@\S*/g, ''));
-
 /** @throws MailUnavailable if the failure does not concern this particular letter */
 function classifyFailure(failure: SmtpFailure): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
   if (!responseCode && UNUSABLE_LETTER_CODES.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
+  // Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. An address may contain any word.
+  const said = response.replaceAll(/\S*@\S*/g, '');
+  if (/\bsender (address rejected|verify failed)/i.test(said))
+    throw new SenderRefused(`the server refused the sender (${cause}); check from= in the mail URL`);
   if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
-  if (command === 'RCPT TO' && namesSender(response))
-    throw new MailUnavailable(`the server refused the sender (${cause}); check from= in the mail URL`);
   // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
-  const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced);
+  const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced) && !/\bsender\b/i.test(said);
   return { outcome: isGone ? 'refused' : 'deferred', cause };
 }

@@ -44,6 +44,9 @@ export class MailUnavailable extends Error {
   }
 }
 
+/** The server works, but takes no letter from our `from` address. */
+export class SenderRefused extends MailUnavailable {}
+
 /**
  * Whether an enhanced status code (RFC 3463) proves that the recipient's mailbox does not exist. 5.1.7 and 5.1.8 do
  * not, because they are about the sender's address, and 5.1.0 can be about either.

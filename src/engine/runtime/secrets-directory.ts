@@ -79,8 +79,16 @@ export function openSecretsDirectory(
     writeFileSync(marker, MARKER_TEXT, { mode: 0o600 });
   }
   removeStaleDrafts(directory);
-  return new SecretsDirectory(directory, clock, create ? () => {} : onKeyReplaced);
+  return new SecretsDirectory(directory, clock, create ? () => {} : onKeyReplaced && markingReplaced(onKeyReplaced));
 }
+
+/** An empty file beside the new key. Backups count it as a fault, so the last one with the old key stays. */
+export const REPLACED_KEY_SUFFIX = '.replaced';
+
+const markingReplaced = (tell: (file: string) => void) => (file: string) => {
+  writeFileAtomically(file + REPLACED_KEY_SUFFIX, new Uint8Array());
+  tell(file);
+};
 
 const erasedMarkersDirectory = (directory: string): string => join(directory, 'person', 'erased');
 

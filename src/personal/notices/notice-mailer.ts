@@ -19,6 +19,7 @@ import {
   type Secrets,
   type Submission,
   type Views,
+  SenderRefused,
 } from '#runtime';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressNotice, type NoticeTables } from './addressing.ts';
@@ -237,7 +238,7 @@ export class NoticeMailer {
       if (
         first?.outcome === 'unavailable' &&
         tried.every(({ outcome }) => outcome === 'unavailable') &&
-        !(await this.parts.mail.works())
+        (first.error instanceof SenderRefused || !(await this.parts.mail.works()))
       ) {
         if (hasNoAttempts(round)) throw first.error;
         return { ...round, left: { owed: from, due: this.instantAfter(OUTAGE_RETRY_DELAY) } };

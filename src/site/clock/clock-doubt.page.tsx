@@ -21,7 +21,9 @@ const ConfirmDateForm = ({ visit, visit: { words } }: { readonly visit: Visit })
       hint={words.clockDoubt.todayHint}
       required
     />
-    <button class="btn">{words.clockDoubt.confirm}</button>
+    <div class="acts">
+      <button class="btn">{words.clockDoubt.confirm}</button>
+    </div>
   </PostForm>
 );
 

@@ -1,14 +1,17 @@
 // For two weeks after a restore, says up to when the record is complete, and what to check.
-import { after } from '#kernel';
+import { after, type Instant } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const SHOWN_FOR = { days: 14 };
 
-export function renderRestoreNotice(visit: Visit, about: 'everything' | 'ballot') {
+/** @param closedAt limits it to the restores that may have lost ballots of a vote which closed then */
+export function renderRestoreNotice(visit: Visit, about: 'everything' | 'ballot' | 'result', closedAt?: Instant) {
   const { restores: words } = visit.words;
   const { viewer, say } = visit;
-  const recent = [...visit.people.restore.scan()].filter(({ at }) => after(at, SHOWN_FOR) > visit.now);
+  const recent = [...visit.people.restore.scan()]
+    .filter(({ at }) => after(at, SHOWN_FOR) > visit.now)
+    .filter(({ upTo, at }) => closedAt === undefined || (upTo < closedAt && closedAt <= at));
   if (recent.length === 0) return undefined;
   return (
     <section class="meanwhile">

@@ -158,7 +158,8 @@ export class Linker {
       fromRevision: BigInt(truncatedBefore),
       maxCount: 1,
     });
-    return ((first && parseLink(first))?.position ?? 1) > 1;
+    // If something else hides that link, such as a limit on the stream's length, writing them all again would not help.
+    return first?.revision === BigInt(truncatedBefore) && (parseLink(first)?.position ?? 1) > 1;
   }
 
   /** @returns the delay before the next round, in ms */

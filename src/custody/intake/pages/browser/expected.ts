@@ -28,7 +28,7 @@ export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
   const isStuck = ({ order, draft, status }: Entry) =>
     order < entry.order && draft.kind !== 'offer' && ['refused', 'needs-second', 'lost'].includes(status.state);
   return (
-    entry.status.state === 'waiting' &&
+    ['waiting', 'sent'].includes(entry.status.state) &&
     entries.some((one) => isStuck(one) && lotIdOfEntry(one, entries) === lotIdOfEntry(entry, entries))
   );
 }

@@ -10,9 +10,12 @@ export function LostEntries(props: OutboxProps) {
     <section class="yours yard-left-behind" role="alert">
       <h2>{words.title({ count })}</h2>
       <p>{words.hint}</p>
-      <button class="btn" onClick={() => commit(() => outbox.resendLost())}>
-        {words.send({ count })}
-      </button>
+      <div class="acts">
+        {' '}
+        <button class="btn" onClick={() => commit(() => outbox.resendLost())}>
+          {words.send({ count })}
+        </button>
+      </div>
       <ul>
         {outbox.lost.map((entry) => (
           <li key={entry.order}>
