@@ -106,7 +106,7 @@ export function describeLinks(name: string, make: () => Promise<Cluster>): void 
       const stream = `${log.namespace}-events`;
       const { data, metadata } = (await readLinks(client, log.namespace)).at(-1)!.link!;
       await client.deleteStream(stream);
-      const late = binaryEvent({ type: '$>', data: data as Uint8Array, metadata: metadata as Record<string, unknown> });
+      const late = binaryEvent({ type: '$>', data, metadata });
       await client.appendToStream(stream, late);
       await log.append(request());
       await until(async () => (await readLinks(client, log.namespace)).length === 4, 'the links to be written again');
