@@ -1,7 +1,7 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
 import { statSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
-import { backUpAll } from '#app/backups/full-backup.ts';
+import { backUpAll, isComplete } from '#app/backups/full-backup.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
 import type { Config } from '#app/config.ts';
@@ -113,7 +113,11 @@ async function runRestore(config: Config, backup: string, request: RestoreReques
   const { summary, chain } = await restoreForOwner(config, backup, () =>
     (isFull ? restoreAll : restoreConfiguredLog)(config, backup, request),
   );
-  printLine(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
-  printNote('The views are built from it when the service starts.');
+  printLine(
+    `${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, ${isFull && !isComplete(backup) ? 'with faults' : 'checked'}. Chain ${chain}`,
+  );
+  printNote(
+    `The views are built from it when the service starts. First check that this machine’s date is right: ${new Date().toDateString()}.`,
+  );
   if (request.isMove) printNote('Delete the old data directory once all is well: its keys keep erased names readable.');
 }

@@ -59,7 +59,6 @@ export function addViewCommands(program: Command, verify: Command): void {
     printLine(
       `Log      ${formatNumber(position)} events${position > 0 ? `, the last of ${instantOf(time)}` : ''}; chain ${chain.slice(0, 16)}…`,
     );
-    if (clockFault !== undefined) printLine(`Clock    ${clockFault}`);
     printLine();
     printLine(
       formatTable(
@@ -73,6 +72,8 @@ export function addViewCommands(program: Command, verify: Command): void {
         ]),
       ),
     );
+    // Last, so that the long table does not hide it.
+    if (clockFault !== undefined) printLine(`\nClock    ${clockFault}`);
     const failed = views.filter(({ state }) => state === 'failed');
     if (failed.length > 0)
       throw new Failure(

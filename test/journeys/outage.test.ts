@@ -68,7 +68,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
       missed: [{ from: away, to: back }],
     });
     expect(await pageOf(proposal)).toMatch(
-      /The service was down from about .+ to .+\. The vote was extended by the time that was lost\./,
+      /Nobody could vote from about .+ to .+, because the service was down\. The vote was extended by the time that was lost\./,
     );
     expect(told(await votes(again(town.iva), 'no'))).toBe('200 BallotCast');
     await later.passTime(closesAt);
@@ -91,7 +91,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
 
   test('when a second outage takes the extension away, then the result says that the vote was cut short', async () => {
     const page = await holdVoteWithOutages('dawn-bell', [10, 20], [49, 57]);
-    expect(page.match(/The service was down from about/g)).toHaveLength(2);
+    expect(page.match(/Nobody could vote from about/g)).toHaveLength(2);
     expect(page).toContain('That cut the vote short');
     expect(page).toContain('Too few people voted.');
   });

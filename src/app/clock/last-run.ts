@@ -37,8 +37,8 @@ export function readLastRun(data: string, log: Pick<LogReader, 'head' | 'readAll
   return { at: last?.recordedAt ?? 0, mayBeLater: true };
 }
 
-/** What the output, the health report and `status` tell the operator. */
+/** What the output, the health report and `status` tell the operator. A command that could be pasted would confirm any date. */
 export function describeClockDoubt({ now, lastRan }: ClockDoubt, timeZone: string): string {
   const [today, then] = [now, lastRan].map((at) => dayOf(msOf(at), timeZone));
-  return `the clock says ${today}, but the service last ran on ${then}. It waits until the clock is corrected. If it really is ${today}, run: biolithic confirm-date ${today}`;
+  return `the clock says ${today}, but the service last ran on ${then}. If the clock is wrong, set it. If it is right, look at a calendar and run: biolithic confirm-date YYYY-MM-DD`;
 }

@@ -62,7 +62,9 @@ export const proposal = {
   chosen: 'Chosen',
   seeProtocol: 'See the protocol',
   outage: {
-    down: message<{ from: string; to: string }>('The service was down from about {from} to {to}.'),
+    down: message<{ from: string; to: string }>(
+      'Nobody could vote from about {from} to {to}, because the service was down.',
+    ),
     extended: 'The vote was extended by the time that was lost.',
     notAgain: 'That cut the vote short, because a vote is extended only once.',
     atTheEnd: message<{ back: string }>(

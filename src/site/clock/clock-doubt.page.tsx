@@ -1,7 +1,6 @@
 // The one page that is shown while the service does not believe its clock.
 import type { ComponentChildren } from 'preact';
 import { CONFIRM_DATE_PATH, isLaterDate } from '#http';
-import { dayOf, msOf } from '#kernel';
 import type { ClockDoubt } from '#runtime';
 import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -30,7 +29,7 @@ const ConfirmDateForm = ({ visit, visit: { words } }: { readonly visit: Visit })
 /** @param kept a form that met the wait, to be sent again */
 export function describeClockDoubtPage(visit: Visit, doubt: ClockDoubt, kept?: ComponentChildren): Shown {
   const { clockDoubt: words } = visit.words;
-  const { dayAndYear, timeZone } = visit.say;
+  const { dayAndYear } = visit.say;
   const mayConfirm = isLaterDate(doubt) && visit.viewer.roles.includes('steward') && !visit.phone;
   const main = (
     <div class="clock-doubt">
@@ -51,7 +50,7 @@ export function describeClockDoubtPage(visit: Visit, doubt: ClockDoubt, kept?: C
               {isLaterDate(doubt) && words.stewardCan} {words.operatorCan}
             </p>
             <p>
-              <code>biolithic confirm-date {dayOf(msOf(doubt.now), timeZone)}</code>
+              <code>biolithic confirm-date YYYY-MM-DD</code>
             </p>
           </>
         )}
