@@ -72,6 +72,7 @@ import { recordRegistry } from '#history/record';
 import { EventCatalogue } from '#kernel';
 import { alertsRegistry } from '#personal/alerts';
 import { erasureRegistry } from '#personal/erasure';
+import { leaversRegistry } from '#personal/leavers';
 import { myPageRegistry } from '#personal/my-page';
 import { noticesRegistry } from '#personal/notices';
 import type { Inquiry, Process, Registered, View } from '#runtime';
@@ -148,6 +149,7 @@ export const features: readonly Registered[] = [
   breachesRegistry,
   factorsRegistry,
   restoresRegistry,
+  leaversRegistry,
 ];
 
 export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));

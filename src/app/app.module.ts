@@ -71,6 +71,7 @@ import { ProofsModule } from '#history/proofs/proofs.module.ts';
 import { RecordModule } from '#history/record/record.module.ts';
 import { AlertsModule } from '#personal/alerts/alerts.module.ts';
 import { ErasureModule } from '#personal/erasure/erasure.module.ts';
+import { LeaversModule } from '#personal/leavers/leavers.module.ts';
 import { MyPageModule } from '#personal/my-page/my-page.module.ts';
 import { NoticesModule } from '#personal/notices/notices.module.ts';
 import { SiteModule } from '#site/site.module.ts';
@@ -150,6 +151,7 @@ export const FEATURE_MODULES: readonly Type[] = [
   AdoptionModule,
   AlertsModule,
   ErasureModule,
+  LeaversModule,
   NoticesModule,
   MyPageModule,
   AccessKeysModule,

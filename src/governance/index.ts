@@ -39,6 +39,11 @@ export { protocolTextKey, textKey, textsView } from './deliberation/texts.view.t
 export { departureRegistry } from './departure/index.ts';
 export type { UndertakingsEvent } from './departure/undertakings.ts';
 export {
+  undertakingKeyOf,
+  undertakingSettledEvent,
+  type UndertakingEvent,
+} from './proposal-state/undertaking.events.ts';
+export {
   disputesStream,
   FINDINGS,
   JUDGE_ROLES,

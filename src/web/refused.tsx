@@ -4,6 +4,7 @@ import { submittedFieldsOf } from '#http';
 import type { Rejection } from '#kernel';
 import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
 import { describeHoldRefusal } from '#custody/holds/pages/hold-words.ts';
+import { describeEndedAccess } from './ended-access.ts';
 import type { Visit } from './visit.ts';
 import { NewPinFields } from './kit/pin.tsx';
 
@@ -58,14 +59,17 @@ export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: V
 /** A form that met one of these may have been saved, now or on an earlier try. So it is not called a failure. */
 const UNCONFIRMED = ['OutcomeUnknown', 'LogUnavailable', 'TooMuchContention', 'ShuttingDown', 'ClockUntrusted'];
 
-export const titleOfRefusal = (
-  { words: { refused } }: Visit,
-  { method }: FastifyRequest,
-  { name, status }: Rejection,
-): string =>
-  method === 'POST' && UNCONFIRMED.includes(name)
-    ? refused.unconfirmed
+const findEndedAccess = (visit: Visit, { name, status }: Rejection): string | undefined =>
+  [403, 404].includes(status) && name !== 'NoSuchRoute' ? describeEndedAccess(visit) : undefined;
+
+export function titleOfRefusal(visit: Visit, { method }: FastifyRequest, rejection: Rejection): string {
+  const { refused } = visit.words;
+  const { name, status } = rejection;
+  if (method === 'POST' && UNCONFIRMED.includes(name)) return refused.unconfirmed;
+  return findEndedAccess(visit, rejection)
+    ? refused.accessEnded.title
     : refused.title({ status, isOurFault: status >= 500 });
+}
 
 export function Refused({
   visit,
@@ -127,7 +131,7 @@ export function Refused({
       <h1>
         <b>{overtakenBy === undefined ? titleOfRefusal(visit, request, rejection) : refused.overtaken}</b>
       </h1>
-      <p class="big">{overtakenBy ?? refusalText(visit, rejection)}</p>
+      <p class="big">{overtakenBy ?? findEndedAccess(visit, rejection) ?? refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
       {mayRetry && <Kept visit={visit} url={request.url} typed={typed} />}
       <p class={mayRetry || mayReload ? 'acts' : undefined}>

@@ -81,7 +81,9 @@ test('a second signal does not wait', async () => {
 });
 
 test('a service that cannot start says why and exits with a distinct code', async () => {
-  await expect(spawnTestService({ data, argv: ['--port', 'many'] })).rejects.toThrow(/--port is given twice/);
+  await expect(spawnTestService({ data, argv: ['--port', '0', '--port', '1'] })).rejects.toThrow(
+    /--port is given twice/,
+  );
   await expect(spawnTestService({ data, argv: ['--audience', ''] })).rejects.toThrow(/--audience: must not be empty/);
   const service = await startTestService({ data });
   await expect(spawnTestService({ data })).rejects.toThrow(/LogLocked/);

@@ -23,7 +23,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   4: '348144af2748d640',
   5: '20249830c53cb3e8',
   6: 'f168dc703b07f854',
-  7: '0773dde33c60c8b8',
+  7: '39e543ecea8f9028',
 };
 
 test('the events are those of their format', () => {

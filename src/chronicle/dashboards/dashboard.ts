@@ -104,7 +104,14 @@ export interface Kept {
 
 export interface KeptShown extends Kept, Counted {
   /** The most first. Null for visitors. */
-  readonly parties: readonly (Kept & Counted & { readonly party: string; readonly name: string })[] | null;
+  readonly parties: readonly KeptFromParty[] | null;
+}
+
+interface KeptFromParty extends Kept, Counted {
+  readonly party: string;
+  readonly name: string;
+  /** How many of its siphon attempts it disputed and won. They are still counted. */
+  readonly upheld: number;
 }
 
 /** What went to outsiders of a protocol's materials, in two equal spans around the day it first took effect. */

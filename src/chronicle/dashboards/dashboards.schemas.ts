@@ -223,7 +223,15 @@ const byParty = (figures: object) =>
 
 const attempts = objectOf<AttemptsShown>({ ...counted, parties: byParty(counted) });
 
-const keptFromOutsiders = objectOf<KeptShown>({ ...counted, ...kept, parties: byParty({ ...counted, ...kept }) });
+const keptFromOutsiders = objectOf<KeptShown>({
+  ...counted,
+  ...kept,
+  parties: byParty({
+    ...counted,
+    ...kept,
+    upheld: count('How many of its siphon attempts it disputed and won. They are still counted.'),
+  }),
+});
 
 const comparison = objectOf<Comparison>({
   ...period,

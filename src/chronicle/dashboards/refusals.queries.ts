@@ -1,6 +1,12 @@
 // Counts what protocols and barriers refused: in all, by party and by protocol.
 import { countedAs, type CommunityTables } from '#community';
-import { countBlockedOffers, countSiphonAttempts, type DefenceTables, type RefusalCount } from '#defence/defence-log';
+import {
+  countBlockedOffers,
+  countSiphonAttempts,
+  countUpheldAttempts,
+  type DefenceTables,
+  type RefusalCount,
+} from '#defence/defence-log';
 import { countSteps, divideIntoSteps, type Period } from '#kernel';
 import type { Counted, Dashboard, Kept, ProtocolShown } from './dashboard.ts';
 import type { Scope } from './scope.ts';
@@ -100,9 +106,14 @@ export function countRefusals(
       ?.map(([party, own]) => ({ party, name: people.party.get(party)?.name ?? party, ...count(own) }))
       .filter((one) => one.count > 0)
       .toSorted((a, b) => b.count - a.count || (a.party < b.party ? -1 : 1)) ?? null;
+  const upheld = countUpheldAttempts(defence, period).filter(
+    ({ material }) => (scope.material ?? material) === material,
+  );
+  const countUpheld = (party: string) => countAll(upheld.filter((one) => countedAs(people, one.party) === party));
+  const keptFrom = byParty(countKeptBySteps)?.map((one) => ({ ...one, upheld: countUpheld(one.party) })) ?? null;
   return {
     totals: {
-      keptFromOutsiders: { ...countKeptBySteps(steps), parties: byParty(countKeptBySteps) },
+      keptFromOutsiders: { ...countKeptBySteps(steps), parties: keptFrom },
       siphonAttempts: { ...countAttempts(steps), parties: byParty(countAttempts) },
       blockedOffers: counted(steps.map(({ offers }) => countAll(offers))),
     },

@@ -317,6 +317,7 @@ const defence = {
   who: 'Who',
   times: 'Times',
   overTime: 'Over time',
+  upheld: message<{ count: number }>('({count, plural, =1 {1 complaint} other {{count} complaints}} upheld)'),
   differs: 'Each party on its own, in this period. Defence counts siphon attempts of all time, and adds affiliates.',
   more: message<{ count: number }>('{count} more parties'),
   reported: message<{ count: number; formatted: string }>(

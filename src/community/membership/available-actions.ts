@@ -3,6 +3,7 @@
 import type { Viewer, Instant } from '#kernel';
 import type { CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState } from '../directory/membership.ts';
+import { officeKey } from '../directory/office.ts';
 import type { MotionShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
 import { BY_VOTE_ONLY } from './suspending.ts';
 
@@ -23,12 +24,21 @@ export interface AvailableMemberActions {
 
 const BELONGING: readonly MembershipState[] = ['member', 'suspended'];
 
+/** Whether the viewer can restore access for a member, or for somebody from an outside party. */
+export function mayRelink(tables: CommunityTables, { person: actor, roles }: Viewer, person: string): boolean {
+  const belongs = BELONGING.some((status) => status === tables.member.get(person)?.status);
+  const actsFromOutside = tables.representative.count({ person }) > 0 || tables.role.get(officeKey('auditor', person));
+  const isUnderWay = (tables.relinking.get(person)?.identity ?? null) !== null;
+  return roles.includes('steward') && actor !== person && Boolean(belongs || actsFromOutside) && !isUnderWay;
+}
+
 export function availableMemberActions(
   tables: CommunityTables,
-  { person: actor, member, roles }: Viewer,
+  viewer: Viewer,
   person: string,
   striking: StrikingShown | undefined,
 ): AvailableMemberActions {
+  const { person: actor, member, roles } = viewer;
   const row = tables.member.get(person);
   const isSteward = roles.includes('steward');
   const isOthers = actor !== person;
@@ -47,7 +57,7 @@ export function availableMemberActions(
     strike: isSteward && isOthers && belongs && !striking,
     confirmStriking: isSteward && isOthers && striking !== undefined && !isConfirmed && striking.by !== actor,
     stopStriking: striking !== undefined && (isSteward || !isOthers),
-    relink: isSteward && isOthers && belongs && (tables.relinking.get(person)?.identity ?? null) === null,
+    relink: mayRelink(tables, viewer, person),
   };
 }
 

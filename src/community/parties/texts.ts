@@ -120,6 +120,7 @@ export const parties = {
   ),
   auditEnds: 'An auditor from outside always needs a last day.',
   formerRepresentative: 'No longer represents it',
+  letBackIn: 'Let them back in',
   proposeAuditor: 'Propose as auditor',
   recallAuditor: 'Propose a recall',
   nobodyAsks:

@@ -85,7 +85,7 @@ export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' 
 
 function whyConfirmationIsNeeded(
   { was, quantity }: CorrectionTerms,
-  { trail, charter, actor }: CorrectionContext,
+  { trail, charter, actor, sidelined }: CorrectionContext,
 ): ConfirmationReason | undefined {
   const { entry, since } = trail;
   if (findArrivalDetails(trail)) return 'arrival';
@@ -94,6 +94,7 @@ function whyConfirmationIsNeeded(
     return 'large';
   if (outflowsSinceEntry(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained)
     return 'relied-on';
+  if (sidelined.includes(actor)) return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
 }
@@ -156,7 +157,7 @@ export function assertIncreaseAllowed(change: Quantity, context: TrailContext): 
 /**
  * The parties to notify of a correction:
  * - everyone who has held the material since the entry
- * - the giver, if the weight of a handover is corrected
+ * - both sides, if the weight of a handover is corrected
  * - the current owner and holder, unless the proposer speaks for them
  */
 function partiesToNotify({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
@@ -166,12 +167,12 @@ function partiesToNotify({ proposedBy }: CorrectionTerms, context: TrailContext)
     (party) => party.kind !== 'community' && !speaksFor(party, proposer, 'transfers'),
   );
   const isCommunity = (party: PartyId) => charter.status !== 'absent' && party === charter.community;
-  const givers = findArrivalDetails(trail)
-    ? [trail.entry.custodian, trail.entry.owner].filter((party) => !isCommunity(party))
-    : [];
+  const receiver = findArrivalDetails(trail)?.receiver;
+  const formerHolder = receiver === undefined || receiver === custodian.id ? [] : [receiver];
+  const sides = receiver === undefined ? [] : [trail.entry.custodian, trail.entry.owner, ...formerHolder];
   return [
     ...new Set([
-      ...givers,
+      ...sides.filter((party) => !isCommunity(party)),
       ...trail.since.filter(changesHands).map((step) => step.custodian),
       ...others.map(({ id }) => id),
     ]),

@@ -104,3 +104,9 @@ export const possibleConfirmersOf = (
   people: CommunityTables,
   { proposedBy }: Pick<CorrectionRow, 'proposedBy'>,
 ): readonly string[] => eligibleConfirmers(proposedBy, (role) => listActiveHolders(people, role));
+
+/** The entry that says how much a handover brought. Does no access control. */
+export function findArrivalEntry({ arrival, entry }: CorrectionTables, transfer: string): EntryRow | undefined {
+  const row = arrival.get(transfer);
+  return row && entry.get(String(row.entry));
+}

@@ -43,11 +43,10 @@ const tables = {
     },
     [['state'], ['lot'], ['bookedOn']],
   ),
-  /**
-   * The log position of the booking for a difference found on arrival, keyed by transfer id. The row is kept until
-   * `OfferAccepted` says who received the lot.
-   */
-  weighed: temporal({ entry: 'integer' }),
+  /** The log position of the entry that says how much arrived, keyed by transfer id. */
+  arrival: temporal({ entry: 'integer' }),
+  /** What its author entered, for each entry that has changed since. Keyed like `entry`. */
+  original: temporal({ amount: 'text', unit: oneOf<Unit>() }),
   /**
    * Each lot's current amount, if it has changed since the intake. Needed because an acceptance may omit the amount.
    */
@@ -96,13 +95,23 @@ const toWaitingCorrectionRow = (
   settledAt: null,
 });
 
-function updateHeldAmounts(event: QuantityEvent, { held }: RowsOf<typeof tables>): void {
+function updateHeldAmounts(event: QuantityEvent, { held }: Rows): void {
   for (const [lot, quantity] of quantitiesAfter(event)) held.put(lot, quantity);
+}
+
+type Rows = RowsOf<typeof tables>;
+
+/** A run's inputs and outputs have no entry row here. They are listed on the run. */
+function changeEntry({ entry, original }: Rows, key: string, amountAfter: (before: Quantity) => Quantity): void {
+  const before = entry.current(key);
+  if (!before) return;
+  if (!original.current(key)) original.open(key, quantityOf(before));
+  entry.change(key, amountAfter(quantityOf(before)));
 }
 
 export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>()({
   name: 'corrections',
-  version: 5,
+  version: 6,
   tables,
   project: {
     RemedyOpened: ({ data }, rows) => rows.remedy.open(data.case, { lot: data.lot, terms: data }),
@@ -114,24 +123,22 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>
     },
     QuantityBooked(event, rows) {
       const { data, position } = event;
-      if (!data.partOf)
+      // A late load that was part of the opening stock takes its place.
+      if (!data.partOf && data.corrects !== undefined) changeEntry(rows, data.lot, (was) => add(was, data.change));
+      else if (!data.partOf)
         rows.entry.open(String(position), {
           ...toEntryColumns(event, data),
           cause: entryCauseOf(data),
           ...absoluteQuantity(data.change),
         });
-      if (data.partOf?.kind === 'transfer') rows.weighed.open(data.partOf.id, { entry: position });
-      for (const key of (data.passedOn ?? []).map(String)) {
-        const arrival = rows.entry.current(key);
-        if (arrival) rows.entry.change(key, add(quantityOf(arrival), data.change));
-      }
+      if (data.partOf?.kind === 'transfer') rows.arrival.open(data.partOf.id, { entry: position });
+      for (const entry of data.passedOn ?? []) changeEntry(rows, String(entry), (was) => add(was, data.change));
       updateHeldAmounts(event, rows);
     },
     OfferAccepted(event, rows) {
       const { lot, material, transfer, to: custodian, arrival } = event.data;
-      const difference = arrival && rows.weighed.current(transfer);
-      if (difference) rows.weighed.close(transfer);
-      const entry = difference?.entry ?? event.position;
+      if (!rows.arrival.current(transfer)) rows.arrival.open(transfer, { entry: event.position });
+      const { entry } = rows.arrival.require(transfer);
       const arrived = arrival?.arrived ?? rows.held.current(lot) ?? rows.entry.current(lot);
       if (!arrived) return;
       rows.entry.open(String(entry), {
@@ -166,8 +173,7 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>
       if (rows.correction.current(correction)) rows.correction.change(correction, made);
       else rows.correction.open(correction, { ...toWaitingCorrectionRow(data, time), ...made });
       const key = rows.entry.current(lot)?.entry === entry ? lot : String(entry);
-      // A run's inputs and outputs have no entry row here. They are listed on the run.
-      if (rows.entry.current(key)) rows.entry.change(key, quantity);
+      changeEntry(rows, key, () => quantity);
       for (const party of told) rows.unread.open(unreadKey(correction, party), { party, correction });
     },
     CorrectionDropped({ data, actor, time }, rows) {

@@ -257,7 +257,7 @@ function findExplainedCount(entry: Entry, legs: readonly Leg[], end: HeldLot): T
   if (!leg?.start.explains) return undefined;
   const { position } = leg.start.explains;
   const nothing = { ...entry.change, amount: '0' };
-  const rest = end.differences?.find((one) => one.position === position)?.change ?? nothing;
+  const rest = [...(end.differences ?? []), end.opening].find((one) => one?.position === position)?.change ?? nothing;
   return { lot: leg.lot, position, rest, excess: legs.map(({ excess }) => excess?.[position] ?? nothing).reduce(add) };
 }
 

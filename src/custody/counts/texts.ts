@@ -42,6 +42,14 @@ export const counts = {
     yes: 'Yes, keep the counted amount',
     no: 'No, add to the counted amount',
   },
+  opening: {
+    loads: message<{ count: number; when: string; amount: string }>(
+      'This lot was entered as stock that was already here on {when}, with {amount}. {count, plural, =1 {The load is} other {{count} loads are}} dated before that.',
+    ),
+    question: message<{ count: number }>('{count, plural, =1 {Was the load} other {Were they}} part of that stock?'),
+    yes: 'Yes, keep the lot’s amount',
+    no: 'No, add to the lot',
+  },
   refusedFor: message<{ lot: string }>('This concerns {lot}.'),
   result: sentence<{ place: string; differing: number }>(
     '{differing, plural, =0 {{place}: <b>the count matches the books.</b>} other {{place}: <b>{differing, plural, =1 {1 lot differs} other {{differing} lots differ}}</b> from the books.}}',

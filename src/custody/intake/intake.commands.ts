@@ -83,7 +83,8 @@ export class TakeInLoad {
   @Doc(
     'Whether a load that is dated before its heap’s last count was included in that count. `yes`: the heap keeps ' +
       'its amount. `no`: the load is added in full. `ask`: the load is refused if it would change the heap. By ' +
-      'default, the load first accounts for any surplus that the count found, and the rest is added.',
+      'default, the load first accounts for any surplus that the count found, and the rest is added. The same answers ' +
+      'apply to a heap that began as opening stock after the load’s date. There, the default is `no`.',
   )
   @Optional()
   @IsIn(IN_COUNT)

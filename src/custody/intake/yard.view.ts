@@ -1,5 +1,5 @@
 // The yard view: each material's latest loads, each keeper's recent choices, tares and open matters.
-import { inBaseUnit, instantOf, type Unit, type Instant } from '#kernel';
+import { inBaseUnit, type Instant, instantOf, type Quantity, type Unit } from '#kernel';
 import { json, oneOf, temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 import type { IntakeEvent, EntryKind } from './intake.events.ts';
@@ -11,6 +11,8 @@ const tables = {
   habit: temporal({ place: 'text?', sources: json<readonly string[]>(), heaps: json<readonly string[]>() }),
   /** One row: when the first lot was recorded. */
   beginning: temporal({ at: 'instant' }),
+  /** The lots that began as opening stock: when it was measured, and how much it was. */
+  opening: temporal({ at: 'instant', counted: json<Quantity>() }),
   tare: temporal({ name: 'text', amount: 'text', unit: oneOf<Unit>() }),
   matter: temporal(
     {
@@ -49,12 +51,14 @@ const prependToRecent = (latest: string, earlier: readonly string[]): string[] =
 
 export const yardView = view<LotEvent | IntakeEvent>()({
   name: 'yard',
-  version: 3,
+  version: 4,
   tables,
   project: {
-    LotRegistered({ data: { material, quantity, cause, provenance, place = null }, actor, time }, rows) {
+    LotRegistered({ data, actor, time }, rows) {
+      const { lot, material, quantity, cause, provenance, place = null, occurredAt = instantOf(time) } = data;
       const { beginning, loads, habit } = rows;
       if (!beginning.current(FIRST_ENTRY)) beginning.open(FIRST_ENTRY, { at: instantOf(time) });
+      if (cause === 'found') rows.opening.open(lot, { at: occurredAt, counted: quantity });
       if (cause !== undefined) return;
       const key = loadsKey(material, quantity.unit);
       const { amount } = inBaseUnit(quantity);

@@ -26,6 +26,7 @@ export const loans = {
   terms: message<{ lender: string | undefined; borrower: string; day: string | undefined }>(
     'Lent to {borrower}{hasLender, select, true { by {lender}} other {}}{hasDay, select, true { until {day}} other {}}.',
   ),
+  stillOwed: 'The borrower has left the community, and still owes it.',
   offered: message<{ borrower: string; day: string | undefined }>(
     'Offered to {borrower} as a loan{hasDay, select, true { until {day}} other {}}, and not yet accepted.',
   ),

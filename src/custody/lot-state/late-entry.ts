@@ -35,6 +35,12 @@ export interface LastCount {
   readonly counted: Quantity;
 }
 
+/** What was measured when a lot entered the books. Like a count's find, it can consist of loads that are entered later. */
+export interface OpeningStock extends Pick<CountDifference, 'position' | 'at' | 'change'>, Pick<LastCount, 'counted'> {}
+
+export const updateOpeningStock = (opening: OpeningStock, { corrects, change }: Booking): OpeningStock =>
+  corrects === opening.position ? { ...opening, change: add(opening.change, change) } : opening;
+
 /**
  * The answers to whether a late-recorded load was already in its heap at the last count. `ask` means not answered yet:
  * the load is refused if it would change the counted amount.
@@ -98,5 +104,12 @@ export function explainCountDifference(
     partOf: { kind: 'count', id },
     occurredAt: at,
   } as const;
+  return { explains: { position, change: explained }, reversal: explained.amount === '0' ? undefined : reversal };
+}
+
+/** A load that was part of the opening stock takes its place, as far as any of that is left to explain. */
+export function explainOpeningStock(load: Quantity, { position, at, change: rest }: OpeningStock): Explanation {
+  const explained = explainedPartOf(rest, load);
+  const reversal = { cause: 'found', change: negated(explained), corrects: position, occurredAt: at } as const;
   return { explains: { position, change: explained }, reversal: explained.amount === '0' ? undefined : reversal };
 }

@@ -11,7 +11,13 @@ import {
   type Role,
 } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
-import { updateCountDifferences, type CountDifference, type LastCount } from './late-entry.ts';
+import {
+  type CountDifference,
+  type LastCount,
+  type OpeningStock,
+  updateCountDifferences,
+  updateOpeningStock,
+} from './late-entry.ts';
 import type { MovementEvent } from './movement.events.ts';
 import {
   saleIdOf,
@@ -106,6 +112,8 @@ export interface HeldLot {
   readonly differences?: readonly CountDifference[] | undefined;
   /** The latest count that matched or was booked. Cleared when the lot changes hands. */
   readonly lastCount?: LastCount | undefined;
+  /** Set if the lot began as opening stock. */
+  readonly opening?: OpeningStock;
   /** What was cleared when the lot last changed hands. It applies again if that handover is cancelled. */
   readonly formerCounts?: Pick<HeldLot, 'differences' | 'lastCount'> | undefined;
 }
@@ -165,8 +173,12 @@ function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
     ...defined({ place, madeOf }),
     met: [],
   } as const;
-  if (event.type === 'LotRegistered')
-    return { ...held, lot: event.data.lot, heldSince: event.position, heldFrom: instantOf(event.time) };
+  if (event.type === 'LotRegistered') {
+    const { lot, cause, occurredAt: at = instantOf(event.time) } = event.data;
+    const opening =
+      cause === 'found' ? { position: event.position, at, counted: quantity, change: quantity } : undefined;
+    return { ...held, lot, heldSince: event.position, heldFrom: instantOf(event.time), ...defined({ opening }) };
+  }
   const { part, heldSince = event.position, heldFrom, overdueBy, loan } = event.data;
   return { ...held, lot: part, heldSince, heldFrom, ...defined({ overdue: overdueBy, loan }) };
 }
@@ -185,7 +197,8 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       const former = event.data.corrects === undefined ? undefined : lot.formerCounts;
       const formerCounts = former && { ...former, differences: updateCountDifferences(former.differences, event) };
       const differences = updateCountDifferences(lot.differences, event);
-      return { ...withQuantity(lot, event.data.left), ...defined({ differences, formerCounts }) };
+      const opening = lot.opening && updateOpeningStock(lot.opening, event.data);
+      return { ...withQuantity(lot, event.data.left), ...defined({ differences, formerCounts, opening }) };
     }
     case 'LotMerged':
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };

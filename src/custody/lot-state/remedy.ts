@@ -67,7 +67,10 @@ export const loadRoster = (load: Load): Roster => ({
 export interface Correctors {
   /** Who may propose a correction because of a ruling, without being a keeper. */
   readonly empowered: readonly string[];
-  /** Who must leave the lot's return to the empowered, because any return makes its sale impossible to cancel. */
+  /**
+   * Who can correct nothing without an uninvolved person. They must also leave the lot's return to the empowered, because
+   * any return makes its sale impossible to cancel.
+   */
   readonly sidelined: readonly string[];
   /** Who may confirm the correction. It includes its proposer if no second person is needed. */
   readonly seconds: readonly string[];
@@ -87,7 +90,8 @@ export function findCorrectors(proposedBy: string, remedies: readonly Remedy[], 
   const uninvolved = [...empowered, ...roster.holdersOf('keeper').filter(isUninvolved)];
   const mayActAlone = decliners.length === 0 && [...uninvolved, ...usual].includes(proposedBy);
   const sidelined = empowered.length > 0 ? remedies.flatMap(({ involved }) => involved) : [];
-  return { empowered, sidelined, seconds: mayActAlone ? [proposedBy, ...others] : others, decliners };
+  const seconds = sidelined.includes(proposedBy) ? decliners : others;
+  return { empowered, sidelined, seconds: mayActAlone ? [proposedBy, ...seconds] : seconds, decliners };
 }
 
 export function loadCorrectors(proposedBy: string, lots: readonly LotId[], load: Load): Correctors {
@@ -100,3 +104,7 @@ export function listRemedyClosers({ judges, involved }: Remedy, roster: Roster):
   const serving = judges.filter(roster.isMember);
   return serving.length > 0 ? serving : roster.holdersOf('steward').filter((person) => !involved.includes(person));
 }
+
+/** Whether somebody's correction of a sale takes the place of one that waits. So a ruling's loser cannot block it. */
+export const displacesCorrection = (person: string, proposedBy: string, { sidelined }: Correctors): boolean =>
+  sidelined.includes(proposedBy) && !sidelined.includes(person);

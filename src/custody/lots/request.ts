@@ -14,8 +14,8 @@ import {
 } from '../enforcement/check-transfer.ts';
 import { actsFor, canHold, isInNameOf, isOutside, type Holder } from '../lot-state/holder.ts';
 import type { LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
-import type { LotId, RequestId } from '../lot-state/lot.events.ts';
-import { isEmpty, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import type { RequestId } from '../lot-state/lot.events.ts';
+import { type AnyLotEvent, type HeldLot, isEmpty, type Lot } from '../lot-state/lot.ts';
 import { requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../lot-state/rejections.ts';
@@ -88,12 +88,18 @@ export function linkOfferToRequest(
 }
 
 /** Records on the request which lot is on offer for it, unless the request already names that lot. */
-export function requestAnsweredEvents(
-  { lot, request }: { lot: LotId; request?: RequestId },
+export function withRequestAnswers(
+  decision: Decision<AnyLotEvent>,
   { request: named, custodian }: OfferContext,
-): RequestAnswered[] {
-  if (request === undefined || named?.state.status !== 'open' || named.state.lot === lot) return [];
-  return [{ type: 'RequestAnswered', data: { ...requestFieldsOf(named.state, custodian), lot } }];
+): Decision<AnyLotEvent | RequestAnswered> {
+  const request = named?.state;
+  if (!decision.accepted || request?.status !== 'open') return decision;
+  const answers = decision.events.flatMap(({ type, data }): RequestAnswered[] =>
+    type === 'CustodyOffered' && data.request !== undefined && data.lot !== request.lot
+      ? [{ type: 'RequestAnswered', data: { ...requestFieldsOf(request, custodian), lot: data.lot } }]
+      : [],
+  );
+  return { ...decision, events: [...decision.events, ...answers] };
 }
 
 function decideLotRequest(purpose: string, context: RequestContext): Decision<RequestEvent> {

@@ -53,7 +53,7 @@ import {
   type LotWithOffer,
 } from './receiving.ts';
 import type { RequestAnswered } from '../lot-state/request.events.ts';
-import { requestAnsweredEvents, whyCannotAnswerRequest, linkOfferToRequest } from './request.ts';
+import { withRequestAnswers, whyCannotAnswerRequest, linkOfferToRequest } from './request.ts';
 import {
   splitPartId,
   type AcceptanceTerms,
@@ -298,12 +298,7 @@ export const offerDecider = decider<AnyLotEvent | RequestAnswered, Lot>()({
   decide: {
     OfferCustody(command: OfferCustody, lot: Lot, context: OfferContext): Decision<AnyLotEvent | RequestAnswered> {
       const unauthorised = whyActorCannotOffer(command.passes, context);
-      const decision = refuseIfPacked(lot, unauthorised) ?? decideOffer(lot, command, context);
-      if (!decision.accepted) return decision;
-      const answers = decision.events.flatMap((event) =>
-        event.type === 'CustodyOffered' ? requestAnsweredEvents(event.data, context) : [],
-      );
-      return { ...decision, events: [...decision.events, ...answers] };
+      return withRequestAnswers(refuseIfPacked(lot, unauthorised) ?? decideOffer(lot, command, context), context);
     },
   },
 });

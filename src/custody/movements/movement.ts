@@ -32,7 +32,13 @@ import {
 } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
-import { explainCountDifference, type InCount, type LastCount } from '../lot-state/late-entry.ts';
+import {
+  explainCountDifference,
+  explainOpeningStock,
+  type InCount,
+  type LastCount,
+  type OpeningStock,
+} from '../lot-state/late-entry.ts';
 import type { Booking, InheritedRestrictions, OnLot } from '../lot-state/movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
@@ -193,8 +199,10 @@ export class Movement {
       ...(lot.overdue ? { overdue: true as const } : {}),
     };
     const missed = this.laterCountOf(heap);
-    const late =
-      missed && inCount === 'no'
+    const opening = missed ? undefined : this.laterOpeningOf(heap, inCount);
+    const late = opening
+      ? explainOpeningStock(lot.quantity, opening)
+      : missed && inCount === 'no'
         ? undefined
         : explainCountDifference(lot.quantity, this.when.occurredAt, heap.differences);
     this.add({
@@ -203,10 +211,13 @@ export class Movement {
     });
     if (late?.reversal) this.addBooking(into, late.reversal);
     const excess = subtract(this.lot(into).quantity, heap.quantity);
-    if (!missed || !isPositive(excess)) return;
-    const { count, at: occurredAt, counted } = missed;
-    if (inCount === 'ask') throw rejections.LoadBeforeCount({ lot: into, count, countedAt: occurredAt, counted });
-    const loss = { cause: 'lost', change: negated(excess), partOf: { kind: 'count', id: count }, occurredAt } as const;
+    const measured = missed ?? opening;
+    if (!measured || !isPositive(excess)) return;
+    const { at: occurredAt, counted } = measured;
+    if (inCount === 'ask')
+      throw rejections.LoadBeforeCount({ lot: into, count: missed?.count, countedAt: occurredAt, counted });
+    const partOf = missed && ({ kind: 'count', id: missed.count } as const);
+    const loss = { cause: 'lost', change: negated(excess), ...defined({ partOf }), occurredAt } as const;
     if (inCount === 'yes') this.addBooking(into, loss);
   }
 
@@ -278,6 +289,15 @@ export class Movement {
   private laterCountOf({ lastCount }: HeldLot): LastCount | undefined {
     const { occurredAt } = this.when;
     return lastCount && occurredAt !== undefined && occurredAt < lastCount.at ? lastCount : undefined;
+  }
+
+  /** The heap's opening stock, if the load came before that was measured and the keeper says that it was in it. */
+  private laterOpeningOf({ lot, opening }: HeldLot, inCount: InCount | undefined): OpeningStock | undefined {
+    const { occurredAt } = this.when;
+    if (!opening || occurredAt === undefined || occurredAt >= opening.at) return undefined;
+    const { at: countedAt, counted } = opening;
+    if (inCount === 'ask') throw rejections.LoadBeforeCount({ lot, countedAt, counted, isOpeningStock: true });
+    return inCount === 'yes' ? opening : undefined;
   }
 
   /**

@@ -30,7 +30,7 @@ export const movementRejections = defineRejections({
   ],
   LoadBeforeCount: [
     409,
-    'this load is dated before the last count of its heap',
+    'this load is dated before its heap was counted, or entered as opening stock',
     'Say whether it was in the heap when that was counted.',
   ],
   NotHappenedYet: [422, 'that time is in the future', 'Enter when it happened, or leave the time out.'],

@@ -132,22 +132,29 @@ function* askAboutImprobableLoads(
 }
 
 /**
- * For loads dated before their heap's last count, applies the keeper's answer on whether they were included in that
- * count.
+ * For loads dated before their heap's last count, or else its opening stock, applies the keeper's answer on whether they
+ * were included in that.
  */
 function withCountAnswers(
   intakes: readonly TicketIntake[],
   answers: readonly string[],
-  { counts, findings }: CheckContext,
+  { counts, yard, findings }: CheckContext,
 ): TicketIntake[] {
   const said = new Map(answers.map(splitAnswer));
   const answered = new Map<TicketIntake, TicketIntake>();
   for (const [lot, loads] of Map.groupBy(intakes, ({ into }) => into)) {
-    const last = lot === undefined ? undefined : lastCountOf(counts, lot);
+    const counted = lot === undefined ? undefined : lastCountOf(counts, lot);
+    const last = counted ?? yard.opening.get(lot ?? '');
     const early = loads.filter(({ occurredAt }) => last && occurredAt < last.at);
     if (!lot || !last || !early[0]) continue;
     const inCount = said.get(lot);
-    const count = { lot, at: last.at, counted: last.counted, loads: early.length };
+    const count = {
+      lot,
+      at: last.at,
+      counted: last.counted,
+      loads: early.length,
+      ...(!counted && { isOpeningStock: true as const }),
+    };
     if (inCount === 'yes' || inCount === 'no') for (const load of early) answered.set(load, { ...load, inCount });
     else if (answers.includes('ask'))
       findings.ask({ about: 'inCount', line: early[0].lines[0] ?? 0, text: early[0].material, count }, lot);

@@ -108,6 +108,11 @@ export const tickets = {
   wrongSum: message<{ line: number; stated: string; added: string }>(
     'Line {line} says {stated}, but the lines add up to {added}.',
   ),
+  wrongColumns: message<{ line: number; stated: string; added: string }>(
+    'Line {line} has a total of {stated}, but the columns that were read add up to {added}.',
+  ),
+  wrongColumnsHow:
+    'A material’s column may have been left out. Check how the columns are read. The totals are not recorded.',
   wrongSumsHow: 'Lines may be missing or mistyped. Only the lines are recorded, not the sum.',
   totals: 'Totals',
   loadsTitle: 'Loads',

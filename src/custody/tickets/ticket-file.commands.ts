@@ -104,7 +104,7 @@ export class TicketFileOptions extends TableAnswers {
   readonly source?: readonly string[];
 
   @Doc(
-    'For loads dated before their heap’s last count. `LOT=yes`: they were counted, so the heap keeps the counted amount. ' +
+    'For loads dated before their heap’s last count or opening stock. `LOT=yes`: they were counted, so the heap keeps the counted amount. ' +
       '`LOT=no`: they are added to it. `ask`: refuse the file until each such heap has an answer. Repeatable.',
   )
   @Optional()

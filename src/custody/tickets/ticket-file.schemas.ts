@@ -64,11 +64,19 @@ const partsLeft = 'How many parts are still to be recorded.';
 const wrongSums = {
   type: 'array',
   description: 'A warning: totals in the file that do not match the sum of the lines above them.',
-  items: objectOf<WrongSum>({
-    line: { type: 'integer', description: 'The line that has the total.' },
-    stated: { ...objectOf<Quantity>(measure), description: 'What the file says.' },
-    added: { ...objectOf<Quantity>(measure), description: 'What the lines add up to.' },
-  }),
+  items: objectOf<WrongSum, 'isOfColumns'>(
+    {
+      line: { type: 'integer', description: 'The line that has the total.' },
+      stated: { ...objectOf<Quantity>(measure), description: 'What the file says.' },
+      added: { ...objectOf<Quantity>(measure), description: 'What the lines add up to.' },
+    },
+    {
+      isOfColumns: {
+        const: true,
+        description: 'Set if the total is that of the line’s own columns, one for each material.',
+      },
+    },
+  ),
 };
 
 export type UploadAnswer = Omit<TakenIn, 'file'> & {

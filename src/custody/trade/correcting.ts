@@ -23,6 +23,7 @@ import {
 import { currentChangeOf, findArrivalDetails } from '../corrections/history.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
+import { displacesCorrection } from '../lot-state/remedy.ts';
 import type { WeightStated } from '../lot-state/sold-lot.events.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { namingLot } from '../lots/all-or-none.ts';
@@ -169,13 +170,20 @@ function assertMayPropose(sale: Sale, context: Context): void {
   if (!holdsRole(membership, 'keeper') && !empowered.includes(actor)) throw rejections.OnlyKeepersCorrectSales();
   assertInOwnName(context);
   if (sale.isCancelled) throw rejections.SaleIsCancelled();
-  if (sale.waiting) throw rejections.SaleCorrectionWaits();
+  if (sale.waiting && !displacesCorrection(actor, sale.waiting.proposedBy, context))
+    throw rejections.SaleCorrectionWaits();
 }
 
+const droppedEvent = ({ sale, to, correction }: SaleCorrection): SaleEvent => ({
+  type: 'SaleCorrectionDropped',
+  data: { sale, to, correction },
+});
+
 /** The events are worked out before a correction is proposed, so that nobody is asked to confirm what is impossible. */
-function carryOutOrPropose(correction: SaleCorrection, events: readonly Event[], context: Context) {
-  if (isOnlyEligibleConfirmer(context)) return accept(...events);
-  return accept<SaleEvent>({ type: 'SaleCorrectionProposed', data: correction });
+function carryOutOrPropose(correction: SaleCorrection, events: readonly Event[], { waiting }: Sale, context: Context) {
+  const displaced = waiting ? [droppedEvent(waiting)] : [];
+  if (isOnlyEligibleConfirmer(context)) return accept(...displaced, ...events);
+  return accept<SaleEvent>(...displaced, { type: 'SaleCorrectionProposed', data: correction });
 }
 
 export const saleCorrectionDecider = decider<Event, Sale>()({
@@ -187,7 +195,7 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       const { to } = lines[0].line;
       const terms = { sale, to, correction: context.newId(), proposedBy: context.actor };
       const changes = lines.map(({ change }) => change);
-      return carryOutOrPropose({ ...terms, lines: changes }, correctSale(terms, lines, state), context);
+      return carryOutOrPropose({ ...terms, lines: changes }, correctSale(terms, lines, state), state, context);
     },
 
     CancelSale({ sale, reason }: CancelSale, state, context: Context) {
@@ -196,7 +204,7 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       if (!lines[0]) throw rejections.NothingToCancel();
       const terms = { sale, to: lines[0].line.to, correction: context.newId(), proposedBy: context.actor };
       const correction = { ...terms, lines: lines.map(({ change }) => change), cancellation: { reason } };
-      return carryOutOrPropose(correction, cancelSale({ ...terms, reason }, toCancel), context);
+      return carryOutOrPropose(correction, cancelSale({ ...terms, reason }, toCancel), state, context);
     },
 
     ConfirmSaleCorrection(command: ConfirmSaleCorrection, state, context: Context) {
@@ -208,11 +216,11 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
     },
 
     DropSaleCorrection(command: DropSaleCorrection, state, context: Context) {
-      const { sale, to, correction, proposedBy } = requireWaiting(command, state);
-      const obstacle = whyCannotDrop(proposedBy, context);
+      const waiting = requireWaiting(command, state);
+      const obstacle = whyCannotDrop(waiting.proposedBy, context);
       if (obstacle) throw obstacle;
       assertInOwnName(context);
-      return accept<SaleEvent>({ type: 'SaleCorrectionDropped', data: { sale, to, correction } });
+      return accept(droppedEvent(waiting));
     },
   },
 });

@@ -41,15 +41,18 @@ export function saleLineOf({ line }: SalesTables, viewer: Viewer, transfer: stri
   return row && isVisible(viewer, row) ? toSaleLine(row, viewer) : undefined;
 }
 
+/** Oldest first. Whoever may not see the line's price gets only the changes of its amounts. */
+export function listChangesOfLine({ line, change }: SalesTables, viewer: Viewer, transfer: string) {
+  const all = [...change.scan({ transfer })].toSorted((a, b) => a.since - b.since);
+  if (all.length === 0 || maySee(viewer, whoMaySeePrice(line.require(transfer)))) return all;
+  return all.filter(({ arrived }) => arrived).map((one) => ({ ...one, formerValue: null, value: null }));
+}
+
 export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
   const rows = [...tables.line.scan({ sale })].filter((row) => isVisible(viewer, row));
   const [first] = rows;
   if (!first) return undefined;
-  const changes = rows.flatMap((row) => {
-    const all = [...tables.change.scan({ transfer: row.key })];
-    if (maySee(viewer, whoMaySeePrice(row))) return all;
-    return all.filter(({ arrived }) => arrived).map((change) => ({ ...change, formerValue: null, value: null }));
-  });
+  const changes = rows.flatMap(({ key }) => listChangesOfLine(tables, viewer, key));
   return {
     sale,
     to: first.to,
@@ -74,7 +77,7 @@ export interface SalesFilter {
 const LINES_PER_TURN = 250;
 
 /**
- * The community's and its facilities' accepted lines, newest first. Only for members. Run it with `runInSteps`.
+ * The community's and its facilities' accepted lines, newest first. A buyer gets its own. Run it with `runInSteps`.
  * A sale to a double is listed under the entry that stayed.
  * @param isEnough Ends the reading after a month.
  */
@@ -85,7 +88,8 @@ export function* readSoldLines(
   isEnough?: (lines: readonly SaleLine[]) => boolean,
 ): Generator<void, SaleLine[]> {
   const span = { from: period.from.slice(0, 7), to: period.to.slice(0, 7) };
-  const months = maySee(viewer, ['community']) ? [...tables.month.scan()].map(({ key }) => key) : [];
+  const mayRead = maySee(viewer, buyer === undefined ? ['community'] : membersAnd(buyer));
+  const months = mayRead ? [...tables.month.scan()].map(({ key }) => key) : [];
   const joined = new Map(Array.from(tables.double.scan(), ({ key, joinedTo }) => [key, joinedTo]));
   const countedAs = (party: string): string => joined.get(party) ?? party;
   let lines: SaleLine[] = [];
@@ -100,7 +104,8 @@ export function* readSoldLines(
       if (row.state === 'cancelled' && !withCancelled) continue;
       const to = countedAs(row.to);
       const isAsked = (material ?? row.material) === row.material && countedAs(buyer ?? to) === to;
-      if (isAsked && isInPeriod(row.day, period)) found.push({ ...toSaleLine(row, viewer), to });
+      if (isAsked && isInPeriod(row.day, period) && isVisible(viewer, row))
+        found.push({ ...toSaleLine(row, viewer), to });
     }
     lines = lines.concat(found.toSorted((a, b) => a.day.localeCompare(b.day)).toReversed());
     if (isEnough?.(lines)) break;

@@ -64,6 +64,8 @@ export const salesTables = {
   declined: temporal({ at: 'instant', by: 'text', proposedBy: 'text', isCancellation: 'boolean' }),
   /** Keyed by sale. */
   cancellation: temporal({ at: 'instant', proposedBy: 'text', confirmedBy: 'text', reason: 'text' }),
+  /** The sales whose price was changed or that were cancelled, for their buyers' Today. Keyed by sale. */
+  notice: temporal({ to: 'text', at: 'instant' }, [['to']]),
   /** A later change of a line's amounts or, if `arrived` is null, of its price. */
   change: temporal(
     {

@@ -197,7 +197,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 5,
+  version: 6,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -230,6 +230,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
       const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
       if (proposedBy) recordChange(rows, event, { transfer, proposedBy, formerPrice, price });
+      if (proposedBy) rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
       // What a member asks for their own lot must not become what keepers are offered as our price.
       if (price?.currency === undefined || kind === 'other') return;
@@ -255,6 +256,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     SaleCancelled(event, rows) {
       const { sale, proposedBy, reason } = event.data;
       rows.cancellation.open(sale, { at: instantOf(event.time), proposedBy, confirmedBy: event.actor, reason });
+      rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
       endWaiting(event, rows);
     },
     SaleCorrectionDropped({ data: { sale }, actor: by, time }, rows) {

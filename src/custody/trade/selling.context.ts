@@ -93,11 +93,11 @@ export function loadLinesToSell({ to, lines, occurredAt }: Sell, load: Load, act
   const isKeepersWord = isReported || holdsRole(load(membership, memberStream(act.actor)), 'keeper');
   const dated = isKeepersWord ? { leftAt: occurredAt, isReported } : {};
   const planned = new PlannedTakings();
-  return lines.map(({ lot: id, quantity, purpose, price }) => {
+  return lines.map(({ lot: id, quantity, purpose, price, request, moreToCome }) => {
     const lot = requireLot(id, load);
     // A handover takes its id from `newId()`, which here would be the sale's.
     const newId = (label = `transfer of ${id}`) => act.newId(label);
-    const terms = { lot: id, to, passes, ...defined({ quantity, purpose, occurredAt }) };
+    const terms = { lot: id, to, passes, ...defined({ quantity, purpose, occurredAt, request, moreToCome }) };
     const loaded = loadOfferContext(lot, { ...terms, ...dated, transfer: newId() }, planned.addTo(load), act);
     const context = {
       ...loaded,

@@ -3,10 +3,12 @@ import { holdsRole, isMember } from '#community';
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { isUnrepresented } from '../lot-state/holder.ts';
 import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { custodyRejections } from '../lot-state/rejections.ts';
 import type { RequestAnswered } from '../lot-state/request.events.ts';
 import { decideAllOrNone } from '../lots/all-or-none.ts';
 import { decideConfirmation } from '../lots/confirming.ts';
 import type { ConfirmTransfer } from '../lots/lot.commands.ts';
+import { withRequestAnswers } from '../lots/request.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
 import { findOpenOffer, isOpenOffer, offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
 import {
@@ -18,7 +20,7 @@ import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { priceSetEvent, saleFold, MAX_LIMITED_LINES, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
 import type { loadConfirmationContext, loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
-import type { AcceptSale, ConfirmSale, DeclineSale, Sell, WithdrawSale } from './trade.commands.ts';
+import type { AcceptSale, ConfirmSale, DeclineSale, LineToSell, Sell, WithdrawSale } from './trade.commands.ts';
 import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
 
 type Events = SaleEvent | AnyLotEvent | RequestAnswered;
@@ -70,7 +72,7 @@ export function decideSale(
 
 function sellLine({ lot, terms, price, context }: LoadedLine): Decision<Events> {
   const decision = isRecordedForBuyer(context)
-    ? recordHandoverDecider.decide.RecordHandover(terms, lot, context)
+    ? withRequestAnswers(recordHandoverDecider.decide.RecordHandover(terms, lot, context), context)
     : offerDecider.decide.OfferCustody(terms, lot, context);
   return decision.accepted && price && !isMember(context.membership)
     ? refuse(rejections.OnlyMembersSetPrices())
@@ -80,7 +82,12 @@ function sellLine({ lot, terms, price, context }: LoadedLine): Decision<Events> 
 export const sellingDecider = decider<Events, Sale>()({
   ...saleFold,
   decide: {
-    Sell: ({ to }: Sell, _, { lines, newId }: Selling) => decideSale({ sale: newId(), to }, lines, sellLine),
+    Sell({ to, lines: asked }: Sell, _, { lines, newId }: Selling) {
+      const isFulfilledBefore = ({ request }: LineToSell, index: number): boolean =>
+        request !== undefined && asked.slice(0, index).some((one) => one.request === request && !one.moreToCome);
+      if (asked.some(isFulfilledBefore)) return refuse(custodyRejections.RequestBeingAnswered());
+      return decideSale({ sale: newId(), to }, lines, sellLine);
+    },
   },
 });
 

@@ -9,6 +9,13 @@ export const trade = {
   withDifference: message<{ losses: string; amount: string }>('{losses} (includes {amount} short on buyers’ scales)'),
   less: message<{ amount: string }>('{amount} less'),
   more: message<{ amount: string }>('{amount} more'),
+  changed: message<{ day: string; line: string; change: string }>('{line}, corrected on {day}: {change}.'),
+  purchases: {
+    title: 'Purchases',
+    older: 'Older purchases',
+    repriced: message<{ sale: string }>('A price was changed after you accepted {sale}.'),
+    cancelled: message<{ sale: string }>('{sale} to you was cancelled.'),
+  },
   columns: {
     entered: 'Entered',
     against: 'Went against',
@@ -32,6 +39,8 @@ export const trade = {
     currency: 'Currency',
     value: 'Value',
     total: 'Total',
+    corrections: 'Corrections',
+    dispute: 'Dispute',
   },
   price: {
     per: {
@@ -58,6 +67,11 @@ export const trade = {
     search: 'Find other lots by number, material or place',
     noneFound: 'No other lot was found that can be sold.',
     nothing: 'We hold no lot that can be sold now.',
+    fills: message<{ buyer: string; goods: string; day: string }>(
+      'Count this sale towards what {buyer} asked for on {day}: {goods}',
+    ),
+    forRequest: 'Sell it',
+    unpriced: 'Offer it without a price',
     packed: 'To sell packed lots, hand over their container',
   },
   sale: {
@@ -169,7 +183,7 @@ export const trade = {
     title: 'Delivery note',
     cancelled: 'Cancelled: this delivery note is void',
     cancelledOn: message<{ day: string; reason: string }>('The sale was cancelled on {day}: “{reason}”'),
-    corrected: message<{ day: string }>('What was sent was corrected on {day}, so an earlier copy may differ.'),
+    corrected: 'This note has been corrected, so an earlier copy may differ.',
     print: 'Print',
     showPrices: 'Show prices',
     hidePrices: 'Leave prices out',

@@ -37,6 +37,16 @@ export class LineToSell {
   @Optional()
   @Nested(() => StatedPrice)
   readonly price?: StatedPrice;
+
+  @Doc('Id of the buyer’s request that the line answers, if any. No request is filled unless a line names it.')
+  @Optional()
+  @IsUUID()
+  readonly request?: string;
+
+  @Doc('Keeps the request open for further loads. Otherwise this line fulfils it.')
+  @Optional()
+  @IsBoolean()
+  readonly moreToCome?: boolean;
 }
 
 export class Sell {

@@ -99,6 +99,8 @@ export class TradeController {
   @Rejects('AlreadyOffered', 'HeldInTrust', 'LotIsEmpty', 'LotIsPacked', 'FacilityNotInUse', 'FacilityDoesNotTake')
   @Rejects('NotEnoughInLot', 'NotInLotThen', 'NothingThere', 'NotHappenedYet', ...BY_AMOUNTS, ...BY_RULES, ...BY_LIMITS)
   @Rejects('PriceDoesNotFit', 'CurrencyNeeded', 'OnlyMembersSetPrices')
+  @Rejects('NoSuchRequest', 'RequestIsForAnother', 'OnlyKeepersAnswer', 'NotTheRequestedMaterial')
+  @Rejects('RequestSettled', 'RequestBeingAnswered')
   sell(@Command(Sell) command: Sell, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -107,12 +109,13 @@ export class TradeController {
   @ForLinkedPersons()
   @Describes(
     'List the lines that we sold',
-    'For members. All that the community and its facilities sold or gave to others, newest first. Cancelled sales are left out.',
+    'All that the community and its facilities sold or gave to others, newest first. Cancelled sales are left out. ' +
+      'For members, and for a buyer’s representatives if `buyer` is their party.',
   )
   @Answers('SaleLine', lineSchema, 'page')
   @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
   async list(@Reading() at: Reading, @Listing(SalesListing) query: SalesListing, @Viewing() viewer: Viewer) {
-    assertMembersOnly(viewer);
+    if (!viewer.parties.includes(query.buyer ?? '')) assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(salesView, at);
     const page = await runInSteps(listSoldLines(tables, viewer, toFilter(tables, query), query));
     return this.names.answerPage(position, viewer, NAMED, page);

@@ -150,3 +150,9 @@ class ByReceipt extends ByLink {
 export class WithdrawPledge extends ByReceipt {}
 
 export class ConfirmPledge extends ByReceipt {}
+
+/** The service sends this when a helper has left the community. */
+export class ReleasePledge {
+  readonly call!: string;
+  readonly pledge!: string;
+}

@@ -62,7 +62,13 @@ export type CallEvent =
   | Event<'PledgeArrived', OfPledge & { readonly amount: number; readonly by: string }>
   /** The gathering has moved, and the helper still comes. */
   | Event<'PledgeConfirmed', OfPledge & { readonly dueAt: Instant }>
-  | Event<'PledgeWithdrawn', OfPledge>
+  | Event<
+      'PledgeWithdrawn',
+      OfPledge & {
+        /** Set if the service did this because the member left. */
+        readonly because?: 'left';
+      }
+    >
   | Event<'PledgeRemoved', OfPledge & { readonly by: string }>;
 
 export const callEvents = describeEvents<CallEvent>({

@@ -2,23 +2,24 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { loadViewer } from '#community';
 import { DeciderHandler } from '#http';
 import { isUuid, type Act } from '#kernel';
-import type { Load } from '#runtime';
+import { handles, type Load } from '#runtime';
 import {
   ChangeCallForHelp,
+  ConfirmPledge,
   EndCallForHelp,
   MarkPledgeArrived,
   OpenCallForHelp,
   PledgeHelp,
+  ReleasePledge,
   RemovePledge,
   WithdrawPledge,
-  ConfirmPledge,
 } from './call.commands.ts';
 import { callStream } from './call.events.ts';
 import type { Call } from './call.ts';
 import { openCallDecider, organiseCallDecider } from './call.decider.ts';
 import { isCallCode, pledgeIdFromReceipt } from './links.ts';
 import { isCalledOff, whyCannotCallForHelp, loadMoves } from './occasion.ts';
-import { pledgeDecider, withdrawPledgeDecider, confirmPledgeDecider } from './pledge.decider.ts';
+import { confirmPledgeDecider, pledgeDecider, releasePledgeDecider, withdrawPledgeDecider } from './pledge.decider.ts';
 
 const streamForCommand = ({ call }: { readonly call: string }): string => callStream(call);
 
@@ -92,3 +93,5 @@ export class WithdrawPledgeHandler extends DeciderHandler(withdrawPledgeDecider,
     pledge: pledgeIdFromReceipt(load, receipt),
   }),
 }) {}
+
+export const serviceCommands = [handles(releasePledgeDecider, [ReleasePledge], { stream: streamForCommand })];

@@ -19,6 +19,7 @@ export const callsForHelpEvents = {
     HelpPledged: 'Somebody without an account pledged help for {call}.',
     PledgeArrived: '{by} noted that pledged help for {call} had arrived.',
     PledgeConfirmed: 'A pledge for {call} was confirmed after its gathering had moved.',
+    'PledgeWithdrawn because': 'A pledge for {call} no longer counts, because its helper left the community.',
     PledgeWithdrawn: 'A pledge for {call} was withdrawn.',
     PledgeRemoved: '{by} removed a pledge for {call}.',
   },

@@ -1,9 +1,10 @@
 // Deciders for helpers: making, confirming and withdrawing pledges. A helper needs only the call's link.
+import { undertakingSettledEvent } from '#governance';
 import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
 import type { RecordedMove } from '../gatherings/index.ts';
-import type { ConfirmPledge, PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import type { ConfirmPledge, PledgeHelp, ReleasePledge, WithdrawPledge } from './call.commands.ts';
 import type { CallEvent } from './call.events.ts';
-import { callFold, tallyNeed, type Call } from './call.ts';
+import { type Call, callFold, isOutstanding, tallyNeed } from './call.ts';
 import { callRejections as rejections, MAX_PLEDGES } from './rejections.ts';
 import { followMoves } from './following.ts';
 
@@ -58,6 +59,18 @@ export const withdrawPledgeDecider = decider<CallEvent, Call>()({
       if (pledge === undefined || !state.pledges[pledge]) return refuse(rejections.NoSuchPledge());
       if (state.pledges[pledge].state === 'here') return refuse(rejections.PledgeArrivedAlready());
       return accept({ type: 'PledgeWithdrawn', data: { call, pledge } });
+    },
+  },
+});
+
+export const releasePledgeDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    ReleasePledge({ call, pledge }: ReleasePledge, state): Decision<CallEvent> {
+      const pledged = state.status === 'absent' ? undefined : state.pledges[pledge];
+      if (!pledged || !isOutstanding(pledged))
+        return refuse(rejections.NoSuchPledge(), undertakingSettledEvent(pledge));
+      return accept({ type: 'PledgeWithdrawn', data: { call, pledge, because: 'left' } });
     },
   },
 });

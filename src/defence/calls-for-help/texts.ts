@@ -75,6 +75,7 @@ export const callsForHelp = {
   },
   pledges: {
     title: 'Who is coming',
+    released: 'No longer counts. Somebody else can take this on.',
     afterwards: 'Who offered help',
     came: 'Amount that arrived',
     arrived: 'Has arrived',

@@ -3,7 +3,8 @@
 import { countingDayOf, stepAround, type Day } from '#kernel';
 import { facts, json, temporal, type RowsOf } from '#runtime';
 
-export type Kind = 'attempt' | 'offer' | 'sabotage' | 'report';
+/** `upheld` counts the attempts whose party won a dispute, on the day of the attempt. */
+export type Kind = 'attempt' | 'upheld' | 'offer' | 'sabotage' | 'report';
 
 /** What entries can be filtered by. Entries that agree in all of it are counted together. */
 export interface Group {

@@ -58,7 +58,14 @@ export const refusedRow = rowOf(
     actor: 'Id of the person who acted for the party.',
     at: 'When it was refused.',
   },
-  { called: { const: ATTEMPT_LABEL, description: 'A neutral name for this kind of record, for showing to people.' } },
+  {
+    called: { const: ATTEMPT_LABEL, description: 'A neutral name for this kind of record, for showing to people.' },
+    upheldIn: {
+      type: ['string', 'null'],
+      format: 'uuid',
+      description: 'Id of the dispute that the party won about it, if any. It still counts, also towards a lockout.',
+    },
+  },
 );
 export const NAMED_COLUMNS = ['party', 'actor'] as const;
 export const namedRefusal = withProperties(refusedRow, { names: namesSchema(NAMED_COLUMNS) });

@@ -31,6 +31,10 @@ function toRefusalCount({
 export const countSiphonAttempts = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
   countGroups(defence, 'attempt', steps).map((all) => all.filter(({ group }) => group.isOutside).map(toRefusalCount));
 
+/** The period's siphon attempts whose party won a dispute about them. */
+export const countUpheldAttempts = (defence: DefenceTables, period: Period): RefusalCount[] =>
+  countGroups(defence, 'upheld', [period]).flat().map(toRefusalCount);
+
 /** Each step's offers of our own that a protocol or a barrier refused. */
 export const countBlockedOffers = (defence: DefenceTables, steps: readonly Period[]): RefusalCount[][] =>
   countGroups(defence, 'offer', steps).map((all) => all.map(toRefusalCount));

@@ -44,7 +44,15 @@ export const defence = {
   lately: 'Lately',
   older: 'Show older',
   report: { title: 'Report something', attempt: 'Report a siphon attempt' },
+  upheld: {
+    mark: 'Complaint upheld',
+    says: 'The judges upheld a complaint about this refusal. It stays on record, and still counts towards a lockout.',
+    see: 'Read the ruling',
+  },
   kept: {
+    upheld: message<{ count: number }>(
+      'The judges upheld a complaint about {count, plural, =1 {one siphon attempt. It still counts} other {{count} siphon attempts. They still count}} towards a lockout.',
+    ),
     none: message<{ days: number }>('No attempt to get our material was recorded in the last {days} days.'),
     /** `list` has some of the four that follow. */
     others: message<{ list: string; days: number; isFurther: boolean }>(

@@ -19,10 +19,13 @@ export const responseEvents = {
     IncidentTaskTaken: '{by} took the [task](/incidents/{incident}) “{title}”.',
     IncidentTaskReported: '{by} reported on the [task](/incidents/{incident}) “{title}”.',
     IncidentTaskFinished: '{by} marked the [task](/incidents/{incident}) “{title}” as done.',
+    'IncidentTaskGivenBack because':
+      'The [task](/incidents/{incident}) “{title}” opened again because {by} left the community.',
     IncidentTaskGivenBack: '{by} gave the [task](/incidents/{incident}) “{title}” back.',
     IncidentTaskOverdue:
       'The [task](/incidents/{incident}) “{title}” opened again because {by} did not report in time.',
     ResponderSetOut: '{by} set out to help with {incident}.',
+    'ResponderTurnedBack because': '{by} left the community, and is no longer expected at {incident}.',
     ResponderTurnedBack: '{by} could not come to help with {incident} after all.',
     CountdownSet: '{by} set a countdown to {endsAt} for {incident}: “{loss}”.',
     CountdownStopped: '{by} stopped the countdown for {incident}.',

@@ -74,6 +74,11 @@ export class GiveBackIncidentTask extends OnTask {}
 
 export class ReopenOverdueTasks extends OnIncident {}
 
+/** The service sends this when a member has left the community. */
+export class ReleaseResponder extends OnIncident {
+  readonly person!: string;
+}
+
 export class OrderHold extends OnIncident {
   @Doc('How many hours the hold lasts.')
   @IsInt()

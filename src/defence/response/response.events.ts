@@ -8,6 +8,8 @@ import type { Encrypted } from '#runtime';
  */
 export const responseStream = (incident: string): string => `response-${incident}`;
 
+export const responderKey = (incident: string, person: string): string => `${incident}/${person}`;
+
 export interface OfTask {
   readonly incident: string;
   readonly task: string;
@@ -22,12 +24,17 @@ export interface OfTask {
   readonly nextDue?: Instant;
 }
 
+interface MayHaveLeft {
+  /** Set if the service did this because `by` left. */
+  readonly because?: 'left';
+}
+
 export type TaskEvent =
   | Event<'IncidentTaskAdded', OfTask>
   | Event<'IncidentTaskTaken', OfTask & { readonly reportBy: Instant }>
   | Event<'IncidentTaskReported', OfTask & { readonly report: Encrypted; readonly reportBy: Instant }>
   | Event<'IncidentTaskFinished', OfTask & { readonly report?: Encrypted }>
-  | Event<'IncidentTaskGivenBack', OfTask>
+  | Event<'IncidentTaskGivenBack', OfTask & MayHaveLeft>
   | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
 
 /** Not a `TaskEvent`, because it leaves the task's state and deadline as they are. */
@@ -42,7 +49,7 @@ type CountdownEvent =
 
 type ResponderEvent =
   | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
-  | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string }>;
+  | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string } & MayHaveLeft>;
 
 export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | ResponderEvent;
 

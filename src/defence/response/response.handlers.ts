@@ -12,6 +12,7 @@ import {
   GiveBackIncidentTask,
   LiftHold,
   OrderHold,
+  ReleaseResponder,
   ReopenOverdueTasks,
   ReportOnIncidentTask,
   SetCountdown,
@@ -74,4 +75,4 @@ export class LiftHoldHandler extends DeciderHandler(liftHoldDecider, LiftHold, {
   context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
 }) {}
 
-export const serviceCommands = [handles(responseDecider, [ReopenOverdueTasks], streams)];
+export const serviceCommands = [handles(responseDecider, [ReopenOverdueTasks, ReleaseResponder], streams)];

@@ -33,7 +33,7 @@ const task = withProperties(
     incident: 'The incident’s id.',
     title: 'What needs doing.',
     state: { enum: TASK_STATES, description: 'The status of the task.' },
-    by: 'Id of the person who has it, whose report is overdue, or who marked it as done; otherwise null.',
+    by: 'Id of the person who has it, whose report is overdue, who left while they had it, or who marked it as done; otherwise null.',
     reportBy: 'When the next report is due, or was due if it is overdue; otherwise null.',
     overdue: 'Whether it is open again because no report came in time.',
     changedAt: 'When its status or its next report last changed.',

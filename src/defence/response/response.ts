@@ -1,19 +1,21 @@
 // The decider for who is coming to an incident, its countdown and its tasks. A task reopens if the person who took it
 // does not report in time.
 import { checkCorrection, isMember, type Correctable, type Membership } from '#community';
+import { undertakingSettledEvent } from '#governance';
 import {
   accept,
+  type Act,
   after,
   decider,
+  type Decision,
   defined,
+  type Fold,
   ignoreUnknown,
+  type Instant,
   instantOf,
   msOf,
   refuse,
   SYSTEM_ACTOR,
-  type Act,
-  type Fold,
-  type Instant,
 } from '#kernel';
 import { incidentRejections, type Incident, type KnownIncident } from '../incidents/index.ts';
 import { responseRejections as rejections } from './rejections.ts';
@@ -22,6 +24,7 @@ import type {
   CorrectIncidentTask,
   FinishIncidentTask,
   GiveBackIncidentTask,
+  ReleaseResponder,
   ReopenOverdueTasks,
   ReportOnIncidentTask,
   SetCountdown,
@@ -30,7 +33,7 @@ import type {
   TakeIncidentTask,
   TurnBackFromIncident,
 } from './response.commands.ts';
-import type { OfTask, ResponseEvent, TaskEvent } from './response.events.ts';
+import { type OfTask, responderKey, type ResponseEvent, type TaskEvent } from './response.events.ts';
 
 export const TASK_STATES = ['open', 'taken', 'done'] as const;
 
@@ -125,16 +128,14 @@ function requireOwnTask(id: string, state: Response, context: ResponseContext): 
   return data;
 }
 
-/**
- * Accepts the events, adding the earliest report deadline to each. The service checks for overdue tasks at that time.
- */
-function acceptWithNextDue(state: Response, ...events: readonly TaskEvent[]) {
+/** Adds the earliest report deadline to each event. The service checks for overdue tasks at that time. */
+function withNextDue(state: Response, events: readonly TaskEvent[]): TaskEvent[] {
   const tasks = Object.values(events.reduce(evolve, state).tasks);
   const [nextDue] = tasks.flatMap((task) => (task.state === 'taken' ? task.reportBy : [])).toSorted();
-  return accept(
-    ...events.map((event) => ({ ...event, data: { ...event.data, ...defined({ nextDue }) } }) as TaskEvent),
-  );
+  return events.map((event) => ({ ...event, data: { ...event.data, ...defined({ nextDue }) } }) as TaskEvent);
 }
+
+const acceptWithNextDue = (state: Response, ...events: readonly TaskEvent[]) => accept(...withNextDue(state, events));
 
 export const responseDecider = decider<ResponseEvent, Response>()({
   ...responseFold,
@@ -202,6 +203,19 @@ export const responseDecider = decider<ResponseEvent, Response>()({
 
     GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: ResponseContext) =>
       acceptWithNextDue(state, { type: 'IncidentTaskGivenBack', data: requireOwnTask(task, state, context) }),
+
+    ReleaseResponder({ incident, person: by }: ReleaseResponder, state): Decision<ResponseEvent> {
+      const data = { incident, by, because: 'left' } as const;
+      const held = Object.entries(state.tasks).filter(([, task]) => task.state === 'taken' && task.by === by);
+      const given = held.map(([task, { title }]): TaskEvent => ({
+        type: 'IncidentTaskGivenBack',
+        data: { ...data, task, title },
+      }));
+      const turned = state.coming.includes(by) ? [{ type: 'ResponderTurnedBack', data } as const] : [];
+      if (given.length + turned.length === 0)
+        return refuse(rejections.NotYourTask(), undertakingSettledEvent(responderKey(incident, by)));
+      return accept<ResponseEvent>(...withNextDue(state, given), ...turned);
+    },
 
     ReopenOverdueTasks(_: ReopenOverdueTasks, state, context: ResponseContext) {
       const { incident } = requireOpenIncident(context.incident);

@@ -2,7 +2,7 @@
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
 import { oneOf, temporal, view, type RowsOf } from '#runtime';
-import type { ResponseEvent } from './response.events.ts';
+import { responderKey, type ResponseEvent } from './response.events.ts';
 import type { TASK_STATES } from './response.ts';
 
 const tables = {
@@ -44,12 +44,12 @@ const openTaskColumns = (time: number) => ({
 
 export const responseView = view<ResponseEvent>()({
   name: 'incident-response',
-  version: 3,
+  version: 4,
   tables,
   project: {
     ResponderSetOut: ({ data, time }, rows) =>
-      rows.responder.open(`${data.incident}/${data.by}`, { ...data, at: instantOf(time) }),
-    ResponderTurnedBack: ({ data }, rows) => rows.responder.close(`${data.incident}/${data.by}`),
+      rows.responder.open(responderKey(data.incident, data.by), { ...data, at: instantOf(time) }),
+    ResponderTurnedBack: ({ data }, rows) => rows.responder.close(responderKey(data.incident, data.by)),
     CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
       countdown.put(incident, { loss, endsAt, stoppedAt: null });
     },
@@ -73,7 +73,8 @@ export const responseView = view<ResponseEvent>()({
       rows.task.change(event.data.task, { ...openTaskColumns(event.time), state: 'done', by: event.data.by });
       addReport(event, rows);
     },
-    IncidentTaskGivenBack: ({ data, time }, rows) => rows.task.change(data.task, openTaskColumns(time)),
+    IncidentTaskGivenBack: ({ data: { task, by, because }, time }, rows) =>
+      rows.task.change(task, { ...openTaskColumns(time), ...(because && { by }) }),
     IncidentTaskOverdue: ({ data, time }, rows) =>
       rows.task.change(data.task, { state: 'open', overdue: true, changedAt: instantOf(time) }),
   },

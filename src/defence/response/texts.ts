@@ -31,6 +31,7 @@ export const response = {
     taken: message<{ name: string; due: string }>('{name} will report by {due}.'),
     yours: message<{ due: string }>('You will report by {due}.'),
     overdue: message<{ name: string; due: string }>('{name} did not report by {due}.'),
+    left: message<{ name: string }>('{name} had taken this, but has left the community.'),
     yoursOverdue: message<{ due: string }>('You did not report by {due}.'),
     done: message<{ name: string; when: string }>('Done. {name}, {when}.'),
     unfinished: 'Not finished when the incident was closed.',

@@ -69,8 +69,11 @@ export const withdrawAbandonedProcess = process<UndertakingsEvent | ProposalEven
 
 export const listHearingsProcess = process<OfficeEvent | UndertakingsEvent, ListHearings>()({
   name: 'hearings-listing',
-  version: 1,
+  version: 2,
   opens: {
+    // A member without an office can have been drawn too.
+    UndertakingsListed: ({ data: { person, endedAt, isLast } }) =>
+      isLast && { key: departureKey(person, endedAt), data: { person, vacatedAt: endedAt } },
     OfficeVacated: ({ position, data: { role, person } }) =>
       BENCHES.some((bench) => bench === role)
         ? { key: departureKey(person, position), data: { person, vacatedAt: position } }

@@ -23,6 +23,8 @@ export const disputes = {
   badges: {
     open: 'Open',
     upheld: 'Upheld',
+    waits: 'Upheld, still to do',
+    done: 'Upheld, carried out',
     rejected: 'Rejected',
     withdrawn: 'Withdrawn',
     lapsed: 'No ruling',
@@ -59,6 +61,7 @@ export const disputes = {
     },
     noOpinionYet: message<{ judge: string }>('{judge} has not given an opinion yet.'),
     noOpinion: message<{ judge: string }>('{judge} gave no opinion.'),
+    gone: message<{ name: string }>('{name} has left the community. The next drawn has the seat.'),
     steppedAside: message<{ name: string }>('{name} stepped aside.'),
   },
   needsLongVote: message<{ time: string }>('A close result only waits for disputes if voting lasts at least {time}.'),

@@ -25,6 +25,7 @@ export const decisionsEvents = {
     AvailabilityWatched: null,
     CanvassExtended: null,
     EnactmentFailed: null,
+    DutiesListed: null,
     HearingsListed: null,
     ProposalAnnulled: null,
     ProposalCertified: null,

@@ -70,6 +70,7 @@ interface FollowingContext extends Act {
   readonly charter: Charter;
   /** Whether anybody was recorded as present at the session that ended. */
   readonly wasAttended: boolean;
+  readonly hasLeft: (person: string) => boolean;
 }
 
 export const followingSessionDecider = decider<SessionEvent, Sessions>()({
@@ -79,12 +80,13 @@ export const followingSessionDecider = decider<SessionEvent, Sessions>()({
     ConveneFollowingSession(
       { session: follows }: ConveneFollowingSession,
       { ended = [] },
-      { charter, wasAttended, actor, now, newId }: FollowingContext,
+      { charter, wasAttended, hasLeft, actor, now, newId }: FollowingContext,
     ): Decision<SessionEvent> {
       const last = ended.find(({ session }) => session === follows);
       if (!last?.series || actor !== SYSTEM_ACTOR) return refuse(sessionRejections.DoesNotRepeat());
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      const { kind, by, title, open, wasCalledOff, regularSecretary: secretary, council } = last;
+      const { kind, by, title, open, wasCalledOff, regularSecretary, council } = last;
+      const secretary = regularSecretary && !hasLeft(regularSecretary) ? regularSecretary : undefined;
       // Calling a session off, as over the holidays, shows that somebody still looks after the series.
       const missed = open || wasAttended || wasCalledOff ? 0 : (last.missed ?? 0) + 1;
       if (missed >= MAX_MISSED || (council && !hasCouncil(charter.rules)))

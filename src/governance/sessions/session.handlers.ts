@@ -161,6 +161,7 @@ export const serviceCommands = [
     context: async ({ session }, load, _, state) => ({
       charter: load(charter, CHARTER_STREAM),
       wasAttended: await loadWasAttended(state, session, load),
+      hasLeft: (person: string) => ['left', 'expelled'].includes(load(membership, memberStream(person)).status),
     }),
   }),
 ];

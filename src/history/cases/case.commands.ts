@@ -86,6 +86,11 @@ export class StepAsideFromCase extends OnCase {}
 
 export class DrawCaseJudges extends OnCase {}
 
+/** The service sends this when a judge has left the community. */
+export class ReplaceCaseJudge extends OnCase {
+  readonly person!: string;
+}
+
 export class LapseCase extends OnCase {}
 
 /** Unlike other evidence, case evidence may be filed by a representative who is not a member. */

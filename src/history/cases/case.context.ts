@@ -1,6 +1,6 @@
 // Loads the state that the decisions in case.handlers.ts need.
 import { charter, CHARTER_STREAM, evidenceStream, loadViewer } from '#community';
-import { broughtView, remediesFold, remediesStream } from '#custody';
+import { broughtView, correctionsView, remediesFold, remediesStream, salesView } from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
@@ -8,6 +8,7 @@ import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
 import { listLeftOutOfDraw } from './cases.queries.ts';
 import { casesView } from './cases.view.ts';
+import { findLastAmountChange, findLastSaleChange } from './later-changes.ts';
 import { loadCaseMatter, type Matter, type NamedSubject } from './matter.ts';
 import { isOurPartyInLog, findPartySpokenFor, findStanding, type Standing } from './sides.ts';
 
@@ -50,6 +51,16 @@ export async function loadComplaint(named: NamedSubject, load: Load, act: Act) {
   const matter = loadCaseMatter(named, load);
   const standing = matter && (await loadStanding(matter, load, act));
   return { standing, matter: standing?.isLoad ? loadCaseMatter({ lot: named.lot, isLoad: true }, load) : matter };
+}
+
+/** The log position of the last change to what the case is about. 0 if a change allows no second case. */
+export async function loadLastChange({ about, subject, isLoad, happenedAt }: Matter, load: Load, { now }: Act) {
+  if (about !== 'handover') return about === 'lot' && !isLoad ? happenedAt : 0;
+  const position = load.positionAt(now);
+  return Math.max(
+    await load.closedSet(correctionsView, position, (tables) => findLastAmountChange(tables, subject)),
+    await load.closedSet(salesView, position, (tables) => findLastSaleChange(tables, subject)),
+  );
 }
 
 export const loadSpeaker = (evidence: readonly string[], load: Load, { actor, now }: Act): Speaker => ({

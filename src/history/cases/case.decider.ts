@@ -48,6 +48,8 @@ interface OpeningContext extends Speaker, Candidates, Act {
   readonly matter: Matter | undefined;
   readonly standing: Standing | undefined;
   readonly earlier: Docket;
+  /** The log position of the subject's last change that allows another case. */
+  readonly changedAt: number;
   /** The names that the case must keep, if it is being reopened. */
   readonly firstNames: readonly string[] | null;
   /** The people who may not judge, whoever is named. */
@@ -82,15 +84,11 @@ function checkAttachments(
   return isMember || filers.every((by) => by === actor) ? undefined : rejections.EvidenceOfAnother();
 }
 
-/**
- * A handover, a load or a refusal can be ruled on only once, as there are no appeals. A lot can be in use for years,
- * so a new case about a lot is allowed if the lot has changed since the ruling.
- */
-function checkNotRepeated({ about, isLoad, happenedAt }: Matter, earlier: Docket): Rejection | undefined {
+/** There are no appeals. A lot or a handover can be disputed again only if it has changed since the ruling. */
+function checkNotRepeated({ earlier, changedAt }: OpeningContext): Rejection | undefined {
   if (!earlier) return undefined;
   if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });
-  const hasChanged = about === 'lot' && !isLoad && happenedAt > earlier.ruledAt;
-  return hasChanged ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
+  return changedAt > earlier.ruledAt ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
 }
 
 function checkCaseNames(named: readonly string[], context: OpeningContext): Rejection | undefined {
@@ -124,12 +122,11 @@ export const openCaseDecider = decider<CaseEvent, Case>()({
   decide: {
     OpenCase(command: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
       const { statement, evidence = [] } = command;
-      const { matter, standing, earlier, actor: by, now } = context;
+      const { matter, standing, actor: by, now } = context;
       if (!matter) return refuse(rejections.NoSuchSubject());
       if (!standing) return refuse(rejections.MayNotOpenCase());
       const asked = [...new Set(command.named)];
-      const fault =
-        checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context) ?? checkCaseNames(asked, context);
+      const fault = checkNotRepeated(context) ?? checkAttachments(evidence, context) ?? checkCaseNames(asked, context);
       if (fault) return refuse(fault);
       const named = context.firstNames ?? asked;
       const { about, subject, isLoad, lot, material } = matter;

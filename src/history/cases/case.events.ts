@@ -15,6 +15,9 @@ export const caseStream = (id: string): string => `case-${id}`;
 export const docketStream = ({ subject, isLoad }: Pick<OfCase, 'subject' | 'isLoad'>): string =>
   isLoad ? `docket-load-${subject}` : `docket-${subject}`;
 
+/** Names a judge's seat on a case. */
+export const seatKey = (id: string, judge: string): string => `${id} ${judge}`;
+
 export const SUBJECT_KINDS = ['handover', 'lot', 'refusal'] as const;
 export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
@@ -81,8 +84,11 @@ export type CaseEvent =
         readonly judges: readonly string[];
       }
     >
-  /** The judge in `before` stepped aside, and `judge` was drawn in their place. */
-  | Event<'CaseJudgeReplaced', OfCase & { readonly before: string; readonly judge: string; readonly from: DrawPool }>
+  /** The judge in `before` stepped aside or, with `because`, left the community. `judge` was drawn in their place. */
+  | Event<
+      'CaseJudgeReplaced',
+      OfCase & { readonly before: string; readonly judge: string; readonly from: DrawPool; readonly because?: 'left' }
+    >
   /** Replaces the judge's earlier opinion, if any. */
   | Event<'CaseOpinionGiven', OfCase & { readonly judge: string; readonly finding: Finding; readonly reasons: string }>
   | Event<'CaseRuled', OfCase & { readonly finding: Finding; readonly for: number; readonly against: number }>

@@ -14,6 +14,7 @@ import {
   GiveCaseOpinion,
   LapseCase,
   OpenCase,
+  ReplaceCaseJudge,
   StepAsideFromCase,
   WithdrawCase,
 } from './case.commands.ts';
@@ -22,6 +23,7 @@ import {
   loadComplaint,
   loadDocketStream,
   loadEarlierCases,
+  loadLastChange,
   loadRemediesStream,
   loadSpeaker,
   loadStatementContext,
@@ -44,6 +46,7 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   async context(command, load, act) {
     const { matter, standing } = await loadComplaint(command, load, act);
     const ours = load(charter, CHARTER_STREAM);
+    const earlier = matter ? load(docketFold, docketStream(matter)) : null;
     return {
       ...loadSpeaker(command.evidence ?? [], load, act),
       ...(await loadCandidatesForNames(command.named ?? [], matter?.happenedAt ?? 0, load, act.now)),
@@ -56,7 +59,8 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
       holds: createRoleCheck(load),
       firstNames: matter ? load(firstNamesFold, docketStream(matter)) : null,
       matter,
-      earlier: matter ? load(docketFold, docketStream(matter)) : null,
+      earlier,
+      changedAt: matter && earlier ? await loadLastChange(matter, load, act) : 0,
       rule: ours.status === 'absent' ? undefined : ours.rules.disputes,
     };
   },
@@ -127,7 +131,7 @@ const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
 export class StepAsideFromCaseHandler extends DeciderHandler(drawJudgesDecider, StepAsideFromCase, drawStreams) {}
 
 export const serviceCommands = [
-  handles(drawJudgesDecider, [DrawCaseJudges], drawStreams),
+  handles(drawJudgesDecider, [DrawCaseJudges, ReplaceCaseJudge], drawStreams),
   handles(lapseCaseDecider, [LapseCase], {
     stream: caseStreamForCommand,
     context: (_, load, _act, state) => loadDocketStream(state, load),

@@ -54,6 +54,8 @@ const tables = {
     { case: 'text', by: 'text', party: 'text?', statement: 'text', evidence: json<readonly string[]>(), at: 'instant' },
     [['case']],
   ),
+  /** A row for each case that was ruled on. Its `since` is the position of the ruling. */
+  ruling: temporal({}),
   /** Every wording of each statement. The text is encrypted. */
   wording: wordingsTable({ text: 'text' }),
 };
@@ -72,7 +74,7 @@ const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseS
 
 export const casesView = view<CaseEvent | RemedyEvent>()({
   name: 'cases',
-  version: 7,
+  version: 8,
   tables,
   project: {
     CaseOpened(event, rows) {
@@ -116,7 +118,10 @@ export const casesView = view<CaseEvent | RemedyEvent>()({
       const others = rows.case.require(id).opinions.filter((one) => one.judge !== judge);
       rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });
     },
-    CaseRuled: (event, rows) => closeCase(event, rows, event.data.finding),
+    CaseRuled(event, rows) {
+      closeCase(event, rows, event.data.finding);
+      rows.ruling.open(event.data.case, {});
+    },
     RemedyOpened: ({ data }, rows) => rows.case.change(data.case, { isRemedyOpen: true }),
     RemedyClosed: ({ data: { case: id, by, note }, time }, rows) =>
       rows.case.change(id, { isRemedyOpen: false, remedyClosure: { by, at: instantOf(time), note } }),

@@ -21,6 +21,7 @@ export const casesEvents = {
     CaseStatementCorrected: '{by} corrected their statement in the dispute over {case}.',
     'CaseJudgesDrawn judges_length=0': 'No impartial judge could be drawn for the dispute over {case}.',
     CaseJudgesDrawn: 'A random draw chose {judges} to judge the dispute over {case}.',
+    'CaseJudgeReplaced because': '{before} left the community, so {judge} was drawn to judge the dispute over {case}.',
     CaseJudgeReplaced: '{before} stepped aside from the dispute over {case}, and {judge} was drawn instead.',
     'CaseOpinionGiven finding=upheld': '{judge} voted to uphold the complaint in the dispute over {case}.',
     CaseOpinionGiven: '{judge} voted to reject the complaint in the dispute over {case}.',

@@ -2,18 +2,26 @@
 // the deadline. A ruling moves no material.
 import { holdsRole, type Membership } from '#community';
 import {
+  type Candidates,
   drawPanel,
+  type DrawTerms,
   findSuccessor,
+  type Holds,
   panelRejections,
   roleRequiredOf,
-  type Candidates,
-  type DrawTerms,
-  type Holds,
+  undertakingSettledEvent,
 } from '#governance';
-import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { accept, type Act, decider, type Decision, defined, refuse } from '#kernel';
 import { listRemedyClosers, type RemedyEvent, type Roster } from '#custody';
-import type { CloseRemedy, DrawCaseJudges, GiveCaseOpinion, LapseCase, StepAsideFromCase } from './case.commands.ts';
-import type { CaseEvent } from './case.events.ts';
+import type {
+  CloseRemedy,
+  DrawCaseJudges,
+  GiveCaseOpinion,
+  LapseCase,
+  ReplaceCaseJudge,
+  StepAsideFromCase,
+} from './case.commands.ts';
+import { type CaseEvent, seatKey } from './case.events.ts';
 import { listYetToAnswer, caseFold, tallyOpinions, type Case, type KnownCase } from './case.ts';
 import { caseEventFields, decideIfOpen } from './case.decider.ts';
 import { caseRejections as rejections } from './rejections.ts';
@@ -47,6 +55,20 @@ const drawTermsFor = (
   isBarred: (person) => barred.includes(person) || statements.some(({ by }) => by === person),
 });
 
+const replaceJudge = (before: string, state: Case, context: DrawContext, because?: 'left') =>
+  decideIfOpen(state, context.now, (open) => {
+    const { seed, holds } = context;
+    const { bench, opinions, named } = open;
+    if (!bench?.judges.includes(before)) return refuse(rejections.NotAJudgeOfTheCase());
+    if (before in opinions) return refuse(panelRejections.TooLateToStepAside());
+    const next = findSuccessor(seed, drawTermsFor(open, context), { named, judges: bench.judges }, holds);
+    if (!next) return refuse(panelRejections.NobodyToStepIn());
+    return accept({
+      type: 'CaseJudgeReplaced',
+      data: { ...caseEventFields(open), before, ...next, ...defined({ because }) },
+    });
+  });
+
 export const drawJudgesDecider = decider<CaseEvent, Case>()({
   ...caseFold,
   decide: {
@@ -58,15 +80,15 @@ export const drawJudgesDecider = decider<CaseEvent, Case>()({
     },
 
     StepAsideFromCase: (_: StepAsideFromCase, state, context: DrawContext) =>
-      decideIfOpen(state, context.now, (open) => {
-        const { seed, holds, actor } = context;
-        const { bench, opinions, named } = open;
-        if (!bench?.judges.includes(actor)) return refuse(rejections.NotAJudgeOfTheCase());
-        if (actor in opinions) return refuse(panelRejections.TooLateToStepAside());
-        const next = findSuccessor(seed, drawTermsFor(open, context), { named, judges: bench.judges }, holds);
-        if (!next) return refuse(panelRejections.NobodyToStepIn());
-        return accept({ type: 'CaseJudgeReplaced', data: { ...caseEventFields(open), before: actor, ...next } });
-      }),
+      replaceJudge(context.actor, state, context),
+
+    /** If nobody can step in, the seat stays empty, and the ruling needs the same majority as before. */
+    ReplaceCaseJudge({ case: id, person }: ReplaceCaseJudge, state, context: DrawContext): Decision<CaseEvent> {
+      const decision = replaceJudge(person, state, context, 'left');
+      return decision.accepted
+        ? decision
+        : refuse(rejections.CaseStepNotDue(), undertakingSettledEvent(seatKey(id, person)));
+    },
   },
 });
 

@@ -1,15 +1,18 @@
 // Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
 import type { LoadNow } from '#community';
 import {
-  attemptStream,
-  borrowerOf,
-  correctionStream,
-  type CorrectionEvent,
-  lotFold,
-  lotStream,
-  isLate,
   type AnyLotEvent,
   type AttemptEvent,
+  attemptStream,
+  borrowerOf,
+  type CorrectionEvent,
+  correctionStream,
+  isLate,
+  lotFold,
+  lotStream,
+  type SaleEvent,
+  saleIdOf,
+  saleStream,
 } from '#custody';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { SubjectKind } from './case.events.ts';
@@ -30,6 +33,8 @@ export interface Matter extends Stakes {
   readonly subject: string;
   readonly isLoad?: true;
   readonly lot?: string;
+  /** The id that a handover has as a sale. */
+  readonly sale?: string;
   readonly material: string;
   readonly acted: readonly string[];
   /**
@@ -57,6 +62,17 @@ const proposerFold: Fold<CorrectionEvent, readonly string[]> = {
   name: 'correction-proposer',
   initial: [],
   evolve: (known, { type, data }) => (type === 'CorrectionMade' ? [data.proposedBy] : known),
+};
+
+/** Who set or changed the price of each of a sale's lines, by transfer. */
+const pricersFold: Fold<SaleEvent, Readonly<Record<string, readonly string[]>>> = {
+  name: 'price-authors',
+  initial: {},
+  evolve(state, event) {
+    if (event.type !== 'PriceSet') return state;
+    const { transfer } = event.data;
+    return { ...state, [transfer]: addAuthors(state[transfer] ?? [], event) };
+  },
 };
 
 /** A correction's bookings do not say who proposed it, so these are looked up. */
@@ -94,7 +110,14 @@ const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, WithCorrections<M
   evolve(known, event) {
     if (event.type === 'CustodyOffered') {
       const { transfer: subject, lot, material } = event.data;
-      const terms = { subject, lot, material, ...stakesInHandover(event.data), ...momentOf(event) };
+      const terms = {
+        subject,
+        lot,
+        material,
+        sale: saleIdOf(event),
+        ...stakesInHandover(event.data),
+        ...momentOf(event),
+      };
       return { ...known, [subject]: { about: 'handover', ...terms, acted: addAuthors([], event), corrections: [] } };
     }
     const one = known[transferIdOf(event) ?? ''];
@@ -164,7 +187,9 @@ export function loadCaseMatter({ lot, transfer, refusal, isLoad }: SubjectOrLoad
   if (transfer !== undefined) {
     // An offer of part of a lot also appears in the parent lot's stream, so check which lot it belongs to.
     const handover = load(handoversFold, lotStream(lot))[transfer];
-    return handover?.lot === lot ? withProposers(handover, load) : undefined;
+    if (handover?.lot !== lot) return undefined;
+    const pricers = handover.sale === undefined ? [] : (load(pricersFold, saleStream(handover.sale))[transfer] ?? []);
+    return withProposers({ ...handover, acted: [...handover.acted, ...pricers] }, load);
   }
   const held = load(lotFold, lotStream(lot));
   if (held.status === 'absent') return undefined;

@@ -75,6 +75,7 @@ export const cases = {
     withdrawn: message<{ day: string }>('The complaint was withdrawn on {day}.'),
     lapsed: message<{ day: string }>('The dispute closed on {day} without a ruling. Either side can open it again.'),
   },
+  disputedOn: message<{ day: string; standing: string }>('Disputed on {day}: {standing}'),
   remedy: {
     books:
       'A ruling does not change the books by itself. A keeper can correct the amount, and any member can propose another remedy.',
@@ -127,6 +128,7 @@ export const cases = {
   tasks: {
     drawn: message<{ subject: string }>('You were drawn to judge a dispute: {subject}.'),
     judge: 'Judge the dispute',
+    overdue: message<{ subject: string }>('A ruling has waited for over a month to be carried out: {subject}.'),
     toCarryOut: message<{ subject: string }>('A ruling is to be carried out: {subject}.'),
     toClose: message<{ subject: string }>('Close the dispute once its ruling is carried out: {subject}.'),
     standing: 'See how it stands',

@@ -12,6 +12,7 @@ const ROUTINE = new Set([
   'AvailabilityConfirmed',
   'AvailabilityWatched',
   'ContributionEntered',
+  'DutiesListed',
   'HearingsListed',
   'HoldingsListed',
   'LoadTakenIn',

@@ -55,7 +55,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   DisputeRuled: 'The judges ruled on a dispute about `proposal`, with a `finding` and a `remedy`.',
   VoteRecounted: 'A disputed vote was recounted. `annuls` is true if the recount would have led to another decision.',
   UndertakingsListed: 'A membership ended, and the service listed the proposals and delegations that it must wind up.',
-  HearingsListed: 'An arbiter left office, and the service listed what they had not yet ruled on.',
+  DutiesListed: 'A membership ended, and the service listed the pledges, tasks and seats that it must release.',
+  HearingsListed: 'A judge left office or the community, and the service listed what they had not yet ruled on.',
   UndertakingSettled: 'The service found that a follow-up on a delegation, proposal or dispute is no longer needed.',
 
   // Material

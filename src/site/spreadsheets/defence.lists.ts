@@ -4,7 +4,7 @@ import type { Tally } from '#defence/calls-for-help';
 import type { IncidentKind } from '#defence/incidents';
 import { createRuleLinker } from '#web/kit/rules.ts';
 import { Remembered } from '#web/remembered.ts';
-import type { Column, Columns, Row } from './columns.ts';
+import { type Column, type Columns, optional, type Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
 /** Every protocol and barrier that caused the refusal. */
@@ -45,6 +45,12 @@ const refusalColumns = (make: Columns, ...between: readonly Column[]): Column[] 
   ...make.amount(),
   ruleTitleColumn(make),
 ];
+
+function rulingColumn(make: Columns): Column {
+  const { defence, custody } = make.words;
+  const column = make.column('text', 'upheldIn', ({ upheldIn }) => upheldIn && defence.upheld.mark);
+  return optional({ ...column, heading: custody.trade.columns.dispute });
+}
 
 function incidentColumns(make: Columns): Column[] {
   const { kinds, states, close } = make.visit.words.incidents;
@@ -89,7 +95,7 @@ const materialsIn =
 export const DEFENCE_LISTS: ListSheets = {
   '/refused-requests': {
     title: 'refused',
-    columns: (make) => refusalColumns(make, make.name('party')),
+    columns: (make) => [...refusalColumns(make, make.name('party')), rulingColumn(make)],
     nested: ruleColumns,
   },
   '/denied-offers': {

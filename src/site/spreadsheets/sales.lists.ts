@@ -1,10 +1,13 @@
 // The treasurer's workbook: every sold line, and the tables of the Sales tab.
-import { sumSales, type MaterialTotal, type SaleLine } from '#custody';
+import { listChangesOfLine, type MaterialTotal, type SaleLine, salesView, sumSales } from '#custody';
 import { sortByMaterial } from '#custody/trade/pages/wording.ts';
+import { casesView, listCases } from '#history/cases';
 import type { WholeList } from '#http';
-import { subtractAmounts } from '#kernel';
+import { readsCommunity, subtractAmounts } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import { nameRules } from '#custody/breaches/pages/wording.ts';
+import { summariseChange } from '#custody/trade/pages/changes.tsx';
+import { describeCaseStanding } from '#history/cases/pages/subject.ts';
 import { optional, summed, type Column, type Columns } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { nameByPeriod, readAskedPeriod } from './naming.ts';
@@ -52,6 +55,22 @@ function lateColumns(make: Columns): Column[] {
   return [
     optional(column('day', 'entered', ({ enteredOn, day }) => (enteredOn > day ? enteredOn : undefined))),
     optional(column('text', 'against', ({ broke }) => nameRules(make.visit, broke))),
+  ];
+}
+
+/** Only a workbook with a correction or a dispute has these. */
+async function loadAftermathColumns(make: Columns): Promise<Column[]> {
+  const { visit } = make;
+  const column = columnsFor<SaleLine>(make);
+  const sales = await visit.read(salesView);
+  const cases = await visit.read(casesView);
+  const describeChanges = (line: SaleLine) =>
+    listChangesOfLine(sales, visit.viewer, line.key).map((change) => summariseChange(visit, [line], change));
+  const describeDisputes = ({ key: subject }: SaleLine) =>
+    listCases(cases, visit.viewer, { subject }).rows.map((row) => describeCaseStanding(visit, row));
+  return [
+    optional(column('text', 'corrections', (line) => describeChanges(line).join(' '))),
+    optional(column('text', 'dispute', (line) => describeDisputes(line).toReversed().join('; '))),
   ];
 }
 
@@ -103,9 +122,17 @@ async function salesWorkbook(make: Columns, { pages }: WholeList): Promise<Workb
   const ofBuyers = [...Map.groupBy(byBuyer, ({ to }) => to).values()].flatMap((some) => sortByMaterial(visit, some));
   // The newest sale comes first, but its lines are in the order in which they were entered.
   const rows = [...Map.groupBy(lines, ({ sale }) => sale).values()].flatMap((some) => some.toReversed());
-  const title = make.words.frame.tabs.sales;
+  const title = readsCommunity(visit.viewer) ? make.words.frame.tabs.sales : make.words.custody.trade.purchases.title;
   const tables = [
-    { title, columns: [...lineColumns(make, differenceColumns(make)), ...lateColumns(make)], rows },
+    {
+      title,
+      columns: [
+        ...lineColumns(make, differenceColumns(make)),
+        ...lateColumns(make),
+        ...(await loadAftermathColumns(make)),
+      ],
+      rows,
+    },
     ...sheet(report.byMaterial, sortByMaterial(visit, byMaterial)),
     ...sheet(report.byBuyer, ofBuyers, buyer),
     ...sheet(report.toMembers, sortByMaterial(visit, toMembers)),

@@ -1,4 +1,5 @@
 // Today for somebody who represents an outside party.
+import { describeEndedAccess } from '#web/ended-access.ts';
 import type { ComponentChildren } from 'preact';
 import { mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { ownFacilityLinks } from '#custody/runs/pages/facilities/own-facility-links.ts';
@@ -36,11 +37,17 @@ function requestEntries(visit: Visit, { asked }: OutsideShown): Entry[] {
 }
 
 const refusalEntries = (visit: Visit, { refused }: OutsideShown): Entry[] =>
-  refused.map(({ attempt, material, quantity, at, because }) => ({
+  refused.map(({ attempt, material, quantity, at, because, isUpheld }) => ({
     subject: attempt,
     href: `/refused-requests/${attempt}`,
     title: `${material}, ${visit.formatWeighed(quantity)}`,
-    detail: [because && visit.words.today.refusedBy({ rule: because }), visit.say.day(at)].filter(Boolean).join(' · '),
+    detail: [
+      because && visit.words.today.refusedBy({ rule: because }),
+      visit.say.day(at),
+      isUpheld && visit.words.defence.upheld.mark,
+    ]
+      .filter(Boolean)
+      .join(' · '),
   }));
 
 export function Outside({ visit, toDos, own }: Props) {
@@ -78,4 +85,10 @@ export function Outside({ visit, toDos, own }: Props) {
       />
     </>
   );
+}
+
+/** For whoever has lost their last appointment, and now gets the visitors' page. */
+export function renderEndedAccess(visit: Visit) {
+  const ended = describeEndedAccess(visit);
+  return ended && <p class="wait">{ended}</p>;
 }

@@ -21,6 +21,7 @@ interface RefusedShown {
   readonly at: Instant;
   /** Title of the rule that refused it. */
   readonly because: string | undefined;
+  readonly isUpheld: boolean;
 }
 
 export interface OutsideShown {
@@ -43,8 +44,9 @@ type RuleTitleAt = (by: string, position: number) => string | undefined;
 /** `materials`: a material's name by its code. */
 const refusedShown =
   (materials: (code: string) => string, rules: RuleTitleAt) =>
-  ({ key, since, material, amount, unit, at, clauses, barriers }: Row): RefusedShown => ({
+  ({ key, since, material, amount, unit, at, clauses, barriers, upheldIn }: Row): RefusedShown => ({
     attempt: key,
+    isUpheld: upheldIn !== null,
     at,
     material: materials(material),
     quantity: { amount, unit },

@@ -37,7 +37,7 @@ import { nextSteps } from './guide.ts';
 import { HideHint, hidingCookie } from './hints.ts';
 import { Lookups } from '#governance/voting/pages/lookups.ts';
 import { marksOf } from '#chronicle/dashboards/pages/marks.ts';
-import { Outside } from './outside.page.tsx';
+import { Outside, renderEndedAccess } from './outside.page.tsx';
 import { outsidePage } from './outside.ts';
 import { joinTasks } from './to-do.ts';
 import { Visitors } from './visitors.page.tsx';
@@ -83,7 +83,7 @@ export class TodayPages {
     if (visit.viewer.parties.length > 0)
       return this.show(visit, title, [restored, await this.withThingsToTry(visit, await this.forOutsider(visit))]);
     // Whoever first signed in after the backup is a visitor now.
-    return this.show(visit, '', [restored, await this.forVisitor(visit)]);
+    return this.show(visit, '', [restored, renderEndedAccess(visit), await this.forVisitor(visit)]);
   }
 
   @Form('today/sabotage/:sabotage/saw-nothing', 'today')

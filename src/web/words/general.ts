@@ -141,6 +141,13 @@ export const refused = {
   earliestLastDay: message<{ day: string }>(
     'If the vote is called today, the earliest last day that works is {day}. Allow a few days more.',
   ),
+  accessEnded: {
+    title: 'Your access has ended',
+    party: message<{ party: string }>(
+      'You no longer act for {party}, so you cannot read its purchases and requests. A steward can appoint you again.',
+    ),
+    auditor: 'Your term as auditor is over, so you cannot read the community’s books. The members can elect you again.',
+  },
   nothingHere: 'The address may be mistyped, or you may not have access to this page.',
   members: 'Only members can read this',
   signInFirst: 'Sign in to continue',

@@ -6,6 +6,7 @@ export const departure: CastTour = {
   sight: {
     ProposalTakenOver: DECISION_READERS,
     UndertakingsListed: AUDITORS,
+    DutiesListed: AUDITORS,
   },
 
   async walk(town) {

@@ -23,10 +23,11 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
           </tr>
         </thead>
         <tbody>
-          {parties.map(({ party, name, bySteps, ...kept }, index) => (
+          {parties.map(({ party, name, bySteps, upheld, ...kept }, index) => (
             <tr class={foldRow(index, parties.length)}>
               <th scope="row">
                 <Linked to={linkEntries(props, `/parties/${party}`)}>{name}</Linked>
+                {upheld > 0 && <small> {defence.upheld({ count: upheld })}</small>}
               </th>
               <td class="over-time">
                 <Spark dashboard={dashboard} paint="refusals" values={bySteps} />

@@ -20,6 +20,7 @@ import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots
 import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { mayRelink } from '../../membership/available-actions.ts';
 import { InvitationList } from '../../people/pages/invitations.page.tsx';
 import { currentRepresentativesOf, appointmentEndOptions, DEFAULT_TERM_INDEX, describeAppointment } from './parties.ts';
 import {
@@ -40,6 +41,7 @@ export interface Dealings {
    */
   readonly holds: Sentence | undefined;
   readonly breaches: VNode | undefined;
+  readonly purchases: VNode | undefined;
   readonly loans: VNode;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
@@ -147,6 +149,12 @@ function RepresentativesSection({ visit, party, invitations }: PartyPageProps) {
                 <>
                   {describeAppointment(visit, { scope, until })}
                   <AuditRole visit={visit} person={person} />
+                  {!visit.isPast && mayRelink(visit.people, visit.viewer, person) && (
+                    <>
+                      <br />
+                      <a href={`/persons/${person}/relinking`}>{words.letBackIn}</a>
+                    </>
+                  )}
                 </>
               }
             >
@@ -280,6 +288,7 @@ export function PartyPage(props: PartyPageProps) {
           <ProposedJoinSection visit={visit} party={party} />
           <div class="party-cards">
             {dealings.breaches}
+            {dealings.purchases}
             <HoldingsSection visit={visit} party={party} dealings={dealings} />
             {dealings.loans}
             <RequestsSection visit={visit} party={party} dealings={dealings} />

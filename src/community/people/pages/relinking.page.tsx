@@ -136,11 +136,14 @@ function RelinkingHeadline({ visit, person, offersLink }: PersonProps & { readon
   const { suspension, relinking } = visit.words.standing;
   const { link: words } = relinking;
   const name = visit.name(person);
+  const party = visit.people.member.get(person) ? undefined : visit.people.sentBy.get(person)?.party;
   const [give, back] = words[awaitsFirstIdentity(visit.people, person) ? 'firstTitle' : 'title']({ name });
   return (
     <>
       <p class="when">
-        <a href={`/members/${person}`}>{suspension.back({ name })}</a>
+        <a href={party ? `/parties/${party}` : `/members/${person}`}>
+          {suspension.back({ name: party ? visit.name(party) : name })}
+        </a>
       </p>
       <Headline detail={offersLink && words.when}>
         {give} <b>{back}</b>

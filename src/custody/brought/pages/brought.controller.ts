@@ -9,6 +9,7 @@ import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { correctionsView } from '../../corrections/corrections.view.ts';
 import { listLoads, sumBrought } from '../brought.queries.ts';
 import { broughtView, type BroughtTables } from '../brought.view.ts';
 import { shareOut, SHARING_METHODS } from '../sharing.queries.ts';
@@ -56,7 +57,7 @@ export class BroughtPages {
       const unit = parseChoice(visit, 'unit', FIGURE_UNITS);
       const filter = { member: member || undefined, source, material: material || undefined, unit };
       const page = await runInSteps(listLoads(tables, { ...filter, period: props.period, after: cursor || undefined }));
-      return LoadsPage({ ...props, filter, page });
+      return LoadsPage({ ...props, filter, page, corrections: await visit.read(correctionsView) });
     });
   }
 
@@ -65,7 +66,8 @@ export class BroughtPages {
     return this.show(visit, visit.words.custody.brought.statements.title, async (props, tables) => {
       const ledger = await visit.read(ledgerView);
       const page = await runInSteps(loadStatements(props, tables, ledger, visit.query['member'] || undefined));
-      return StatementsPage({ ...props, page, sharing: await loadSharing(props, tables) });
+      const corrections = await visit.read(correctionsView);
+      return StatementsPage({ ...props, page, corrections, sharing: await loadSharing(props, tables) });
     });
   }
 

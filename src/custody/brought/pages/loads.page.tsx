@@ -6,6 +6,8 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { PeriodPicker } from '#web/kit/period-picker.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import type { CorrectionTables } from '../../corrections/corrections.queries.ts';
+import { describeAuthor } from '../../corrections/pages/corrections.ts';
 import { LedgerPager, materialName, type LedgerProps } from '../../ledger/pages/links.tsx';
 import { matchesLoadFilter, type LoadFilter } from '../brought.queries.ts';
 import type { LoadRow } from '../brought.view.ts';
@@ -13,9 +15,13 @@ import { broughtHref, describeLoad, describeTotal, describeWhen } from './amount
 import { nameBringer } from './bringers.ts';
 import type { BroughtProps } from './table.page.tsx';
 
-type ListProps = LedgerProps & { readonly loads: readonly LoadRow[]; readonly isOfOne: boolean };
+export interface WithCorrections {
+  readonly corrections: CorrectionTables;
+}
 
-export const LoadList = ({ visit, custody, loads, isOfOne }: ListProps) => (
+type ListProps = LedgerProps & WithCorrections & { readonly loads: readonly LoadRow[]; readonly isOfOne: boolean };
+
+export const LoadList = ({ visit, custody, corrections, loads, isOfOne }: ListProps) => (
   <List>
     {loads.map((load) => (
       <ListItem
@@ -25,7 +31,7 @@ export const LoadList = ({ visit, custody, loads, isOfOne }: ListProps) => (
           visit.say.moment(load.at),
           !isOfOne && load.member && nameBringer(visit, load.member),
           load.source,
-          visit.words.custody.corrections.enteredBy({ name: visit.name(load.by) }),
+          describeAuthor(visit, corrections, load),
         ]
           .filter(Boolean)
           .join(' · ')}
@@ -34,7 +40,7 @@ export const LoadList = ({ visit, custody, loads, isOfOne }: ListProps) => (
   </List>
 );
 
-type PageProps = BroughtProps & { readonly filter: LoadFilter; readonly page: Page<LoadRow> };
+type PageProps = BroughtProps & WithCorrections & { readonly filter: LoadFilter; readonly page: Page<LoadRow> };
 
 export function LoadsPage({ filter, page, ...props }: PageProps) {
   const { visit, custody, period, sums } = props;

@@ -7,6 +7,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { listRecentMonths } from '#web/kit/period-picker.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { correctionsView } from '../../corrections/corrections.view.ts';
 import { listLoads } from '../brought.queries.ts';
 import { broughtView, type LoadRow } from '../brought.view.ts';
 import { broughtHref, describeLoad, describeTotal, sumByMaterial } from './amounts.ts';
@@ -41,7 +42,13 @@ export async function renderOwnLoads(visit: Visit, member: string): Promise<VNod
         <>
           <List>{months}</List>
           <h3>{mine.latest}</h3>
-          <LoadList visit={visit} custody={custody} loads={latest} isOfOne />
+          <LoadList
+            visit={visit}
+            custody={custody}
+            corrections={await visit.read(correctionsView)}
+            loads={latest}
+            isOfOne
+          />
         </>
       )}
       <p>

@@ -16,6 +16,7 @@ import { divideLoad } from '../given.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
 import { broughtHref, describeTotal, sumByMaterial } from './amounts.ts';
 import { findHeapOf } from './bringers.ts';
+import type { WithCorrections } from './loads.page.tsx';
 import { describeMethod, formatKilograms } from './sharing.ts';
 import { listLines, type BroughtProps } from './table.page.tsx';
 
@@ -27,7 +28,7 @@ interface Statement {
   readonly kept: readonly LoadRow[];
 }
 
-type StatementsProps = BroughtProps & { readonly sharing: SharedAmount | undefined };
+type StatementsProps = BroughtProps & WithCorrections & { readonly sharing: SharedAmount | undefined };
 
 const STATEMENTS_PER_PAGE = 100;
 /** What an A4 page has room for, counted in loads. They are set in columns, so a line of totals displaces several. */
@@ -116,6 +117,12 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
   const roomForKept = kept.length > 0 ? ROOM.heading + roomFor(kept) : 0;
   const isListed = roomFor(handedIn) + roomForKept + (isShared ? ROOM.share : 0) <= ROOM.page;
   const isStillOwned = kept.every(({ key }) => findHeapOf(custody, key)?.owner === member);
+  const loads = new Map([...handedIn, ...kept].map((load) => [load.key, load]));
+  const corrected = [...loads.values()].flatMap(({ key, at, material }) => {
+    const entered = props.corrections.original.get(key);
+    const former = entered && words.custody.corrections.formerly({ amount: formatExactQuantity(visit, entered) });
+    return former ? `${say.short(at)} ${materialName(custody, material)}, ${former}` : [];
+  });
   const today = dayOf(say.now, say.timeZone);
   const [first = today] = [handedIn[0]?.day ?? [], kept[0]?.day ?? []].flat().toSorted();
   const format = (day: string) => say.dayAndYear(say.noonOn(day));
@@ -131,6 +138,7 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
       <TotalsAndLoads {...props} loads={handedIn} isListed={isListed} />
       {kept.length > 0 && <h3>{isStillOwned ? statements.stillOwned({ name }) : statements.notGiven}</h3>}
       <TotalsAndLoads {...props} loads={kept} isListed={isListed} />
+      {corrected.length > 0 && <p>{words.custody.corrections.changed({ change: corrected.join('; ') })}.</p>}
       <p class="soft">{statements.asOf({ day: format(today) })}</p>
     </section>
   );

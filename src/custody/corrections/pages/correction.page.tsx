@@ -83,6 +83,7 @@ interface PageProps extends CorrectionPageProps, WithLedger, Props {
   /** The sales that the correction would reach. */
   readonly sales: ComponentChildren;
   readonly enterAgain: ComponentChildren;
+  readonly disputes: ComponentChildren;
 }
 
 export function CorrectionPage(props: PageProps) {
@@ -128,6 +129,7 @@ export function CorrectionPage(props: PageProps) {
       )}
       {enterAgain}
       <CorrectionTimeline visit={visit} row={row} told={told} />
+      {props.disputes}
       {isMade && (
         <p class="foot">
           <a href={`/lots/${lot}?asOf=${row.since - 1}`}>{words.asItWas}</a>

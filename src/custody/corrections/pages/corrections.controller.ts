@@ -1,7 +1,9 @@
 // Page routes for choosing an entry, correcting it, and confirming, declining or acknowledging a correction.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
+import { loadSalePageParts } from '../../lots/pages/capabilities.ts';
 import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection, type CorrectEntry } from '../correction.commands.ts';
+import { type CorrectionRow, findArrivalEntry } from '../corrections.queries.ts';
 import {
   correctionById,
   correctionsView,
@@ -13,7 +15,14 @@ import {
   mayCorrect,
   type CorrectionTables,
 } from '../index.ts';
-import { findLotUnchecked, materialCustodyView, ledgerView, type CustodyTables, type LedgerTables } from '#custody';
+import {
+  type CustodyTables,
+  findLotUnchecked,
+  type LedgerTables,
+  ledgerView,
+  listTransfers,
+  materialCustodyView,
+} from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
@@ -27,9 +36,23 @@ import { renderEnterAgain } from './enter-again.tsx';
 import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
 import { EntryPage } from './entry.page.tsx';
 import { EntriesPage } from './lists.page.tsx';
-import { listPartiesTold } from './corrections.ts';
+import { describeAuthor, listPartiesTold } from './corrections.ts';
 
 const correctionPathOf = ({ id }: Acknowledgement): string => `/corrections/${id}`;
+
+/** The disputes about the handovers that a correction changed, and the links to open one. */
+function renderDisputes(visit: Visit, tables: CorrectionTables, custody: CustodyTables, row: CorrectionRow) {
+  const handovers =
+    row.state === 'made' ? listTransfers(custody, visit.viewer, { lot: row.bookedOn ?? row.lot }).rows : [];
+  const changed = handovers.filter(({ key }) => {
+    const arrival = findArrivalEntry(tables, key);
+    return arrival && arrival.entry >= row.entry && arrival.entry < row.since && arrival.since >= row.since;
+  });
+  return loadSalePageParts(
+    visit,
+    changed.map((transfer) => ({ transfer, name: undefined })),
+  );
+}
 
 @Controller()
 export class CorrectionPages {
@@ -48,7 +71,8 @@ export class CorrectionPages {
     } = visit;
     return this.showToSignedInReader(visit, (tables, custody, ledger) => {
       if (!findLotUnchecked(custody, lot)) notFound('lot', lot);
-      return EntriesPage({ visit, custody, ledger, lot, page: listLotEntries(tables, viewer, lot, { after: cursor }) });
+      const page = listLotEntries(tables, viewer, lot, { after: cursor });
+      return EntriesPage({ visit, custody, ledger, tables, lot, page });
     });
   }
 
@@ -65,6 +89,7 @@ export class CorrectionPages {
         custody,
         ledger,
         entry,
+        author: describeAuthor(visit, tables, entry),
         mayCorrect: mayCorrect(visit, tables, entry),
         sales: await renderReachedSales(visit, this.executor, [{ lot, entry: entry.entry }]),
         rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
@@ -110,6 +135,7 @@ export class CorrectionPages {
         sales: await renderReachedSales(visit, this.executor, row.state === 'waiting' ? [row] : []),
         told: await listPartiesTold(visit, row),
         isUnread: isUnread(tables, viewer, id),
+        disputes: await renderDisputes(visit, tables, custody, row),
         enterAgain: await renderEnterAgain(visit, row),
       });
     });

@@ -1,4 +1,5 @@
 // Titles and links for entries and their corrections.
+import type { CorrectionTables } from '../corrections.queries.ts';
 import type { CorrectionRow, EntryRow } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
@@ -41,4 +42,24 @@ export async function listPartiesTold(visit: Visit, { told, since, settledAt }: 
   const isRepresented = (id: string) =>
     [...representative.scan({ party: id })].some(({ until }) => until > (settledAt ?? ''));
   return told.filter((id) => (party.get(id) ? isRepresented(id) : !member.get(id)?.onPaper));
+}
+
+/** Names an entry's author. If the entry has changed since, it also says which amount was theirs. */
+export function describeAuthor(
+  visit: Visit,
+  { original }: CorrectionTables,
+  { key, by }: Pick<EntryRow, 'key' | 'by'>,
+) {
+  const { enteredBy, enteredAs } = visit.words.custody.corrections;
+  const entered = original.get(key);
+  const name = visit.name(by);
+  return entered ? enteredAs({ name, amount: formatExactQuantity(visit, entered) }) : enteredBy({ name });
+}
+
+/** `Entered by Ana · Confirmed by Ben`, or only the first. */
+export function describeCorrectors(visit: Visit, proposedBy: string, confirmedBy: string | null): string {
+  const words = visit.words.custody.corrections;
+  const entered = words.enteredBy({ name: visit.name(proposedBy) });
+  const isAlone = confirmedBy === null || confirmedBy === proposedBy;
+  return isAlone ? entered : `${entered} · ${words.confirmedBy({ name: visit.name(confirmedBy) })}`;
 }

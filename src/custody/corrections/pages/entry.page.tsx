@@ -47,12 +47,13 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
 interface Props extends CorrectionPageProps, WithLedger {
   readonly entry: EntryRow;
   readonly mayCorrect: boolean;
+  readonly author: string;
   readonly rows: readonly CorrectionRow[];
   /** The sales that a correction would reach. */
   readonly sales: ComponentChildren;
 }
 
-export function EntryPage({ entry, mayCorrect, ledger, sales, ...shown }: Props) {
+export function EntryPage({ entry, author, mayCorrect, ledger, sales, ...shown }: Props) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
@@ -64,7 +65,7 @@ export function EntryPage({ entry, mayCorrect, ledger, sales, ...shown }: Props)
       </h1>
       <Load visit={visit} ledger={ledger} entry={entry.entry} />
       <p class="quote">
-        {words.enteredBy({ name: visit.name(entry.by) })}, {visit.formatDayAndTime(entry.at)}
+        {author}, {visit.formatDayAndTime(entry.at)}
       </p>
       <CorrectionErrors visit={visit} custody={custody} />
       <WaitingCorrections {...shown} />

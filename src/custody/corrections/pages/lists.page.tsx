@@ -1,11 +1,18 @@
 // Lists of entries and of corrections.
+import type { CorrectionTables } from '../corrections.queries.ts';
 import type { CorrectionRow, EntryRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatEntryTitle, entryPath, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
+import {
+  type CorrectionPageProps,
+  describeAuthor,
+  entryPath,
+  formatEntryTitle,
+  summariseCorrection,
+} from './corrections.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { Load, type WithLedger } from './load.tsx';
 
@@ -54,13 +61,13 @@ export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
   );
 }
 
-export function EntriesPage({
-  visit,
-  custody,
-  ledger,
-  lot,
-  page: { rows, next },
-}: CorrectionPageProps & WithLedger & { readonly lot: string; readonly page: Page<EntryRow> }) {
+interface EntriesProps extends CorrectionPageProps, WithLedger {
+  readonly tables: CorrectionTables;
+  readonly lot: string;
+  readonly page: Page<EntryRow>;
+}
+
+export function EntriesPage({ visit, custody, ledger, tables, lot, page: { rows, next } }: EntriesProps) {
   const words = visit.words.custody.corrections;
   return (
     <div class="slim corrections">
@@ -78,7 +85,7 @@ export function EntriesPage({
             </a>
             <Load visit={visit} ledger={ledger} entry={row.entry} />
             <span>
-              {words.enteredBy({ name: visit.name(row.by) })}, {visit.formatDayAndTime(row.at)}
+              {describeAuthor(visit, tables, row)}, {visit.formatDayAndTime(row.at)}
             </span>
           </li>
         ))}

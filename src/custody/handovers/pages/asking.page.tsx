@@ -1,14 +1,19 @@
 // The form for requesting an amount of a material, and the list from which a keeper picks a lot to meet a request.
 import {
-  viewerActsFor,
-  partiesViewerRequestsFor,
-  searchLots,
-  listMaterials as catalogueOf,
   type CustodyTables,
+  listMaterials as catalogueOf,
+  materialCustodyView,
+  partiesViewerRequestsFor,
   type RequestRow,
+  searchLots,
+  viewerActsFor,
 } from '#custody';
 import { UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
+import { isOutsider } from '#web/kit/members.ts';
+import { Section } from '#web/kit/section.tsx';
+import { listMaterialsOpenTo, MaterialList } from '../../enforcement/pages/open-materials.tsx';
+import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import { sortByName } from '#web/kit/order.ts';
@@ -18,6 +23,8 @@ import { formatLotName, describeMaterialAmount } from '../../lots/pages/naming.t
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { RefusalNotice, RefusedByRulePage } from '../../enforcement/pages/refusal.page.tsx';
 import { hasLoads } from '../../lots/pages/requests.ts';
+import { isCommunityOrFacility } from '../../recorded-handovers/pages/handover-options.ts';
+import { sellPathFor } from './requested-loads.tsx';
 
 interface RequestPageProps {
   readonly visit: Visit;
@@ -27,16 +34,42 @@ interface RequestPageProps {
 const MAX_MATERIALS = 500;
 const MAX_LOTS = 50;
 
-export function RequestMaterialPage({
-  visit,
-  tables,
-  refusal,
-}: RequestPageProps & { readonly refusal: RefusalExplained | undefined }) {
+/** The catalogue by name, with what the reader can ask for, and the rules that keep the rest here. Rules are public. */
+export async function loadMaterialChoices(visit: Visit) {
+  const findRules = await loadKeepingRules(visit);
+  const parties = partiesViewerRequestsFor(visit).filter((party) => isOutsider(visit, party));
+  const open = (await Promise.all(parties.map((party) => listMaterialsOpenTo(visit, party)))).flat();
+  const catalogue = sortByName(catalogueOf(await visit.read(materialCustodyView), { limit: MAX_MATERIALS }).rows);
+  return catalogue.map(({ key: code, name }) => {
+    const isOpen = open.some((one) => one.code === code);
+    return { code, name, isOpen, keptBy: isOpen || parties.length === 0 ? [] : findRules(code) };
+  });
+}
+
+interface AskingProps {
+  readonly visit: Visit;
+  readonly choices: Awaited<ReturnType<typeof loadMaterialChoices>>;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+function KeptMaterials({ visit, choices }: Omit<AskingProps, 'refusal'>) {
+  const words = visit.words.custody.handovers.asking;
+  const kept = choices.filter(({ keptBy }) => keptBy.length > 0);
+  const sentences = Array.from(
+    Map.groupBy(kept, ({ keptBy }) => quoteTitles(visit, keptBy) ?? ''),
+    ([rules, some]) => words.kept({ rules, materials: visit.say.list(some.map(({ name }) => name)) }),
+  );
+  return kept.length === 0 ? null : <p class="wait">{[...sentences, words.onRecord].join(' ')}</p>;
+}
+
+export function RequestMaterialPage({ visit, choices, refusal }: AskingProps) {
   const { intake } = visit.words.materials;
   const words = visit.words.custody.handovers.asking;
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
-  const catalogue = sortByName(catalogueOf(tables, { limit: MAX_MATERIALS }).rows);
-  const options = catalogue.map(({ key, name }) => [key, name] as const);
+  const open = choices.filter(({ isOpen }) => isOpen);
+  const options = choices.map(
+    ({ code, name, keptBy }) => [code, keptBy.length > 0 ? words.keptOption({ material: name }) : name] as const,
+  );
   const form = parties.length > 0 && (
     <RequestForm visit={visit} action="/requests" as={parties}>
       <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
@@ -64,7 +97,13 @@ export function RequestMaterialPage({
       </h1>
       <p class="big">{parties.length > 0 ? words.lead : words.representativesOnly}</p>
       <RefusalNotice visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
+      <KeptMaterials visit={visit} choices={choices} />
       {form}
+      {open.length > 0 && (
+        <Section title={words.open}>
+          <MaterialList materials={open} />
+        </Section>
+      )}
     </div>
   );
 }
@@ -83,16 +122,25 @@ export function ChooseLotForRequest({ visit, tables, request }: RequestPageProps
       <h2>{materials.requested.answer}</h2>
       <p>{free.length > 0 ? words.choose : words.noLot}</p>
       <ul class="news load-sources">
-        {free.map((lot) => (
-          <li>
-            <a href={`/lots/${lot.key}/handover?request=${key}`}>
-              {describeMaterialAmount(visit, tables, lot)}
-              <span>
-                {lot.location}, {formatLotName(visit, lot.key)}
-              </span>
-            </a>
-          </li>
-        ))}
+        {free.map((lot) => {
+          const offerPath = `/lots/${lot.key}/handover?request=${key}`;
+          const isOurs = isCommunityOrFacility(visit, lot.owner);
+          return (
+            <li>
+              <a href={isOurs ? sellPathFor({ visit, tables, request }, lot) : offerPath}>
+                {describeMaterialAmount(visit, tables, lot)}
+                <span>
+                  {lot.location}, {formatLotName(visit, lot.key)}
+                </span>
+              </a>
+              {isOurs && (
+                <a href={offerPath} class="unpriced">
+                  {visit.words.custody.trade.sell.unpriced}
+                </a>
+              )}
+            </li>
+          );
+        })}
       </ul>
       <PostForm action={`/requests/${key}/refusal`} onBehalfOf={holder}>
         <div class="acts">

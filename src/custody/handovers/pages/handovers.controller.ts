@@ -1,6 +1,7 @@
 // The Handovers tab, and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
+import { loadLaterSteps } from '../../trade/pages/later-steps.ts';
 import { AddArrivalPhotos } from '../photos.commands.ts';
 import { ExplainDifference } from '../difference.commands.ts';
 import {
@@ -29,7 +30,7 @@ import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { loadRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { renderForeseenRefusal } from '../../recorded-handovers/pages/foreseen-refusal.tsx';
 import { ArrivalPage } from './arrival.page.tsx';
-import { RequestMaterialPage } from './asking.page.tsx';
+import { loadMaterialChoices, RequestMaterialPage } from './asking.page.tsx';
 import {
   toAcceptOfferCommand,
   FilledArrival,
@@ -148,8 +149,9 @@ export class HandoverPages {
     const photos = (transfer.evidence ?? []).flatMap((hash) => findEvidence(defence, viewer, hash) ?? []);
     const cases = await renderHandoverCases(visit, transfer);
     const line = transfer.state === 'accepted' ? sold : undefined;
+    const later = await loadLaterSteps(visit, transfer.key);
     const title = line ? formatSaleName(visit, line.sale) : page.title;
-    return this.pages.show(visit, { title, main: RecordPage({ ...seen, photos, cases, line }) });
+    return this.pages.show(visit, { title, main: RecordPage({ ...seen, photos, cases, line, later }) });
   }
 
   @Form('transfers/:transfer/arrival', 'arrival')
@@ -183,7 +185,7 @@ export class HandoverPages {
     const { title } = visit.words.custody.handovers.asking;
     return this.pages.show(visit, {
       title,
-      main: RequestMaterialPage(await loadHandoverPageData(visit)),
+      main: RequestMaterialPage({ ...(await loadHandoverPageData(visit)), choices: await loadMaterialChoices(visit) }),
     });
   }
 

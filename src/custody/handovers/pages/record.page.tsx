@@ -1,7 +1,8 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
+import { convert } from '#kernel';
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../../lot-state/tolerance.ts';
-import { viewerActsFor, type SaleLine, type TransferRow } from '#custody';
+import { viewerActsFor, type SaleLine } from '#custody';
 import { isLate } from '../../ledger/index.ts';
 import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
@@ -13,13 +14,13 @@ import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { HappenedAndRecordedDates } from '../../ledger/pages/timing.tsx';
 import { UserText } from '#web/kit/written.tsx';
-import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
+import type { LaterSteps } from '../../trade/pages/later-steps.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
 import { describePrice, describeSoldLine } from '../../trade/pages/wording.ts';
@@ -30,6 +31,7 @@ interface RecordPageProps extends ArrivalPageProps {
   readonly cases: VNode | undefined;
   /** Set if the handover is a finished sale. */
   readonly line: SaleLine | undefined;
+  readonly later: LaterSteps;
 }
 
 function DifferenceResponse({ visit, transfer }: RecordPageProps) {
@@ -93,7 +95,8 @@ function AddPhotoForm({ visit, transfer: { key, lot, to } }: RecordPageProps) {
   );
 }
 
-function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
+/** Each step has the figures that its own actor entered. */
+function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
   const { materials } = visit.words;
   const words = visit.words.custody.handovers.record;
   const { from, to, sentAt, offeredAt, arrivedAt, settledAt, explainedAt, explainedBy, explanation, difference } =
@@ -102,20 +105,20 @@ function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
   const { sales } = visit.words.custody;
   const entered = describeRecordedOnBehalf(visit, transfer);
   const sent = words.sent({ giver: giverNameOf(visit, transfer), receiver: visit.name(to) });
+  const arrived = later.original && convert(later.original, transfer.unit).amount;
   const accepted = words.accepted({
     receiver: visit.name(to),
-    amount: formatNonBreaking(visit, breakDownLoad(transfer).accepted),
+    amount: formatNonBreaking(visit, breakDownLoad(transfer, arrived).accepted),
   });
+  const answer = answered({
+    giver: visit.nameOf(explainedBy ?? from) ?? visit.name(from),
+    quote: materials.quoted({ text: explanation ?? '' }),
+  });
+  const afterwards = [...(explainedAt === null ? [] : [{ at: explainedAt, text: answer }]), ...later.steps];
   return [
     { at: sentAt ?? offeredAt, text: entered ? sales.wentTo({ receiver: visit.name(to) }) : sent },
     { at: arrivedAt ?? settledAt, text: entered ?? accepted },
-    {
-      at: explainedAt,
-      text: answered({
-        giver: visit.nameOf(explainedBy ?? from) ?? visit.name(from),
-        quote: materials.quoted({ text: explanation ?? '' }),
-      }),
-    },
+    ...afterwards.toSorted((a, b) => a.at.localeCompare(b.at)),
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
 }
 
@@ -163,11 +166,12 @@ export function RecordPage(seen: RecordPageProps) {
         {transfer.state === 'accepted' && (
           <>
             <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
+            {seen.later.steps.length > 0 && <p class="wait">{words.corrected}</p>}
             <DifferenceResponse {...seen} />
             <div class="lead">
               <ReceiverRemarks {...seen} />
               <Section title={visit.words.materials.request.story}>
-                <DatedStepList visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
+                <DatedStepList visit={visit} steps={buildHandoverTimeline(seen)} />
                 {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
                   <HappenedAndRecordedDates
                     visit={visit}

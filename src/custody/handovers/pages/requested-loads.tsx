@@ -1,10 +1,11 @@
 // Shows a request that is met in several loads: the loads sent so far, the amount still wanted, and what to offer next.
 import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
-import { convert, dimensionOf, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
-import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { compare, convert, dimensionOf, isPositive, type Quantity, quantityOf, subtract } from '#kernel';
+import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { sellPathOf } from '../../trade/pages/lines.form.ts';
 
 interface RequestedLoadsProps {
   readonly visit: Visit;
@@ -28,7 +29,7 @@ const haveSameDimension = (a: Quantity, b: Quantity): boolean => dimensionOf(a.u
  * How much of the requested amount has not been sent yet. Undefined if nothing is outstanding, if the request names a
  * lot instead of an amount, or if the units are incompatible.
  */
-function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
+export function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
   const wanted = { amount, unit };
@@ -51,6 +52,13 @@ export function suggestNextLoad(seen: RequestedLoadsProps, lot: LotRow): NextLoa
     request: seen.request,
     wanted: wanted && haveSameDimension(held, wanted) ? convert(wanted, held.unit) : undefined,
   };
+}
+
+/** The form for selling this lot, with the request's party and the amount that is still wanted. */
+export function sellPathFor(seen: RequestedLoadsProps, lot: LotRow): string {
+  const { wanted } = suggestNextLoad(seen, lot);
+  const amount = wanted && compare(wanted, quantityOf(lot)) < 0 ? formatExactNumber(seen.visit, wanted.amount) : '';
+  return sellPathOf(seen.request.party, lot.key, amount);
 }
 
 /**

@@ -15,7 +15,8 @@ export function stockCountQuestionOf(
 ): { readonly why: string; readonly question: CountQuestion } | undefined {
   if (rejection?.name !== 'LoadBeforeCount') return undefined;
   const { countedAt, counted } = rejection.details as { readonly countedAt: Instant; readonly counted: Quantity };
-  const { loads, question, yes, no } = visit.words.custody.counts.late;
+  const { late, opening } = visit.words.custody.counts;
+  const { loads, question, yes, no } = rejection.details['isOpeningStock'] ? opening : late;
   return {
     why: loads({ count: 1, when: visit.say.dayAndTime(countedAt), amount: formatExactQuantity(visit, counted) }),
     question: { text: question({ count: 1 }), yes, no },

@@ -1,5 +1,7 @@
 // Says who has a loan, from whom, and until when, and what a handover meant for it.
+import { hasLeft } from '#community';
 import type { LoanHandoverRow, LoanRow, TransferRow } from '#custody';
+import { readsCommunity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { partyAsObject, partyRelativeToReader } from '../../lots/pages/naming.ts';
 
@@ -11,10 +13,12 @@ export const lenderNameOf = (visit: Visit, { lender }: LoanRow): string | undefi
   partyRelativeToReader(visit, lender).is === 'us' ? undefined : partyAsObject(visit, lender);
 
 export function describeLoan(visit: Visit, loan: LoanRow): string {
-  const { terms, offered } = visit.words.custody.loans;
+  const { terms, offered, stillOwed } = visit.words.custody.loans;
   const borrower = partyAsObject(visit, loan.borrower);
   const day = returnDayOf(visit, loan);
-  return loan.accepted ? terms({ lender: lenderNameOf(visit, loan), borrower, day }) : offered({ borrower, day });
+  if (!loan.accepted) return offered({ borrower, day });
+  const lent = terms({ lender: lenderNameOf(visit, loan), borrower, day });
+  return readsCommunity(visit.viewer) && hasLeft(visit.people, loan.borrower) ? `${lent} ${stillOwed}` : lent;
 }
 
 /** Like `describeLoan`, but also says who changed the day. */

@@ -5,9 +5,10 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { sellPathOf } from '../../trade/pages/lines.form.ts';
 import { onBehalfOf, type LotActionData } from './actions.ts';
 import { describeOwner, partyAsObject, partyRelativeToReader } from './naming.ts';
-import { isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
+import { isCommunityOrFacility, isKeeper } from '../../recorded-handovers/pages/handover-options.ts';
 import type { LotParts } from './custody-pages.ts';
 
 export interface Props {
@@ -166,6 +167,7 @@ export function AnswerRequestForm({
   const forbidden = closed.get(request.party);
   const id = `r-${request.key}`;
   const offers = permissions.offer.may && forbidden === undefined;
+  const isOurs = isCommunityOrFacility(visit, row.owner);
   return (
     <ActionPanel title={isAlone ? words.answer : words.title({ party })}>
       {!isAlone && <UserText>{visit.words.materials.quoted({ text: request.purpose })}</UserText>}
@@ -188,8 +190,11 @@ export function AnswerRequestForm({
         <></>
       </PostForm>
       <div class="acts">
+        {offers && isOurs && (
+          <ButtonLink href={sellPathOf(request.party, row.key)}>{visit.words.custody.trade.sell.forRequest}</ButtonLink>
+        )}
         {offers && (
-          <button class="btn" form={id}>
+          <button class={isOurs ? 'btn line' : 'btn'} form={id}>
             {words.offer({ party })}
           </button>
         )}

@@ -5,7 +5,7 @@ import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
 import { buildLotHoldNotice } from '../../holds/pages/on-lot.tsx';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
-import type { LotParts, SoldLine } from './custody-pages.ts';
+import type { Link, LotParts, SoldLine } from './custody-pages.ts';
 import { recordedHandoverParts } from '../../recorded-handovers/pages/stock-parts.tsx';
 import { loansParts } from '../../loans/pages/stock-parts.tsx';
 import { intakeParts } from '../../intake/pages/stock-parts.ts';
@@ -70,3 +70,6 @@ export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: Custod
 
 export const loadSalePageParts = (visit: Visit, lines: readonly SoldLine[]): Promise<VNode[]> =>
   Promise.all(ALL.flatMap(({ onSale }) => onSale?.(visit, lines) ?? []));
+
+export const listPurchaseLinks = async (visit: Visit, transfer: string): Promise<Link[]> =>
+  (await Promise.all(ALL.flatMap(({ onPurchase }) => onPurchase?.(visit, transfer) ?? []))).flat();

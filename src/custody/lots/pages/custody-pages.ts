@@ -49,4 +49,6 @@ export interface StockParts {
   readonly onLot?: (visit: Visit, lot: LotRow, tables: CustodyTables) => LotParts | Promise<LotParts>;
   /** The sub-feature's part of a sale's page. A line has a `name` only if the sale has several. */
   readonly onSale?: (visit: Visit, lines: readonly SoldLine[]) => Promise<VNode>;
+  /** Links to what the sub-feature has about a sold line, for the list of a party's purchases. */
+  readonly onPurchase?: (visit: Visit, transfer: string) => Promise<readonly Link[]>;
 }

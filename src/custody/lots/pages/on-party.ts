@@ -3,9 +3,12 @@ import type { Visit } from '#web/visit.ts';
 import { renderBreaches } from '../../breaches/pages/lists.tsx';
 import { renderPartyReports } from '../../limits/pages/reports.page.tsx';
 import { renderLoansOf } from '../../loans/pages/loan-section.tsx';
+import { renderPurchases } from '../../trade/pages/purchases.tsx';
+import { listPurchaseLinks } from './capabilities.ts';
 
 export const renderPartySections = async (visit: Visit, party: string) => ({
   breaches: await renderBreaches(visit, party),
+  purchases: await renderPurchases(visit, party, (transfer) => listPurchaseLinks(visit, transfer)),
   loans: await renderLoansOf(visit, party),
   reports: await renderPartyReports(visit, party),
 });

@@ -85,7 +85,9 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
             href={visit.to(`/refused-requests/${row.key}`)}
             title={words.row({ party: visit.name(row.party), goods: describeMaterialAmount(visit, tables, row) })}
             detail={`${say.day(row.at)} · ${words.by({ rules: listRefusingRuleTitles(row) })}`}
-          />
+          >
+            {row.upheldIn !== null && <Badge tone="good">{visit.words.defence.upheld.mark}</Badge>}
+          </ListItem>
         ))}
       </List>
       <Pager

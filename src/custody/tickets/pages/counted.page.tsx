@@ -15,26 +15,29 @@ export function StockCountQuestionPage(step: Step) {
         <b>{words.unclear({ count: heaps.length })}</b>
       </h1>
       <StepForm step={step} to="record">
-        {heaps.map(({ lot, at, counted, loads }) => (
-          <Section title={formatLotName(visit, lot)}>
-            <p>
-              {counts.late.loads({
-                count: loads,
-                when: visit.say.dayAndTime(at),
-                amount: formatExactQuantity(visit, counted),
-              })}
-            </p>
-            <fieldset class="field">
-              <legend>{counts.late.question({ count: loads })}</legend>
-              {(['yes', 'no'] as const).map((answer) => (
-                <label class="tick-box">
-                  <input type="radio" name={`counted.${lot}`} value={answer} required />
-                  {counts.late[answer]}
-                </label>
-              ))}
-            </fieldset>
-          </Section>
-        ))}
+        {heaps.map(({ lot, at, counted, loads, isOpeningStock }) => {
+          const asks = isOpeningStock ? counts.opening : counts.late;
+          return (
+            <Section title={formatLotName(visit, lot)}>
+              <p>
+                {asks.loads({
+                  count: loads,
+                  when: visit.say.dayAndTime(at),
+                  amount: formatExactQuantity(visit, counted),
+                })}
+              </p>
+              <fieldset class="field">
+                <legend>{asks.question({ count: loads })}</legend>
+                {(['yes', 'no'] as const).map((answer) => (
+                  <label class="tick-box">
+                    <input type="radio" name={`counted.${lot}`} value={answer} required />
+                    {asks[answer]}
+                  </label>
+                ))}
+              </fieldset>
+            </Section>
+          );
+        })}
         <button class="btn wide">
           {words.record({ loads: words.loads({ formatted: visit.say.number(length), count: length }) })}
         </button>

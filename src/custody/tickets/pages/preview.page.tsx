@@ -87,12 +87,16 @@ function WrongSumsWarning({ visit, checked }: Step) {
   return (
     <div class="wrong">
       <h2>{words.wrongSums}</h2>
-      {wrongSums.map(({ line, stated, added }) => (
+      {wrongSums.map(({ line, stated, added, isOfColumns }) => (
         <p>
-          {words.wrongSum({ line, stated: formatLoadAmount(visit, stated), added: formatLoadAmount(visit, added) })}
+          {words[isOfColumns ? 'wrongColumns' : 'wrongSum']({
+            line,
+            stated: formatLoadAmount(visit, stated),
+            added: formatLoadAmount(visit, added),
+          })}
         </p>
       ))}
-      <p>{words.wrongSumsHow}</p>
+      <p>{wrongSums.some(({ isOfColumns }) => isOfColumns) ? words.wrongColumnsHow : words.wrongSumsHow}</p>
     </div>
   );
 }

@@ -107,7 +107,7 @@ const QUESTIONS = {
   material: 'Which material is this? Answer with material=TEXT=CODE, or material=TEXT=- to leave its lines out.',
   source: 'The line names no source. Answer with source==NAME.',
   inCount:
-    'The heap was counted after this load’s date. Was the load in it then? Answer with inCount=LOT=yes or inCount=LOT=no.',
+    'The heap was counted, or entered as opening stock, after this load’s date. Was the load in it then? Answer with inCount=LOT=yes or inCount=LOT=no.',
   confirmed: 'This amount is improbable. Correct the file, or answer with confirmed=true.',
 } as const;
 
@@ -132,7 +132,13 @@ export interface Question extends Partial<ColumnReport> {
   readonly sheets?: readonly string[];
   readonly hiddenRows?: HiddenRows;
   /** The heap, when it was counted, and how many of the file’s loads are dated before that. */
-  readonly count?: { readonly lot: string; readonly at: Instant; readonly counted: Quantity; readonly loads: number };
+  readonly count?: {
+    readonly lot: string;
+    readonly at: Instant;
+    readonly counted: Quantity;
+    readonly loads: number;
+    readonly isOpeningStock?: true;
+  };
   readonly loads?: { readonly inFile: LoadFacts; readonly onRecord: LoadFacts };
 }
 
@@ -141,6 +147,8 @@ export interface WrongSum {
   readonly line: number;
   readonly stated: Quantity;
   readonly added: Quantity;
+  /** Set if the total is that of the line's own columns, one for each material. */
+  readonly isOfColumns?: true;
 }
 
 /** A load that went out. Its amount is undefined if the file does not state it clearly. */

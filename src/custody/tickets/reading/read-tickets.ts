@@ -5,7 +5,7 @@ import { NO_MEMORY, type ColumnAnswers } from '#community';
 import { EntryReader, type Entry } from './entries.ts';
 import type { Findings, Notation, OutgoingLoad } from './findings.ts';
 import { readRows, type Knowledge, type Row } from './rows.ts';
-import { findWrongSums } from './sums.ts';
+import { findWrongLineTotals, findWrongSums } from './sums.ts';
 import { normaliseName, normaliseTicketNumber } from './vocabulary.ts';
 
 export interface Ticket extends Entry {
@@ -149,7 +149,7 @@ export function* readTickets(
   findings: Findings,
   knowledge: Knowledge = { layouts: NO_MEMORY, isMaterial: () => false, supplied: [] },
 ): Generator<void, Ticket[]> {
-  const { rows, sums } = yield* readRows(csv, notation, knowledge, findings);
+  const { rows, sums, lineTotals } = yield* readRows(csv, notation, knowledge, findings);
   const reader = new EntryReader(rows, notation, findings);
   const read: Entry[] = [];
   for (const row of rows) {
@@ -172,6 +172,7 @@ export function* readTickets(
     weights === 'net' ? incoming : groups.flatMap((weighings) => combineWeighings(weighings, findings) ?? []);
   findConflicts(loads, findings);
   if (weights === 'net') findings.wrongSums.push(...(yield* findWrongSums(rows, sums, notation)));
+  findings.wrongSums.push(...(yield* findWrongLineTotals({ rows, lineTotals }, notation)));
   yield;
   return [...loads, ...entries.filter(({ state }) => state !== 'incoming')].map(withIdentity);
 }

@@ -51,6 +51,8 @@ export type SumRow = Omit<Row, 'date'>;
 export interface Rows {
   readonly rows: Row[];
   readonly sums: SumRow[];
+  /** In a sheet with a column for each material, the lines' own totals. */
+  readonly lineTotals: SumRow[];
 }
 
 function parseHeading(text: string): Heading {
@@ -63,12 +65,18 @@ function parseHeading(text: string): Heading {
   };
 }
 
+/** `Total` or `Summe (kg)`, but not `Total paid` or `Total €`. */
+const namesTotalAmount = (heading: string): boolean =>
+  /^[\p{L}]+$/u.test(withoutUnit(heading).trim()) && saysSum(heading);
+
 class RowReader {
   private readonly table: Table;
   private readonly step: ColumnStep<TicketMeaning>;
   private readonly headings: readonly Heading[];
   private readonly namesVehicles: boolean;
   private readonly perMaterial: readonly number[];
+  /** The column with the total of the materials' columns, or -1. */
+  private readonly total: number;
 
   constructor(table: Table, step: ColumnStep<TicketMeaning>) {
     this.table = table;
@@ -76,6 +84,9 @@ class RowReader {
     this.headings = table.headings.map(parseHeading);
     this.namesVehicles = table.headings.some((text) => recogniseHeading(text)?.column === 'vehicle');
     this.perMaterial = step.meanings.flatMap((meaning, index) => (meaning === 'perMaterial' ? [index] : []));
+    this.total = table.headings.findIndex(
+      (text, index) => this.perMaterial.length > 0 && !this.perMaterial.includes(index) && namesTotalAmount(text),
+    );
   }
 
   /**
@@ -85,6 +96,10 @@ class RowReader {
     if (this.perMaterial.length === 0) return [this.buildRow(line)];
     const filled = this.perMaterial.filter((index) => !/^[0.,]*$/.test(line.cells[index] ?? ''));
     return (filled.length > 0 ? filled : this.perMaterial.slice(0, 1)).map((index) => this.buildRow(line, index));
+  }
+
+  readLineTotal(line: Line): SumRow[] {
+    return line.cells[this.total] ? [this.buildRow(line, this.total)] : [];
   }
 
   private buildRow({ line, cells }: Line, materialColumn?: number): SumRow {
@@ -161,7 +176,7 @@ function classifyLine(
 function* readTableRows(
   table: Table,
   step: ColumnStep<TicketMeaning>,
-  { rows, sums }: Rows,
+  { rows, sums, lineTotals }: Rows,
   findings: Findings,
 ): Generator<void, void> {
   const reader = new RowReader(table, step);
@@ -177,6 +192,7 @@ function* readTableRows(
       else if (row.state !== 'incoming') findings.skipLines(row.state, row.line);
       else findings.addFault('date', row.line, `${row.cell('date')} ${row.cell('time')}`.trim());
     }
+    if (rows.at(-1)?.line === line.line) lineTotals.push(...reader.readLineTotal(line));
     yield;
   }
 }
@@ -213,7 +229,7 @@ export function* readRows(
   knowledge: Knowledge,
   findings: Findings,
 ): Generator<void, Rows> {
-  const found: Rows = { rows: [], sums: [] };
+  const found: Rows = { rows: [], sums: [], lineTotals: [] };
   const [first, ...others] = yield* readTables(csv, findings);
   if (!first || first.width < 2) {
     if (findings.isClear) findings.addFault('no-date-column', first?.line ?? 1, first?.headings.join());

@@ -3,7 +3,7 @@ import { inBaseUnit, type Quantity, type Unit } from '#kernel';
 import { parseAmountCell } from './amounts.ts';
 import { EntryReader } from './entries.ts';
 import { Findings, type Notation, type WrongSum } from './findings.ts';
-import type { Row, SumRow } from './rows.ts';
+import type { Row, Rows, SumRow } from './rows.ts';
 
 /**
  * The most total lines to check in one file. The cost grows quadratically: to allow for nested subtotals, each total is
@@ -41,6 +41,12 @@ const toRoundedQuantity = (amount: number, unit: Unit): Quantity => ({
   unit,
 });
 
+/** Allows for a total that was rounded, in the base unit. */
+function toleranceFor(stated: Quantity): number {
+  const lastDigit = inBaseUnit({ ...stated, amount: (10 ** -(stated.amount.split('.')[1]?.length ?? 0)).toFixed(9) });
+  return Math.min(Number(lastDigit.amount) / 2, Number(inBaseUnit(stated).amount) / 200) + 1e-6;
+}
+
 export function* findWrongSums(
   rows: readonly Row[],
   sums: readonly SumRow[],
@@ -69,8 +75,7 @@ export function* findWrongSums(
     });
     if (!stated) continue;
     const { amount, unit } = inBaseUnit(stated);
-    const lastDigit = inBaseUnit({ ...stated, amount: (10 ** -(stated.amount.split('.')[1]?.length ?? 0)).toFixed(9) });
-    const tolerance = Math.min(Number(lastDigit.amount) / 2, Number(amount) / 200) + 1e-6;
+    const tolerance = toleranceFor(stated);
     const amountAddedSince = (start: Totals | undefined, part: string): number =>
       (totals.get(part) ?? 0) - (start?.get(part) ?? 0);
     const agrees = [...totals.keys()].some(
@@ -87,6 +92,34 @@ export function* findWrongSums(
       wrong.push({ line: sum.line, stated: { amount, unit }, added: toRoundedQuantity(Math.abs(added), unit) });
     earlier.push(new Map(totals));
     yield;
+  }
+  return wrong;
+}
+
+/** One missed column makes most lines differ, so the first few say enough. */
+const MAX_WRONG_LINES = 5;
+
+/** In a sheet with a column for each material, compares each line's own total with the columns that were read. */
+export function* findWrongLineTotals(
+  { rows, lineTotals }: Pick<Rows, 'rows' | 'lineTotals'>,
+  notation: Notation,
+): Generator<void, WrongSum[]> {
+  if (lineTotals.length === 0) return [];
+  const reader = new EntryReader(rows, notation, new Findings());
+  const byLine = Map.groupBy(rows, ({ line }) => line);
+  const wrong: WrongSum[] = [];
+  for (const total of lineTotals) {
+    yield;
+    const own = byLine.get(total.line) ?? [];
+    const parts = own.flatMap((row) => reader.readNetQuantity(row) ?? []).map(inBaseUnit);
+    const heading = total.heading('net')?.unit ? total.heading : (own[0] ?? total).heading;
+    const written = reader.readNetQuantity({ ...total, heading });
+    if (!written) continue;
+    const stated = inBaseUnit(written);
+    const sum = parts.reduce((all, { amount, unit }) => all + (unit === stated.unit ? Number(amount) : 0), 0);
+    if (Math.abs(sum - Number(stated.amount)) <= toleranceFor(written)) continue;
+    wrong.push({ line: total.line, stated, added: toRoundedQuantity(sum, stated.unit), isOfColumns: true });
+    if (wrong.length === MAX_WRONG_LINES) break;
   }
   return wrong;
 }

@@ -10,7 +10,14 @@ import { toFieldsOfReport } from '../../breaches/pages/already-left.tsx';
 import { toFieldValue } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isCancelled, isOnOffer } from './lines.tsx';
-import { isRecordedForBuyer, listTimesSold, mayCorrectSale, needsSecondPerson, type SaleProps } from './sale.ts';
+import {
+  isRecordedForBuyer,
+  listTimesSold,
+  mayCorrectSale,
+  mustWait,
+  needsSecondPerson,
+  type SaleProps,
+} from './sale.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
 
 export interface WithLaterCounts {
@@ -37,10 +44,10 @@ export const LaterCounts = ({ visit, laterCounts }: Props) => (
 
 /** The form is left out if the buyer accepted in person. The command checks the rest. */
 export function CancelForm(props: Props) {
-  const { visit, sale, lines, waiting } = props;
+  const { visit, sale, lines } = props;
   const { cancel: words, weights } = visit.words.custody.trade;
   const isRefused = visit.refused?.typed.has('reason') === true;
-  if (!mayCorrectSale(props) || !isRecordedForBuyer(props) || lines.some(isOnOffer) || (waiting && !isRefused))
+  if (!mayCorrectSale(props) || !isRecordedForBuyer(props) || lines.some(isOnOffer) || (mustWait(props) && !isRefused))
     return null;
   return (
     <section class="fold no-print" id="cancel">

@@ -6,7 +6,9 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatNames } from '#web/kit/members.ts';
+import { describeCorrectors } from '../../corrections/pages/corrections.ts';
 import { sumMoney, valueAt, type Price } from '../price.ts';
+import type { SaleLine } from '../sales.queries.ts';
 import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
@@ -111,7 +113,7 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
   );
 }
 
-function describeChange(visit: Visit, { was, arrived, formerSent, sent, formerPrice, price }: Change): string {
+export function describeChange(visit: Visit, { was, arrived, formerSent, sent, formerPrice, price }: Change): string {
   if (!arrived || !was) return describeNewPrice(visit, price, formerPrice);
   if (!sent || !formerSent) return describeNewWeight(visit, arrived, was);
   const { followed, stayed } = visit.words.custody.trade.reached;
@@ -127,6 +129,16 @@ function describeNewValue(visit: Visit, { formerValue, value }: Change): string 
   return right === wrong ? undefined : visit.words.custody.corrections.insteadOf({ right, wrong });
 }
 
+/** For example `Corrected on 4 January 2027: Copper: 400 kg instead of 370 kg.` */
+export function summariseChange(visit: Visit, lines: readonly SaleLine[], change: Change): string {
+  const line = lines.find(({ key }) => key === change.transfer);
+  return visit.words.custody.trade.changed({
+    day: visit.say.dayAndYear(change.at),
+    line: line ? nameLine(visit, lines, line) : '',
+    change: describeChange(visit, change),
+  });
+}
+
 export function LaterChanges({ visit, sales, lines, changes }: SaleProps) {
   const { corrections: words } = visit.words.custody;
   return changes.length === 0 ? null : (
@@ -137,8 +149,7 @@ export function LaterChanges({ visit, sales, lines, changes }: SaleProps) {
           const detail = [
             describeNewValue(visit, change),
             visit.say.dayAndTime(at),
-            words.enteredBy({ name: visit.name(proposedBy) }),
-            confirmedBy !== proposedBy && words.confirmedBy({ name: visit.name(confirmedBy) }),
+            describeCorrectors(visit, proposedBy, confirmedBy),
           ];
           return (
             <ListItem

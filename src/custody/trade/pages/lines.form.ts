@@ -35,6 +35,11 @@ export class FilledSale extends IntersectionType(FilledLines, ChosenRecipient) {
   @Optional()
   @IsString()
   readonly search?: string;
+
+  /** What is still wanted of each request that the sale is to fill, by its id. */
+  @Optional()
+  @IsObject()
+  readonly fills?: object;
 }
 
 export class FilledAnswer extends FilledLines {
@@ -45,6 +50,10 @@ export class FilledAnswer extends FilledLines {
 type LineField = 'chosen' | 'amount' | 'purpose' | 'price' | 'per' | 'shown';
 
 export const fieldOf = (lot: string, field: LineField): string => `lines.${lot}.${field}`;
+
+/** The form for selling, with a buyer and one line filled in. */
+export const sellPathOf = (to: string, lot: string, amount = ''): string =>
+  `/sales/new?${new URLSearchParams({ to, [fieldOf(lot, 'chosen')]: 'on', [fieldOf(lot, 'amount')]: amount }).toString()}`;
 
 /** The script asks for a foreseen refusal with the fields in the query. */
 export const typedIn = (visit: Visit, name: string): string | undefined =>

@@ -7,6 +7,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import type { SaleLine } from '../sales.queries.ts';
+import { summariseChange } from './changes.tsx';
 import { amountColumns, isCancelled, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { formatSaleName, materialNameOf, nameLine } from './wording.ts';
@@ -46,12 +47,10 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
     [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
-  const corrected = changes.findLast(({ sent }) => sent);
+  const shownChanges = changes.filter(({ arrived }) => arrived || showsPrices);
   const detail = cancellation
     ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
-    : [lines.some(isOnOffer) && words.waits, corrected && words.corrected({ day: say.dayAndYear(corrected.at) })]
-        .filter(Boolean)
-        .join(' ');
+    : [lines.some(isOnOffer) && words.waits, shownChanges.length > 0 && words.corrected].filter(Boolean).join(' ');
   const actions = (
     <>
       <PrintButton text={words.print} isMain />
@@ -92,6 +91,9 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
           ]}
         />
         {showsPrices && <SaleTotal visit={visit} lines={lines} />}
+        {shownChanges.map((change) => (
+          <p>{summariseChange(visit, all, change)}</p>
+        ))}
         {!cancellation && (
           <div class="sign-here">
             <span>{words.handedOver}</span>

@@ -4,6 +4,7 @@ import { correctionsView, correctorsOf, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
+import { displacesCorrection } from '../../lot-state/remedy.ts';
 import { saleById } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { findBreachOfSale } from '../../breaches/breaches.queries.ts';
@@ -39,6 +40,12 @@ export function needsSecondPerson({ visit, correctorsFor }: SaleProps): boolean 
 export function mayCorrectSale({ visit, correctorsFor }: SaleProps): boolean {
   const { person = '' } = visit.viewer;
   return visit.actsAs('keeper') || (!visit.isPast && correctorsFor(person).empowered.includes(person));
+}
+
+/** Whether a waiting correction must be answered before the reader can enter one. */
+export function mustWait({ visit, waiting, correctorsFor }: SaleProps): boolean {
+  const { person = '' } = visit.viewer;
+  return waiting !== null && !displacesCorrection(person, waiting.proposedBy, correctorsFor(person));
 }
 
 /** Whether a keeper recorded every sold line for the buyer. Otherwise the sale cannot be cancelled. */

@@ -1,7 +1,7 @@
 // Routes of the form for selling. It opens empty, or from a lot's page with that lot chosen.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import type { LotRow } from '#custody';
+import { type LotRow, materialCustodyView } from '#custody';
 import { Acting, Command, ForLinkedPersons, SeeOther, toValidatedCommand, type Html } from '#http';
 import { defined } from '#kernel';
 import { CommandExecutor } from '#runtime';
@@ -17,6 +17,7 @@ import { handedOverLotPath, loadRequestedLot } from '../../recorded-handovers/pa
 import { FilledLotSale, parseLoadFields } from '../../recorded-handovers/pages/handover.form.ts';
 import { Sell } from '../trade.commands.ts';
 import { FilledSale, typedOnLine, parseSale } from './lines.form.ts';
+import { assignRequests } from './requests.tsx';
 import { SellPage } from './sell.page.tsx';
 import { loadSellForm } from './sell.ts';
 
@@ -54,8 +55,10 @@ export class SellPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { rows, lines, occurredAt } = await parseSale(visit, filled);
+    const { rows, lines: typed, goods, occurredAt } = await parseSale(visit, filled);
     const to = await this.resolveBuyer(visit, acting, filled, rows);
+    const answers = assignRequests(visit, await visit.read(materialCustodyView), to, goods);
+    const lines = typed.map((line) => ({ ...line, ...answers.get(line.lot) }));
     const command = await toValidatedCommand(Sell, { to, lines, ...defined({ occurredAt }) });
     return this.forms.carryOut(command, acting, ({ id }) => `/sales/${id}`);
   }

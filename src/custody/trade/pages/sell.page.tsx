@@ -19,6 +19,7 @@ import { IfSaleLeft } from '../../breaches/pages/already-left.tsx';
 import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineChoice, LineFields, LinesRefusal, PriceFields, RefusedLine } from './line-fields.tsx';
 import { fieldOf, typedIn, typedOnLine } from './lines.form.ts';
+import { RequestsToFill } from './requests.tsx';
 import type { SellForm } from './sell.ts';
 import { formatPrice, materialNameOf } from './wording.ts';
 import { describeSpoilage } from '../../holds/pages/spoilage.tsx';
@@ -147,6 +148,7 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
     // After Back, a browser would restore the ticks but not the amounts, and the next tap would sell whole lots.
     <PostForm id="priced" action="/sales" autocomplete="off" data-foreseen="/sales/new">
       <BuyerField {...form} />
+      <RequestsToFill visit={visit} tables={form.tables} />
       {foreseen}
       <Lots {...form} searchAt="/sales/new" />
       <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />

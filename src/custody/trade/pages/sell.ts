@@ -65,6 +65,7 @@ export async function loadSellForm(visit: Visit, start?: LotRow) {
     isKeeper(visit) && buyers?.isOpenToAll ? await findLotsToSell(visit, tables) : { found: [], hasMore: false };
   return {
     visit,
+    tables,
     governance,
     sales: await visit.read(salesView),
     start,

@@ -1,36 +1,60 @@
 // What sales add to the reader's tasks and to a lot's page.
 import { correctionsView, correctorsOf, listTransfers } from '#custody';
+import { after } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import type { Task } from '#web/task.ts';
+import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { saleById, saleLineOf } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { isOnOffer, isSold } from './lines.tsx';
-import { describePrice } from './wording.ts';
+import { describePrice, formatSaleName } from './wording.ts';
+
+const NOTICE_SHOWN_FOR = { days: 30 };
+
+/** A new weight is told as a correction. These changes book nothing, so they are told here. */
+async function listBuyerNotices(visit: Visit): Promise<Task[]> {
+  const { viewer, now } = visit;
+  const { trade, corrections } = visit.words.custody;
+  const { notice, cancellation } = await visit.read(salesView);
+  return [viewer.person ?? '', ...viewer.parties]
+    .flatMap((to) => [...notice.scan({ to })])
+    .filter(({ at }) => now < after(at, NOTICE_SHOWN_FOR))
+    .map(({ key }) => ({
+      kind: 'corrected',
+      urgency: 'low',
+      title: trade.purchases[cancellation.get(key) ? 'cancelled' : 'repriced']({ sale: formatSaleName(visit, key) }),
+      href: `/sales/${key}`,
+      action: corrections.read,
+    }));
+}
+
+async function listCorrectionsToConfirm(visit: Visit): Promise<Task[]> {
+  const { viewer, people } = visit;
+  if (!viewer.member) return [];
+  const { trade, corrections } = visit.words.custody;
+  const sales = await visit.read(salesView);
+  const tables = await visit.read(correctionsView);
+  const lotsOf = (sale: string) => Array.from(sales.line.scan({ sale }), ({ lot }) => lot);
+  return sales.waiting
+    .list()
+    .rows.filter(({ key, proposedBy }) =>
+      correctorsOf(people, tables, proposedBy, lotsOf(key)).seconds.includes(viewer.person ?? ''),
+    )
+    .map(({ key, proposedBy, cancellation }) => ({
+      kind: 'corrections',
+      urgency: 'normal',
+      title: trade[cancellation ? 'cancel' : 'weights'].task({
+        name: visit.name(proposedBy),
+        buyer: visit.name(saleById(sales, viewer, key)?.to ?? ''),
+      }),
+      href: `/sales/${key}`,
+      action: corrections.check,
+    }));
+}
 
 export const tradeParts: StockParts = {
-  async tasks(visit) {
-    const { viewer, people } = visit;
-    if (!viewer.member || visit.isPast) return [];
-    const { trade, corrections } = visit.words.custody;
-    const sales = await visit.read(salesView);
-    const tables = await visit.read(correctionsView);
-    const lotsOf = (sale: string) => Array.from(sales.line.scan({ sale }), ({ lot }) => lot);
-    return sales.waiting
-      .list()
-      .rows.filter(({ key, proposedBy }) =>
-        correctorsOf(people, tables, proposedBy, lotsOf(key)).seconds.includes(viewer.person ?? ''),
-      )
-      .map(({ key, proposedBy, cancellation }) => ({
-        kind: 'corrections',
-        urgency: 'normal',
-        title: trade[cancellation ? 'cancel' : 'weights'].task({
-          name: visit.name(proposedBy),
-          buyer: visit.name(saleById(sales, viewer, key)?.to ?? ''),
-        }),
-        href: `/sales/${key}`,
-        action: corrections.check,
-      }));
-  },
+  tasks: async (visit) => [...(await listCorrectionsToConfirm(visit)), ...(await listBuyerNotices(visit))],
 
   async onLot(visit, { key: lot }, tables) {
     const { sale: words } = visit.words.custody.trade;

@@ -6,7 +6,7 @@ import type { SaleLine } from '../sales.queries.ts';
 import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
-import { listTimesSold, mayCorrectSale, needsSecondPerson, type SaleProps } from './sale.ts';
+import { listTimesSold, mayCorrectSale, mustWait, needsSecondPerson, type SaleProps } from './sale.ts';
 import { formatPrice, nameLine } from './wording.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
 
@@ -15,11 +15,11 @@ export const acceptedWith = ({ amount, refused, unit }: SaleLine, arrived: Quant
   arrived ? subtract(arrived, { amount: refused, unit }) : { amount, unit };
 
 export function WeightsForm(props: SaleProps) {
-  const { visit, sales, sale, lines, waiting } = props;
+  const { visit, sales, sale, lines } = props;
   const { weights: words, columns } = visit.words.custody.trade;
   const sold = lines.filter(isSold);
   const isRefused = visit.refused?.typed.has('currency') === true;
-  if (!mayCorrectSale(props) || sold.length === 0 || (waiting && !isRefused)) return null;
+  if (!mayCorrectSale(props) || sold.length === 0 || (mustWait(props) && !isRefused)) return null;
   const currency = lines.find(({ value }) => value)?.value?.currency ?? findUsualCurrency(sales);
   return (
     <section class="fold no-print">

@@ -100,6 +100,8 @@ export function PublicCallPage(props: BoardProps) {
 interface CallProps extends BoardProps {
   readonly board: CallDetails;
   readonly pledges: readonly PledgeRow[];
+  /** The withdrawn pledges of people who have left the community. */
+  readonly released: readonly PledgeRow[];
   /** The path of a pledge's own page. */
   readonly pathOf: (pledge: PledgeRow) => string;
 }
@@ -134,7 +136,14 @@ function PledgeActions({
 }
 
 /** Lists a call's pledges, starting with those that have not yet arrived. */
-function PledgesSection({ visit, board, pledges, organises, pathOf }: CallProps & { readonly organises: boolean }) {
+function PledgesSection({
+  visit,
+  board,
+  pledges,
+  released,
+  organises,
+  pathOf,
+}: CallProps & { readonly organises: boolean }) {
   const { pledges: words } = visit.words.callsForHelp;
   const hasEnded = board.state === 'ended';
   const arrivalSortKey = ({ state }: PledgeRow): number => Number(state === 'here');
@@ -147,6 +156,12 @@ function PledgesSection({ visit, board, pledges, organises, pathOf }: CallProps 
             <b>{pledgerName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
             <span class={hasEnded ? undefined : pledge.state}>{describePledgeState(visit, board, pledge)}</span>
             {organises && <PledgeActions visit={visit} board={board} pledge={pledge} pathOf={pathOf} />}
+          </li>
+        ))}
+        {released.map((pledge) => (
+          <li>
+            <b>{pledgerName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
+            <span>{words.released}</span>
           </li>
         ))}
       </ul>
@@ -177,7 +192,7 @@ export function CallPage(props: CallProps) {
       above={above}
       actions={actions}
       form={form}
-      below={props.pledges.length > 0 && <PledgesSection {...props} organises={organises} />}
+      below={props.pledges.length + props.released.length > 0 && <PledgesSection {...props} organises={organises} />}
     />
   );
 }

@@ -25,7 +25,7 @@ import { CallPage } from './call.page.tsx';
 import { CallListPage } from './list.page.tsx';
 import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
-import { assertMembersOnly } from '#community';
+import { assertMembersOnly, hasLeft } from '#community';
 import { mayPropose } from '#governance/proposals/pages/proposing/links.ts';
 import { maySee, seesAllDecisions } from '#kernel';
 
@@ -73,7 +73,11 @@ export class CallPages {
     const board = await requireCall(visit);
     const link = callLinkPath(this.secrets, board.key);
     const cause = await loadOccasionDetails(visit, board);
-    const pledges = listPledges(await visit.read(callsView), board.key, visit.now);
+    const tables = await visit.read(callsView);
+    const pledges = listPledges(tables, board.key, visit.now);
+    const released = [...tables.pledge.scan({ call: board.key })].filter(
+      ({ state, by }) => state === 'withdrawn' && hasLeft(visit.people, by ?? ''),
+    );
     const pathOf = ({ key }: PledgeRow): string => `${link}/pledges/${createPledgeReceipt(this.secrets, key)}`;
     const own = pledges
       .filter((pledge) => isOwnPledge(visit, pledge))
@@ -82,7 +86,7 @@ export class CallPages {
       title: board.title,
       scripts: ['share'],
       replay: await this.histories.loadReplayControls(visit, board.key),
-      main: CallPage({ visit, board, link, cause, pledges, own, pathOf }),
+      main: CallPage({ visit, board, link, cause, pledges, released, own, pathOf }),
     });
   }
 

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { addDays, dayOf, defined, maySee, type Period } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
+import { countUpheldRequests } from '../defence-log.queries.ts';
 import { countDeniedOffers, countRefusedRequests, type DefenceTables, type RefusalFilter } from '../index.ts';
 
 export const RECENT_DAYS = 30;
@@ -36,7 +37,9 @@ function describeKept(visit: Visit, defence: DefenceTables, asked: RefusalFilter
     isBoth: attemptCount > 0 && offerCount > 0,
   });
   const total = words.defence.kept.total({ count, times: say.number(count), party, days });
-  return { count, offerCount, sentence: count === 0 ? [] : [total, ' ', ...parts, ' '] };
+  const upheld = countUpheldRequests(defence, viewer, filter);
+  const rulings = upheld > 0 ? [words.defence.kept.upheld({ count: upheld }), ' '] : [];
+  return { count, offerCount, sentence: count === 0 ? [] : [total, ' ', ...parts, ' ', ...rulings] };
 }
 
 /** For all time. Undefined if nothing was refused, or if the reader is an outsider, who may not know of our offers. */

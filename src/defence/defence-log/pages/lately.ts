@@ -35,6 +35,10 @@ function nameDecidingRules({ say }: Visit, names: SummaryNames, row: RefusedRequ
 export const findOnlyOwnParty = (viewer: Viewer): string | undefined =>
   maySeeAllParties(viewer) || viewer.parties.length > 1 ? undefined : viewer.parties[0];
 
+/** Adds the ruling to what is said of a refused request, if its party won a dispute about it. */
+const withRuling = ({ words }: Visit, { upheldIn }: Pick<RefusedRequest, 'upheldIn'>, detail: string): string =>
+  upheldIn === null ? detail : `${detail} · ${words.defence.upheld.mark}`;
+
 export function describeRefusedRequest(visit: Visit, names: SummaryNames, row: RefusedRequest): Line {
   const { attempts } = visit.words.defence;
   const { key, party, act, material, at } = row;
@@ -42,7 +46,11 @@ export function describeRefusedRequest(visit: Visit, names: SummaryNames, row: R
   return {
     title: attempts.asked({ party: visit.name(party), goods, isTaken: act === 'acceptance' }),
     href: `/refused-requests/${key}`,
-    detail: attempts.refusedBy({ when: visit.formatDayAndTime(at), rules: nameDecidingRules(visit, names, row) }),
+    detail: withRuling(
+      visit,
+      row,
+      attempts.refusedBy({ when: visit.formatDayAndTime(at), rules: nameDecidingRules(visit, names, row) }),
+    ),
     at,
   };
 }
@@ -91,7 +99,7 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
   return [
     ...requests.rows.map((row) => ({
       ...describeRefusedRequest(visit, names, row),
-      detail: attempts.refusedAt({ when: visit.formatDayAndTime(row.at) }),
+      detail: withRuling(visit, row, attempts.refusedAt({ when: visit.formatDayAndTime(row.at) })),
     })),
     ...offers.map((row) => describeBlockedOffer(visit, names, row)),
     ...breaches.rows.slice(0, MAX_OF_A_KIND).map((breach) => ({

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
+import { MaterialList, type Materials } from '#custody/enforcement/pages/open-materials.tsx';
 import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { RequestMaterialLink } from '#custody/handovers/pages/ask-link.tsx';
@@ -26,8 +26,6 @@ interface Props {
   readonly what: string;
   readonly rules: readonly RuleShown[];
 }
-
-type Materials = readonly { readonly code: string; readonly name: string }[];
 
 interface RefusalProps extends Props {
   readonly row: RefusedRequest;
@@ -76,15 +74,7 @@ function AlternativesToRefusedRequest({ visit, instead }: { readonly visit: Visi
     <>
       <Section title={defence.instead}>
         {instead.length === 0 && <p>{defence.nothingElse}</p>}
-        <MaterialPatterns codes={instead.map(({ code }) => code)} />
-        <ul class="stuff">
-          {instead.map(({ code, name }) => (
-            <li>
-              <MaterialSwatch code={code} />
-              {name}
-            </li>
-          ))}
-        </ul>
+        <MaterialList materials={instead} />
         {instead.length > 0 && <RequestMaterialLink visit={visit} />}
       </Section>
       <Section title={defence.wrongRule}>
@@ -108,6 +98,11 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
         {(instead ? defence.youAsked : defence.partyAsked)(asked)} {defence.keptByVote}
       </p>
       <p class="soft">{visit.say.moment(row.at)}</p>
+      {row.upheldIn !== null && (
+        <p class="wait">
+          {defence.upheld.says} <a href={visit.to(`/cases/${row.upheldIn}`)}>{defence.upheld.see}</a>
+        </p>
+      )}
       <div class={instead ? 'two' : 'lead'}>
         <div>
           {rules.map((rule) => (

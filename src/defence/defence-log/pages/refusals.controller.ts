@@ -1,9 +1,8 @@
 // Pages of siphon attempts and blocked offers, with the rules behind them. Visibility is the same as in the API.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { heapsView, listRequestableMaterials, listThefts, materialCustodyView } from '#custody';
+import { heapsView, listThefts, materialCustodyView } from '#custody';
 import { describeMaterialAmount, materialInSentence } from '#custody/lots/pages/naming.ts';
-import { mandatesView, protocolStatusView } from '#governance';
 import { renderRefusalCases } from '#history/cases/pages/on-subject.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
 import { notFound, type Html } from '#http';
@@ -11,6 +10,7 @@ import { mapPage } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { listMaterialsOpenTo } from '#custody/enforcement/pages/open-materials.tsx';
 import { requestedPeriod } from '../../day-counts/pages/period.tsx';
 import { listReportedAttempts, siphoningView } from '../../siphoning/index.ts';
 import { LatestReportedAttempts } from '../../siphoning/pages/reports.page.tsx';
@@ -34,7 +34,6 @@ import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
 
 const ROWS = 10;
 const MAX_REPORTS = 2;
-const MAX_MATERIALS = 100;
 
 const requestedPage = ({ query }: Visit) => ({ limit: ROWS, after: query['cursor'] || undefined });
 
@@ -45,15 +44,6 @@ const requestedFilter = (visit: Visit): RefusalFilter => ({
   material: visit.query['material'] || undefined,
   outsiders: visit.query['outsiders'] === 'true' || undefined,
 });
-
-async function listMaterialsOpenTo(visit: Visit, party: string) {
-  const catalogue = (await visit.read(materialCustodyView)).material.list({ limit: MAX_MATERIALS }).rows;
-  const governance = await visit.read(protocolStatusView);
-  const mandates = await visit.read(mandatesView);
-  const codes = catalogue.map(({ key }) => key);
-  const open = new Set(listRequestableMaterials(party, codes, governance, mandates, visit.now));
-  return catalogue.filter(({ key }) => open.has(key)).map(({ key, name }) => ({ code: key, name }));
-}
 
 async function loadRulesOfRefusal(visit: Visit, id: string): Promise<readonly RuleShown[]> {
   const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, id) ?? notFound('refusal', id);

@@ -28,6 +28,7 @@ export const formatShortTime = (visit: Visit, at: Instant): string =>
 export function describeTaskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
   const { status } = visit.words.response;
   if (by === null) return status.open;
+  if (reportBy === null && state === 'open') return status.left({ name: visit.capitalisedName(by) });
   if (reportBy === null)
     return status.done({ name: visit.capitalisedName(by), when: formatShortTime(visit, changedAt) });
   const name = visit.capitalisedName(by);

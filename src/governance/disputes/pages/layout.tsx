@@ -1,6 +1,7 @@
 // The layout that disputes of votes and of material share, and its parts.
+import { hasLeft } from '#community';
 import type { ComponentChildren } from 'preact';
-import type { Instant } from '#kernel';
+import { type Instant, readsCommunity } from '#kernel';
 import { Corrected, CorrectLink, type Wording } from '#web/kit/corrected.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -16,6 +17,8 @@ export interface DisputeSummary {
   /** What is disputed. */
   readonly title: string;
   readonly state: keyof Words['disputes']['states'];
+  /** Whether an upheld complaint has been acted on, if there is anything to do. */
+  readonly remedy?: 'waits' | 'done' | undefined;
   /** The person or party that complained. Undefined if the reader may not know. */
   readonly by: string | undefined;
   readonly openedAt: Instant;
@@ -24,13 +27,17 @@ export interface DisputeSummary {
 export const describeOpening = (visit: Visit, { by, openedAt }: DisputeSummary): string =>
   visit.words.disputes.opened({ party: by && visit.nameOf(by), day: visit.say.day(openedAt) });
 
-export const DisputeListItem = ({ visit, dispute }: { readonly visit: Visit; readonly dispute: DisputeSummary }) => (
-  <ListItem title={dispute.title} href={visit.to(dispute.href)} detail={describeOpening(visit, dispute)}>
-    <Badge tone={dispute.state === 'open' ? 'due' : dispute.state === 'upheld' ? 'good' : undefined}>
-      {visit.words.disputes.badges[dispute.state]}
-    </Badge>
-  </ListItem>
-);
+export function DisputeListItem({ visit, dispute }: { readonly visit: Visit; readonly dispute: DisputeSummary }) {
+  const { state, remedy } = dispute;
+  const isDue = state === 'open' || remedy === 'waits';
+  return (
+    <ListItem title={dispute.title} href={visit.to(dispute.href)} detail={describeOpening(visit, dispute)}>
+      <Badge tone={isDue ? 'due' : state === 'upheld' ? 'good' : undefined}>
+        {visit.words.disputes.badges[remedy ?? state]}
+      </Badge>
+    </ListItem>
+  );
+}
 
 interface LayoutProps {
   readonly visit: Visit;
@@ -164,6 +171,7 @@ interface JudgesProps {
 export function JudgesSection({ visit, isOpen, office, judges, opinions, steppedAside }: JudgesProps) {
   const { judges: words } = visit.words.disputes;
   if (office === undefined ? !isOpen : judges.length === 0) return null;
+  const isGone = (person: string): boolean => readsCommunity(visit.viewer) && hasLeft(visit.people, person);
   const drawn = office === 'arbiter' ? words.drawn.arbiter : words.drawn.member;
   return (
     <Section title={words.title}>
@@ -180,7 +188,9 @@ export function JudgesSection({ visit, isOpen, office, judges, opinions, stepped
         );
       })}
       {steppedAside.map((person) => (
-        <p class="soft dispute-note">{words.steppedAside({ name: visit.capitalisedName(person) })}</p>
+        <p class="soft dispute-note">
+          {words[isGone(person) ? 'gone' : 'steppedAside']({ name: visit.capitalisedName(person) })}
+        </p>
       ))}
     </Section>
   );

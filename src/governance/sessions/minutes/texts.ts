@@ -92,6 +92,9 @@ export const minutes = {
   secretary: {
     act: 'Name who takes the minutes',
     is: message<{ name: string }>('{name} takes the minutes.'),
+    left: message<{ name: string }>(
+      '{name} was to take the minutes, but has left. A steward takes them, or names somebody else.',
+    ),
     form: {
       title: 'Who takes the minutes?',
       fields: { who: { label: 'Which member?' }, following: { label: 'Which meetings?' } },

@@ -164,7 +164,7 @@ function MoreMenu({ visit, seen }: Props) {
 
 function SessionHeader({ visit, seen }: Props) {
   const { say } = visit;
-  const { sessions, minutes } = visit.words;
+  const { sessions } = visit.words;
   const { row } = seen;
   const status = describeStateAndAttendance(visit, seen);
   const end = announcedEndOf(row);
@@ -199,9 +199,7 @@ function SessionHeader({ visit, seen }: Props) {
         )}
         <RoomStatus {...seen.room} />
       </div>
-      {row.secretary !== null && readsCommunity(visit.viewer) && (
-        <p>{minutes.secretary.is({ name: visit.nameNotingIfLeft(row.secretary) })}</p>
-      )}
+      {row.secretary !== null && readsCommunity(visit.viewer) && <p>{describeSecretary(visit, row, row.secretary)}</p>}
       <Apologies visit={visit} seen={seen} />
       <div data-live={liveMarkOf(visit, seen)}>
         <Proxies {...seen.room} />
@@ -344,4 +342,13 @@ export function SessionPage({ visit, seen }: Props) {
       <PaperFoot visit={visit} address={address} />
     </div>
   );
+}
+
+/** Somebody who left before the meeting was over no longer has the duty. */
+function describeSecretary(visit: Visit, { endsAt }: SessionRow, secretary: string): string {
+  const { is, left } = visit.words.minutes.secretary;
+  const leftAt = visit.people.member.get(secretary)?.endedAt;
+  return leftAt && leftAt < endsAt
+    ? left({ name: visit.capitalisedName(secretary) })
+    : is({ name: visit.nameNotingIfLeft(secretary) });
 }

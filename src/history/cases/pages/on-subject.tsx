@@ -1,7 +1,7 @@
 // What the page of a lot, a sale, a handover or a refusal shows about its disputes, and the links to open one.
 import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
-import { broughtView, listTransfers, loansView, salesView, type TransferRow } from '#custody';
+import { broughtView, correctionsView, listTransfers, loansView, salesView, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { Link, StockParts } from '#custody/lots/pages/custody-pages.ts';
 import { DisputeListItem } from '#governance/disputes/pages/layout.tsx';
@@ -17,8 +17,9 @@ import {
   type NamedSubject,
   type Stakes,
 } from '../index.ts';
+import { findLastAmountChange, findLastSaleChange } from '../later-changes.ts';
 import { listPartiesToInvite } from './parts.tsx';
-import { newCasePath, readSubjectTables, summariseCase } from './subject.ts';
+import { describeCaseStanding, newCasePath, readSubjectTables, summariseCase } from './subject.ts';
 import { InvitationForm } from '#community/parties/pages/invitation-form.tsx';
 
 const MAX_ROWS = 10;
@@ -41,17 +42,21 @@ const listCasesAbout = async (
 ): Promise<readonly CaseRow[]> => listCases(await visit.read(casesView), visit.viewer, where, { limit: MAX_ROWS }).rows;
 
 /** Links only to the disputes that the reader can open now. */
-function listDisputeLinks(
+async function listDisputeLinks(
   visit: Visit,
   rows: readonly CaseRow[],
   things: readonly Disputable[],
-  changedAt = 0,
-): Link[] {
+  lotChangedAt = 0,
+): Promise<Link[]> {
   const { viewer, people, community, words, isPast } = visit;
-  // A ruling is final, but a lot can be disputed again if it has changed since.
-  const blocksAnother = ({ state, about, isLoad, since }: CaseRow): boolean =>
-    state === 'open' ||
-    ((state === 'upheld' || state === 'rejected') && (about !== 'lot' || isLoad || changedAt < since));
+  const { ruling } = await visit.read(casesView);
+  const [corrections, sales] = await Promise.all([visit.read(correctionsView), visit.read(salesView)]);
+  function findLastChange({ about, subject, isLoad }: CaseRow): number {
+    if (about !== 'handover') return about === 'lot' && !isLoad ? lotChangedAt : 0;
+    return Math.max(findLastAmountChange(corrections, subject), findLastSaleChange(sales, subject));
+  }
+  const blocksAnother = (row: CaseRow): boolean =>
+    row.state === 'open' || findLastChange(row) < (ruling.get(row.key)?.since ?? 0);
   return (isPast ? [] : things).flatMap(({ named, text, ...stakes }) => {
     const standing = findStanding(viewer, stakes, community?.community ?? '', isOurPartyInView(people));
     const subject = named.refusal ?? named.transfer ?? named.lot;
@@ -95,7 +100,7 @@ async function renderSections(
 async function renderCases(visit: Visit, subject: string, thing: Disputable): Promise<VNode | undefined> {
   const rows = await listCasesAbout(visit, { subject });
   const sections = await renderSections(visit, rows, [thing]);
-  const [link] = listDisputeLinks(visit, rows, [thing]);
+  const [link] = await listDisputeLinks(visit, rows, [thing]);
   if (!link) return sections;
   return (
     <>
@@ -123,7 +128,7 @@ export const casesOnLots: StockParts = {
     const things = lines.map(({ transfer, name }) =>
       toDisputableHandover(transfer, name ? `${handover}: ${name}` : handover),
     );
-    const links = listDisputeLinks(visit, rows, things);
+    const links = await listDisputeLinks(visit, rows, things);
     return (
       <>
         {await renderSections(visit, rows, [])}
@@ -136,6 +141,11 @@ export const casesOnLots: StockParts = {
         )}
       </>
     );
+  },
+
+  async onPurchase(visit, subject) {
+    const rows = await listCasesAbout(visit, { subject });
+    return rows.toReversed().map((row) => ({ href: `/cases/${row.key}`, text: describeCaseStanding(visit, row) }));
   },
 
   async onLot(visit, { key: lot, owner, custodian, since }, tables) {
@@ -151,7 +161,7 @@ export const casesOnLots: StockParts = {
     const things = latest ? [toDisputableHandover(latest, words.dispute.latest), itself] : [itself];
     const open = rows.find(({ state }) => state === 'open');
     return {
-      links: listDisputeLinks(visit, rows, things, since),
+      links: await listDisputeLinks(visit, rows, things, since),
       isDisputed: rows.length > 0,
       notice: open && (
         <p class="wait">

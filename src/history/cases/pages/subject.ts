@@ -87,10 +87,21 @@ export function describeDisputedLoan(
   return transfer && handover && describeLoanHandover(visit, handover, transfer);
 }
 
+/** Only an upheld complaint about material has anything to carry out, and only since 1.4. */
+const remedyStateOf = ({ isRemedyOpen, remedyClosure }: CaseRow): DisputeSummary['remedy'] =>
+  isRemedyOpen ? 'waits' : remedyClosure ? 'done' : undefined;
+
+/** For example `Disputed on 4 January 2027: Upheld, carried out`. */
+export function describeCaseStanding({ words, say }: Visit, row: CaseRow): string {
+  const standing = words.disputes.badges[remedyStateOf(row) ?? row.state];
+  return words.cases.disputedOn({ day: say.dayAndYear(row.openedAt), standing });
+}
+
 export const summariseCase = (visit: Visit, tables: SubjectTables, row: CaseRow): DisputeSummary => ({
   href: `/cases/${row.key}`,
   title: describeSubject(visit, tables, row).title,
   state: row.state,
+  remedy: remedyStateOf(row),
   by: row.party,
   openedAt: row.openedAt,
 });

@@ -17,6 +17,8 @@ export const OUTCOME_SHOWN_FOR = { days: 7 };
  */
 const SALE_SHOWN_FOR = { days: 30 };
 
+const REMEDY_OVERDUE_AFTER = { days: 30 };
+
 /** Somebody who has corrected a statement since the reader last wrote, so that the reader's words may no longer fit. */
 function findCorrectorSince({ statement, wording }: CaseTables, id: string, reader: string | undefined) {
   const written = [...statement.scan({ case: id })].map(({ key, by, at }) => {
@@ -93,7 +95,7 @@ function buildSaleCheckTasks(visit: Visit, tables: SubjectTables, cases: readonl
     }));
 }
 
-/** Keepers are to carry out a ruling, and its judges to say when that is done. */
+/** Keepers are to carry out a ruling, and its judges to say when that is done. Stewards see one that drags on. */
 async function buildRemedyTasks(visit: Visit, tables: SubjectTables, cases: CaseTables): Promise<Task[]> {
   const { viewer, people } = visit;
   if (!viewer.member) return [];
@@ -101,9 +103,11 @@ async function buildRemedyTasks(visit: Visit, tables: SubjectTables, cases: Case
   const { remedy } = await visit.read(correctionsView);
   return [...remedy.scan()].flatMap(({ key, terms }): Task[] => {
     const isCloser = listRemedyClosers(terms, rosterOf(people)).includes(viewer.person ?? '');
-    if (!isCloser && !visit.actsAs('keeper')) return [];
-    const { title: subject } = describeSubject(visit, tables, cases.case.require(key));
-    const title = (isCloser ? tasks.toClose : tasks.toCarryOut)({ subject });
+    const row = cases.case.require(key);
+    const isOverdue = visit.actsAs('steward') && visit.now >= after(row.closedAt ?? visit.now, REMEDY_OVERDUE_AFTER);
+    if (!isCloser && !isOverdue && !visit.actsAs('keeper')) return [];
+    const { title: subject } = describeSubject(visit, tables, row);
+    const title = (isOverdue ? tasks.overdue : isCloser ? tasks.toClose : tasks.toCarryOut)({ subject });
     return [{ kind: 'rulings-to-carry-out', urgency: 'normal', href: `/cases/${key}`, title, action: tasks.standing }];
   });
 }

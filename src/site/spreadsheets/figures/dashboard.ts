@@ -232,8 +232,9 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
 function tabulateParties({ words }: Visit, { keptFromOutsiders: kept }: Dashboard): Table | undefined {
   if (!kept?.parties) return undefined;
   const { headings, figures } = words.spreadsheets;
-  const column = columnOf<Kept & { readonly name: string }>;
-  const total = { ...kept, name: figures.total };
+  const column = columnOf<Kept & { readonly name: string; readonly upheld: number }>;
+  const upheld = kept.parties.reduce((sum, one) => sum + one.upheld, 0);
+  const total = { ...kept, upheld, name: figures.total };
   return {
     title: figures.names.keptFromOutsiders,
     columns: [
@@ -241,6 +242,7 @@ function tabulateParties({ words }: Visit, { keptFromOutsiders: kept }: Dashboar
       column(figures.names.siphonAttempts, 'number', ({ siphonAttempts }) => siphonAttempts),
       column(figures.names.blockedOffers, 'number', ({ blockedOffers }) => blockedOffers),
       column(figures.total, 'number', ({ count }) => count),
+      ...(upheld > 0 ? [column(words.defence.upheld.mark, 'number', (one) => one.upheld)] : []),
     ],
     rows: [...kept.parties, total],
     styleOf: (line) => ({ isBold: line === total }),

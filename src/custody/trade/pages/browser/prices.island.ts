@@ -58,7 +58,15 @@ function moveOnAtEnter(event: KeyboardEvent): void {
   next?.select();
 }
 
+function showRequestsOfBuyer(): void {
+  const buyer = form?.querySelector<HTMLSelectElement>('[name=to]')?.value;
+  for (const tick of form?.querySelectorAll<HTMLElement>('[data-buyer]') ?? [])
+    tick.hidden = tick.dataset['buyer'] !== buyer;
+}
+
+form?.addEventListener('change', showRequestsOfBuyer);
 form?.addEventListener('input', showValues);
 form?.addEventListener('change', focusNextField);
 form?.addEventListener('keydown', moveOnAtEnter);
 showValues();
+showRequestsOfBuyer();

@@ -1,0 +1,45 @@
+// What was changed about a handover after its receiver accepted it.
+import type { Instant, Quantity } from '#kernel';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { findArrivalEntry, findCorrections } from '../../corrections/corrections.queries.ts';
+import { correctionsView } from '../../corrections/corrections.view.ts';
+import { describeCorrectors } from '../../corrections/pages/corrections.ts';
+import { listChangesOfLine } from '../sales.queries.ts';
+import { salesView } from '../sales.view.ts';
+import { describeChange } from './changes.tsx';
+
+export interface LaterSteps {
+  /** What the receiver said had arrived, if that has changed. */
+  readonly original: Quantity | undefined;
+  readonly steps: readonly { readonly at: Instant; readonly text: string }[];
+}
+
+export async function loadLaterSteps(visit: Visit, transfer: string): Promise<LaterSteps> {
+  const { viewer } = visit;
+  const words = visit.words.custody.corrections;
+  const corrections = await visit.read(correctionsView);
+  const sales = await visit.read(salesView);
+  const entry = findArrivalEntry(corrections, transfer);
+  const original = entry && corrections.original.get(entry.key);
+  const toStep = (at: Instant, change: string, proposedBy: string, confirmedBy: string | null) => ({
+    at,
+    text: `${words.changed({ change })}. ${describeCorrectors(visit, proposedBy, confirmedBy)}`,
+  });
+  if (sales.line.get(transfer)) {
+    const changes = listChangesOfLine(sales, viewer, transfer);
+    const steps = changes.map((one) => toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy));
+    return { original, steps };
+  }
+  const made = entry
+    ? findCorrections(corrections, viewer, { lot: entry.lot, entry: entry.entry, state: 'made' }).rows
+    : [];
+  const steps = made.toReversed().map(({ quantity, was, proposedAt, settledAt, proposedBy, settledBy }) => {
+    const change = words.insteadOf({
+      right: formatExactQuantity(visit, quantity),
+      wrong: formatExactQuantity(visit, was),
+    });
+    return toStep(settledAt ?? proposedAt, change, proposedBy, settledBy);
+  });
+  return { original, steps };
+}

@@ -1,0 +1,56 @@
+// Processes that list a former member's pledges, tasks and seats, and then release each.
+import type { MembershipEvent } from '#community';
+import type { CallEvent } from '#defence/calls-for-help';
+import { responderKey, type ResponseEvent } from '#defence/response';
+import { undertakingKeyOf, type UndertakingEvent, type UndertakingsEvent } from '#governance';
+import { seatKey, type CaseEvent } from '#history/cases';
+import { commandToRun, process } from '#runtime';
+import type { ListDuties } from './duties.commands.ts';
+import { appealKey, type DutiesEvent } from './duties.ts';
+
+const departureKey = ({ person, endedAt }: ListDuties): string => `${person} ${endedAt}`;
+
+export const listDutiesProcess = process<UndertakingsEvent | DutiesEvent, ListDuties>()({
+  name: 'duties-listing',
+  version: 1,
+  opens: {
+    UndertakingsListed: ({ data: { person, endedAt, isLast } }) =>
+      isLast && { key: departureKey({ person, endedAt }), data: { person, endedAt } },
+  },
+  discharges: { DutiesListed: ({ data }) => departureKey(data) },
+  run: ({ data }) => commandToRun<ListDuties>('ListDuties', data),
+});
+
+interface Release {
+  readonly command: 'ReleasePledge' | 'ReleaseResponder' | 'ReplaceCaseJudge' | 'ReplaceAppealJudges';
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const release = (key: string, command: Release['command'], fields: Release['fields']) => ({
+  key,
+  data: { command, fields },
+});
+
+type Released = CallEvent | ResponseEvent | CaseEvent | MembershipEvent | UndertakingEvent;
+
+export const releaseDutiesProcess = process<DutiesEvent | Released, Release>()({
+  name: 'duties-releasing',
+  version: 1,
+  opens: {
+    DutiesListed: ({ data: { person, pledges, incidents, cases, appeals } }) => [
+      ...pledges.map((one) => release(one.pledge, 'ReleasePledge', one)),
+      ...incidents.map((incident) => release(responderKey(incident, person), 'ReleaseResponder', { incident, person })),
+      ...cases.map((id) => release(seatKey(id, person), 'ReplaceCaseJudge', { case: id, person })),
+      ...appeals.map((appellant) => release(appealKey(appellant), 'ReplaceAppealJudges', { person: appellant })),
+    ],
+  },
+  discharges: {
+    PledgeWithdrawn: ({ data }) => data.pledge,
+    IncidentTaskGivenBack: ({ data }) => responderKey(data.incident, data.by),
+    ResponderTurnedBack: ({ data }) => responderKey(data.incident, data.by),
+    CaseJudgeReplaced: ({ data }) => seatKey(data.case, data.before),
+    JudgesDrawn: ({ data }) => appealKey(data.person),
+    UndertakingSettled: undertakingKeyOf,
+  },
+  run: ({ data: { command, fields } }) => commandToRun(command, fields),
+});
