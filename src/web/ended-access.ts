@@ -8,5 +8,5 @@ export function describeEndedAccess(visit: Visit): string | undefined {
   const party = people.sentBy.get(person)?.party;
   if (party === undefined || member || roles.includes('auditor') || isPast) return undefined;
   if (people.term.count({ person, role: 'auditor' }) > 0) return words.refused.accessEnded.auditor;
-  return parties.includes(party) ? undefined : words.refused.accessEnded.party({ party: visit.name(party) });
+  return parties.length > 0 ? undefined : words.refused.accessEnded.party({ party: visit.name(party) });
 }

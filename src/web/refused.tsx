@@ -59,8 +59,8 @@ export const OvertakenNote = ({ visit: { words, refused } }: { readonly visit: V
 /** A form that met one of these may have been saved, now or on an earlier try. So it is not called a failure. */
 const UNCONFIRMED = ['OutcomeUnknown', 'LogUnavailable', 'TooMuchContention', 'ShuttingDown', 'ClockUntrusted'];
 
-const findEndedAccess = (visit: Visit, { name, status }: Rejection): string | undefined =>
-  [403, 404].includes(status) && name !== 'NoSuchRoute' ? describeEndedAccess(visit) : undefined;
+const findEndedAccess = (visit: Visit, { name }: Rejection): string | undefined =>
+  name === 'MembersOnly' || name === 'NotFound' ? describeEndedAccess(visit) : undefined;
 
 export function titleOfRefusal(visit: Visit, { method }: FastifyRequest, rejection: Rejection): string {
   const { refused } = visit.words;

@@ -158,6 +158,7 @@ test('she is warned of a kept material, and a ruling shows wherever her attempt 
   for (const page of ['/defence', '/refused-requests', `/parties/${meridian}`, '/dashboard', '/requests'])
     expect([page, await textOf(zara, page)]).toEqual([page, expect.stringMatching(/upheld/)]);
   expect(await textOf(rana, '/')).toContain('Complaint upheld');
+  expect(await textOf(rana, `/parties/${meridian}`)).toContain('upheld a complaint about one siphon attempt');
   expect(await textOf(rana, `/refused-requests/${refusal}`)).toContain('still counts towards a lockout');
   expect(await download(zara, '/refused-requests.xlsx')).toContain('Complaint upheld');
   expect(await download(zara, '/dashboard.xlsx')).toContain('Complaint upheld');
@@ -173,6 +174,7 @@ test('a ruling’s loser cannot block it, and stewards see it once it has waited
   const { lot, sale, transfer, propose, correct } = await buy();
   await correct({ arrived: kg(400) });
   const path = await rule({ lot, transfer }, 'upheld');
+  expect(await textOf(zara, path)).not.toContain('Corrected:');
   const own = await propose({ price: euros('9') });
   await town.refuses('MayNotSecondCorrection', lee, `POST ${sale}/corrections/${own}/confirmation`);
   const ruled = await propose({ arrived: kg(370) }, zara);

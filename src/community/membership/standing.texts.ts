@@ -96,7 +96,7 @@ export const standing = {
   relinking: {
     title: 'Lost devices',
     headline: pair<{ count: number }>(
-      '{count, plural, =0 {Nobody is waiting} =1 {One member} other {<capital><spelled>{count}</spelled></capital> members}}',
+      '{count, plural, =0 {Nobody is waiting} =1 {One person} other {<capital><spelled>{count}</spelled></capital> people}}',
       '{count, plural, =0 {to be let back in.} =1 {has lost every device.} other {have lost every device.}}',
     ),
     how: 'If somebody cannot sign in, open their page under Members and look under More.',

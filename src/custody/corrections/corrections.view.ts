@@ -2,6 +2,7 @@
 import { add, instantOf, quantityOf, type Quantity, type Recorded, type Unit } from '#kernel';
 import { json, nullable, oneOf, temporal, view, type Row, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
+import type { QuantityBooked } from '../lot-state/movement.events.ts';
 import { quantitiesAfter, type QuantityEvent } from '../lot-state/quantities.ts';
 import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
 import type { CorrectionEvent, CorrectionTerms, ConfirmationReason, EntryCause } from './correction.events.ts';
@@ -109,6 +110,14 @@ function changeEntry({ entry, original }: Rows, key: string, amountAfter: (befor
   entry.change(key, amountAfter(quantityOf(before)));
 }
 
+/** A late load that was part of the opening stock takes its place. Correcting that load changes how much it takes. */
+function followOpeningStock({ lot, load = lot, corrects, partOf, change }: QuantityBooked['data'], rows: Rows): void {
+  if (corrects === undefined || rows.entry.cell(load, 'entry') !== corrects) return;
+  const isOwnCorrection = partOf && rows.correction.cell(partOf.id, 'entry') === corrects;
+  if (!isOwnCorrection && rows.entry.cell(load, 'cause') === 'found')
+    changeEntry(rows, load, (was) => add(was, change));
+}
+
 export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>()({
   name: 'corrections',
   version: 6,
@@ -123,9 +132,8 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>
     },
     QuantityBooked(event, rows) {
       const { data, position } = event;
-      // A late load that was part of the opening stock takes its place.
-      if (!data.partOf && data.corrects !== undefined) changeEntry(rows, data.lot, (was) => add(was, data.change));
-      else if (!data.partOf)
+      followOpeningStock(data, rows);
+      if (!data.partOf && data.corrects === undefined)
         rows.entry.open(String(position), {
           ...toEntryColumns(event, data),
           cause: entryCauseOf(data),

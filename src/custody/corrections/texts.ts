@@ -68,7 +68,7 @@ export const corrections = {
   because: {
     large: 'A change this large needs a second person.',
     arrival: 'Correcting what changed hands always needs a second person.',
-    'relied-on': 'Later entries depend on this one, so it needs a second person.',
+    'relied-on': 'Later entries or a ruling depend on this one, so it needs a second person.',
     'not-the-author': 'Correcting what somebody else signed needs a second person.',
   },
   whoCan: message<{ names: string }>('Who can confirm: {names}.'),

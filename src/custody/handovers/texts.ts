@@ -115,6 +115,7 @@ export const handovers = {
     lead: 'Tell us what you need. A keeper will look for a lot that fits.',
     representativesOnly: 'Requests are made by representatives of registered parties. A steward can appoint you.',
     open: 'What you can ask for',
+    seeRecord: 'See what is on record, or dispute it',
     keptOption: message<{ material: string }>('{material} (kept here)'),
     kept: message<{ materials: string; rules: string }>('Kept here by {rules}: {materials}.'),
     onRecord: 'You can still ask for that. The request is refused, and goes on record as a siphon attempt.',

@@ -68,7 +68,7 @@ export interface Correctors {
   /** Who may propose a correction because of a ruling, without being a keeper. */
   readonly empowered: readonly string[];
   /**
-   * Who can correct nothing without an uninvolved person. They must also leave the lot's return to the empowered, because
+   * People whose corrections need an uninvolved second person. They must also leave the lot's return to the empowered, because
    * any return makes its sale impossible to cancel.
    */
   readonly sidelined: readonly string[];

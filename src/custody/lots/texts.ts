@@ -277,7 +277,7 @@ export const materials = {
     never: 'No deadline',
     until: message<{ when: string }>('Until {when}'),
     act: 'Offer it',
-    note: 'It stays where it is until they accept. They will see where it lies.',
+    note: 'It stays where it is until they accept. They will see where it is stored.',
   },
 
   requested: {

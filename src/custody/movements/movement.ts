@@ -199,12 +199,13 @@ export class Movement {
       ...(lot.overdue ? { overdue: true as const } : {}),
     };
     const missed = this.laterCountOf(heap);
-    const opening = missed ? undefined : this.laterOpeningOf(heap, inCount);
-    const late = opening
-      ? explainOpeningStock(lot.quantity, opening)
-      : missed && inCount === 'no'
+    const ofCount =
+      missed && inCount === 'no'
         ? undefined
         : explainCountDifference(lot.quantity, this.when.occurredAt, heap.differences);
+    // A later count is asked about first, and a surplus that it found is explained first.
+    const opening = ofCount?.reversal || (missed && inCount === 'ask') ? undefined : this.laterOpeningOf(heap, inCount);
+    const late = opening ? explainOpeningStock(lot.quantity, opening) : ofCount;
     this.add({
       type: 'LotMerged',
       data: { ...this.lotFields(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) },

@@ -14,7 +14,7 @@ export const sales = {
     other: 'A new buyer…',
     name: 'Name of the business or organisation',
     withAccount: message<{ name: string }>('{name} (has to accept)'),
-    note: 'The buyer becomes its owner at once, and the record says that you entered it. A member, or a buyer with an account, gets an offer to accept instead, and sees where each lot lies.',
+    note: 'The buyer becomes its owner at once, and the record says that you entered it. A member, or a buyer with an account, gets an offer to accept instead, and sees where each lot is stored.',
     act: 'Record the sale or gift',
   },
   back: {

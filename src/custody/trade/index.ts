@@ -5,7 +5,7 @@ import { salesView } from './sales.view.ts';
 export { decimalsOf, placesOf } from './money.ts';
 export { valueAt, type Price } from './price.ts';
 export type { PriceSet, SaleEvent } from './sale.events.ts';
-export { listChangesOfLine, saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';
+export { altersFigure, listChangesOfLine, saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';
 export { sumSales, sumShortfalls, type MaterialTotal } from './totals.ts';
 export { salesView };
 

@@ -1,5 +1,5 @@
 // Reads sales. A line is visible to whoever may see its handover, and its price only to members and the buyer.
-import { isInPeriod, maySee, subtractAmounts, type Period, type Viewer } from '#kernel';
+import { compare, isInPeriod, maySee, type Period, subtractAmounts, type Viewer } from '#kernel';
 import { cursorRejections, type Page, type Read, type ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { Money } from './money.ts';
@@ -40,6 +40,10 @@ export function saleLineOf({ line }: SalesTables, viewer: Viewer, transfer: stri
   const row = line.get(transfer);
   return row && isVisible(viewer, row) ? toSaleLine(row, viewer) : undefined;
 }
+
+/** False if a keeper only entered a buyer's weight that equals ours. */
+export const altersFigure = ({ was, arrived, sent }: Read<Tables['change']['columns']>): boolean =>
+  !was || !arrived || sent !== null || compare(was, arrived) !== 0;
 
 /** Oldest first. Whoever may not see the line's price gets only the changes of its amounts. */
 export function listChangesOfLine({ line, change }: SalesTables, viewer: Viewer, transfer: string) {

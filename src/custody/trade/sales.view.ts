@@ -230,7 +230,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
       const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
       if (proposedBy) recordChange(rows, event, { transfer, proposedBy, formerPrice, price });
-      if (proposedBy) rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
+      if (proposedBy && !isPrivate) rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
       // What a member asks for their own lot must not become what keepers are offered as our price.
       if (price?.currency === undefined || kind === 'other') return;

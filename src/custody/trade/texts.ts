@@ -14,7 +14,7 @@ export const trade = {
     title: 'Purchases',
     older: 'Older purchases',
     repriced: message<{ sale: string }>('A price was changed after you accepted {sale}.'),
-    cancelled: message<{ sale: string }>('{sale} to you was cancelled.'),
+    cancelled: message<{ sale: string }>('Your purchase was cancelled: {sale}.'),
   },
   columns: {
     entered: 'Entered',

@@ -39,6 +39,8 @@ const tables = {
     },
     [['call']],
   ),
+  /** A row for each pledge that fell open because its helper left the community. */
+  released: temporal({}),
   /** The ids of the calls for each incident, gathering or rally, and whether an ordinary vote has ratified that rally. */
   calls: temporal({ ids: json<readonly string[]>(), isRatified: 'boolean' }),
   /** The ids of the pledges for each call of a gathering, which move with it. */
@@ -73,7 +75,7 @@ function moveCall(rows: Rows, call: string, move: RecordedMove): void {
 
 export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | CharterEvent>()({
   name: 'calls-for-help',
-  version: 3,
+  version: 4,
   tables,
   project: {
     CallForHelpOpened({ data, time }, rows) {
@@ -111,7 +113,10 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent | Chart
     },
     PledgeConfirmed: ({ data: { pledge, dueAt } }, rows) => rows.pledge.change(pledge, { dueAt, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),
-    PledgeWithdrawn: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'withdrawn' }),
+    PledgeWithdrawn({ data: { pledge, because } }, rows) {
+      rows.pledge.change(pledge, { state: 'withdrawn' });
+      if (because) rows.released.open(pledge, {});
+    },
     PledgeRemoved: ({ data }, rows) => rows.pledge.change(data.pledge, { state: 'removed' }),
   },
 });

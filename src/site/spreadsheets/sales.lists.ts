@@ -1,5 +1,5 @@
 // The treasurer's workbook: every sold line, and the tables of the Sales tab.
-import { listChangesOfLine, type MaterialTotal, type SaleLine, salesView, sumSales } from '#custody';
+import { altersFigure, listChangesOfLine, type MaterialTotal, type SaleLine, salesView, sumSales } from '#custody';
 import { sortByMaterial } from '#custody/trade/pages/wording.ts';
 import { casesView, listCases } from '#history/cases';
 import type { WholeList } from '#http';
@@ -65,7 +65,9 @@ async function loadAftermathColumns(make: Columns): Promise<Column[]> {
   const sales = await visit.read(salesView);
   const cases = await visit.read(casesView);
   const describeChanges = (line: SaleLine) =>
-    listChangesOfLine(sales, visit.viewer, line.key).map((change) => summariseChange(visit, [line], change));
+    listChangesOfLine(sales, visit.viewer, line.key)
+      .filter(altersFigure)
+      .map((change) => summariseChange(visit, [line], change));
   const describeDisputes = ({ key: subject }: SaleLine) =>
     listCases(cases, visit.viewer, { subject }).rows.map((row) => describeCaseStanding(visit, row));
   return [

@@ -67,12 +67,21 @@ test('a load that was in it becomes an intake, and what exceeds it a loss', asyn
 });
 
 test('striking out such a load gives its amount back to the opening stock', async () => {
-  const { older, amount, balance } = await openHeap();
+  const { heap, older, amount, balance } = await openHeap();
   const lot = String((await older(900, 'yes')).body['id']);
   const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { reason: 'Twice.' });
   await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
   expect(await amount()).toBe('2000');
   expect(await balance()).toMatchObject({ intake: '0', openingStock: '2000' });
+  const { rows } = await town.reads<{ rows: object[] }>(town.kim, `/lots/${heap}/entries`);
+  expect(rows).toContainEqual(expect.objectContaining({ cause: 'found', amount: '2000' }));
+});
+
+test('a count in between does not turn such a load into a loss', async () => {
+  const { heap, older, balance } = await openHeap();
+  await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(2000) }] });
+  await older(900, 'yes');
+  expect(await balance()).toMatchObject({ intake: '900', openingStock: '1100', lost: '0' });
 });
 
 test('a file is asked about once for its heap', async () => {

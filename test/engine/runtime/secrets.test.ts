@@ -191,7 +191,7 @@ describe('key files', () => {
     open();
     const module = new URL('../../../src/engine/runtime/secrets-directory.ts', import.meta.url).href;
     const code = `const { openSecretsDirectory } = await import(${JSON.stringify(module)});
-      const secrets = openSecretsDirectory(${JSON.stringify(directory)}, { create: false });
+      const secrets = openSecretsDirectory(${JSON.stringify(directory)}, { create: true });
       const sealed = Array.from({ length: 20 }, (_, n) => secrets.seal('person-' + n, 'p' + n));
       console.log(JSON.stringify([Buffer.from(secrets.key('issuer')).toString('hex'), sealed]));`;
     const runs = await Promise.all(

@@ -153,7 +153,8 @@ describe('an outage', () => {
   test('extends the vote once by its length, and a late swing at the new close extends it again', () => {
     close(open()).then(goesOn);
     const again = [...open(), pollsClosed, goesOn];
-    close(again).then({ type: 'VotingClosed', data: { proposal: P, pollsClosedAt: 42 } });
+    const missed = [{ from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) }];
+    close(again).then({ type: 'VotingClosed', data: { proposal: P, pollsClosedAt: 42, missed } });
     const turned = {
       before: { yes: 0, no: 3, abstain: 0, stampedLater: [] },
       now: { yes: 9, no: 3, abstain: 0, stampedLater: [] },

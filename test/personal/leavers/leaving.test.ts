@@ -135,7 +135,7 @@ describe('a seat goes to the next drawn', () => {
     const judges = await judgesNow();
     expect(judges).toHaveLength(1);
     expect(judges).not.toContain(first);
-    expect(await textOf(town, town.kim, path)).toContain('has left the community. The next drawn has the seat.');
+    expect(await textOf(town, town.kim, path)).toContain('was replaced by the next person in the draw');
     people = people.filter(({ id }) => id !== first);
   });
 

@@ -1,4 +1,5 @@
 // A party's page: its kind, its representatives, and what it holds and has requested.
+import { describeEndedAccess } from '#web/ended-access.ts';
 import type { VNode } from 'preact';
 import {
   isActiveParty,
@@ -235,15 +236,10 @@ function RequestsSection({
 }
 
 /** Since when the party is known, its standing, and anything that the reader might look for in vain. */
-function describeParty({
-  visit: {
-    words: { parties: words },
-    say,
-    now,
-  },
-  party,
-  dealings,
-}: PartyPageProps): string {
+function describeParty({ visit, party, dealings }: PartyPageProps): string {
+  const { say, now, people, viewer } = visit;
+  const { parties: words } = visit.words;
+  const wasOwn = people.sentBy.get(viewer.person ?? '')?.party === party.party;
   const { kind, standing, registeredAt, formerNames, joinedTo } = party;
   const isUnrepresented =
     dealings && kind !== 'facility' && isActiveParty(party) && currentRepresentativesOf(party, now).length === 0;
@@ -252,7 +248,7 @@ function describeParty({
     joinedTo ? words.joining.done : standing !== 'registered' && words.standing[standing],
     formerNames.length > 0 && `${words.formerly({ names: say.list(formerNames) })}.`,
     isUnrepresented && words.nobodyAsks,
-    !dealings && words.forMembers,
+    !dealings && ((wasOwn && describeEndedAccess(visit)) || words.forMembers),
   ]
     .filter(Boolean)
     .join(' ');

@@ -86,7 +86,17 @@ export function RequestMaterialPage({ visit, choices, refusal }: AskingProps) {
   );
   if (refusal)
     return (
-      <RefusedByRulePage visit={visit} refusal={refusal}>
+      <RefusedByRulePage
+        visit={visit}
+        refusal={refusal}
+        lead={
+          refusal.quotable && (
+            <p>
+              <a href={`/refused-requests/${refusal.quotable.subject}`}>{words.seeRecord}</a>
+            </p>
+          )
+        }
+      >
         {form}
       </RefusedByRulePage>
     );

@@ -166,7 +166,7 @@ export function RecordPage(seen: RecordPageProps) {
         {transfer.state === 'accepted' && (
           <>
             <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
-            {seen.later.steps.length > 0 && <p class="wait">{words.corrected}</p>}
+            {seen.later.original && seen.later.steps.length > 0 && <p class="wait">{words.corrected}</p>}
             <DifferenceResponse {...seen} />
             <div class="lead">
               <ReceiverRemarks {...seen} />

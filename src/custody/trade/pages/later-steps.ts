@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 import { findArrivalEntry, findCorrections } from '../../corrections/corrections.queries.ts';
 import { correctionsView } from '../../corrections/corrections.view.ts';
 import { describeCorrectors } from '../../corrections/pages/corrections.ts';
-import { listChangesOfLine } from '../sales.queries.ts';
+import { altersFigure, listChangesOfLine } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { describeChange } from './changes.tsx';
 
@@ -27,7 +27,7 @@ export async function loadLaterSteps(visit: Visit, transfer: string): Promise<La
     text: `${words.changed({ change })}. ${describeCorrectors(visit, proposedBy, confirmedBy)}`,
   });
   if (sales.line.get(transfer)) {
-    const changes = listChangesOfLine(sales, viewer, transfer);
+    const changes = listChangesOfLine(sales, viewer, transfer).filter(altersFigure);
     const steps = changes.map((one) => toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy));
     return { original, steps };
   }

@@ -6,7 +6,7 @@ import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
-import type { SaleLine } from '../sales.queries.ts';
+import { altersFigure, type SaleLine } from '../sales.queries.ts';
 import { summariseChange } from './changes.tsx';
 import { amountColumns, isCancelled, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
@@ -47,7 +47,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
     [columns.day, listOnce(lines.map(({ sentOn }) => say.dayAndYear(say.noonOn(sentOn))))],
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
-  const shownChanges = changes.filter(({ arrived }) => arrived || showsPrices);
+  const shownChanges = changes.filter(altersFigure).filter(({ arrived }) => arrived || showsPrices);
   const detail = cancellation
     ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
     : [lines.some(isOnOffer) && words.waits, shownChanges.length > 0 && words.corrected].filter(Boolean).join(' ');

@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { VNode } from 'preact';
 import type { Visit } from '#web/visit.ts';
 import type { Link } from '../../lots/pages/custody-pages.ts';
-import { saleById, type SaleLine, type SaleShown } from '../sales.queries.ts';
+import { altersFigure, saleById, type SaleLine, type SaleShown } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { sumValues } from '../totals.ts';
 import { summariseChange } from './changes.tsx';
@@ -26,7 +26,7 @@ async function renderPurchase(visit: Visit, { sale, lines: all, changes }: SaleS
     `${nameLine(visit, all, line)}, ${formatExactQuantity(visit, line)}, ${formatPrice(visit, line.price)}`;
   const detail = [
     ...lines.map(describeLine),
-    ...changes.map((change) => summariseChange(visit, all, change)),
+    ...changes.filter(altersFigure).map((change) => summariseChange(visit, all, change)),
     ...disputes.map(({ href, text }) => <a href={visit.to(href)}>{text}</a>),
   ];
   return (
@@ -54,7 +54,8 @@ export async function renderPurchases(
   const { rows, next } = listTransfers(await visit.read(materialCustodyView), viewer, asked);
   const lines = rows.flatMap(({ key }) => sales.line.get(key) ?? []).filter(({ month }) => month !== null);
   const shown = [...new Set(lines.map(({ sale }) => sale))].flatMap((sale) => saleById(sales, viewer, sale) ?? []);
-  if (shown.length === 0 && next === undefined) return undefined;
+  const mayHaveOlder = next !== undefined && visit.people.party.get(to)?.kind === 'external';
+  if (shown.length === 0 && !mayHaveOlder) return undefined;
   return (
     <Section id="purchases" title={purchases.title}>
       <List>{await Promise.all(shown.map((sale) => renderPurchase(visit, sale, listDisputes)))}</List>

@@ -12,7 +12,7 @@ import { describePrice, formatSaleName } from './wording.ts';
 
 const NOTICE_SHOWN_FOR = { days: 30 };
 
-/** A new weight is told as a correction. These changes book nothing, so they are told here. */
+/** Tells buyers of price changes and cancellations. A new weight has its own notice. */
 async function listBuyerNotices(visit: Visit): Promise<Task[]> {
   const { viewer, now } = visit;
   const { trade, corrections } = visit.words.custody;

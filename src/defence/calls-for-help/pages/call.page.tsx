@@ -100,7 +100,7 @@ export function PublicCallPage(props: BoardProps) {
 interface CallProps extends BoardProps {
   readonly board: CallDetails;
   readonly pledges: readonly PledgeRow[];
-  /** The withdrawn pledges of people who have left the community. */
+  /** The pledges that fell open because their helpers left the community. */
   readonly released: readonly PledgeRow[];
   /** The path of a pledge's own page. */
   readonly pathOf: (pledge: PledgeRow) => string;

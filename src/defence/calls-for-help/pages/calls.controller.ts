@@ -25,7 +25,7 @@ import { CallPage } from './call.page.tsx';
 import { CallListPage } from './list.page.tsx';
 import { listAvailableOccasions, loadOccasionDetails } from './occasions.ts';
 import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
-import { assertMembersOnly, hasLeft } from '#community';
+import { assertMembersOnly } from '#community';
 import { mayPropose } from '#governance/proposals/pages/proposing/links.ts';
 import { maySee, seesAllDecisions } from '#kernel';
 
@@ -75,9 +75,8 @@ export class CallPages {
     const cause = await loadOccasionDetails(visit, board);
     const tables = await visit.read(callsView);
     const pledges = listPledges(tables, board.key, visit.now);
-    const released = [...tables.pledge.scan({ call: board.key })].filter(
-      ({ state, by }) => state === 'withdrawn' && hasLeft(visit.people, by ?? ''),
-    );
+    const all = board.state === 'ended' ? [] : [...tables.pledge.scan({ call: board.key })];
+    const released = all.filter(({ key }) => tables.released.get(key));
     const pathOf = ({ key }: PledgeRow): string => `${link}/pledges/${createPledgeReceipt(this.secrets, key)}`;
     const own = pledges
       .filter((pledge) => isOwnPledge(visit, pledge))

@@ -42,13 +42,16 @@ function describeKept(visit: Visit, defence: DefenceTables, asked: RefusalFilter
   return { count, offerCount, sentence: count === 0 ? [] : [total, ' ', ...parts, ' ', ...rulings] };
 }
 
-/** For all time. Undefined if nothing was refused, or if the reader is an outsider, who may not know of our offers. */
+/** For all time. Undefined if nothing was refused. An outsider may not know of our offers, and reads only of its rulings. */
 export function renderKeptSoFar(
   visit: Visit,
   defence: DefenceTables,
   of: Pick<RefusalFilter, 'protocol' | 'party'>,
 ): VNode | undefined {
-  if (!maySee(visit.viewer, ['community'])) return undefined;
+  if (!maySee(visit.viewer, ['community'])) {
+    const upheld = countUpheldRequests(defence, visit.viewer, of);
+    return upheld === 0 ? undefined : <>{visit.words.defence.kept.upheld({ count: upheld })}</>;
+  }
   const { count, sentence } = describeKept(visit, defence, of);
   return count === 0 ? undefined : <Phrase of={sentence} />;
 }

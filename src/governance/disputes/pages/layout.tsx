@@ -183,7 +183,7 @@ export function JudgesSection({ visit, isOpen, office, judges, opinions, stepped
           <Voice visit={visit} who={words.finds[opinion.finding]({ judge })} at={opinion.at} text={opinion.reasons} />
         ) : (
           <p class="dispute-note">
-            {isOpen ? words.noOpinionYet({ judge: visit.nameNotingIfLeft(id, judge) }) : words.noOpinion({ judge })}
+            {words[isOpen ? (isGone(id) ? 'emptySeat' : 'noOpinionYet') : 'noOpinion']({ judge })}
           </p>
         );
       })}

@@ -1,6 +1,6 @@
 // Says how an upheld complaint stands, and what the reader can do: correct the records, or propose a rule change. The
 // ruling itself changes nothing.
-import type { CaseRow } from '../index.ts';
+import { type CaseRow, casesView } from '../index.ts';
 import {
   correctionsView,
   correctorsOf,
@@ -55,16 +55,16 @@ function describeStanding(visit: Visit, { isRemedyOpen, remedyClosure }: CaseRow
 }
 
 /** What has been done about the disputed line of a sale since the complaint. */
-function listStepsOnSale(visit: Visit, sales: SalesTables, line: SaleLine, { openedAt }: CaseRow): Link[] {
+function listStepsOnSale(visit: Visit, sales: SalesTables, line: SaleLine, openedAt: number): Link[] {
   const { remedy } = visit.words.cases;
   const waiting = readsCommunity(visit.viewer) ? sales.waiting.get(line.sale) : undefined;
   const declined = readsCommunity(visit.viewer) && !waiting ? sales.declined.get(line.sale) : undefined;
   const isRepriced = [...sales.change.scan({ transfer: line.key })].some(
-    ({ at, arrived }) => !arrived && at >= openedAt,
+    ({ since, arrived }) => !arrived && since > openedAt,
   );
   const steps = [
     waiting && (waiting.cancellation ? remedy.cancellationWaits : remedy.correctionWaits),
-    declined && declined.at >= openedAt && remedy.declined({ name: visit.capitalisedName(declined.by) }),
+    declined && declined.since > openedAt && remedy.declined({ name: visit.capitalisedName(declined.by) }),
     isRepriced && remedy.repriced,
     line.returned !== '0' &&
       remedy.returned({ amount: formatExactQuantity(visit, { ...line, amount: line.returned }) }),
@@ -76,12 +76,12 @@ function listCorrectionsSince(
   visit: Visit,
   { custody }: SubjectTables,
   tables: CorrectionTables,
-  row: CaseRow,
+  openedAt: number,
   lot: string,
 ): Link[] {
   const { remedy } = visit.words.cases;
   return findCorrections(tables, visit.viewer, { lot })
-    .rows.filter(({ proposedAt, state }) => proposedAt >= row.openedAt && state !== 'dropped')
+    .rows.filter(({ since, state }) => since > openedAt && state !== 'dropped')
     .map((one) => ({
       href: `/corrections/${one.key}`,
       text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
@@ -122,9 +122,12 @@ async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: Ca
       links: [{ href: `/sales/${line.sale}`, text: remedy.cancelled }, ...close(true)],
     };
 
+  // The complaint is the first statement, and statements are keyed by their log position.
+  const statements = (await visit.read(casesView)).statement.scan({ case: row.key });
+  const openedAt = Math.min(...Array.from(statements, ({ key }) => Number(key)));
   const done = [
-    ...listCorrectionsSince(visit, subjects, tables, row, lot),
-    ...(line ? listStepsOnSale(visit, sales, line, row) : []),
+    ...listCorrectionsSince(visit, subjects, tables, openedAt, lot),
+    ...(line ? listStepsOnSale(visit, sales, line, openedAt) : []),
   ];
   const { empowered, sidelined } = correctorsOf(people, tables, person, [lot]);
   const isEmpowered = !visit.isPast && empowered.includes(person);
