@@ -54,8 +54,9 @@ const VOCABULARY = {
     // The words of a cooperative of catadores.
     cooperado: /\bmembros?\b/i,
     galpão: /\bpátio\b/i,
+    diretoria: /conselh/i,
     // A council has a reunião, and only the members an assembleia.
-    assembleia: /^(?!.*conselh).*reuni(ão|ões)|\bsess(ão|ões) de emergência|\bna sessão\b/i,
+    assembleia: /^(?!.*diretor).*reuni(ão|ões)|\bsess(ão|ões) de emergência|\bna sessão\b/i,
     organização: /\bentidades?\b/i,
     'quem guarda': /detentor|custódia/i,
     dono: /propriet|propriedade/i,

@@ -39,6 +39,8 @@ interface PageOptions {
   readonly expects?: RegExp;
   /** false: a browser that runs no scripts. */
   readonly scripts?: boolean;
+  readonly locale?: string;
+  readonly timeZone?: string;
   /** For tests of the scripts' waits: they last only as long as they do for users. */
   readonly shortWaits?: boolean;
 }
@@ -72,7 +74,8 @@ export function inBrowser(title: string, tests: (browser: Pages) => void): void 
       async page(viewport, options) {
         const context = await browser.newContext({
           viewport,
-          locale: 'en-GB',
+          locale: options?.locale ?? 'en-GB',
+          ...(options?.timeZone && { timezoneId: options.timeZone }),
           // Otherwise every click waits for smooth scrolling to end.
           reducedMotion: 'reduce',
           javaScriptEnabled: options?.scripts ?? true,

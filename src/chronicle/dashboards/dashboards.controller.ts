@@ -1,14 +1,17 @@
 // Routes for figures over time: one measure as a series, a period's whole dashboard, and one protocol's material.
 import { Controller, Get, Param } from '@nestjs/common';
 import { IsIn, IsString, IsUUID, MaxLength } from 'class-validator';
-import { communityView, readCommunity } from '#community';
+import { assertMembersOnly, communityView, readCommunity } from '#community';
 import { FIGURE_UNITS } from '#custody';
 import {
   Answers,
   Describes,
+  ForAccessKeys,
+  ForLinkedPersons,
   Listing,
   LogReader,
   momentOf,
+  notFound,
   parsePeriod,
   PeriodQuery,
   Public,
@@ -18,22 +21,21 @@ import {
   timeDependentAnswer,
   Viewing,
   Views,
-  ForAccessKeys,
-  notFound,
 } from '#http';
 import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '#runtime';
 import type { CourseRef } from '#governance';
 import { clearanceOf } from './clearance.ts';
-import { readComparedDashboard } from './dashboard.queries.ts';
+import { readComparedDashboard, readDashboard } from './dashboard.queries.ts';
 import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
-import { dashboardSchema, seriesSchema } from './dashboards.schemas.ts';
+import { dashboardSchema, seriesSchema, tonnageSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
 import { assertFiltersExist, assertMayRead, readSeries } from './series.queries.ts';
 import { readSinceTheVote } from './since-the-vote.queries.ts';
 import { sinceTheVoteSchema } from './since-the-vote.schemas.ts';
+import { toTonnage } from './tonnage.ts';
 
 class SeriesListing extends PeriodQuery {
   @Doc('What to measure. `inStock` is the stock at the end of each step, and `turnout` a share between 0 and 1.')
@@ -143,6 +145,17 @@ export class DashboardsController {
     const { material, compare } = asked;
     await assertFiltersExist(read, { material });
     return timeDependentAnswer(position, await readComparedDashboard(read, { ...query, material, compare }));
+  }
+
+  @Get('tonnage')
+  @ForLinkedPersons()
+  @Describes('Get the tonnes of each material that were taken in, passed on and disposed of', `For members. ${PERIOD}`)
+  @Answers('Tonnage', tonnageSchema)
+  @Rejects(...BAD_PERIOD, 'TooManyYears', 'MembersOnly')
+  async tonnage(@Reading() at: Reading, @Listing(PeriodQuery) asked: PeriodQuery, @Viewing() viewer: Viewer) {
+    assertMembersOnly(viewer);
+    const { position, read, ...query } = await this.open(at, asked, viewer);
+    return timeDependentAnswer(position, toTonnage(await readDashboard(read, query)));
   }
 
   @Get('protocols/:protocol/since-the-vote')

@@ -21,6 +21,7 @@ import type {
 } from './dashboard.ts';
 import { COMPARISONS } from './dashboard.ts';
 import type { SeriesRow } from './series.queries.ts';
+import type { Tonnage } from './tonnage.ts';
 
 const day = (description: string) => ({ type: 'string', format: 'date', description });
 const share = (description: string) => ({ type: ['number', 'null'], minimum: 0, description });
@@ -287,4 +288,20 @@ export const dashboardSchema = objectOf<Dashboard>({
     comparison,
     'The main figures of an earlier period. Null if that ended before `recordsFrom`, would overlap this one, or if this one ends after today.',
   ),
+});
+
+const tonnes = {
+  takenIn: text('Tonnes taken in.'),
+  passedOn: text('Tonnes sold or given to outsiders.'),
+  disposed: text('Tonnes disposed of, such as rejects.'),
+};
+
+export const tonnageSchema = objectOf<Tonnage>({
+  ...period,
+  materials: listOf(
+    objectOf({ material: text('Its code.'), name: text('Its name.'), ...tonnes }),
+    'The weighed materials that moved.',
+  ),
+  total: { ...objectOf(tonnes), description: 'Their sums.' },
+  unweighed: listOf(text('A name.'), 'The materials that are left out, because they are counted in litres or pieces.'),
 });

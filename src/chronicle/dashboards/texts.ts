@@ -33,6 +33,14 @@ const headline = {
   ),
 };
 
+const tonnage = {
+  open: 'For the town hall',
+  title: 'Tonnes by material',
+  measures: { takenIn: 'Taken in (t)', passedOn: 'Sold or given away (t)', disposed: 'Rejected or disposed of (t)' },
+  unweighed: message<{ materials: string }>('Left out, because they are not weighed: {materials}.'),
+  notPublished: 'Only members can open this page. It has no prices and no names, so you can hand it on.',
+};
+
 const page = {
   print: 'Print',
   ofMaterial: 'See its dashboard',
@@ -332,6 +340,7 @@ const defence = {
 export const dashboards = {
   headline,
   page,
+  tonnage,
   periods,
   tiles,
   comparison,

@@ -27,6 +27,7 @@ import { Doc, DocsFrom, Optional } from '#validation';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
+import { salesView } from '../trade/sales.view.ts';
 import { CorrectBringer } from './bringer.commands.ts';
 import { listLoads, sumBrought } from './brought.queries.ts';
 import { BROUGHT, LOAD, LOAD_PARTIES } from './brought.schemas.ts';
@@ -73,7 +74,7 @@ export class BroughtController {
       'Without `from` and `to`, they cover all time.',
   )
   @Answers('Brought', BROUGHT)
-  @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
+  @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart', 'PriceNeeded')
   async sums(@Reading() at: Reading, @Listing(SharingQuery) query: SharingQuery, @Viewing() viewer: Viewer) {
     const { position, tables, period } = await this.read(at, query, viewer);
     const terms = parseSharingTerms(query);
@@ -83,7 +84,9 @@ export class BroughtController {
     const then = { asOf: position, waitFor: position };
     const { tables: ledger } = await this.views.read(ledgerView, then);
     const { tables: people } = await this.views.read(communityView, then);
-    return answer(position, { sums, sharing: await runInSteps(shareOut(tables, { ledger, people }, period, terms)) });
+    const { tables: sales } = await this.views.read(salesView, then);
+    const sharing = await runInSteps(shareOut(tables, { ledger, people, sales, viewer }, period, terms));
+    return answer(position, { sums, sharing });
   }
 
   @Get('brought/loads')

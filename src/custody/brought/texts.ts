@@ -34,11 +34,16 @@ export const brought = {
     open: 'Share out an amount',
     change: 'Change the amount or the method',
     amount: 'Amount to share',
-    wrongAmount: message<{ example: string }>(
-      'Enter an amount above 0, such as {example}, with no further decimals and no currency sign.',
-    ),
+    wrongAmount: message<{ example: string }>('Enter an amount above 0, such as {example}, with no further decimals.'),
     method: 'How is it shared?',
-    methods: { weight: 'By the kilograms that each member brought', equally: 'Equally among those who brought any' },
+    prices: 'Price per kg',
+    pricesHint: 'Each is the average of this period’s sales, or else the last price. You can change them.',
+    noPrice: 'No sale gives a price for this. Enter one.',
+    methods: {
+      value: 'By what each material fetched',
+      weight: 'By the kilograms that each member brought',
+      equally: 'Equally among those who brought any',
+    },
     submit: 'Work out the shares',
     notStored: 'This records no payment, and nothing is stored. Print or download the shares to keep them.',
     heading: sentence<{ total: string; count: number; when: string }>(
@@ -46,6 +51,9 @@ export const brought = {
     ),
     nobody: 'There are no shares: in this period, no member gave the community anything by weight.',
     how: {
+      value: message<{ total: string; worth: string }>(
+        '{total} is shared by what each material fetched. At these prices, all loads together are worth {worth}.',
+      ),
       weight: message<{ total: string; kilograms: string; rate: string }>(
         '{total} is shared by weight, over {kilograms} in all. That is about {rate} per kg.',
       ),

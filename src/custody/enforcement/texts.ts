@@ -26,6 +26,12 @@ export const refused = {
     option: message<{ name: string }>('{name} (expelled)'),
   },
   barrier: 'A barrier keeps it here',
+  barredBuyer: message<{ name: string | undefined }>(
+    '{hasName, select, true {{name}} other {This buyer}} may not get this',
+  ),
+  notPrivately: message<{ names: string }>(
+    'Make sure that this is not for {names}. A vote bars them, also as a private buyer.',
+  ),
   rule: message<{ title: string }>('Protocol: {title}'),
   decided: message<{ day: string }>('Decided by vote on {day}.'),
   vote: 'See the vote',

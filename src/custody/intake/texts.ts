@@ -171,6 +171,7 @@ export const intake = {
     pieces: 'Enter a whole number above zero.',
     missing: 'Fill this in.',
     choose: 'Choose one.',
+    foreignMark: message<{ mark: string; own: string }>('“{mark}” does not fit here. Enter the number in {own}.'),
     tooLong: message<{ maximum: number }>('This can be at most {maximum} characters long.'),
     tareTooHeavy: 'This is no more than the empty weight.',
     unconfirmed: 'Correct the amount, or tick the box.',

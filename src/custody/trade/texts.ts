@@ -51,6 +51,8 @@ export const trade = {
       line: 'in all',
     },
     gift: 'gift',
+    unread: 'This line cannot be read',
+    partial: '(without the lines that cannot be read)',
     none: 'no price',
     notRecorded: 'not recorded',
     andUnpriced: message<{ amount: string }>('and {amount} without a price'),

@@ -84,5 +84,8 @@ export const planRow = rowOf(incidentsView.tables.plan, {
 });
 
 export const emergencyNumberShown = objectOf<{ readonly number: string | null }>({
-  number: { type: ['string', 'null'], description: 'The number; null if none was set. The pages then suggest 112.' },
+  number: {
+    type: ['string', 'null'],
+    description: 'The number; null if none was set. The pages then suggest the country’s own, or 112.',
+  },
 });

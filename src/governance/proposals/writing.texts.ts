@@ -13,6 +13,21 @@ export const writing = {
       parties: 'Buyers, carriers and other parties',
       emergencies: 'Emergencies and calls for help',
     },
+    councilSteps: {
+      lead: 'This takes two votes. Propose both now, and they can run at the same time.',
+      election: {
+        title: 'Elect its members',
+        about: 'The stewards are the council, so this is an election of stewards. A council needs at least three.',
+        act: 'Propose the election',
+      },
+      powers: {
+        title: 'Give the council its powers',
+        about:
+          'Without this change to the charter, those elected can decide nothing, and all members vote on everything.',
+        act: 'Propose its powers',
+      },
+      powerless: 'Those elected can decide nothing as a council, unless the charter says so.',
+    },
     starts: {
       keep: told(
         'Keep a material here',
@@ -20,6 +35,8 @@ export const writing = {
       ),
       ration: told('Ration a material', 'Limit what each member may take, such as 5 kg of firewood a month.'),
       quota: told('Limit how much a buyer gets', 'A quota for one buyer, such as 200 kg of copper within 30 days.'),
+      'barred-buyer': told('Do not sell to one buyer', 'Bar one buyer by name. Everybody else can still buy.'),
+      'elect-council': told('Elect a council', 'Choose who sits on it, and what it may decide.'),
       'grant-role': told('Give somebody a role', 'Give one member an office, such as steward or keeper.'),
       resolution: told('Adopt a resolution', 'Put an opinion or a plan on record. Nothing is enforced.'),
       'choose-one': told('Choose between options', 'Members tick or rank several options, and one wins.'),
@@ -241,6 +258,7 @@ export const writing = {
       stillHave: { label: 'Which outsiders may still have them?', hint: 'Tick nobody to make no exception.' },
       carriers: { label: 'Who may carry them?', hint: 'A carrier may transport them, but never own them.' },
       party: 'For which party?',
+      barred: { title: 'A buyer is barred', buyer: 'Who may not buy?' },
       quota: {
         remove: 'Remove this quota',
         title: 'Quota',

@@ -5,9 +5,9 @@ import { keptQuery, pathAt } from './past-bar.tsx';
 import { KINDS, type Strata } from './strata.ts';
 
 const HEIGHT = 540;
-const WIDTH = 170;
+const WIDTH = 135;
 /** For `23 Dec`. */
-const LEFT = 50;
+const LEFT = 85;
 /** For a mark's notch. */
 const RIGHT = 10;
 

@@ -57,7 +57,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
   dashboard: {
     section: 'today',
     path: '/dashboard',
-    covers: ['access-keys', 'carbon-factors'],
+    covers: ['access-keys', 'carbon-factors', 'tonnage'],
     content: [lots, protocols],
     starters: ['steward'],
   },

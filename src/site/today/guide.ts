@@ -1,11 +1,12 @@
 // The founders' checklist: a new community's next steps, worked out from what it has done so far.
+import { findEmergencyNumber, incidentsView } from '#defence/incidents';
 import type { GovernanceTables } from '#governance';
 import { after } from '#kernel';
 import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
 export interface NextStep {
-  readonly step: 'rule' | 'keeper' | 'load' | 'handover' | 'invite' | 'meeting';
+  readonly step: 'rule' | 'keeper' | 'load' | 'handover' | 'invite' | 'emergency' | 'meeting';
   readonly isDone: boolean;
   readonly href: string;
   /** Who has to do it, if the reader cannot. */
@@ -30,7 +31,7 @@ function ruleStep({ protocol, proposal }: GovernanceTables): NextStep {
 }
 
 /** Only for founders. Empty once everything is done, or the community is no longer new. */
-export function nextSteps(visit: Visit, { governance, custody, sessions }: MyPageTables): readonly NextStep[] {
+export async function nextSteps(visit: Visit, { governance, custody, sessions }: MyPageTables): Promise<NextStep[]> {
   const { community, people, viewer, now } = visit;
   if (!community?.inForceSince || after(community.inForceSince, NEW_FOR) < now) return [];
   if (!community.founders.includes(viewer.person ?? '')) return [];
@@ -39,7 +40,7 @@ export function nextSteps(visit: Visit, { governance, custody, sessions }: MyPag
   const hasHandover = custody.transfer.list(ONE).rows.length > 0;
   const hasLoad = hasHandover || custody.lot.list(ONE).rows.length > 0;
   const handover: NextStep = { step: 'handover', isDone: hasHandover, href: '/lots', ...by('keeper') };
-  const steps: readonly NextStep[] = [
+  const steps: NextStep[] = [
     ruleStep(governance),
     ...(hasKeeper ? [] : [{ step: 'keeper', isDone: false, href: '/proposals/new?kind=grant-role' } as const]),
     { step: 'load', isDone: hasLoad, href: '/lots/new', ...by('keeper') },
@@ -48,6 +49,12 @@ export function nextSteps(visit: Visit, { governance, custody, sessions }: MyPag
       step: 'invite',
       isDone: people.member.count({ status: 'member' }) > community.founders.length,
       href: '/invitations',
+      ...by('steward'),
+    },
+    {
+      step: 'emergency',
+      isDone: findEmergencyNumber(await visit.read(incidentsView)) !== null,
+      href: '/incidents/emergency-number',
       ...by('steward'),
     },
     { step: 'meeting', isDone: sessions.session.list(ONE).rows.length > 0, href: '/sessions/new', ...by('steward') },

@@ -161,6 +161,11 @@ export const today = {
         about: 'Send a link, or print a poster with a code to scan.',
         act: 'Invite people',
       },
+      emergency: {
+        title: 'Check the emergency number',
+        about: 'An alarm tells people whom to call if somebody is hurt.',
+        act: 'Set the number',
+      },
       meeting: {
         title: 'Call your first meeting',
         about: 'Members can add to its agenda, and the minutes are kept here.',

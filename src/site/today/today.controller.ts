@@ -124,7 +124,7 @@ export class TodayPages {
       visit,
       shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
       room,
-      steps: nextSteps(visit, tables),
+      steps: await nextSteps(visit, tables),
       live: await renderRunningLivePages(visit),
       noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
       unconfirmed: await this.unconfirmed(visit),

@@ -6,7 +6,7 @@ import { publicWhenOf, type PublicWhen } from '#validation';
 import { formatExactNumber, unitName } from '../kit/amount.tsx';
 import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
 import { MAX_LISTED, type Named } from '../kit/members.ts';
-import { parseAmount } from '../kit/typed-amount.ts';
+import { marksOfUnit, parseAmount } from '../kit/typed-amount.ts';
 import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
 
@@ -156,8 +156,10 @@ const quantityKind: FieldKind = {
     );
   },
   read(typed, name, visit) {
-    const amount = readAmount(typed, `${name}.amount`, visit);
-    return amount === undefined ? undefined : { amount, unit: typed.get(`${name}.unit`) };
+    const unit = UNITS.find((one) => one === typed.get(`${name}.unit`));
+    const read = createTextReader((text, { say }) => parseAmount(text, say.language, unit && marksOfUnit(unit)));
+    const amount = read(typed, `${name}.amount`, visit);
+    return amount === undefined ? undefined : { amount, unit };
   },
 };
 

@@ -1,9 +1,9 @@
 // Renders and parses amount fields, and formats amounts exactly where rounding would hide a difference.
-import { malformedField } from '#http';
+import { edgeRejections } from '#http';
 import { quantity, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '../visit.ts';
-import { Field } from './form.tsx';
-import { parseAmount } from './typed-amount.ts';
+import { Field, type FieldProblem } from './form.tsx';
+import { marksOfUnit, parseAmount, splitAmount } from './typed-amount.ts';
 
 /** More significant digits than any weighing scale shows. */
 const ALL_DIGITS = 15;
@@ -39,11 +39,28 @@ export const describeWeighedAmount = (visit: Visit, quantity: Quantity, material
 export const unitName = ({ words }: Visit, unit: Unit): string =>
   words.units[unit]({ amount: '', isPlural: true }).trim();
 
+/**
+ * Says why a field's text is no amount. If it has another unit or currency sign, that is named as the cause.
+ * @param name the field's own unit or currency
+ */
+export function amountProblem(
+  property: string,
+  typed: string,
+  own: readonly string[],
+  name: string,
+  code = 'amount',
+): FieldProblem {
+  const { foreign: mark } = splitAmount(typed, own);
+  return { property, problem: `${property} must be a number`, code, ...(mark && { foreign: { mark, own: name } }) };
+}
+
 /** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
 export function parseTypedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {
-  const amount = parseAmount(typed, visit.say.language);
+  const amount = parseAmount(typed, visit.say.language, marksOfUnit(unit));
   if (amount !== undefined) return quantity(amount, unit);
-  throw malformedField(property, `${property} must be a number`, 'amount');
+  throw edgeRejections.MalformedRequest({
+    problems: [amountProblem(property, typed, marksOfUnit(unit), unitName(visit, unit))],
+  });
 }
 
 /** A field for an amount, with the unit in its label. `value` is an unformatted decimal string, such as `1200.5`. */

@@ -1,4 +1,5 @@
 // Form components. They work without scripts, are safe to submit twice, and keep the user's input when rejected.
+import type { Rejection } from '#kernel';
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -9,8 +10,15 @@ import type { Visit } from '../visit.ts';
 import { publicNoteFor } from './public-note.tsx';
 import { AuthorField, PhoneContext } from './author.tsx';
 
-export const validationProblemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
-  (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
+export interface FieldProblem extends PropertyProblem {
+  /** The unit or sign that was typed beside a number, and the one that the field takes. */
+  readonly foreign?: { readonly mark: string; readonly own: string };
+}
+
+export const problemsOf = (rejection: Rejection | undefined): readonly FieldProblem[] =>
+  (rejection?.details['problems'] as readonly FieldProblem[] | undefined) ?? [];
+
+export const validationProblemsOf = ({ refused }: Visit): readonly FieldProblem[] => problemsOf(refused?.rejection);
 
 /** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
 const elementIdOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
@@ -32,12 +40,13 @@ const isTypedNegative = ({ refused }: Visit, property: string): boolean =>
     /^\s*[-−–]\s*[\d.,]+\s*$/.test(refused?.typed.get(property + suffix) ?? ''),
   );
 
-function describeProblem(
+export function describeProblem(
   visit: Visit,
-  { code = 'other', property, [CONSTRAINT]: constraint }: PropertyProblem,
+  { code = 'other', property, foreign, [CONSTRAINT]: constraint }: FieldProblem,
 ): string {
   const { words, say } = visit;
   const { faults, form } = words;
+  if (foreign) return form.foreignMark(foreign);
   if (NOT_A_NUMBER.includes(code) && isTypedNegative(visit, property)) return form.negative;
   if (!constraint) return faults[code] ?? faults.other;
   if (constraint.kind === 'notBlank') return faults.missing;

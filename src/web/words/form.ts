@@ -14,6 +14,7 @@ export const form = {
   dropRow: 'Remove this one',
   min: message<{ limit: string }>('Enter {limit} or more.'),
   max: message<{ limit: string }>('Enter {limit} or less.'),
+  foreignMark: message<{ mark: string; own: string }>('“{mark}” does not fit here. Enter the number in {own}.'),
   negative: 'This cannot be negative. Enter a number without a minus sign.',
   longest: message<{ limit: string }>('This can be at most {limit} characters long.'),
   shorten: message<{ excess: string }>('Shorten it by {excess}.'),

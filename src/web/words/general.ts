@@ -183,7 +183,8 @@ export const catchingUp = {
 /** Validation messages for form fields, by error code. */
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
-  price: 'Enter a number with up to four decimals and no currency sign, such as 2.35.',
+  price: 'Enter a number with up to four decimals, such as 2.35.',
+  noPrice: 'Enter its price. If it is worth nothing, enter 0.',
   pin: 'Use 4 to 8 digits.',
   samePin: 'The two PINs were not the same. Type both again.',
   missing: 'Fill this in.',

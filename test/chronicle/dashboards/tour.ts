@@ -6,7 +6,7 @@ export const dashboards: YardTour = {
   async walk(town) {
     const { zara, reads } = town;
     await town.lot(await town.material(), 10);
-    for (const read of ['/series?measure=takenIn&by=material', '/series?measure=turnout', '/dashboard'])
+    for (const read of ['/series?measure=takenIn&by=material', '/series?measure=turnout', '/dashboard', '/tonnage'])
       await reads(zara, read);
   },
 };

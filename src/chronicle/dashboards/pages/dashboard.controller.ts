@@ -1,4 +1,6 @@
 // The dashboard's page, for any period and as of any moment.
+import { assertMembersOnly } from '#community';
+import { readPickedPeriod } from '#web/kit/period-picker.tsx';
 import { Controller } from '@nestjs/common';
 import { NoCommunity } from '#community/founding/pages/no-community.tsx';
 import { sumShortfalls } from '#custody';
@@ -14,14 +16,16 @@ import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#governance/voting/pages/lookups.ts';
+import { toTonnage } from '../tonnage.ts';
 import { marksOf } from './marks.ts';
 import type { Visit } from '#web/visit.ts';
 import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
-import { loadDashboardShortfalls, loadQuery } from './load.ts';
+import { loadDashboard, loadDashboardShortfalls, loadQuery } from './load.ts';
 import { loadNotes } from './notes.ts';
 import { loadPricedOrWeighed } from '#custody/trade/pages/in-figures.tsx';
 import { renderWaitingReports } from '#custody/breaches/pages/lists.tsx';
+import { TonnagePage } from './tonnage.page.tsx';
 
 const WRONG_DATES = new Set(['InvalidDay', 'PeriodEndsBeforeStart', 'TooManyYears']);
 
@@ -95,6 +99,18 @@ export class DashboardPages {
       marks: visit.isPast ? marksOf(visit, governance, defence) : [],
       scripts: ['folds'],
       main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main) : main,
+    });
+  }
+
+  @Page('tonnage')
+  async tonnage(@Visiting() visit: Visit): Promise<Html> {
+    assertMembersOnly(visit.viewer);
+    const picked = readPickedPeriod(visit);
+    const tonnage = toTonnage(await loadDashboard(visit, picked.period));
+    return this.pages.show(visit, {
+      title: visit.words.dashboards.tonnage.title,
+      status: picked.wrongDates?.status ?? 200,
+      main: TonnagePage({ visit, tonnage, ...picked }),
     });
   }
 

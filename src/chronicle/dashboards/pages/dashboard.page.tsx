@@ -58,6 +58,11 @@ function listActions({ visit, dashboard }: ChartProps) {
         {page.download}
       </ButtonLink>
     ),
+    hasMaterial(dashboard) && readsCommunity(visit.viewer) && (
+      <ButtonLink variant="secondary" href={visit.to(`/tonnage?from=${from}&to=${to}`)}>
+        {visit.words.dashboards.tonnage.open}
+      </ButtonLink>
+    ),
     rare.length > 0 && <More visit={visit}>{rare}</More>,
   ].filter(Boolean);
 }

@@ -1,6 +1,7 @@
 // The stewards' page for inviting people: one at a time, by poster, or by importing a register.
 import { listOpenInvitations, type InvitationShown } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -93,7 +94,16 @@ export function InvitationsPage({ visit }: Pick<Props, 'visit'>) {
     <>
       <Headline
         detail={words.how}
-        actions={mayInvite && <ActionButton action="/invitations">{members.inviteOne}</ActionButton>}
+        actions={
+          mayInvite && (
+            <>
+              <ActionButton action="/invitations">{members.inviteOne}</ActionButton>
+              <ButtonLink variant="secondary" href="/register/persons">
+                {visit.words.register.byName.title}
+              </ButtonLink>
+            </>
+          )
+        }
       >
         <b>{some}</b> {areOpen}
       </Headline>

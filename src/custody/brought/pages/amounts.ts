@@ -11,6 +11,7 @@ import type { LoadFilter } from '../brought.queries.ts';
 import type { SharingTerms } from '../sharing.queries.ts';
 import { sumByUnit } from '../../ledger/figures.queries.ts';
 import { materialKey } from '../../ledger/figures.ts';
+import { formatPrices } from '../sharing.schemas.ts';
 
 export type Amount = Quantity & { readonly material: string };
 
@@ -38,5 +39,6 @@ type Asked = LoadFilter & { readonly sharing?: SharingTerms | undefined };
 
 export function broughtHref(visit: Visit, page: string, { period, sharing, ...filter }: Asked): string {
   const terms = sharing && { share: sharing.amount, currency: sharing.currency, method: sharing.method };
-  return buildHref(visit, `/brought${page}`, { ...filter, ...period, ...terms });
+  const prices = (sharing?.prices && formatPrices(sharing.prices)) || undefined;
+  return buildHref(visit, `/brought${page}`, { ...filter, ...period, ...terms, prices });
 }

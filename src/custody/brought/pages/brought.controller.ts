@@ -1,4 +1,6 @@
 // The pages of who brought what: the table, a figure's loads, and the statements.
+import { Rejection } from '#kernel';
+import { refusalText } from '#web/refused.tsx';
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { assertMembersOnly } from '#community';
@@ -10,6 +12,7 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { correctionsView } from '../../corrections/corrections.view.ts';
+import { salesView } from '../../trade/sales.view.ts';
 import { listLoads, sumBrought } from '../brought.queries.ts';
 import { broughtView, type BroughtTables } from '../brought.view.ts';
 import { shareOut, SHARING_METHODS } from '../sharing.queries.ts';
@@ -21,12 +24,22 @@ import { loadProceeds, readTypedTerms, SharingForm } from './sharing.form.tsx';
 import { loadStatements, StatementsPage } from './statements.page.tsx';
 import { BroughtPage, type BroughtProps } from './table.page.tsx';
 
+async function loadBrought(visit: Visit): Promise<{ props: BroughtProps; tables: BroughtTables }> {
+  assertMembersOnly(visit.viewer);
+  const tables = await visit.read(broughtView);
+  const picked = readPickedPeriod(visit);
+  const sums = await runInSteps(sumBrought(tables, picked.period));
+  return { props: { visit, custody: await visit.read(materialCustodyView), sums, ...picked }, tables };
+}
+
 /** Undefined unless the address names an amount. Nothing is shared for a period that nobody asked for. */
 async function loadSharing({ visit, period, wrongDates }: BroughtProps, tables: BroughtTables) {
-  const { share, currency } = visit.query;
-  const terms = parseSharingTerms({ share, currency, method: parseChoice(visit, 'method', SHARING_METHODS) });
+  const { people, viewer, query } = visit;
+  const { share, currency, prices } = query;
+  const terms = parseSharingTerms({ share, currency, prices, method: parseChoice(visit, 'method', SHARING_METHODS) });
   if (!terms || wrongDates) return undefined;
-  return runInSteps(shareOut(tables, { ledger: await visit.read(ledgerView), people: visit.people }, period, terms));
+  const sources = { ledger: await visit.read(ledgerView), sales: await visit.read(salesView), people, viewer };
+  return runInSteps(shareOut(tables, sources, period, terms));
 }
 
 @Controller('brought')
@@ -35,19 +48,24 @@ export class BroughtPages {
 
   @Page('')
   async table(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    assertMembersOnly(visit.viewer);
-    const { terms, fault } = readTypedTerms(visit);
-    const { period, wrongDates } = readPickedPeriod(visit);
+    const { title } = visit.words.custody.brought;
+    const { props, tables } = await loadBrought(visit);
+    const { period, wrongDates, sums } = props;
+    const materials = sums.filter(({ member, unit }) => member !== null && unit === 'KGM');
+    const proceeds = await loadProceeds(visit, period, [...new Set(materials.map(({ material }) => material))]);
+    const { terms, faults } = readTypedTerms(visit, proceeds);
     // What was typed is read by the reader's language. The new address means the same to everybody.
     if (terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: terms }));
-    const draw = async (props: BroughtProps, tables: BroughtTables) => {
-      const sharing = await loadSharing(props, tables);
-      const canShare = props.sums.some(({ member, unit }) => member !== null && unit === 'KGM');
-      if (!sharing && !canShare) return BroughtPage({ ...props, form: undefined });
-      const form = { visit, period, fault, proceeds: await loadProceeds(visit, period) };
-      return sharing ? SharesPage({ ...form, sharing }) : BroughtPage({ ...props, form: SharingForm(form) });
-    };
-    return this.show(visit, visit.words.custody.brought.title, draw, fault ? 400 : 200);
+    const sharing = await loadSharing(props, tables).catch((error: unknown) => {
+      if (!(error instanceof Rejection) || error.name !== 'PriceNeeded') throw error;
+      faults.push(refusalText(visit, error));
+      return undefined;
+    });
+    const form = { visit, period, faults, proceeds };
+    const main = sharing
+      ? SharesPage({ ...form, sharing })
+      : BroughtPage({ ...props, form: materials.length > 0 ? SharingForm(form) : undefined });
+    return this.pages.show(visit, { title, main, status: wrongDates?.status ?? (faults.length > 0 ? 400 : 200) });
   }
 
   @Page('loads')
@@ -75,14 +93,8 @@ export class BroughtPages {
     visit: Visit,
     title: string,
     draw: (props: BroughtProps, tables: BroughtTables) => VNode | Promise<VNode>,
-    status = 200,
   ): Promise<Html> {
-    assertMembersOnly(visit.viewer);
-    const tables = await visit.read(broughtView);
-    const custody = await visit.read(materialCustodyView);
-    const picked = readPickedPeriod(visit);
-    const sums = await runInSteps(sumBrought(tables, picked.period));
-    const main = await draw({ visit, custody, sums, ...picked }, tables);
-    return this.pages.show(visit, { title, main, status: picked.wrongDates?.status ?? status });
+    const { props, tables } = await loadBrought(visit);
+    return this.pages.show(visit, { title, main: await draw(props, tables), status: props.wrongDates?.status ?? 200 });
   }
 }

@@ -20,6 +20,7 @@ export function describeMethod(visit: Visit, sharing: SharedAmount): string {
   const sentence = how[method]({
     total: formatMoney(visit, sharing),
     count: shares.length,
+    worth: formatMoney(visit, { amount: sharing.worth ?? '0', currency }),
     kilograms: formatKilograms(visit, kilograms),
     rate: formatMoney(visit, { amount: roundProduct([amount], PRICE_PLACES, kilograms), currency }),
   });

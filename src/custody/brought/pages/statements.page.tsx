@@ -3,13 +3,14 @@ import type { LedgerTables } from '#custody';
 import { dayOf, FIRST_DAY, LAST_DAY } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { paginate } from '#web/kit/pager.tsx';
 import { PeriodPicker } from '#web/kit/period-picker.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager, materialName } from '../../ledger/pages/links.tsx';
-import { formatMoney } from '../../trade/pages/wording.ts';
+import { formatMoney, materialNameOf, sortByMaterial } from '../../trade/pages/wording.ts';
 import { listLoads } from '../brought.queries.ts';
 import type { BroughtTables, LoadRow } from '../brought.view.ts';
 import { divideLoad } from '../given.ts';
@@ -87,6 +88,26 @@ function TotalsAndLoads({ visit, custody, loads, isListed }: PartProps) {
   );
 }
 
+const findShare = (sharing: SharedAmount | undefined, member: string) =>
+  sharing?.shares.find((share) => share.member === member);
+
+function SharesByMaterial({ visit, sharing, member }: Parameters<typeof OwnShare>[0]) {
+  const { trade, brought } = visit.words.custody;
+  const { materials = [] } = findShare(sharing, member) ?? {};
+  const { currency } = sharing;
+  return materials.length === 0 ? null : (
+    <FiguresTable
+      rows={sortByMaterial(visit, materials)}
+      columns={[
+        { heading: trade.columns.material, of: (row) => materialNameOf(visit, row) },
+        { heading: brought.sharing.counted, of: ({ kilograms }) => formatKilograms(visit, kilograms) },
+        { heading: brought.sharing.prices, of: ({ price }) => formatMoney(visit, { amount: price, currency }) },
+        { heading: brought.sharing.share, of: ({ amount }) => formatMoney(visit, { amount, currency }) },
+      ]}
+    />
+  );
+}
+
 function OwnShare({
   visit,
   sharing,
@@ -96,13 +117,14 @@ function OwnShare({
   readonly sharing: SharedAmount;
   readonly member: string;
 }) {
-  const { amount = '0', kilograms = '0' } = sharing.shares.find((share) => share.member === member) ?? {};
+  const { amount = '0', kilograms = '0' } = findShare(sharing, member) ?? {};
   return (
     <div class="own-share">
       <p>
         {visit.words.custody.brought.sharing.shareFor({ kilograms: formatKilograms(visit, kilograms) })}{' '}
         <b>{formatMoney(visit, { amount, currency: sharing.currency })}</b>
       </p>
+      <SharesByMaterial visit={visit} sharing={sharing} member={member} />
       <p>{describeMethod(visit, sharing)}</p>
     </div>
   );
@@ -115,7 +137,9 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
   const roomFor = (loads: readonly LoadRow[]) => loads.length + ROOM.total * sumByMaterial(custody, loads).length;
   const isShared = sharing !== undefined && sharing.shares.length > 0;
   const roomForKept = kept.length > 0 ? ROOM.heading + roomFor(kept) : 0;
-  const isListed = roomFor(handedIn) + roomForKept + (isShared ? ROOM.share : 0) <= ROOM.page;
+  const priced = findShare(sharing, member)?.materials?.length;
+  const roomForShare = (isShared ? ROOM.share : 0) + (priced ? ROOM.total * (priced + 1) : 0);
+  const isListed = roomFor(handedIn) + roomForKept + roomForShare <= ROOM.page;
   const isStillOwned = kept.every(({ key }) => findHeapOf(custody, key)?.owner === member);
   const loads = new Map([...handedIn, ...kept].map((load) => [load.key, load]));
   const corrected = [...loads.values()].flatMap(({ key, at, material }) => {

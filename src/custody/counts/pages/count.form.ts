@@ -1,4 +1,5 @@
 // The fields of a submitted count sheet, and the command that they become.
+import { readEach } from '#web/kit/all-faults.ts';
 import { IsBoolean, IsInt, IsObject, IsUUID, Min } from 'class-validator';
 import { CountPlace } from '../count.commands.ts';
 import { findLotUnchecked, custodyRejections, type CustodyTables } from '#custody';
@@ -52,7 +53,7 @@ export function toCountPlaceCommand(
   { place, occurredAt, amounts = {} }: FilledCount,
 ): CountPlace {
   if (Object.keys(amounts).length > LOTS_PER_SHEET) throw edgeRejections.ListTooLong({ longest: LOTS_PER_SHEET });
-  const lots = Object.entries(amounts).map(([lot, typed]) => {
+  const lots = readEach(Object.entries(amounts), ([lot, typed]) => {
     const row = findLotUnchecked(tables, lot);
     if (!row) throw custodyRejections.NoSuchLot();
     return {

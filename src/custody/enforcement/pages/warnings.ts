@@ -37,6 +37,24 @@ export async function loadKeepingRules(visit: Visit): Promise<KeepingRules> {
   ];
 }
 
+/** The parties that a clause bars by name, apart from those with a quota or an exception. */
+export function listBarredBuyers(clause: Clause): readonly string[] {
+  if (clause.kind !== 'untouchable' || clause.parties === 'all-external') return [];
+  const { parties, exceptions, quotas = [] } = clause;
+  return parties.filter((party) => !exceptions.includes(party) && !quotas.some((quota) => quota.party === party));
+}
+
+/** A barred buyer could come as a private one, whose name nobody enters. Undefined if nobody is barred. */
+export async function describeBarredBuyers(visit: Visit, materials: readonly string[]): Promise<string | undefined> {
+  const { protocol } = await visit.read(protocolStatusView);
+  const clauses = [...protocol.scan()].flatMap((row) => row.clauses);
+  const covering = clauses.filter((clause) => materials.some((material) => coversMaterial(clause, material)));
+  const names = [...new Set(covering.flatMap(listBarredBuyers))].map((party) => visit.name(party));
+  return names.length === 0
+    ? undefined
+    : visit.words.materials.refused.notPrivately({ names: visit.say.list(names, 'disjunction') });
+}
+
 /** `“Copper stays” and “Blockade”`. Undefined if there are none beyond those in `except`. */
 export function quoteTitles(
   { words, say }: Visit,

@@ -5,7 +5,7 @@ import { ANY_OUTSIDER, custodyRejections, type LotRow, materialCustodyView } fro
 import { defined, isUuid, quantity, UNITS, instantOf } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
-import { parseAmount } from '#web/kit/typed-amount.ts';
+import { marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLocalTime } from '#web/formats.ts';
@@ -14,7 +14,7 @@ import { loadPartyNames } from '../../names/pages/known-names.ts';
 import { PASSES } from '../../lot-state/lot.events.ts';
 import { foreseeHandover } from '../foreseen-refusal.ts';
 import { nameRules } from '../../breaches/pages/wording.ts';
-import { describeCarriedProtocols } from '../../enforcement/pages/warnings.ts';
+import { describeBarredBuyers, describeCarriedProtocols } from '../../enforcement/pages/warnings.ts';
 import { privateBuyersPartyId, isCommunityOrFacility, isKeeper, isRecordedOnBehalf } from './handover-options.ts';
 import { isOutsider } from '#web/kit/members.ts';
 
@@ -33,8 +33,8 @@ interface PlannedLine {
 
 function readPlannedHandover(visit: Visit, to: string, { row, fields: query }: PlannedLine) {
   const { now, say } = visit;
-  const amount = parseAmount(query['amount'] ?? '', say.language);
   const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
+  const amount = parseAmount(query['amount'] ?? '', say.language, marksOfUnit(unit));
   const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
   const part = amount === undefined ? undefined : quantity(amount, unit);
   const typedTime = isKeeper(visit) ? parseLocalTime(visit.query['when'] ?? '', say.timeZone) : undefined;
@@ -84,9 +84,12 @@ export async function renderForeseenRefusal(
   const mayGoOutside =
     visit.viewer.member && !refusal && (to === undefined || to === ANY_OUTSIDER || isOutsider(visit, to));
   const carried = mayGoOutside ? await describeCarriedProtocols(visit, await listMaterialsAtStake(visit, lines)) : [];
+  const isPrivate = visit.viewer.member && !refusal && visit.query['to'] === privateBuyersPartyId(visit);
+  const barred = isPrivate && (await describeBarredBuyers(visit, await listMaterialsAtStake(visit, lines)));
   const { refused } = visit.words.materials;
   return (
     <div id="foreseen" role="status">
+      {barred && <p class="yours">{barred}</p>}
       {carried.map((text) => (
         <p class="yours">{text}</p>
       ))}

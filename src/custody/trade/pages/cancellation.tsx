@@ -7,7 +7,7 @@ import type { CountRow } from '../../counts/counts.queries.ts';
 import { isKeeper, listBuyers } from '../../recorded-handovers/pages/handover-options.ts';
 import type { SaleLine, SaleShown } from '../sales.queries.ts';
 import { toFieldsOfReport } from '../../breaches/pages/already-left.tsx';
-import { toFieldValue } from './line-fields.tsx';
+import { toPriceField } from './line-fields.tsx';
 import { fieldOf } from './lines.form.ts';
 import { isCancelled, isOnOffer } from './lines.tsx';
 import {
@@ -100,7 +100,7 @@ export function toLineFields(
   const fits = price && (price.currency ?? currency) === currency;
   return [
     [fieldOf(lot, 'chosen'), 'on'],
-    [fieldOf(lot, 'price'), fits ? toFieldValue(visit, price) : ''],
+    [fieldOf(lot, 'price'), fits ? toPriceField(visit, price) : ''],
     ...(fits && price.currency ? [[fieldOf(lot, 'per'), price.per]] : []),
   ];
 }

@@ -1,4 +1,6 @@
 // The currencies that the pages offer. The API also takes withdrawn ones, and stored sales keep theirs.
+import { findCountry } from '#web/kit/country.ts';
+import type { Visit } from '#web/visit.ts';
 import { CURRENCIES } from '../price.ts';
 import type { SalesTables } from '../sales.queries.ts';
 import { SETTINGS } from '../sales.view.ts';
@@ -14,11 +16,34 @@ function nameCurrencies(locale: string) {
   return options.toSorted(([, a], [, b]) => a.localeCompare(b, locale));
 }
 
-/** @param kept Listed even if it was withdrawn, because the form's prices are in it. */
-export function listCurrencies(locale: string, kept?: string) {
+/** A currency's code begins with its country's, except where countries share one. */
+const SHARED_CURRENCIES = {
+  EUR: 'AD AT AX BE BG CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MQ MT NL PT RE SI SK SM VA XK YT',
+  USD: 'EC PA PR SV TL',
+  XOF: 'BF BJ CI GW ML NE SN TG',
+  XAF: 'CF CG CM GA GQ TD',
+  CHF: 'LI',
+};
+
+export function findLocalCurrency(visit: Visit): string | undefined {
+  const country = findCountry(visit);
+  if (country === undefined) return undefined;
+  const [shared] = Object.entries(SHARED_CURRENCIES).find(([, countries]) => countries.includes(country)) ?? [];
+  return shared ?? CURRENCIES.find((code) => code.startsWith(country) && !WITHDRAWN.has(code));
+}
+
+/**
+ * The country's own comes first.
+ * @param kept Listed even if it was withdrawn, because the form's prices are in it.
+ */
+export function listCurrencies(visit: Visit, kept?: string) {
+  const { locale } = visit.say;
   const options = optionsByLocale.get(locale) ?? nameCurrencies(locale);
   optionsByLocale.set(locale, options);
-  return options.filter(([code]) => code === kept || !WITHDRAWN.has(code));
+  const local = findLocalCurrency(visit);
+  return options
+    .filter(([code]) => code === kept || !WITHDRAWN.has(code))
+    .toSorted(([a], [b]) => Number(b === local) - Number(a === local));
 }
 
 /** The currency of the last price, unless it was withdrawn. */

@@ -8,7 +8,7 @@ import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { basesFor, valueAt, type Price } from '../price.ts';
-import { listCurrencies } from './currencies.ts';
+import { findLocalCurrency, listCurrencies } from './currencies.ts';
 import {
   fieldOf,
   isAmbiguous,
@@ -33,7 +33,7 @@ type FieldsProps = LineProps & { readonly label: string; readonly children?: Com
 
 /** A line's fields. The script reads the attributes, to show its value while it is typed. */
 export const LineFields = ({ visit, lot, quantity, label, children }: FieldsProps) => (
-  <div class="line-fields" data-lot={lot} data-amount={quantity.amount}>
+  <div class="line-fields" data-lot={lot} data-amount={quantity.amount} data-unit={quantity.unit}>
     {quantity.unit === 'H87' && quantity.amount === '1' ? (
       <input type="hidden" name={fieldOf(lot, 'amount')} />
     ) : (
@@ -70,7 +70,7 @@ export const LineChoice = ({ lot, isChosen, title, detail, children }: ChoicePro
 );
 
 /** Writes a price so that it can be read in only one way. */
-export function toFieldValue({ say }: Visit, { amount }: Price): string {
+export function toPriceField({ say }: Visit, { amount }: Pick<Price, 'amount'>): string {
   const text = amount.replace('.', say.decimal(0.5).charAt(1));
   return isAmbiguous(text) || /[.,]\d$/.test(text) ? `${text}0` : text;
 }
@@ -84,7 +84,7 @@ interface PriceProps extends LineProps {
 export function PriceFields({ visit, lot, quantity: { unit }, price, currency, hint }: PriceProps) {
   const { price: words, columns } = visit.words.custody.trade;
   const bases = basesFor(unit);
-  const amount = price ? toFieldValue(visit, price) : '';
+  const amount = price ? toPriceField(visit, price) : '';
   const per = price?.currency ? price.per : (bases.find((one) => one === unit) ?? bases[0]);
   const typed = (field: 'price' | 'per' | 'shown') => typedIn(visit, fieldOf(lot, field));
   return (
@@ -124,8 +124,8 @@ export function PriceFields({ visit, lot, quantity: { unit }, price, currency, h
 /** The currency, which is folded away once there has been a price, and the total that the script fills in. */
 export function CurrencyAndTotal({ visit, currency }: Pick<PriceProps, 'visit' | 'currency'>) {
   const { price: words, columns } = visit.words.custody.trade;
-  const value = typedIn(visit, 'currency') ?? currency;
-  const options = [['', visit.words.materials.offer.choose] as const, ...listCurrencies(visit.say.locale, value)];
+  const value = typedIn(visit, 'currency') ?? currency ?? findLocalCurrency(visit);
+  const options = [['', visit.words.materials.offer.choose] as const, ...listCurrencies(visit, value)];
   const field = (
     <Select
       visit={visit}
@@ -146,7 +146,14 @@ export function CurrencyAndTotal({ visit, currency }: Pick<PriceProps, 'visit' |
           {field}
         </details>
       )}
-      <p class="sale-total" id="total" data-locale={visit.say.locale} hidden>
+      <p
+        class="sale-total"
+        id="total"
+        data-locale={visit.say.locale}
+        data-unread={words.unread}
+        data-partial={words.partial}
+        hidden
+      >
         {columns.total} <output />
       </p>
     </>

@@ -1,16 +1,17 @@
 // Reads the lines of the forms for selling, accepting and correcting. A line's fields are named `lines.<lot>.<field>`.
+import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsObject, IsString, IsUUID } from 'class-validator';
-import { malformedField, notFound } from '#http';
+import { edgeRejections, malformedField, notFound } from '#http';
 import { defined, quantityOf, type Quantity, type Unit } from '#kernel';
 import { Optional } from '#validation';
-import { parseTypedQuantity } from '#web/kit/amount.tsx';
-import { parseAmount } from '#web/kit/typed-amount.ts';
+import { amountProblem, parseTypedQuantity } from '#web/kit/amount.tsx';
+import { marksOfPrice, parseAmount, splitAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
-import { lotById, materialCustodyView } from '#custody';
+import { lotById, type LotRow, materialCustodyView } from '#custody';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
-import { basesFor, CURRENCIES, PRICE_AMOUNT, valueAt, type Price } from '../price.ts';
+import { basesFor, CURRENCIES, type Price, PRICE_AMOUNT, type PriceBasis, valueAt } from '../price.ts';
 import { tradeRejections } from '../rejections.ts';
 import type { SalesTables } from '../sales.queries.ts';
 import { lastPriceKey, salesView } from '../sales.view.ts';
@@ -76,22 +77,35 @@ export function parseLineAmount(visit: Visit, lot: string, unit: Unit): Quantity
   return typed === undefined ? undefined : parseTypedQuantity(visit, fieldOf(lot, 'amount'), typed, unit);
 }
 
+type Basis = Readonly<{ currency: string | undefined; per: PriceBasis | undefined }>;
+
+/** Takes the currency's sign and the price's unit beside the number, as in `R$ 2,10/kg`. @throws Rejection MalformedRequest */
+export function parseTypedPrice(visit: Visit, property: string, typed: string, { currency, per }: Basis): string {
+  const { say, words } = visit;
+  const name = [currency, per && words.custody.trade.price.per[per]].filter(Boolean).join(' ');
+  const own = marksOfPrice(currency, per, say.language);
+  const amount = parseAmount(typed, say.language, own);
+  if (amount !== undefined && PRICE_AMOUNT.test(amount)) return amount;
+  throw edgeRejections.MalformedRequest({ problems: [amountProblem(property, typed, own, name, 'price')] });
+}
+
 /** @throws Rejection MalformedRequest */
 function parseLinePrice(visit: Visit, lot: string, unit: Unit): Price | undefined {
   const typed = typedOnLine(visit, lot, 'price');
   if (typed === undefined) return undefined;
-  const amount = parseAmount(typed, visit.say.language);
-  if (amount === undefined || !PRICE_AMOUNT.test(amount)) throw malformed(fieldOf(lot, 'price'), 'price');
   const per = basesFor(unit).find((one) => one === typedOnLine(visit, lot, 'per'));
-  if (!per) throw malformed(fieldOf(lot, 'per'), 'missing');
   const currency = CURRENCIES.find((one) => one === typedIn(visit, 'currency'));
+  // Without a currency, no sign can be told to be the right one.
+  if (!currency && splitAmount(typed, []).foreign) throw malformed('currency', 'missing');
+  const amount = parseTypedPrice(visit, fieldOf(lot, 'price'), typed, { currency, per });
+  if (!per) throw malformed(fieldOf(lot, 'per'), 'missing');
   if (Number(amount) === 0) return { amount, per };
   if (!currency) throw malformed('currency', 'missing');
   return { amount, currency, per };
 }
 
 /** `1.250` is one and a quarter to some people, and over a thousand to others. */
-export const isAmbiguous = (typed: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(typed);
+export const isAmbiguous = (typed: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(splitAmount(typed, []).number);
 
 export interface PricedLine {
   readonly lot: string;
@@ -135,15 +149,20 @@ export async function parseSale(visit: Visit, filled: FilledSale) {
   const rows = listChosenLots(visit).map((id) => lotById(tables, visit.viewer, id) ?? notFound('lot', id));
   if (rows.length === 0) throw tradeRejections.NoLineChosen();
   if (rows.length > MAX_LINES) throw tradeRejections.TooManyLines();
-  const lines = rows.map(({ key: lot, unit }) => ({
+  const readLine = ({ key: lot, unit }: LotRow) => ({
     lot,
-    ...defined({
-      quantity: parseLineAmount(visit, lot, unit),
-      price: parseLinePrice(visit, lot, unit),
-      purpose: typedOnLine(visit, lot, 'purpose'),
-    }),
-  }));
-  const occurredAt = parseTypedTime(visit, filled.when);
+    ...defined(
+      readAll({
+        quantity: () => parseLineAmount(visit, lot, unit),
+        price: () => parseLinePrice(visit, lot, unit),
+        purpose: () => typedOnLine(visit, lot, 'purpose'),
+      }),
+    ),
+  });
+  const { lines, occurredAt } = readAll({
+    lines: () => readEach(rows, readLine),
+    occurredAt: () => parseTypedTime(visit, filled.when),
+  });
   const goods = rows.map((row, i) => ({
     lot: row.key,
     material: row.material,

@@ -48,6 +48,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
     [columns.reference, formatNonBreakingLotNumber(sale)],
   ];
   const shownChanges = changes.filter(altersFigure).filter(({ arrived }) => arrived || showsPrices);
+  const corrections = shownChanges.map((change) => summariseChange(visit, all, change)).join(' ');
   const detail = cancellation
     ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
     : [lines.some(isOnOffer) && words.waits, shownChanges.length > 0 && words.corrected].filter(Boolean).join(' ');
@@ -91,9 +92,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
           ]}
         />
         {showsPrices && <SaleTotal visit={visit} lines={lines} />}
-        {shownChanges.map((change) => (
-          <p>{summariseChange(visit, all, change)}</p>
-        ))}
+        {corrections && <p class="note-changes">{corrections}</p>}
         {!cancellation && (
           <div class="sign-here">
             <span>{words.handedOver}</span>

@@ -1,4 +1,5 @@
 // Routes for a sale's page, its delivery note, and the forms on it.
+import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined, readsCommunity } from '#kernel';
@@ -109,9 +110,11 @@ export class TradePages {
   ): Promise<SeeOther> {
     const chosen = listChosenLots(visit);
     const hasLines = visit.submittedNames.some((name) => name.startsWith('lines.'));
-    const lines = (await loadSale(visit)).lines
-      .filter(({ lot }) => chosen.includes(lot))
-      .map(({ lot, unit }) => ({ lot, ...defined({ arrived: parseLineAmount(visit, lot, unit) }) }));
+    const ticked = (await loadSale(visit)).lines.filter(({ lot }) => chosen.includes(lot));
+    const lines = readEach(ticked, ({ lot, unit }) => ({
+      lot,
+      ...defined({ arrived: parseLineAmount(visit, lot, unit) }),
+    }));
     if (hasLines && lines.length === 0) throw tradeRejections.NoLineChosen();
     return this.carryOut(Object.assign(new AcceptSale(), { sale, ...(hasLines && { lines }) }), acting);
   }
@@ -142,11 +145,13 @@ export class TradePages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const sold = (await loadSale(visit)).lines.filter(isSold);
-    const lines = sold.map(({ lot, unit }) => ({
-      lot,
-      ...defined({ arrived: parseLineAmount(visit, lot, unit) }),
-      ...parseChangedPrice(visit, lot, unit),
-    }));
+    const lines = readEach(sold, ({ lot, unit }) => {
+      const { arrived, price } = readAll({
+        arrived: () => parseLineAmount(visit, lot, unit),
+        price: () => parseChangedPrice(visit, lot, unit),
+      });
+      return { lot, ...defined({ arrived }), ...price };
+    });
     await assertFiguresChecked(
       visit,
       sold.map((line, index) => ({

@@ -2,9 +2,7 @@
 import { readPhoneNumbers, sortByUrgency, type IncidentKind, type PlanRow } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-
-/** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
-export const DEFAULT_EMERGENCY_NUMBER = '112';
+import { COMMON_NUMBER, findEmergencyNumbers } from './emergency-numbers.ts';
 
 interface CallProps {
   readonly variant?: 'primary' | 'secondary';
@@ -34,10 +32,13 @@ interface EmergencyProps {
 
 export function EmergencyCallButton({ visit, number }: EmergencyProps) {
   const { advice } = visit.words.incidents;
+  const { ambulance } = findEmergencyNumbers(visit, number);
   return (
     <div class="emergency">
-      <CallButtons phone={number ?? DEFAULT_EMERGENCY_NUMBER} label={(one) => advice.emergency({ number: one })} />
-      {number === null && <p class="small">{advice.usualNumber({ number: DEFAULT_EMERGENCY_NUMBER })}</p>}
+      <CallButtons phone={ambulance} label={(one) => advice.emergency({ number: one })} />
+      {number === null && ambulance === COMMON_NUMBER && (
+        <p class="small">{advice.usualNumber({ number: ambulance })}</p>
+      )}
     </div>
   );
 }
@@ -65,7 +66,7 @@ export function SafetyAdvice({ visit, kinds, number }: EmergencyProps & { readon
       {kinds.includes('heat') && !kinds.includes('hurt') && (
         <CallButtons
           variant="secondary"
-          phone={number ?? DEFAULT_EMERGENCY_NUMBER}
+          phone={findEmergencyNumbers(visit, number).fire}
           label={(one) => advice.fire({ number: one })}
         />
       )}

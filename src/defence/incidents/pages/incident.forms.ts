@@ -15,7 +15,7 @@ import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
+import { findEmergencyNumbers } from './emergency-numbers.ts';
 import { loadLosses, LossesBeforeClosing } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
@@ -91,7 +91,7 @@ export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
   path: 'incidents/emergency-number',
   async subject(visit) {
     assertMembersOnly(visit.viewer);
-    const number = findEmergencyNumber(await visit.read(incidentsView)) ?? DEFAULT_EMERGENCY_NUMBER;
+    const { ambulance: number } = findEmergencyNumbers(visit, findEmergencyNumber(await visit.read(incidentsView)));
     return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number };
   },
   text: (words) => words.incidents.emergency,

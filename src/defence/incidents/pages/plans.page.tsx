@@ -5,7 +5,7 @@ import { PrintButton } from '#web/kit/print-button.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
+import { findEmergencyNumbers } from './emergency-numbers.ts';
 import type { AlarmSite } from './sites.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -29,7 +29,7 @@ function PrintableAlarmLabel({ visit, number, name, path }: Props & { readonly n
       <p>
         <b>{name}</b>
       </p>
-      <p>{label.emergency({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}</p>
+      <p>{label.emergency({ number: findEmergencyNumbers(visit, number).ambulance })}</p>
     </div>
   );
 }
@@ -75,7 +75,9 @@ export function AlarmPlansPage(props: Props) {
   const { plans: words, emergency } = visit.words.incidents;
   const detail = (
     <>
-      {number === null ? words.noNumber({ usual: DEFAULT_EMERGENCY_NUMBER }) : words.number({ number })}{' '}
+      {number === null
+        ? words.noNumber({ usual: findEmergencyNumbers(visit, null).ambulance })
+        : words.number({ number })}{' '}
       {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
     </>
   );

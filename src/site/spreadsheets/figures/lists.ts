@@ -1,10 +1,12 @@
 // Downloads of the community's figures: a series, a period's dashboard, and the totals since the founding.
 import { clearanceOf, dashboardRejections, type Dashboard } from '#chronicle/dashboards';
+import type { Tonnage } from '#chronicle/dashboards/tonnage.ts';
 import { MASSES, type Totals } from '#chronicle/stories';
 import { summed, type Column, type Columns } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
 import { co2eColumns, layOutDashboard } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
+import { layOutTonnage, tonnageColumns } from './tonnage.ts';
 
 const TERMS = [
   'stockAtStart',
@@ -54,6 +56,11 @@ export const FIGURE_LISTS: ListSheets = {
     rowsIn: (body) => (body as Dashboard).custody?.materials.map((one) => ({ ...one })) ?? [],
     columns: dashboardCsvColumns,
     workbook: layOutDashboard,
+  },
+  '/tonnage': {
+    rowsIn: (body) => (body as Tonnage).materials.map((one) => ({ ...one })),
+    columns: tonnageColumns,
+    workbook: layOutTonnage,
   },
   '/totals': {
     title: 'totals',

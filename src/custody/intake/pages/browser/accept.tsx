@@ -66,8 +66,8 @@ function checkAcceptance({ say, offer }: Arrival, fields: Fields): CheckResult {
   const most = plus(offer.quantity, offer.quantity);
   const tooMuch = arrived && exceeds(arrived, most) ? words.atMost({ amount: say.amount(most) }) : undefined;
   const faults = {
-    amount: arrived ? tooMuch : say.noAmount(unit),
-    refused: isUnreadable ? say.noAmount(unit) : arrived && !accepted ? words.allRefused : undefined,
+    amount: arrived ? tooMuch : say.noAmount(fields['amount'], unit),
+    refused: isUnreadable ? say.noAmount(fields['refused'], unit) : arrived && !accepted ? words.allRefused : undefined,
     ...(refused && (fields['reason'] ? { ownReason: validateText(say, reason ?? '') } : { reason: words.choose })),
   };
   // The field is prefilled, so an unchanged amount does not show that anybody weighed.

@@ -52,7 +52,7 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
   const newParty = to === NEW_NAME_OPTION ? (fields['newParty'] ?? '').trim() : undefined;
   const faults = {
     newParty: validateText(say, newParty),
-    amount: quantity ? tooMuch : say.noAmount(held.unit),
+    amount: quantity ? tooMuch : say.noAmount(fields['amount'], held.unit),
     to: to ? undefined : say.words.faults.choose,
     ownership: mustChooseOwner(screen, lot, fields) && !fields['ownership'] ? say.words.faults.choose : undefined,
   };

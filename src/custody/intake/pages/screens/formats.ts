@@ -1,6 +1,6 @@
 // Formats the yard's texts and numbers in the keeper's language.
 import type { Quantity, Unit } from '#kernel';
-import { parseAmount } from '#web/kit/typed-amount.ts';
+import { marksOfUnit, parseAmount, splitAmount } from '#web/kit/typed-amount.ts';
 import type { intake } from '../../texts.ts';
 import { TEMPORARY_LOT_PREFIX, type Yard, type YardLot } from './yard.ts';
 
@@ -48,10 +48,14 @@ export function createYardFormats(yard: Yard, words: YardWords) {
       new Date(`${when}Z`).toLocaleString(locale, { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' }),
     /** Parses a typed amount. Returns undefined unless it is positive, and a whole number when counting pieces. */
     read(typed: string | undefined, as: Unit): Quantity | undefined {
-      const plain = parseAmount(typed ?? '', locale);
+      const plain = parseAmount(typed ?? '', locale, marksOfUnit(as));
       const fits = Number(plain) > 0 && (as !== 'H87' || Number.isInteger(Number(plain)));
       return plain !== undefined && fits ? { amount: plain, unit: as } : undefined;
     },
-    noAmount: (as: Unit): string => (as === 'H87' ? words.faults.pieces : words.faults.amount),
+    noAmount(typed: string | undefined, as: Unit): string {
+      const { foreign: mark } = splitAmount(typed ?? '', marksOfUnit(as));
+      if (mark) return words.faults.foreignMark({ mark, own: formatUnit(as) });
+      return as === 'H87' ? words.faults.pieces : words.faults.amount;
+    },
   };
 }

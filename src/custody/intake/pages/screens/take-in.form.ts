@@ -127,13 +127,15 @@ function checkWeight(screen: Screen, fields: Fields) {
   const { choose, tareTooHeavy, unconfirmed } = say.words.faults;
   const { unit, isWeighed, gross, tare, net, question } = calculateWeights(screen, fields);
   const lacksTare = isWeighed && Boolean(fields['tare']) && !tare;
-  const whyNoNet = gross ? tareTooHeavy : say.noAmount(unit);
+  const whyNoNet = gross ? tareTooHeavy : say.noAmount(fields['amount'], unit);
   const faults = {
     amount: net ? undefined : whyNoNet,
     confirmed: question && fields['confirmed'] !== question.answer ? unconfirmed : undefined,
   };
   // Kept apart, because faults are listed in the form's order, and the tare stands further down.
-  const tareFault = lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose });
+  const tareFault =
+    lacksTare &&
+    (fields['tare'] === 'other' ? { otherTare: say.noAmount(fields['otherTare'], unit) } : { tare: choose });
   return { faults, tareFault, net, body: { quantity: gross, tare, confirmed: question && true } };
 }
 

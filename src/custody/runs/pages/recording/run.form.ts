@@ -1,5 +1,6 @@
 // The fields of the run and correction forms. A line's fields are named by lot or by index, such as
 // `inputs.<lot>.amount`.
+import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { applyDecorators } from '@nestjs/common';
 import { IntersectionType } from '@nestjs/mapped-types';
 import { plainToInstance, Transform } from 'class-transformer';
@@ -118,7 +119,7 @@ const isFilled = ({ amount = '0', mass, all = false }: FilledLine): boolean =>
   !isZero(amount) || mass !== undefined || all;
 
 const parseLosses = (visit: Visit, lines: readonly FilledLine[]) =>
-  lines.filter(isFilled).map(({ key, name, amount = '' }) => ({
+  readEach(lines.filter(isFilled), ({ key, name, amount = '' }) => ({
     name: name ?? throwMissingField(`losses.${key}.name`),
     mass: parseTypedQuantity(visit, `losses.${key}.amount`, amount, 'KGM'),
   }));
@@ -137,19 +138,26 @@ function parseRejects(visit: Visit, { rejects = '0', operation }: FilledRun, cat
 
 export function toRecordRunCommand(visit: Visit, filled: FilledRun, catalogue: readonly Named[]): RecordRun {
   const { facility, recipe, when, inputs, outputs, losses } = filled;
-  const products = outputs.filter(isFilled).map((line) => ({
+  const readProduct = (line: FilledLine) => ({
     material:
       line.material === NEW_OPTION
         ? materialCodeOf(requireProductName(line), catalogue)
         : (line.material ?? throwMissingField(`outputs.${line.key}.material`)),
     ...parseLineAmounts(visit, 'outputs', { ...line, all: false }),
-  }));
+  });
+  const { products, rejects, occurredAt, ...lines } = readAll({
+    occurredAt: () => parseTypedTime(visit, when),
+    inputs: () =>
+      readEach(inputs.filter(isFilled), (line) => ({ lot: line.key, ...parseLineAmounts(visit, 'inputs', line) })),
+    products: () => readEach(outputs.filter(isFilled), readProduct),
+    rejects: () => parseRejects(visit, filled, catalogue),
+    losses: () => parseLosses(visit, losses),
+  });
   return Object.assign(new RecordRun(), {
     facility,
-    ...defined({ recipe, occurredAt: parseTypedTime(visit, when) }),
-    inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...parseLineAmounts(visit, 'inputs', line) })),
-    outputs: [...products, ...parseRejects(visit, filled, catalogue)],
-    losses: parseLosses(visit, losses),
+    ...defined({ recipe, occurredAt }),
+    ...lines,
+    outputs: [...products, ...rejects],
   });
 }
 
@@ -157,6 +165,6 @@ export const toCorrectRunCommand = (visit: Visit, { run, reason, lots, losses }:
   Object.assign(new CorrectRun(), {
     run,
     reason,
-    lots: lots.map((line) => ({ lot: line.key, ...parseLineAmounts(visit, 'lots', { ...line, all: false }) })),
+    lots: readEach(lots, (line) => ({ lot: line.key, ...parseLineAmounts(visit, 'lots', { ...line, all: false }) })),
     losses: parseLosses(visit, losses),
   });

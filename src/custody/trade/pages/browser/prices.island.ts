@@ -1,5 +1,6 @@
 // Shows each line's value and the total while they are typed, so that a price per tonne is not taken for one per kilogram.
-import { parseAmount } from '#web/kit/typed-amount.ts';
+import type { Unit } from '#kernel';
+import { marksOfPrice, marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
 import { decimalsOf, formatMoneyIn, roundProduct } from '../../money.ts';
 
 const total = document.getElementById('total');
@@ -10,12 +11,17 @@ const inputIn = (line: Element, field: string, state = '') =>
   line.querySelector<HTMLInputElement>(`[name$=".${field}"]${state}`);
 const isShown = (element: HTMLElement): boolean => element.offsetParent !== null;
 
-function valueOf(line: HTMLElement, places: number): string | undefined {
-  const typed = inputIn(line, 'amount')?.value.trim();
-  const amount = typed ? parseAmount(typed, locale) : line.dataset['amount'];
-  const price = parseAmount(inputIn(line, 'price')?.value ?? '', locale);
-  const factor = inputIn(line, 'per', ':checked')?.dataset['factor'];
-  return price && amount && roundProduct(factor ? [price, amount, factor] : [price], places);
+/** Undefined without a price, and null if a figure cannot be read. */
+function valueOf(line: HTMLElement, currency: string): string | null | undefined {
+  const [typedAmount, typedPrice] = ['amount', 'price'].map((field) => inputIn(line, field)?.value.trim());
+  const per = inputIn(line, 'per', ':checked');
+  const amount = typedAmount
+    ? parseAmount(typedAmount, locale, marksOfUnit(line.dataset['unit'] as Unit))
+    : line.dataset['amount'];
+  const price = typedPrice && parseAmount(typedPrice, locale, marksOfPrice(currency, per?.value, locale));
+  if (!amount || (typedPrice && !price)) return null;
+  const factor = per?.dataset['factor'];
+  return price ? roundProduct(factor ? [price, amount, factor] : [price], decimalsOf(currency)) : undefined;
 }
 
 function showValues(): void {
@@ -23,20 +29,27 @@ function showValues(): void {
   if (!form || !total || form.querySelector('[data-refused]')) return;
   const currency = form.querySelector<HTMLSelectElement>('#currency')?.value ?? '';
   const places = decimalsOf(currency);
-  const show = (within: Element, amount: string | undefined) => {
-    const plain = Number(amount).toLocaleString(locale, { minimumFractionDigits: places });
-    const output = within.querySelector('output');
-    if (output)
-      output.value = amount === undefined ? '' : currency ? formatMoneyIn(locale, { amount, currency }) : plain;
-  };
+  const format = (amount: string): string =>
+    currency
+      ? formatMoneyIn(locale, { amount, currency })
+      : Number(amount).toLocaleString(locale, { minimumFractionDigits: places });
   let smallestUnits = 0n;
+  let isWhole = true;
   for (const line of form.querySelectorAll<HTMLElement>('[data-amount]')) {
-    const value = inputIn(line.parentElement ?? line, 'chosen')?.checked === false ? undefined : valueOf(line, places);
+    const value =
+      inputIn(line.parentElement ?? line, 'chosen')?.checked === false ? undefined : valueOf(line, currency);
     smallestUnits += BigInt(value?.replace('.', '') ?? 0);
-    show(line, value);
+    isWhole &&= value !== null;
+    show(line, value === null ? (total.dataset['unread'] ?? '') : value ? format(value) : '');
   }
   total.hidden = smallestUnits === 0n;
-  show(total, roundProduct([String(smallestUnits)], places, String(10 ** places)));
+  const sum = format(roundProduct([String(smallestUnits)], places, String(10 ** places)));
+  show(total, isWhole ? sum : `${sum} ${total.dataset['partial']}`);
+}
+
+function show(within: Element, text: string): void {
+  const output = within.querySelector('output');
+  if (output) output.value = text;
 }
 
 /** Ticking a lot, or choosing a new buyer, opens the keyboard for what comes next. */

@@ -2,6 +2,7 @@
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { MEASURE_KINDS } from '../../../proposal-state/measure.ts';
+import { BARRED_BUYER } from './barred-buyer.fields.tsx';
 import { isElectionSheet } from './election.fields.tsx';
 import type { Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
@@ -27,6 +28,7 @@ export function StartingPointList({ sheet, starts, idea }: StartingPointListProp
     <ul class="news">
       {starts
         .filter((start) => start !== (hasCouncil(sheet.visit.community?.rules) ? 'council' : 'no-council'))
+        .filter((start) => start !== 'elect-council' || idea === undefined)
         .filter((start) => !whyNothingToPropose(sheet, measureKindOfStart(start)))
         .map((start) => {
           const [name, hint] = sheet.words.starts[start];
@@ -78,9 +80,9 @@ export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
 
 export function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
-  if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
-  if (sheet.get('clauses.0.kind') === 'ration' && sheet.keysUnder('clauses').length === 1) return 'ration';
-  if (sheet.get('clauses.0.kind') === QUOTA && sheet.keysUnder('clauses').length === 1) return 'quota';
+  const only = sheet.keysUnder('clauses').length === 1 ? sheet.get('clauses.0.kind') : undefined;
+  if (only === 'untouchable') return 'keep';
+  if (only === 'ration' || only === QUOTA || only === BARRED_BUYER) return only;
   if (isElectionSheet(sheet)) return 'election';
   return Object.hasOwn(sheet.words.starts, kind) ? (kind as StartingPoint) : undefined;
 }
@@ -95,6 +97,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
   const lack =
     onResolution?.lack || (kind && sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, kind));
   const isIdea = start === 'resolution' && !onResolution;
+  const isShortForm = start === 'quota' || start === 'ration' || start === BARRED_BUYER;
   return (
     <>
       <p class="when">
@@ -104,9 +107,7 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
         <b>{onResolution?.headline ?? name}</b>
       </Headline>
       {lack && <p class="big">{lack}</p>}
-      {sheet.get('kind') === 'adopt-protocol' && start !== 'quota' && start !== 'ration' && hasNoProtocol(sheet) && (
-        <ModelLinks visit={visit} />
-      )}
+      {sheet.get('kind') === 'adopt-protocol' && !isShortForm && hasNoProtocol(sheet) && <ModelLinks visit={visit} />}
       <NewMeasureErrorSummary sheet={sheet} />
       {!lack && (
         <ProposalForm sheet={sheet} form={form} action="/proposals">

@@ -3,24 +3,30 @@
 import { parseQueryList } from '#web/kit/query.ts';
 import type { Visit } from '#web/visit.ts';
 import { MEASURE_KINDS, type Measure } from '../../../proposal-state/measure.ts';
+import { BARRED_BUYER } from './barred-buyer.fields.tsx';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
 import { ELECTION } from './election.fields.tsx';
 import { EditButton } from './fields/groups.tsx';
+import { ALL } from './fields/named.tsx';
 import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
 import { QUOTA } from './quota.fields.tsx';
 import { whyNothingToPropose } from './subjects.fields.tsx';
 import { defined } from '#kernel';
 
 /** Every kind of measure is a starting point. The others are shortcuts for common cases. */
-export type StartingPoint = Measure['kind'] | 'keep' | 'ration' | 'quota' | 'election' | 'council' | 'no-council';
+export type StartingPoint = Measure['kind'] | ClauseStart | 'election' | 'elect-council' | 'council' | 'no-council';
+
+type ClauseStart = 'keep' | 'ration' | 'quota' | 'barred-buyer';
 
 export const STARTING_POINTS = {
   common: [
     'keep',
     'ration',
     'quota',
+    'barred-buyer',
     'grant-role',
     'election',
+    'elect-council',
     'resolution',
     'choose-one',
     'council',
@@ -40,14 +46,17 @@ export const STARTING_POINTS = {
   ],
 } as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
+export const COUNCIL_STEPS_PATH = '/proposals/new?steps=council';
+
 export function measureKindOfStart(start: StartingPoint): Measure['kind'] {
-  if (start === 'keep' || start === 'ration' || start === 'quota') return 'adopt-protocol';
-  if (start === 'council' || start === 'no-council') return 'change-rules';
+  if (start === 'keep' || start === 'ration' || start === 'quota' || start === 'barred-buyer') return 'adopt-protocol';
+  if (start === 'elect-council' || start === 'council' || start === 'no-council') return 'change-rules';
   return start === 'election' ? 'choose-one' : start;
 }
 
 /** The form that a starting point prefills: for a new proposal, or for the idea with this id. */
 export function startingPointPath(start: StartingPoint, idea?: string): string {
+  if (start === 'elect-council') return COUNCIL_STEPS_PATH;
   if (start === 'change-rules') return idea === undefined ? '/charter' : `/charter?idea=${idea}`;
   if (start === 'council' || start === 'no-council') {
     const query = String(new URLSearchParams({ ...defined({ idea }), ...(start === 'no-council' && { off: '1' }) }));
@@ -62,6 +71,7 @@ function initialFieldsOf(start: StartingPoint): readonly Entry[] {
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
   if (start === 'ration' || start === 'quota')
     return [kind, ['clauses.0.kind', start === 'quota' ? QUOTA : start], ['clauses.0.window.amount', '30']];
+  if (start === 'barred-buyer') return [kind, ['clauses.0.kind', BARRED_BUYER], [`clauses.0.materials.${ALL}`, 'true']];
   if (start === 'election') return [kind, [ELECTION, 'true'], ['seats', '1']];
   return start === 'choose-one' ? [kind, ['options.0.kind', 'resolution'], ['options.1.kind', 'resolution']] : [kind];
 }
@@ -71,6 +81,7 @@ const PRESELECTED = [
   'forItem',
   'person',
   'role',
+  'replacesHolders',
   'from',
   'until',
   'party',
@@ -103,7 +114,7 @@ export function initialFieldsFromQuery({ query, community }: Visit): readonly En
       ['clauses.0.kind', rule],
       ...scopeFieldsFromQuery(query, 'clauses.0'),
     ];
-  const start = [...MEASURE_KINDS, 'ration' as const, 'quota' as const, 'election' as const].find(
+  const start = ([...MEASURE_KINDS, 'ration', 'quota', 'barred-buyer', 'election'] as const).find(
     (one) => one === query['kind'],
   );
   if (!start || start === 'change-rules') return [];

@@ -10,7 +10,7 @@ import { findAddedId, AdditionFields, existingChoicesFor, type Addition, type Ad
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
 import type { FieldSpec, Options } from './values.tsx';
 
-const ALL = '_all';
+export const ALL = '_all';
 
 const LabelledCheckbox = ({ name, label, checked }: { name: string; label: string; checked: boolean }) => (
   <label class="tick-box option">

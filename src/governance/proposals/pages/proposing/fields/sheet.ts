@@ -109,7 +109,11 @@ export class Sheet {
   /** Records a validation error for a field. `limit` goes with the codes `min`, `max` and `maxLength`. */
   addError(property: string, label: string, code: string, limit?: number): undefined {
     const problem = `${code} ${limit ?? ''}`.trim();
-    this.problems.push({ property, label, code, problem, [CONSTRAINT]: limitConstraint(code, limit) });
+    return this.addProblem({ property, label, code, problem, [CONSTRAINT]: limitConstraint(code, limit) });
+  }
+
+  addProblem(problem: Problem): undefined {
+    this.problems.push(problem);
     return undefined;
   }
 

@@ -1,8 +1,8 @@
 // Inputs for single values: text, numbers, dates, choices, durations and quantities.
 import { instantOf, msOfDuration, type Duration, type Instant, type Quantity, type Unit } from '#kernel';
-import { unitName } from '#web/kit/amount.tsx';
+import { amountProblem, unitName } from '#web/kit/amount.tsx';
 import { Field, FieldGroup, Select } from '#web/kit/form.tsx';
-import { parseAmount } from '#web/kit/typed-amount.ts';
+import { marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
 import { parseLocalTime } from '#web/formats.ts';
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
 
@@ -225,9 +225,13 @@ export const quantityInput = (sheet: Sheet, asked: FieldSpec, units: readonly Un
     const typed = sheet.get(fieldPath(at, 'amount')).trim();
     const unit = units.find((one) => one === sheet.get(fieldPath(at, 'unit')));
     if (typed === '' || !unit) return sheet.addError(at, asked.label, 'missing');
-    const amount = parseAmount(typed, sheet.visit.say.language);
+    const amount = parseAmount(typed, sheet.visit.say.language, marksOfUnit(unit));
     if (unit === 'H87' && amount?.includes('.')) return sheet.addError(at, asked.label, 'isInt');
-    return amount === undefined ? sheet.addError(at, asked.label, 'amount') : { amount, unit };
+    if (amount !== undefined) return { amount, unit };
+    return sheet.addProblem({
+      ...amountProblem(at, typed, marksOfUnit(unit), unitName(sheet.visit, unit)),
+      label: asked.label,
+    });
   },
   show: (at) => (
     <AmountWithUnit sheet={sheet} asked={asked} at={at} units={units.map((one) => [one, unitName(sheet.visit, one)])} />

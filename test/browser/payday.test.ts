@@ -1,0 +1,154 @@
+// A cooperative in Recife, in Brazilian Portuguese on a small phone: from its founding to payday.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { englishCatalogue } from '#app/english-catalogue.ts';
+import { readCatalogue } from '#messages';
+import { inBrowser, PHONE } from '../support/browser.ts';
+import { startTestService, type ServiceHere } from '../support/service.ts';
+import { linesOf, sheetsOf } from '../support/workbook.ts';
+import { follow, sees, submit } from './founders.ts';
+import { inspect } from './shared-phone.ts';
+
+const RECIFE = { locale: 'pt-BR', timeZone: 'America/Recife' };
+
+/** What Brazil's pages say wherever the English ones have this text. */
+function pt(english: string): RegExp {
+  const [source, brazilian] = [englishCatalogue(), readCatalogue('pt-BR')];
+  const texts = Object.keys(source).flatMap((key) => (source[key] === english ? brazilian[key]! : []));
+  return new RegExp(`^(${texts.map((text) => text.replaceAll(/[()?.]/g, '\\$&')).join('|')})`);
+}
+
+const CENTS_PER_KG = { Latinha: 750, Papelão: 50, PET: 210 };
+const LOADS = [
+  ['Ana', 'Latinha', 12.5],
+  ['Bento', 'Papelão', 320],
+  ['Bento', 'PET', 10],
+  ['Cida', 'PET', 41.5],
+] as const;
+
+const reais = (cents: number): string => `R$ ${(cents / 100).toFixed(2).replace('.', ',')}`;
+const fetchedBy = (loads: readonly (typeof LOADS)[number][]): number =>
+  loads.reduce((sum, [, material, kg]) => sum + kg * CENTS_PER_KG[material], 0);
+
+async function printedText(page: Page): Promise<string> {
+  await page.emulateMedia({ media: 'print' });
+  const text = await page.getByRole('main').innerText();
+  await page.emulateMedia({ media: 'screen' });
+  return text.replaceAll(/\s+/g, ' ');
+}
+
+inBrowser('a cooperative of catadores', (browser) => {
+  let here: ServiceHere;
+  beforeAll(async () => {
+    here = await startTestService();
+  });
+  afterAll(() => here.close());
+
+  async function found(): Promise<Page> {
+    const ana = await browser.page(PHONE, RECIFE);
+    await ana.goto(here.service.foundingUrl());
+    await ana.getByLabel(pt('Name of the community')).fill('Recicla Recife');
+    await ana.getByLabel(pt('Your name')).fill('Ana');
+    await submit(ana, pt('Start the community'));
+    const links = await ana.locator('a[data-share]').evaluateAll((all) => all.map((one) => one.dataset['share'] ?? ''));
+    for (const [n, name] of ['Bento', 'Cida'].entries()) {
+      const other = await browser.page(PHONE, RECIFE);
+      await other.goto(links[n]!);
+      await other.getByLabel(pt('Your name')).fill(name);
+      await submit(other, pt('Agree and join'));
+    }
+    await follow(ana, pt('See the next steps'));
+    return ana;
+  }
+
+  async function weighIn(ana: Page, [member, material, kg]: (typeof LOADS)[number]): Promise<void> {
+    for (const tile of await ana.getByRole('link', { name: 'Dar entrada', exact: true }).all()) await tile.click();
+    await ana.getByLabel(pt('The scale shows')).fill(`${String(kg).replace('.', ',')} kg`);
+    const known = ana.getByRole('radio', { name: material });
+    if ((await known.count()) > 0) await known.check();
+    else {
+      for (const another of await ana.getByRole('radio', { name: pt('A new material…') }).all()) await another.check();
+      await ana.getByRole('textbox', { name: /^(O que é|Nome do material)/ }).fill(material);
+    }
+    for (const asked of await ana.getByRole('textbox', { name: /^Onde vai/ }).all()) await asked.fill('Galpão');
+    const bringer = ana.getByRole('radio', { name: member });
+    if (!(await bringer.isVisible())) await ana.getByText(pt('A member brought it')).click();
+    await bringer.check();
+    await ana.getByRole('button', { name: /^Dar entrada/ }).click();
+    await ana
+      .getByRole('link', { name: new RegExp(`${String(kg).replace('.', ',')}.kg de ${material}`, 'i') })
+      .first()
+      .waitFor();
+  }
+
+  test('pays each member what her material fetched, and prints the town hall’s page', async () => {
+    const ana = await found();
+    await sees(ana, 'Conferir o número de emergência');
+    await follow(ana, pt('Take in a load'));
+    for (const load of LOADS) await weighIn(ana, load);
+
+    await ana.goto(`${here.url}/sales/new`);
+    await ana.locator('[name=to]').selectOption(':new');
+    await ana.locator('[name=newParty]').fill('Ferro-velho do Zé');
+    expect(await ana.locator('#currency').inputValue()).toBe('BRL');
+    for (const [material, cents] of Object.entries(CENTS_PER_KG))
+      for (const line of await ana.getByRole('group', { name: new RegExp(`^${material},`) }).all()) {
+        await line.getByRole('checkbox').check();
+        await line.getByLabel('Preço', { exact: true }).fill('€ 1');
+        await sees(ana, 'Não dá para ler esta linha');
+        await line.getByLabel('Preço', { exact: true }).fill(reais(cents));
+      }
+    expect((await ana.locator('#total').innerText()).replace(/\s/g, ' ')).toBe(`Total ${reais(fetchedBy(LOADS))}`);
+    await submit(ana, pt('Record the sale or gift'));
+
+    await ana.goto(`${here.url}/brought`);
+    await ana.getByText(pt('Share out an amount')).click();
+    await inspect(ana, 'payday-form');
+    await submit(ana, pt('Work out the shares'));
+    await inspect(ana, 'payday-shares');
+    await follow(ana, pt('Statements'));
+    await inspect(ana, 'payday-statements');
+    await ana.emulateMedia({ media: 'print' });
+    for (const name of ['Ana', 'Bento', 'Cida']) {
+      const own = LOADS.filter(([member]) => member === name);
+      const sheet = ana.locator('.member-statement', { has: ana.getByRole('heading', { name }) }).locator('.own-share');
+      const text = (await sheet.innerText()).replaceAll(/\s+/g, ' ');
+      expect(text.split('Material')[0]).toContain(reais(fetchedBy(own)));
+      for (const load of own)
+        expect(text).toContain(
+          `${load[1]} ${String(load[2]).replace('.', ',')} kg ${reais(CENTS_PER_KG[load[1]])} ${reais(fetchedBy([load]))}`,
+        );
+    }
+    await ana.emulateMedia({ media: 'screen' });
+
+    await ana.goto(`${here.url}/dashboard`);
+    await follow(ana, 'Para a prefeitura');
+    await inspect(ana, 'payday-tonnage');
+    const sheet = await printedText(ana);
+    expect(sheet).toMatch(/Recicla Recife.*Papelão 0,320 0,320 0,000.*Total 0,384 0,384 0,000/);
+    expect(sheet).not.toMatch(/R\$|Zé|Bento/);
+    const href = await ana.getByRole('link', { name: pt('Download') }).getAttribute('href');
+    const file = await (await ana.request.get(here.url + href)).body();
+    const [rows] = Object.values(await sheetsOf(new Response(new Uint8Array(file))));
+    expect(linesOf(rows)).toContain('Latinha | 0.0125 | 0.0125 | 0');
+
+    await ana.goto(`${here.url}/proposals/new?steps=council`);
+    await inspect(ana, 'payday-council');
+    await ana.goto(`${here.url}/lots`);
+    await ana.getByRole('navigation').getByRole('link', { name: 'Mais' }).click();
+    await ana.locator('#more').getByRole('link', { name: 'Ver um momento anterior' }).click();
+    await ana.locator('#core .drill').waitFor();
+    const layout = await ana.evaluate(() => {
+      const boxOf = (element: Element) => element.getBoundingClientRect();
+      const title = document.createRange();
+      title.selectNodeContents(document.querySelector('#core .place')!);
+      const edge = boxOf(document.querySelector('#core .drill')!).left;
+      return {
+        isApart: title.getBoundingClientRect().right + 8 < boxOf(document.querySelector('#core .close')!).left,
+        areWhole: [...document.querySelectorAll('#core .tick')].every((tick) => boxOf(tick).left >= edge),
+      };
+    });
+    expect(layout).toEqual({ isApart: true, areWhole: true });
+    await inspect(ana, 'payday-earlier');
+  });
+});
