@@ -23,7 +23,7 @@ import { openSqliteLog } from '#event-log';
 import { SigningIssuer } from '#engine/http/signing';
 import { derivedId, instantOf, systemClock } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { openSecretsDirectory } from '#runtime';
+import { KEY_PURPOSES, openSecretsDirectory } from '#runtime';
 import { historyOf, memberOf, openProposal, type Chapter, type HistorySize } from './history.ts';
 import type { LoadResult, Plan } from './load.ts';
 import { Line, type Request } from './wire.ts';
@@ -79,7 +79,9 @@ export async function filledStore(
 ): Promise<string> {
   const data = newDirectory();
   const config = configOf(data, flags);
-  const sealedName = openSecretsDirectory(config.secrets, { create: true }).seal(memberOf(0), 'Somebody');
+  const secrets = openSecretsDirectory(config.secrets, { create: true });
+  for (const purpose of KEY_PURPOSES) secrets.key(purpose);
+  const sealedName = secrets.seal(memberOf(0), 'Somebody');
   let time = size.foundedAt;
   const clock = { ...systemClock, now: () => time ?? systemClock.now() };
   const options = { directory: data, namespace: config.namespace, clock };

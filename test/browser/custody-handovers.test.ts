@@ -94,19 +94,21 @@ inBrowser('handing over', (browser) => {
     await kim.getByText('2.5 t of cullet').first().waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Choose a lot');
+    const offerFrom = (place: string) =>
+      kim.getByRole('listitem').filter({ hasText: place }).locator('a.unpriced').click();
     // A lot that is too small goes whole, and the request stays open.
-    await follow(kim, 'West bay');
+    await offerFrom('West bay');
     await lends(kim);
     await kim.getByText('offered it to Meridian').waitFor();
     await kim.goto(rana.url());
-    await follow(kim, 'North bay');
+    await offerFrom('North bay');
     await kim.getByLabel('Amount to hand over').fill('600');
     await lends(kim);
     await kim.getByText('offered it to Meridian').waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Still to send: 1.5');
     await kim.getByRole('button', { name: 'Send no more' }).waitFor();
-    await follow(kim, 'East yard');
+    await offerFrom('East yard');
     await shows(kim, 'Amount to hand over');
     await lends(kim);
     await kim.getByText('offered it to Meridian').waitFor();

@@ -125,7 +125,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     await follow(ana, 'Para a prefeitura');
     await inspect(ana, 'payday-tonnage');
     const sheet = await printedText(ana);
-    expect(sheet).toMatch(/Recicla Recife.*Papelão 0,320 0,320 0,000.*Total 0,384 0,384 0,000/);
+    expect(sheet).toMatch(/Recicla Recife.*Papelão 0,3200 0,3200 0,0000.*Total 0,3840 0,3840 0,0000/);
     expect(sheet).not.toMatch(/R\$|Zé|Bento/);
     const href = await ana.getByRole('link', { name: pt('Download') }).getAttribute('href');
     const file = await (await ana.request.get(here.url + href)).body();

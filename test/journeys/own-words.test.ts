@@ -43,7 +43,8 @@ test.each([
 test.each([
   ['America/Recife', 'en', null, 'BRL', '192', '193'],
   ['America/Recife', 'pt-BR', '192', 'BRL', '192', '193'],
-  ['America/Recife', 'pt-BR', '3232-1000', 'BRL', '3232-1000', '3232-1000'],
+  ['America/Recife', 'pt-BR', '3232-1000', 'BRL', '3232-1000', '193'],
+  ['Europe/Lisbon', 'pt', '21 000 000', 'EUR', '21 000 000', '21 000 000'],
   ['UTC', 'pt-BR', null, 'BRL', '192', '193'],
   ['Europe/Lisbon', 'pt-BR', null, 'EUR', '112', '112'],
   ['Asia/Kolkata', 'en', null, 'INR', '112', '112'],

@@ -13,3 +13,4 @@ export * from './shares.ts';
 export * from './since-the-vote.queries.ts';
 export * from './since-the-vote.ts';
 export * from './so-far.queries.ts';
+export { TONNAGE_MEASURES, type Tonnage } from './tonnage.ts';

@@ -38,7 +38,7 @@ export const brought = {
     method: 'How is it shared?',
     prices: 'Price per kg',
     pricesHint: 'Each is the average of this period’s sales, or else the last price. You can change them.',
-    noPrice: 'No sale gives a price for this. Enter one.',
+    noPrice: 'No sale gives a price for this. Enter one, or 0. A price above 0 lowers the other shares.',
     methods: {
       value: 'By what each material fetched',
       weight: 'By the kilograms that each member brought',
@@ -51,8 +51,8 @@ export const brought = {
     ),
     nobody: 'There are no shares: in this period, no member gave the community anything by weight.',
     how: {
-      value: message<{ total: string; worth: string }>(
-        '{total} is shared by what each material fetched. At these prices, all loads together are worth {worth}.',
+      value: message<{ total: string; worth: string; part: string | undefined }>(
+        '{total} is shared by what each material fetched. At these prices, all loads together are worth {worth}.{hasPart, select, true { So everybody gets {part} of what their loads are worth.} other {}}',
       ),
       weight: message<{ total: string; kilograms: string; rate: string }>(
         '{total} is shared by weight, over {kilograms} in all. That is about {rate} per kg.',

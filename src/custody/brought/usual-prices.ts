@@ -1,8 +1,7 @@
 // The price per kilogram that sharing by value starts from: a material's average in the period, or else its last.
-import { convert, multiplyAmounts, type Period, type Viewer } from '#kernel';
+import { ALL_TIME, multiplyAmounts, type Period, type Viewer } from '#kernel';
 import { PRICE_PLACES, roundProduct } from '../trade/money.ts';
-import { readSoldLines, type SalesTables } from '../trade/sales.queries.ts';
-import { lastPriceKey } from '../trade/sales.view.ts';
+import { readSoldLines, type SaleLine, type SalesTables } from '../trade/sales.queries.ts';
 import { sumByMaterial } from '../trade/totals.ts';
 
 /** An average that was rounded as it is shown would be several cents out over a tonne. */
@@ -18,15 +17,18 @@ export function* findUsualPrices(
   viewer: Viewer,
   { period, currency, materials }: Asked,
 ): Generator<void, Map<string, string>> {
-  const totals = sumByMaterial(yield* readSoldLines(sales, viewer, { period }));
-  function findPrice(material: string): string | undefined {
-    const { values = [] } = totals.find((one) => one.material === material && one.unit === 'KGM') ?? {};
-    const sold = values.find((one) => one.currency === currency && one.average !== null);
-    if (sold) return roundProduct([sold.amount], EXACT_PRICE_PLACES, sold.priced);
-    const last = sales.lastPrice.get(lastPriceKey(material, 'KGM'))?.price;
-    if (last?.currency !== currency || last.per === 'line') return undefined;
-    return multiplyAmounts(last.amount, convert({ amount: '1', unit: 'KGM' }, last.per).amount);
-  }
-  const found = materials.map((material) => [material, findPrice(material)] as const);
-  return new Map(found.flatMap(([material, price]) => (price === undefined ? [] : [[material, price]])));
+  const prices = new Map<string, string>();
+  const addAverages = (lines: readonly SaleLine[]): void => {
+    for (const { material, unit, values } of sumByMaterial(lines)) {
+      const sold = unit === 'KGM' && values.find((one) => one.currency === currency && one.average !== null);
+      if (sold && !prices.has(material))
+        prices.set(material, roundProduct([sold.amount], EXACT_PRICE_PLACES, sold.priced));
+    }
+  };
+  addAverages(yield* readSoldLines(sales, viewer, { period }));
+  // The last sale up to the period's end comes first, so that later sales do not change shares that were paid.
+  for (const span of [{ ...ALL_TIME, to: period.to }, ALL_TIME])
+    if (!materials.every((material) => prices.has(material)))
+      for (const line of yield* readSoldLines(sales, viewer, { period: span })) addAverages([line]);
+  return prices;
 }

@@ -60,6 +60,7 @@ describe('a party’s own action that a protocol denies', () => {
       unit: 'KGM',
       passes: null,
       transfer: null,
+      upheldIn: null,
       charterRevision: 3,
       at: MIDSUMMER,
       barriers: [],

@@ -318,7 +318,7 @@ describe('when a sold load is corrected from 100 kg to 1,000 kg', () => {
     expect((await town.reads(town.kim, `/ledger?material=${material}&owner=${town.community}`))['rows']).toMatchObject([
       { intake: '1000', given: '100', lost: '900' },
     ]);
-    expect(await textOf(`${sale}/note`)).toContain('What was sent was corrected on');
+    expect(await textOf(`${sale}/note`)).toMatch(/corrected on .*: sent 1,000.kg instead of 100.kg/);
   });
 
   test('so does an equal weight that a keeper entered for the buyer, which is entered only once', async () => {

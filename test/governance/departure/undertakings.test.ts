@@ -73,13 +73,15 @@ describe('when a membership ends', () => {
     given(listUndertakingsProcess, at(left, { position: 7 }), listed()).thenOwed();
     const found = { proposals: [P], delegations: [{ person: NOOR, scope: 'all', to: ILMARI, keeps: true }] };
     const list = { person: ILMARI, endedAt: 7, left: true };
-    given(undertakingsDecider, { found }).when('ListUndertakings', list, bySystem).then(listed());
+    given(undertakingsDecider, { found })
+      .when('ListUndertakings', list, bySystem)
+      .then(listed({ isLast: true }));
     given(undertakingsDecider, listed(), { found })
       .when('ListUndertakings', list, bySystem)
       .thenRefused('UndertakingsListedAlready');
     given(undertakingsDecider, listed({ next: 'x' }), { found })
       .when('ListUndertakings', { ...list, after: 'x' }, bySystem)
-      .then(listed());
+      .then(listed({ isLast: true }));
     // Ended once more before all of it was listed: the later list has the rest, and the earlier one its end.
     const nothing = { proposals: [], delegations: [] };
     const twice = given(undertakingsDecider, listed({ next: 'x' }), listed({ endedAt: 9, next: 'y' }), { found })

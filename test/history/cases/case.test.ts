@@ -62,7 +62,7 @@ describe('opening a case', () => {
 
   test('cannot be used to appeal, but later events on the lot can start a new case', () => {
     const earlier = { case: 'other', ruledAt: 50 };
-    const lotChanged = (happenedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot', happenedAt } });
+    const lotChanged = (changedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot' }, changedAt });
     opens({ earlier }).thenRefused('CaseRuledAlready', { case: 'other' });
     lotChanged(49).thenRefused('CaseRuledAlready');
     expect(lotChanged(51).decision.accepted).toBe(true);

@@ -12,9 +12,6 @@ import { formatPeriod } from './time-axis.tsx';
 
 type Props = PickedPeriod & { readonly visit: Visit; readonly tonnage: Tonnage };
 
-/** Not rounded, so that a reader who adds up a column gets its total. */
-const DIGITS = { minimumFractionDigits: 3, maximumFractionDigits: 6 };
-
 export function TonnagePage({ visit, tonnage, ...picked }: Props) {
   const { say, community, words: all } = visit;
   const { tonnage: words, page } = all.dashboards;
@@ -28,6 +25,8 @@ export function TonnagePage({ visit, tonnage, ...picked }: Props) {
     </>
   );
   const sum = { ...total, name: all.custody.brought.total };
+  // Nothing is rounded, so that a column adds up, and all figures have the same decimals, so that they line up.
+  const places = materials.flatMap((row) => TONNAGE_MEASURES.map((one) => row[one].split('.')[1]?.length ?? 0));
   const about = {
     community: community?.name ?? '',
     period: formatPeriod(visit, tonnage),
@@ -50,7 +49,8 @@ export function TonnagePage({ visit, tonnage, ...picked }: Props) {
               { heading: all.dashboards.custody.material, of: ({ name }) => name },
               ...TONNAGE_MEASURES.map((measure) => ({
                 heading: words.measures[measure],
-                of: (row: Tonnes) => Number(row[measure]).toLocaleString(say.locale, DIGITS),
+                of: (row: Tonnes) =>
+                  Number(row[measure]).toLocaleString(say.locale, { minimumFractionDigits: Math.max(3, ...places) }),
               })),
             ]}
           />

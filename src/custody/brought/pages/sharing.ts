@@ -17,9 +17,12 @@ export const listSharesByName = (visit: Visit, { shares }: SharedAmount) =>
 export function describeMethod(visit: Visit, sharing: SharedAmount): string {
   const { how, rounding } = visit.words.custody.brought.sharing;
   const { amount, currency, method, kilograms, shares } = sharing;
+  const part = Number(amount) / Number(sharing.worth);
   const sentence = how[method]({
     total: formatMoney(visit, sharing),
     count: shares.length,
+    part:
+      part === 1 ? undefined : part.toLocaleString(visit.say.locale, { style: 'percent', maximumFractionDigits: 2 }),
     worth: formatMoney(visit, { amount: sharing.worth ?? '0', currency }),
     kilograms: formatKilograms(visit, kilograms),
     rate: formatMoney(visit, { amount: roundProduct([amount], PRICE_PLACES, kilograms), currency }),

@@ -86,14 +86,13 @@ function AlternativesToRefusedRequest({ visit, instead }: { readonly visit: Visi
 }
 
 export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: RefusalProps) {
-  const { defence } = visit.words;
+  const { defence, materials } = visit.words;
   const party = visit.name(row.party);
+  const barred = rules[0] && rules.every((one) => one.barsByName) && materials.refused.barredBuyer({ name: party });
   const asked = { goods: what, party, isTaken: row.act === 'acceptance' };
   return (
     <>
-      <h1>
-        <Phrase of={defence.staysHere({ material: stuff })} />
-      </h1>
+      <h1>{barred || <Phrase of={defence.staysHere({ material: stuff })} />}</h1>
       <p class="big">
         {(instead ? defence.youAsked : defence.partyAsked)(asked)} {defence.keptByVote}
       </p>

@@ -58,17 +58,14 @@ const STEPS: Readonly<Record<IncidentKind, readonly Step[]>> = {
 /** The advice that holds everywhere: the most urgent first, and each step once. */
 export function SafetyAdvice({ visit, kinds, number }: EmergencyProps & { readonly kinds: readonly IncidentKind[] }) {
   const { advice } = visit.words.incidents;
+  const { fire, ambulance } = findEmergencyNumbers(visit, number);
   const steps = new Set(sortByUrgency(kinds).flatMap((kind) => STEPS[kind]));
   return (
     <>
       <p class="step">{[...steps].map((step) => advice.steps[step]).join(' ')}</p>
-      {/* For an injury, the number is at the top already. */}
-      {kinds.includes('heat') && !kinds.includes('hurt') && (
-        <CallButtons
-          variant="secondary"
-          phone={findEmergencyNumbers(visit, number).fire}
-          label={(one) => advice.fire({ number: one })}
-        />
+      {/* For an injury, the ambulance's number is at the top already. */}
+      {kinds.includes('heat') && !(kinds.includes('hurt') && fire === ambulance) && (
+        <CallButtons variant="secondary" phone={fire} label={(one) => advice.fire({ number: one })} />
       )}
     </>
   );

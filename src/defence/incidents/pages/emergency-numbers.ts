@@ -25,10 +25,9 @@ const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: 
   ['NZ', '111'],
 ];
 
-/** @param set The community's own number. It also serves for a fire, unless it is just the country's ambulance. */
+/** @param set The community's own number. It also serves for a fire, unless the country has another for that. */
 export function findEmergencyNumbers(visit: Visit, set: string | null) {
   const country = findCountry(visit) ?? '';
   const [, usual = COMMON_NUMBER, fire = usual] = NUMBERS.find(([all]) => all.split(' ').includes(country)) ?? [];
-  const ambulance = set ?? usual;
-  return { ambulance, fire: ambulance === usual ? fire : ambulance };
+  return { ambulance: set ?? usual, fire: fire === usual ? (set ?? usual) : fire };
 }

@@ -1,6 +1,5 @@
 // Downloads of the community's figures: a series, a period's dashboard, and the totals since the founding.
-import { clearanceOf, dashboardRejections, type Dashboard } from '#chronicle/dashboards';
-import type { Tonnage } from '#chronicle/dashboards/tonnage.ts';
+import { clearanceOf, type Dashboard, dashboardRejections, type Tonnage } from '#chronicle/dashboards';
 import { MASSES, type Totals } from '#chronicle/stories';
 import { summed, type Column, type Columns } from '../columns.ts';
 import type { ListSheets } from '../list.ts';

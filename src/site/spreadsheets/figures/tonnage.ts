@@ -1,5 +1,5 @@
 // The town hall's sheet as a spreadsheet.
-import { TONNAGE_MEASURES, type Tonnage } from '#chronicle/dashboards/tonnage.ts';
+import { TONNAGE_MEASURES, type Tonnage } from '#chronicle/dashboards';
 import type { WholeList } from '#http';
 import { sortByName } from '#web/kit/order.ts';
 import { type Column, type Columns, summed } from '../columns.ts';

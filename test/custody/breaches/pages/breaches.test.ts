@@ -69,7 +69,9 @@ test('Sell, Hand over and an outsider’s request get the same refusal, with one
   const pages = [await sell(to), await handOver(to), asked, await handOver(to, 'custody'), await sell(town.meridian)];
   const day = /Decided on (.+?),/.exec(await textOf(`/denied-offers/${(await refusalsOf(to))[0]!.key}`))![1];
   for (const { text } of pages)
-    expect(text).toMatch(new RegExp(`Refused: 120 kg of copper for \\w+ It stays here.*Decided by vote on ${day}\\.`));
+    expect(text).toMatch(
+      new RegExp(`Refused: 120 kg of copper for \\w+ .*It stays here.*Decided by vote on ${day}\\.`),
+    );
   expect(pages.map(({ html }) => html.includes('/breaches/new'))).toEqual([true, true, false, false, false]);
   expect(asked.text).not.toContain('A keeper will look');
 });

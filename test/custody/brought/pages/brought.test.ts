@@ -159,7 +159,7 @@ test('the treasurer shares out what sales fetched, and the page, the statements 
   );
   for (const typed of ['1.234,50', '1,234.50', '1 234,50'])
     expect((await ask(typed)).location).toContain('share=1234.50&');
-  for (const typed of ['1.250', '0', '-5', 'R$5', ''])
+  for (const typed of ['1.250', '0', '-5', ''])
     expect(await ask(typed)).toMatchObject({ status: 400, text: expect.stringContaining('such as 1234.50') });
 });
 

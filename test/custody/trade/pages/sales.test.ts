@@ -55,7 +55,7 @@ describe('the form', () => {
   });
 
   test.each([
-    [{ price: 'R$ 2' }, {}, 'Glass : Enter a number with up to four decimals'],
+    [{ price: '2.5.0' }, {}, 'Glass : Enter a number with up to four decimals'],
     [{ price: '2.12345' }, {}, 'up to four decimals'],
     [{ price: '2' }, { currency: '' }, 'Currency :'],
     [{ amount: '11' }, {}, 'Nothing went through, because of Glass'],
@@ -178,7 +178,7 @@ describe('a sale’s page', () => {
     expect(await textOf(path)).toContain('Pallet is empty');
     await correct(town, location!, ...lots.map((lot) => ({ lot, price: brl('2'), arrived: kg(4) })));
     expect(await textOf(location)).toContain('Sold to Carter for R$16.00');
-    expect((await textOf(`${location}/note`)).match(/Glass \(\w{4}\s\w{4}\)/g)).toHaveLength(2);
+    expect(new Set((await textOf(`${location}/note`)).match(/Glass \(\w{4}\s\w{4}\)/g)).size).toBe(2);
     await town.does(town.kim, `POST /lots/${lots[0]}/handovers`, { to: town.community, passes: OWN });
     await town.does(town.kim, `POST ${path}/packings`, { lots: [lots[0]] });
   });

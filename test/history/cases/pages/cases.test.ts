@@ -84,6 +84,9 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   const [, correction = ''] = /href="([^"]+)"[^>]*>Correct the amount/.exec((await kim.open(path)).html) ?? [];
   expect(correction).toMatch(new RegExp(`^/lots/${named.lot}/entries/\\d+$`));
 
+  expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).not.toContain('Dispute this handover');
+  expect(await rana.open(formFor(named))).toMatchObject({ status: 409, text: expect.stringContaining('it is final') });
+
   const entry = Number(correction.split('/').at(-1));
   const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
   await town.does(town.lee, `POST /corrections/${id}/confirmation`);
@@ -98,8 +101,6 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
   expect([late.status, late.text]).toEqual([409, expect.stringContaining('One more thing.')]);
-  expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).not.toContain('Dispute this handover');
-  expect(await rana.open(formFor(named))).toMatchObject({ status: 409, text: expect.stringContaining('it is final') });
 });
 
 test('a corrected complaint keeps its place, and both sides and the case file see that it was corrected', async () => {

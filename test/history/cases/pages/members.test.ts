@@ -225,7 +225,12 @@ describe('a load', () => {
     expect(entry.text).not.toContain('booked as lost');
 
     const position = Number(/\/entries\/(\d+)\/amount/.exec(entry.html)?.[1]);
-    await town.does(town.kim, `POST /lots/${lot}/corrections`, { entry: position, quantity: kg(41) });
+    // Kim weighed the load and lost the dispute, so her correction needs a second person.
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, {
+      entry: position,
+      quantity: kg(41),
+    });
+    await town.does(town.zara, `POST /corrections/${correction}/confirmation`);
     expect((await town.file(town.lee, `case/${id}`)).text).toMatch(
       /A load of 40 kg of glass that the complainant brought.*corrected an entry of lot .* from 40 kg to 41 kg/,
     );

@@ -29,7 +29,7 @@ export function CouncilStepsPage(visit: Visit, governance: GovernanceTables) {
       ...words.election,
       href: newProposalPath({ kind: 'election', role: 'steward', seats: SEATS, replacesHolders: 'true' }),
       proposed: underWay.find(({ measure }) => electsStewards(measure)),
-      isDone: false,
+      isDone: [...governance.proposal.scan({ state: 'enacted' })].some(({ measure }) => electsStewards(measure)),
     },
     {
       ...words.powers,
