@@ -21,6 +21,7 @@ import { transformFile } from '@swc/core';
 import { build } from 'esbuild';
 import { intake } from '#custody/intake/texts.ts';
 import { LANGUAGES, LOCALES, packTexts } from '#messages';
+import { generateProjectionTypes } from './projection-types.mjs';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const src = join(root, 'src');
@@ -228,6 +229,7 @@ await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
 copyData(staging);
+writeFileSync(join(staging, 'projection.d.ts'), generateProjectionTypes());
 await bundleAssets(join(staging, 'web/assets'));
 // Tests treat the build as stale if a source has changed since then.
 utimesSync(join(staging, 'cli.js'), startedAt, startedAt);

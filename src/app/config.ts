@@ -19,6 +19,7 @@ type Optional =
   | 'webhooks'
   | 'privateNeighbours'
   | 'publicUrl'
+  | 'projections'
   | 'issuer'
   | 'clientId'
   | 'clientSecret'

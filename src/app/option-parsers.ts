@@ -1,6 +1,7 @@
 // Parsers for the values of options. Each throws an Error that says what the text must be.
 import { isIP } from 'node:net';
 import { parseConnectionString } from '#engine/event-log/connection-string';
+import { parse, resolve } from 'node:path';
 
 export const wholeNumberParser =
   (least: number, most: number) =>
@@ -145,4 +146,14 @@ export const parseOrigins = (text: string): readonly string[] =>
 export function isLoopback(host: string): boolean {
   const bare = host.replace(/^\[|\]$/g, '');
   return bare === 'localhost' || bare === '::1' || (isIP(bare) === 4 && bare.startsWith('127.'));
+}
+
+/** Returns the absolute paths by the projection's name, which is the file's. */
+export function parseProjectionFiles(text: string): Readonly<Record<string, string>> {
+  const paths = text.split(',').map((path) => resolve(parsePath(path.trim())));
+  const named = paths.map((path) => [parse(path).name.toLowerCase().replaceAll('_', '-'), path] as const);
+  if (named.some(([name]) => !/^[a-z][a-z\d]*(-[a-z\d]+)*$/.test(name) || name === 'constructor'))
+    throw new Error('must be a file whose name has only letters, digits and dashes, such as refusals.mts');
+  if (new Map(named).size < named.length) throw new Error('must be files with different names');
+  return Object.fromEntries(named);
 }

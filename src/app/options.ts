@@ -11,6 +11,7 @@ import {
   parseNonEmpty,
   parseOrigins,
   parsePath,
+  parseProjectionFiles,
   parsePublicUrl,
   patternParser,
   sizeParser,
@@ -250,6 +251,14 @@ export const OPTIONS = {
     default: undefined,
     help: 'Base URL for links. Defaults to the listening address.',
     parse: parsePublicUrl,
+  }),
+  projections: defineOption({
+    env: 'BIOLITHIC_PROJECTION',
+    flag: 'projection',
+    takes: 'FILE',
+    default: undefined,
+    help: 'A projection of your own, such as `refusals.mts`, which is served at `/projections/refusals`. Separate several with commas.',
+    parse: parseProjectionFiles,
   }),
   clock: defineOption({
     env: 'BIOLITHIC_CLOCK',

@@ -274,7 +274,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
       rejectionsByPath: privateDecisionRejections,
       refusalDetails: [DENIAL_DETAILS],
     })),
-    viewKeeping: views,
+    viewKeeping: runtime.projections.togetherWith(views),
     limit: new RateLimit(config.rateLimit),
     evidenceLimit: new EvidenceLimit(config.evidenceLimit),
     publicUrl: site,

@@ -19,12 +19,13 @@ import {
   type Blobs,
   type Secrets,
 } from '#runtime';
-import { openViews, type LiveViews } from '#engine/runtime/views';
+import { type LiveViews, openViews, OwnProjections } from '#engine/runtime/views';
 
 export interface Stores {
   readonly clock: Clock;
   readonly log: EventLog;
   readonly views: LiveViews;
+  readonly projections: OwnProjections;
   readonly inquiries: Inquiries;
   readonly secrets: Secrets;
   readonly blobs: Blobs;
@@ -130,21 +131,24 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
       ]);
     const secrets = openSecretsDirectory(config.secrets, { create: isFresh, onKeyReplaced: observer.keyReplaced });
     for (const purpose of KEY_PURPOSES) secrets.key(purpose);
-    const views = await openViews({
+    const viewsParts = {
       directory: config.data,
       log,
       registry,
       registryUrl: REGISTRY,
       buildFirst: ALARM_VIEWS.map(({ name }) => name),
       ...(observer.viewFailed ? { onFailed: observer.viewFailed } : {}),
-    });
+    };
+    const views = await openViews(viewsParts);
+    const projections = await OwnProjections.open(config.projections ?? {}, viewsParts);
     const inquiries = new Inquiries({ logFile: log.location.file, registryUrl: REGISTRY });
     const close = async (): Promise<void> => {
       await inquiries.close();
-      await views.close();
+      await Promise.all([views.close(), projections.close()]);
       await log.shutdown();
     };
-    return { clock, log, views, inquiries, secrets, blobs, published: new PublishedFiles(config.evidence), close };
+    const published = new PublishedFiles(config.evidence);
+    return { clock, log, views, projections, inquiries, secrets, blobs, published, close };
   } catch (error) {
     // A new log gets its keys only once the cluster works, so in that case the cluster is the cause.
     const { state, reason = state } = log.status();

@@ -4,7 +4,7 @@ import type { Config } from '#app/config.ts';
 import { verifyLog, linksStreamOf } from '#event-log';
 import { Failure } from '#app/failure.ts';
 import { getInterruptSignal } from './interruption.ts';
-import { readMatchingEvents, formatEventLine, resolveLogFile, openConfiguredLog } from './log.ts';
+import { checkTypeFilter, formatEventLine, openConfiguredLog, readMatchingEvents, resolveLogFile } from './log.ts';
 import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions } from './options.ts';
 import { formatNumber, Progress, printLine } from './terminal.ts';
 
@@ -104,6 +104,7 @@ async function checkClusterLinks(config: Config): Promise<void> {
 
 async function printLog(command: Command, { follow, stream, type, from, to, last }: LogOptions): Promise<void> {
   const config = readCommandConfig(command, LOG_OPTIONS);
+  checkTypeFilter(type ?? []);
   const reader = openConfiguredLog(config, resolveLogFile(config));
   const signal = getInterruptSignal();
   try {

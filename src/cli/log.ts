@@ -1,11 +1,19 @@
 // Reads events straight from the log's file for the `log` command, even while a service is writing to it.
 import { existsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { logFileIn, openLogReader, type LogReader, type StoredEvent } from '#event-log';
+import {
+  FORMAT_RAISED_TYPE,
+  LOG_OPENED_TYPE,
+  logFileIn,
+  type LogReader,
+  openLogReader,
+  type StoredEvent,
+} from '#event-log';
 import { instantOf } from '#kernel';
 import type { Config } from '#app/config.ts';
 import { catalogue } from '#registry.ts';
 import { EXIT, Failure } from '#app/failure.ts';
+import { printNote } from './terminal.ts';
 
 /** How often `--follow` polls for new events, in ms. */
 const POLL_MS = 200;
@@ -94,8 +102,24 @@ function findFirstRevisionAfter(reader: LogReader, stream: string, after: number
   return low;
 }
 
+const isOfType = (type: string, wanted: string): boolean => type === wanted || type.startsWith(`${wanted}.`);
+
 const matchesTypeFilter = ({ type }: StoredEvent, { types }: LogFilter): boolean =>
-  types.length === 0 || types.some((wanted) => type === wanted || type.startsWith(`${wanted}.`));
+  types.length === 0 || types.some((wanted) => isOfType(type, wanted));
+
+/** Warns of types that match no stored name. @throws Failure NoSuchEventType if none matches */
+export function checkTypeFilter(types: readonly string[]): void {
+  const stored = [
+    LOG_OPENED_TYPE,
+    FORMAT_RAISED_TYPE,
+    ...catalogue.types().flatMap((type) => catalogue.wireNamesOf(type)),
+  ];
+  const unknown = types.filter((wanted) => !stored.some((type) => isOfType(type, wanted)));
+  if (unknown.length === 0) return;
+  const why = unknown.map((name) => catalogue.explainUnpublished(name)).join('; ');
+  if (unknown.length === types.length) throw new Failure('NoSuchEventType', why, EXIT.usage);
+  printNote(`biolithic: ${why}`);
+}
 
 /** Formats an event as one line of JSON. Personal texts stay encrypted. */
 export function formatEventLine(event: StoredEvent): string {

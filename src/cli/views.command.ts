@@ -1,4 +1,5 @@
 // Commands that show the views' status, rebuild them, and verify them against the log.
+import { OWN_VIEW_PREFIX } from '#engine/runtime/views';
 import type { Command } from 'commander';
 import { findLockHolder } from '#event-log';
 import { instantOf } from '#kernel';
@@ -9,18 +10,19 @@ import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { createServiceClient, addServiceOptions } from './service.command.ts';
 import { formatNumber, Progress, printLine, formatTable } from './terminal.ts';
 import {
+  findRunningService,
+  listViewNames,
   parseViewArgument,
   readStatusFromFiles,
   readStatusFromService,
-  rebuildViewsLocally,
   rebuildThroughService,
-  findRunningService,
+  rebuildViewsLocally,
   verifyViewsLocally,
   viewNames,
 } from './views.ts';
 import { findClockDoubt } from './clock.command.ts';
 
-const NAMES = `one of ${viewNames().join(', ')}; default: all`;
+const NAMES = `one of ${viewNames().join(', ')}, or own-NAME; default: all`;
 
 /** Adds `rebuild` and `status` to the program, and `verify views` to the `verify` command. */
 export function addViewCommands(program: Command, verify: Command): void {
@@ -31,7 +33,7 @@ export function addViewCommands(program: Command, verify: Command): void {
       .description('Rebuild views from the log. A running service keeps serving meanwhile'),
   ).action(async (view: string | undefined) => {
     const { config, service } = createServiceClient(rebuild);
-    const views = parseViewArgument(view);
+    const views = parseViewArgument(config, view);
     openConfiguredLog(config).close();
     const running = await findRunningService(config, service);
     const progress = new Progress(`Building ${view ?? 'all views'}`, 'events');
@@ -39,7 +41,7 @@ export function addViewCommands(program: Command, verify: Command): void {
       ? await rebuildThroughService(running, views, reportBuildProgressTo(progress))
       : await rebuildViewsLocally(config, views, reportBuildProgressTo(progress));
     printLine(
-      `Built ${(views ?? viewNames()).join(', ')}: ${progress.end(position)}${running ? ', swapped in by the running service' : ''}.`,
+      `Built ${(views ?? listViewNames(config)).join(', ')}: ${progress.end(position)}${running ? ', swapped in by the running service' : ''}.`,
     );
   });
 
@@ -75,11 +77,10 @@ export function addViewCommands(program: Command, verify: Command): void {
     // Last, so that the long table does not hide it.
     if (clockFault !== undefined) printLine(`\nClock    ${clockFault}`);
     const failed = views.filter(({ state }) => state === 'failed');
+    const isOwn = failed.every(({ name }) => name.startsWith(OWN_VIEW_PREFIX));
+    const remedy = isOwn ? 'mend its file, and restart the service' : 'biolithic rebuild builds views anew';
     if (failed.length > 0)
-      throw new Failure(
-        'ViewFailed',
-        `${failed.map(({ name }) => name).join(', ')} cannot go on; biolithic rebuild builds views anew`,
-      );
+      throw new Failure('ViewFailed', `${failed.map(({ name }) => name).join(', ')} cannot go on; ${remedy}`);
   });
 
   const verifyViews = addConfigOptions(
@@ -90,7 +91,7 @@ export function addViewCommands(program: Command, verify: Command): void {
     LOG_OPTIONS,
   ).action(async (view: string | undefined) => {
     const config = readCommandConfig(verifyViews, LOG_OPTIONS);
-    const views = parseViewArgument(view);
+    const views = parseViewArgument(config, view);
     openConfiguredLog(config).close();
     const progress = new Progress('Building for comparison', 'events');
     const verified = await verifyViewsLocally(config, views, reportBuildProgressTo(progress));

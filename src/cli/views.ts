@@ -1,4 +1,5 @@
 // Manages a data directory's views: through the service if it is running, otherwise directly in their files.
+import { listOwnOfflineParts } from '#engine/runtime/views';
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Config } from '#app/config.ts';
@@ -94,16 +95,22 @@ export async function readStatusFromService(
 
 export const viewNames = (): string[] => viewsOf({ views: declared, processes }).map(({ name }) => name);
 
+const namesIn = ({ registry }: OfflineParts): string[] => viewsOf(registry).map(({ name }) => name);
+
+/** With the operator's own projections. */
+export const listViewNames = (config: Config): string[] => listOfflineParts(config).flatMap(namesIn);
+
 /** @throws Failure NoSuchView */
-export function parseViewArgument(view: string | undefined): readonly string[] | undefined {
+export function parseViewArgument(config: Config, view: string | undefined): readonly string[] | undefined {
   if (view === undefined) return undefined;
-  if (viewNames().includes(view)) return [view];
-  throw new Failure('NoSuchView', `there is no view ${view}; there are ${viewNames().join(', ')}`, EXIT.usage);
+  const names = listViewNames(config);
+  if (names.includes(view)) return [view];
+  throw new Failure('NoSuchView', `there is no view ${view}; there are ${names.join(', ')}`, EXIT.usage);
 }
 
 /** Reads each view's status from its file. */
 export const readStatusFromFiles = (config: Config): readonly ViewStatusRow[] =>
-  readViewFileStatuses(toOfflineParts(config));
+  listOfflineParts(config).flatMap(readViewFileStatuses);
 
 /** @throws Failure RebuildFailed, ViewsLocked */
 export async function rebuildViewsLocally(
@@ -111,7 +118,7 @@ export async function rebuildViewsLocally(
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
 ): Promise<number> {
-  const outcomes = await rebuildViews(toOfflineParts(config), views, onProgress);
+  const outcomes = await inEachDirectory(config, views, (parts, names) => rebuildViews(parts, names, onProgress));
   const failed = outcomes.flatMap((one) => ('reason' in one ? [`${one.view}: ${one.reason}`] : []));
   if (failed.length > 0) throw new Failure('RebuildFailed', failed.join('\n  '));
   return Math.max(0, ...outcomes.map((one) => ('position' in one ? one.position : 0)));
@@ -140,14 +147,30 @@ export const verifyViewsLocally = (
   config: Config,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
-): Promise<readonly VerifiedView[]> => verifyViews(toOfflineParts(config), views, onProgress);
+): Promise<readonly VerifiedView[]> =>
+  inEachDirectory(config, views, (parts, names) => verifyViews(parts, names, onProgress));
 
-function toOfflineParts(config: Config): OfflineParts {
+/** Does the work for the chosen views, by default all, one directory after the other. */
+async function inEachDirectory<T>(
+  config: Config,
+  chosen: readonly string[] | undefined,
+  work: (parts: OfflineParts, names: readonly string[]) => Promise<readonly T[]>,
+): Promise<T[]> {
+  const results: T[] = [];
+  for (const parts of listOfflineParts(config)) {
+    const names = namesIn(parts).filter((name) => chosen?.includes(name) ?? true);
+    if (names.length > 0) results.push(...(await work(parts, names)));
+  }
+  return results;
+}
+
+function listOfflineParts(config: Config): OfflineParts[] {
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  return {
+  const builtIn = {
     logFile: logFileIn(config.data),
     directory: config.data,
     registry: { catalogue, views: declared, processes },
     registryUrl: new URL(`../registry.${extension}`, import.meta.url).href,
   };
+  return [builtIn, ...listOwnOfflineParts(builtIn)];
 }

@@ -5,15 +5,16 @@ import { communityView, PUBLIC, SELF } from '#community';
 import { NameIndex } from '#community/directory/name-index.service.ts';
 import {
   callerOf,
+  createPositionTimeLookup,
   EvidenceLimit,
   LocalIssuer,
   LogReader,
+  OWN_VIEW_PREFIX,
   parseReading,
   Post,
   type Reading,
   Secrets,
   ServiceClock,
-  createPositionTimeLookup,
   submittedFieldsOf,
   ViewKeeping,
   Views,
@@ -112,7 +113,7 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
   rebuildProgress(): number | undefined {
     const shares = this.keeping
       .status()
-      .filter(({ state }) => state === 'building')
+      .filter(({ name, state }) => state === 'building' && !name.startsWith(OWN_VIEW_PREFIX))
       .map(({ progress }) => (progress ? progress.position / progress.head : 0));
     return shares.length > 0 ? Math.min(...shares) : undefined;
   }

@@ -18,6 +18,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['live', () => import('./live.bench.ts')],
   ['pages', () => import('./pages.bench.ts')],
   ['peers', () => import('./peers.bench.ts')],
+  ['projection', () => import('./projection.bench.ts')],
   ['rebuild', () => import('./rebuild.bench.ts')],
   ['record', () => import('./record.bench.ts')],
   ['sales', () => import('./sales.bench.ts')],

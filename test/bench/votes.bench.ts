@@ -15,7 +15,11 @@ import {
 import { prepareStore, TOWN } from './stores.ts';
 
 /** Starts a service on a store, and warms it up. `play` returns the votes a second. */
-async function startVoting(data: string, votes: number, options: { root?: string; more?: readonly string[] } = {}) {
+export async function startVoting(
+  data: string,
+  votes: number,
+  options: { root?: string; more?: readonly string[] } = {},
+) {
   const server = await startProduct(data, options);
   const voters = await Voters.of(data, TOWN.members, options.more);
   const play = async () => {

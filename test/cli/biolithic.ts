@@ -74,8 +74,12 @@ export const biolithic = (...args: readonly string[]): Promise<Exit> => begin(ar
 export const STACK = /\n\s+at .*[:(]\d+:\d+|node:internal/;
 
 /** Runs a trial in this data directory for as long as `use` takes. */
-export async function withTrial<T>(data: string, use: (url: string) => Promise<T>): Promise<T> {
-  const trial = begin(['start', '--trial', '--data', data, '--port', '0']);
+export async function withTrial<T>(
+  data: string,
+  use: (url: string) => Promise<T>,
+  flags: readonly string[] = [],
+): Promise<T> {
+  const trial = begin(['start', '--trial', '--data', data, '--port', '0', ...flags]);
   try {
     const [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
     return await use(url);

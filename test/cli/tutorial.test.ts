@@ -25,9 +25,12 @@ function shortenLike(shown: string, printed: string): string {
   return new RegExp(`^${pattern.join('\n[^]+\n')}$`).test(printed) ? shown : printed;
 }
 
-shellTest('the tutorial prints what it shows and no error, and its last step needs no service', async () => {
-  const [online = '', offline = ''] = tutorial.split('Stop the trial with Ctrl-C.');
+shellTest('the tutorial prints what it shows and no error, and checks a file without a service', async () => {
   const data = temporaryDirectory();
+  const projection = `${data.path}/refused.mts`;
+  const [online = '', offline = '', ...restarts] = tutorial
+    .replaceAll(' refused.mts', ` ${projection}`)
+    .split(/Stop the trial with Ctrl-C|Start the trial again/);
   try {
     const variables = `${data.path}/variables.sh`;
     const script = blocksOf(online, 'sh').replace('/tmp/tutorial', data.path);
@@ -35,9 +38,12 @@ shellTest('the tutorial prints what it shows and no error, and its last step nee
     const run = (lines: string) => runInBash(`exec 2>&1\n${lines}`, { url, data: data.path });
     const first = await withTrial(data.path, (address) => {
       url = address;
-      return run(`${script}\ndeclare -p PATH key file > ${variables}`);
+      return run(`${script}\ndeclare -p PATH key file reply MEMBER > ${variables}; declare -f >> ${variables}`);
     });
-    const last = await run(`source ${variables}\n${blocksOf(offline, 'sh')}`);
+    const goOn = (part: string) => run(`source ${variables}\nURL=${url}\n${blocksOf(part, 'sh')}`);
+    let last = await goOn(offline);
+    for (const part of restarts)
+      last += await withTrial(data.path, (address) => ((url = address), goOn(part)), ['--projection', projection]);
     const printed = (first + last).replace(ASIDES, '');
     const shown = withoutPositions(blocksOf(tutorial, 'text'));
     expect(shortenLike(shown, withoutPositions(printed))).toBe(shown);

@@ -11,8 +11,11 @@ const BUILD = new URL('../../dist/', import.meta.url).href;
 
 const built = (url: string): string => url.replace(SOURCES, BUILD).replace(/\.ts$/, '.js');
 
-/** Never reused: tests terminate builds halfway, and check which thread answers their own inquiries. */
-const OWN_THREAD = /build-worker\.[jt]s$|inquiry-worker\.ts$/;
+/**
+ * Never reused: tests terminate builds halfway, and check which thread answers their own inquiries. An operator's
+ * projection file changes the thread that runs it.
+ */
+const OWN_THREAD = /(build|describe)-worker\.[jt]s$|inquiry-worker\.ts$/;
 
 function fromBuild(file: string, options: WorkerOptions): [string, WorkerOptions] {
   const registryUrl: string | undefined = options.workerData?.registryUrl;
@@ -33,7 +36,9 @@ if (process.env['BIOLITHIC_TEST_BUILT']) {
     construct(Worker, [source, given = {}]: [string | URL, WorkerOptions?]) {
       if (!String(source).startsWith(SOURCES)) return new Worker(source, given);
       const [file, options] = fromBuild(String(source), given);
-      return OWN_THREAD.test(file) ? new Worker(new URL(file), options) : new ReusedWorker(file, options);
+      return OWN_THREAD.test(file) || options.workerData?.own
+        ? new Worker(new URL(file), options)
+        : new ReusedWorker(file, options);
     },
   });
   // Each nightly backup is made by a process of its own.

@@ -15,3 +15,4 @@ export { findBrokenGuard } from './guards.ts';
 export { readStreamHistory } from './past.ts';
 export type { StoredRow } from './sqlite/chain.ts';
 export { readClockKind } from './log-opened.ts';
+export { FORMAT_RAISED_TYPE, LOG_OPENED_TYPE } from './event-format.ts';

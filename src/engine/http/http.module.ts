@@ -1,4 +1,5 @@
 // The global Nest module: the HTTP layer's own routes, and the services that any controller can inject.
+import type { OwnProjections } from '#engine/runtime/views';
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { CqrsModule } from '@nestjs/cqrs';
@@ -25,6 +26,7 @@ import { HourlyLimits } from './auth/hourly-limits.ts';
 import { LocalIssuer } from './auth/local-issuer.ts';
 import { Metrics } from './operations/metrics.ts';
 import { OpenIdIssuer } from './auth/openid-issuer.ts';
+import { createProjectionController } from './operations/projection.controller.ts';
 import {
   Backups,
   Blobs,
@@ -78,6 +80,7 @@ export interface EdgeParts {
   readonly clockKeeper?: ClockConfirmation | undefined;
   /** Reports on the views and rebuilds them. */
   readonly viewKeeping?: ViewKeeping;
+  readonly projections?: Pick<OwnProjections, 'running'>;
   /** Moves the clock. Set only if the clock is simulated. */
   readonly dial?: ClockDial;
   /** The people that visitors can sign in as. Set only in the example. */
@@ -130,6 +133,7 @@ export class HttpModule {
         StatusController,
         ...(parts.viewKeeping ? [ViewsController] : []),
         ...(parts.dial ? [ClockController] : []),
+        ...(parts.projections?.running.map(createProjectionController) ?? []),
       ],
       providers: [
         ...providersOf(parts),

@@ -151,3 +151,5 @@ export { ClockDial } from './operations/clock.controller.ts';
 export { waitForLogPosition } from './requests/waiting.ts';
 export { WaitingLine } from './waiting-line.ts';
 export type { Staleness } from './responses/staleness.ts';
+export { PROJECTIONS_PATH } from './operations/projection.controller.ts';
+export { OWN_VIEW_PREFIX } from '#engine/runtime/views';

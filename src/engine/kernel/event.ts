@@ -1,6 +1,8 @@
 // Events are plain typed objects. The name in code (`type`) may change, but the wire name stored in the log is fixed
 // and versioned.
 
+import { findSimilarName } from './similar-name.ts';
+
 /** An event as a decision returns it, before it is stored. `data` is plain JSON. */
 export interface Event<Type extends string = string, Data = unknown> {
   readonly type: Type;
@@ -49,6 +51,8 @@ export type Visibility<Data> = 'public' | 'community' | 'officers' | ((data: Dat
 export interface EventDescription<Data> {
   /** `<module>.<what-happened>.v<n>`, never changed once released. */
   readonly wire: string;
+  /** The name on the feed, which is promised for good. Set it when `wire` gets a new version after a release. */
+  readonly publishedAs?: string;
   readonly visibility: Visibility<Data>;
   /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
@@ -138,6 +142,26 @@ export class EventCatalogue {
     const description = this.byType.get(type);
     if (!description) throw new Error(`event type ${type} is not described by any module`);
     return description;
+  }
+
+  publishedNameOf(type: string): string {
+    const { wire, publishedAs = wire } = this.describe(type);
+    return publishedAs;
+  }
+
+  /** The type that has this name on the feed. */
+  findPublished(name: string): string | undefined {
+    const type = this.byWire.get(name)?.type;
+    return type !== undefined && this.publishedNameOf(type) === name ? type : undefined;
+  }
+
+  /** Says that the feed has no such name, and which one was probably meant. */
+  explainUnpublished(name: string): string {
+    const withoutVersion = (one: string): string => one.replace(/\.v\d+$/, '');
+    const types = new Map(Array.from(this.byWire, ([wire, { type }]) => [withoutVersion(wire), type]));
+    const type = this.byType.has(name) ? name : types.get(findSimilarName(withoutVersion(name), types.keys()) ?? '');
+    const advice = type === undefined ? '/docs/events lists them all' : `use ${this.publishedNameOf(type)}`;
+    return `there is no event ${name}: ${advice}`;
   }
 
   types(): string[] {

@@ -36,3 +36,4 @@ export * from './zip.ts';
 export type { Registered } from './registered.ts';
 export { freeBuffer } from './free-buffer.ts';
 export * from './upload-bytes.ts';
+export { toPublishedEvent } from './published.ts';

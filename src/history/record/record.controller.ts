@@ -87,7 +87,7 @@ export class RecordController {
     const { entries, before } = await this.record.readPage(viewer, { about, by, after, upTo, limit, eachBallot: true });
     const rows = entries.map((event) => ({
       ...event,
-      type: this.catalogue.describe(event.type).wire,
+      type: this.catalogue.publishedNameOf(event.type),
       time: instantOf(event.time),
     }));
     return answer(position, { rows, ...(before !== undefined && { next: String(before) }) });

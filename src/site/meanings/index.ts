@@ -11,10 +11,10 @@ export function describeEventsForApi(catalogue: EventCatalogue) {
   const { recordSentences } = eventTextsOf(words);
   const { events, definitions } = readDataSchemas();
   const types = catalogue.types().map((name) => {
-    const { wire, withheld = [] } = catalogue.describe(name);
+    const { withheld = [] } = catalogue.describe(name);
     return {
       name,
-      type: wire,
+      type: catalogue.publishedNameOf(name),
       meaning:
         HANDWRITTEN_MEANINGS[name] ??
         meaningFromTemplate(recordSentences[name]) ??

@@ -238,8 +238,8 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
     {
       page: 'feed',
       name: 'Feed',
-      description: 'Follow events as they happen, or export them.',
-      members: ['EventsController'],
+      description: 'Follow events as they happen, export them, or read a projection of your own.',
+      members: ['EventsController', 'ProjectionController'],
     },
     {
       page: 'stories',

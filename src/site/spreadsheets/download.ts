@@ -3,7 +3,7 @@ import { heapsView, loansView, materialCustodyView } from '#custody';
 import { pollsView, protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
-import { compressFile, type SheetFile, type WholeList } from '#http';
+import { compressFile, PROJECTIONS_PATH, type SheetFile, type WholeList } from '#http';
 import { baseOfLanguage } from '#messages';
 import { COUNCIL_LISTS } from './council.lists.ts';
 import { DEFENCE_LISTS } from './defence.lists.ts';
@@ -38,7 +38,8 @@ const LISTS: ListSheets = {
   ...FIGURE_LISTS,
 };
 
-export const findSheetSettings = (route: string): ListSheet => LISTS[route] ?? {};
+export const findSheetSettings = (route: string): ListSheet =>
+  LISTS[route] ?? (route.startsWith(PROJECTIONS_PATH) ? { isOwn: true } : {});
 
 async function sampleList(visit: Visit, { pages, schema }: WholeList): Promise<Row[]> {
   const samples = await sampleRows(visit, pages);
@@ -96,8 +97,9 @@ export async function exportAsWorkbook(visit: Visit, list: WholeList, documents:
   return { name, content: await buildWorkbook(visit, tables, caption) };
 }
 
-async function choosePlainColumns(make: Columns, { pages }: WholeList): Promise<Required<CsvParts>['plain']> {
-  if (!make.samples.every(isMaterialRow)) return { reshape: (row) => row, samples: make.samples };
+async function choosePlainColumns(make: Columns, { route, pages }: WholeList): Promise<Required<CsvParts>['plain']> {
+  if (findSheetSettings(route).isOwn || !make.samples.every(isMaterialRow))
+    return { reshape: (row) => row, samples: make.samples };
   const reshape = (row: Row): Row => withMaterialNamed(make, row);
   // Reshaping empties a heap's ticket, so the list's own samples could lack the only rows that still have one.
   const samples = await sampleRows(make.visit, pages, reshape);

@@ -21,6 +21,8 @@ export interface ListSheet {
   readonly moreTables?: (make: Columns) => readonly Table[];
   /** Set if the rows are what happened, so that a list without a period covers all time. */
   readonly isHistory?: true;
+  /** Set for an operator's own projection. Names such as `amount` or `unit` mean nothing special there. */
+  readonly isOwn?: true;
   /** Set if the rows are sessions, whose minutes the workbook shows. */
   readonly needsMinutes?: true;
   /** Extracts rows from a response that is not a page of rows. The CSV then has exactly the list's `columns`. */
@@ -49,7 +51,8 @@ export function blankValueFor({ type, properties, anyOf, oneOf, $ref }: JsonSche
 const listPropertyNames = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
 
 /** Columns for every quantity in the rows, in base units, followed by the list's own nested columns. */
-export function quantityAndNestedColumns(make: Columns, { nested }: ListSheet): Column[] {
+export function quantityAndNestedColumns(make: Columns, { nested, isOwn }: ListSheet): Column[] {
+  if (isOwn) return [];
   const properties = listPropertyNames(make.samples);
   return [
     ...(properties.includes('amount') && properties.includes('unit') ? make.amount() : []),
@@ -79,10 +82,11 @@ function inferColumnForProperty(make: Columns, name: string): Column | undefined
 }
 
 /** The list's own columns or, by default, every property that is useful to people. */
-export const chooseWorkbookColumns = async (make: Columns, list: ListSheet): Promise<readonly Column[]> =>
-  list.columns?.(make) ?? [
-    ...listPropertyNames(make.samples).flatMap((name) =>
-      NOT_FOR_PEOPLE.test(name) ? [] : (inferColumnForProperty(make, name) ?? []),
-    ),
-    ...quantityAndNestedColumns(make, list),
-  ];
+export async function chooseWorkbookColumns(make: Columns, list: ListSheet): Promise<readonly Column[]> {
+  if (list.columns) return list.columns(make);
+  const inferred = listPropertyNames(make.samples).flatMap((name) => {
+    if (list.isOwn) return (name !== 'lot' && inferColumnForProperty(make, name)) || make.column('text', name);
+    return NOT_FOR_PEOPLE.test(name) ? [] : (inferColumnForProperty(make, name) ?? []);
+  });
+  return [...inferred, ...quantityAndNestedColumns(make, list)];
+}

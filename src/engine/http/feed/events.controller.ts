@@ -1,7 +1,7 @@
 // Serves the events that a caller may see: live as Server-Sent Events, or in pages of JSON lines.
 import { Controller, Get, Req, Res } from '@nestjs/common';
 import { Transform, Type } from 'class-transformer';
-import { ArrayMaxSize, Equals, IsInt, Matches, Max, Min } from 'class-validator';
+import { ArrayMaxSize, Equals, IsInt, Matches, Max, MaxLength, Min } from 'class-validator';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { maySee, msOf, type Viewer } from '#kernel';
 import { runtimeRejections, nextStep } from '#runtime';
@@ -13,8 +13,8 @@ import { FeedReader, type FeedAccess } from './feed-reader.ts';
 import { FeedReaders } from './feed-readers.ts';
 import { LogReader, ServiceClock } from '../ports.ts';
 import { Listing, parsePosition, Reading } from '../requests/reading.ts';
-import { edgeRejections } from '../problems/rejections.ts';
-import { POSITION_HEADER } from '../responses/responses.ts';
+import { edgeRejections, malformedField } from '../problems/rejections.ts';
+import { POSITION_HEADER, UNKNOWN_TYPES_HEADER } from '../responses/responses.ts';
 import { CallerStanding, LogDisclosures } from '../auth/standing.ts';
 import { waitForLogPosition } from '../requests/waiting.ts';
 import { Doc, Optional } from '#validation';
@@ -36,10 +36,13 @@ class FeedFilter {
   @Max(Number.MAX_SAFE_INTEGER)
   readonly after?: number;
 
-  @Doc('Only these event types, separated by commas, such as `community.party-registered.v1`.')
+  @Doc(
+    'Only these event types, separated by commas, such as `community.party-registered.v1`. At least one must exist. The header `Biolithic-Unknown-Types` lists any others.',
+  )
   @Optional()
   @Transform(splitCommaList)
   @ArrayMaxSize(100)
+  @MaxLength(100, { each: true })
   @Matches(/^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/, {
     each: true,
     message: 'each of $property must be a full name from /docs/events, such as custody.lot-registered.v1',
@@ -145,6 +148,7 @@ export class EventsController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
+    this.checkTypes(types, reply);
     const caller = callerOf(request);
     // A positions-only feed starts by sending the current position. A web page that reconnects can then tell whether it
     // has missed anything.
@@ -198,6 +202,7 @@ export class EventsController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
+    this.checkTypes(types, reply);
     await waitForLogPosition(this.log, Math.max(after, asOf ?? 0, waitFor ?? 0));
     const end = asOf ?? this.log.head().position;
     const caller = callerOf(request);
@@ -237,6 +242,15 @@ export class EventsController {
       .header('etag', `"${end}"`)
       .header(POSITION_HEADER, String(end))
       .send(text);
+  }
+
+  /** Some names may be a later release's. @throws Rejection MalformedRequest if none exists */
+  private checkTypes(types: readonly string[] | undefined, reply: FastifyReply): void {
+    const { catalogue } = this.feed;
+    const unknown = types?.filter((name) => catalogue.findPublished(name) === undefined) ?? [];
+    if (unknown.length === types?.length)
+      throw malformedField('types', unknown.map((name) => catalogue.explainUnpublished(name)).join('; '));
+    if (unknown.length > 0) void reply.header(UNKNOWN_TYPES_HEADER, unknown.join(', '));
   }
 
   /** False once the token or sign-in has expired, ended or been locked, or its person was erased or given another identity. */

@@ -1,21 +1,7 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
-import { instantOf, type Audience, type EventCatalogue, type Instant } from '#kernel';
-import { currentAudienceOf } from '#runtime';
-
-/** An event as clients see it. Personal texts stay encrypted. */
-interface PublishedEvent {
-  readonly position: number;
-  /** The event type's versioned name, such as `community.party-registered.v1`. */
-  readonly type: string;
-  readonly stream: string;
-  readonly revision: number;
-  readonly time: Instant;
-  readonly actor: string;
-  readonly onBehalfOf?: string;
-  readonly commandId: string;
-  readonly data: unknown;
-}
+import { type Audience, type EventCatalogue, type Recorded } from '#kernel';
+import { currentAudienceOf, toPublishedEvent, toRecordedEvent } from '#runtime';
 
 export interface FeedEntry {
   readonly position: number;
@@ -105,34 +91,19 @@ export class Feed {
   toFeedEntries(events: readonly StoredEvent[]): FeedEntry[] {
     const entries: FeedEntry[] = [];
     for (const stored of events) {
-      const entry = stored.void ? undefined : this.toFeedEntry(stored);
-      if (entry) entries.push(entry);
+      const event = toRecordedEvent(this.catalogue, stored);
+      if (event) entries.push(this.toFeedEntry(event));
     }
     return entries;
   }
 
-  private toFeedEntry(stored: StoredEvent): FeedEntry | undefined {
-    const event = this.catalogue.decode(stored.type, stored.data);
-    if (!event) return undefined;
-    const { actor, onBehalfOf } = stored.metadata;
-    const type = this.catalogue.describe(event.type).wire;
-    const published: PublishedEvent = {
-      position: stored.position,
-      type,
-      stream: stored.stream,
-      revision: stored.revision,
-      time: instantOf(stored.time),
-      actor,
-      ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
-      commandId: stored.commandId,
-      data: this.catalogue.visibleDataOf(event),
-    };
-    const placed = { ...event, stream: stored.stream, revision: stored.revision, position: stored.position };
+  private toFeedEntry(event: Recorded): FeedEntry {
+    const published = toPublishedEvent(this.catalogue, event);
     const fixed = this.catalogue.describe(event.type).isWithdrawnBy ? undefined : this.catalogue.audienceOf(event);
     return {
-      position: stored.position,
-      type,
-      audience: () => fixed ?? currentAudienceOf(this.catalogue, this.log, placed),
+      position: event.position,
+      type: published.type,
+      audience: () => fixed ?? currentAudienceOf(this.catalogue, this.log, event),
       routineOf: this.catalogue.routineOf(event),
       json: JSON.stringify(published),
     };

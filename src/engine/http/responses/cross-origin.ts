@@ -1,13 +1,13 @@
 // Lets pages on other origins read the API (CORS), with a bearer token or none. They can never send a command or use a
 // cookie.
 import type { FastifyInstance } from 'fastify';
-import { POSITION_HEADER } from './responses.ts';
+import { POSITION_HEADER, UNKNOWN_TYPES_HEADER } from './responses.ts';
 import { STALE_HEADER } from './staleness.ts';
 
 export const ALLOWED_ORIGIN = 'access-control-allow-origin';
 
 const READABLE = {
-  'access-control-expose-headers': `etag, ${POSITION_HEADER}, ${STALE_HEADER}, link, retry-after, content-disposition`,
+  'access-control-expose-headers': `etag, ${POSITION_HEADER}, ${STALE_HEADER}, ${UNKNOWN_TYPES_HEADER}, link, retry-after, content-disposition`,
   'cross-origin-resource-policy': 'cross-origin',
 };
 

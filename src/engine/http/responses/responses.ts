@@ -11,6 +11,7 @@ import { fetchWholeList, toPagedRows } from './whole-list.ts';
 import { phoneOf } from '../auth/shared-phone.ts';
 
 export const POSITION_HEADER = 'biolithic-position';
+export const UNKNOWN_TYPES_HEADER = 'biolithic-unknown-types';
 
 const etagOf = (position: number): string => `"${position}"`;
 

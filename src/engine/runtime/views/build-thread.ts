@@ -109,10 +109,15 @@ function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress
     onProgress('done');
     resolve(outcomes);
   };
-  const failAllViews = (reason: string): void => settle(data.requests.map(({ view }) => ({ view, reason })));
+  // An operator's file that has ended the thread would do so again.
+  const lasting = data.own ? { lasting: true } : {};
+  const failAllViews = (reason: string): void =>
+    settle(data.requests.map(({ view }) => ({ view, reason, ...lasting })));
   worker.on('message', (message: FromBuild) => {
     if (message.kind === 'progress') onProgress(message.progress);
     else settle(message.outcomes);
+    // Its timers would keep the thread alive.
+    if (message.kind === 'done' && data.own) void worker.terminate();
   });
   worker.on('error', (error) => failAllViews(`the build broke off: ${error.message}`));
   worker.on('exit', () => failAllViews('the build was stopped'));

@@ -22,13 +22,13 @@ export type FromBuild =
 const NICE = 10;
 
 const port = parentPort as MessagePort;
-const { logFile, registryUrl, requests, upTo, memory } = workerData as BuildWorkerData;
+const { logFile, registryUrl, own, requests, upTo, memory } = workerData as BuildWorkerData;
 const postToParent = (message: FromBuild): void => port.postMessage(message);
 
 /** Lower this thread's priority so that serving requests comes first. Only Linux has per-thread priorities. */
 if (platform() === 'linux') setPriority(Number(basename(readlinkSync('/proc/thread-self'))), NICE);
 
-const registry = await loadRegistry(registryUrl);
+const registry = await loadRegistry(registryUrl, own);
 const views = viewsOf(registry);
 const log = openLogReader(logFile);
 try {

@@ -116,12 +116,7 @@ function projectLog(
     const end = Math.min(position + PAGE, upTo, log.head().position);
     if (end <= position) break;
     const events = log.readOf(types, position, end).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
-    for (const build of builds) {
-      attempt(build, () => {
-        const writer = (build.file as ViewFileBuild).writer;
-        for (const event of events) writer.apply(event, catalogue);
-      });
-    }
+    for (const build of builds) attempt(build, () => build.file?.writer.applyAll(events, catalogue));
     position = end;
     if (builds.reduce((sum, { file, error }) => sum + (error ? 0 : (file?.writer.weight ?? 0)), 0) > memory) {
       for (const build of builds) attempt(build, () => build.file?.writer.retire());

@@ -18,3 +18,5 @@ export { RebuildFailed } from './view-supervisor.ts';
 export { ViewsLocked } from './view-directory.ts';
 export { isSqliteError } from './view-writer.ts';
 export { wordsOf } from '#engine/kernel/search';
+export { OWN_VIEW_PREFIX, toOwnView } from './own/file.ts';
+export { listOwnOfflineParts, OwnProjections, type OwnProjection } from './own/projections.ts';

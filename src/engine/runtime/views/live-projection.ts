@@ -138,12 +138,10 @@ export class LiveProjection {
       () => {
         const file = projected.file as LiveViewFile;
         const { writer } = file;
-        let wrote = false;
-        for (const event of events) {
-          if (!writer.handles(event.type)) continue;
-          if (!wrote) file.begin();
-          wrote = true;
-          writer.apply(event, this.parts.catalogue);
+        const wrote = events.some(({ type }) => writer.handles(type));
+        if (wrote) {
+          file.begin();
+          writer.applyAll(events, this.parts.catalogue);
         }
         projected.position = end;
         if (wrote || end - projected.noted >= NOTED_EVERY) this.saveCheckpoint(projected);

@@ -2,6 +2,7 @@
 import { openLogReader, type LogReader } from '#event-log';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type BuiltView, type FailedBuild } from './build-thread.ts';
+import type { OwnFile } from './own/file.ts';
 import { findViewByName, viewsOf, type Registry } from './registry.ts';
 import { ViewDirectory } from './view-directory.ts';
 import { openViewFile, ViewFileUnusable } from './view-file.ts';
@@ -12,6 +13,7 @@ export interface OfflineParts {
   readonly directory: string;
   readonly registry: Registry;
   readonly registryUrl: string;
+  readonly own?: OwnFile;
 }
 
 /**

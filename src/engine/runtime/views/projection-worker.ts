@@ -12,11 +12,11 @@ const LOG_RETRY = 500;
 const LOG_POLL_MS = 5;
 
 const port = parentPort as MessagePort;
-const { logFile, registryUrl, shared } = workerData as ProjectionWorkerData;
+const { logFile, registryUrl, own, shared } = workerData as ProjectionWorkerData;
 const positions = new SharedPositions(shared);
 const postToParent = (message: FromProjection): void => port.postMessage(message);
 
-const registry = await loadRegistry(registryUrl);
+const registry = await loadRegistry(registryUrl, own);
 const log = openLogReader(logFile);
 const projection = new LiveProjection({
   log,

@@ -1,5 +1,7 @@
 // The messages and shared memory between the main thread and the view workers.
 
+import type { OwnFile } from './own/file.ts';
+
 /** An opened view file. `slot` is the index at which `SharedPositions` holds this file's position. */
 export interface OpenedFile {
   readonly view: string;
@@ -10,6 +12,7 @@ export interface OpenedFile {
 export interface ProjectionWorkerData {
   readonly logFile: string;
   readonly registryUrl: string;
+  readonly own?: OwnFile | undefined;
   readonly shared: SharedArrayBuffer;
 }
 
@@ -47,6 +50,7 @@ export type FromProjection =
 export interface BuildWorkerData {
   readonly logFile: string;
   readonly registryUrl: string;
+  readonly own?: OwnFile | undefined;
   readonly requests: readonly { readonly view: string; readonly path: string }[];
   readonly upTo?: number;
   /** See `BuildOptions`. */

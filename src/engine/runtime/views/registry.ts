@@ -3,6 +3,7 @@ import type { EventCatalogue } from '#kernel';
 import type { Process } from '../process.ts';
 import type { View } from '../view.ts';
 import { obligationsView } from './obligations-view.ts';
+import type { OwnFile } from './own/file.ts';
 
 /** The exports of the module at `registryUrl`. */
 export interface Registry {
@@ -19,8 +20,12 @@ export function viewsOf({ views, processes }: Pick<Registry, 'views' | 'processe
   return all;
 }
 
-export async function loadRegistry(url: string): Promise<Registry> {
-  return (await import(url)) as Registry;
+/** With `own`, the registry has only that view. It runs the operator's code, so call it only in a worker thread. */
+export async function loadRegistry(url: string, own?: OwnFile): Promise<Registry> {
+  const registry = (await import(url)) as Registry;
+  if (!own) return registry;
+  const { loadOwnView } = await import('./own/view.ts');
+  return { catalogue: registry.catalogue, views: [await loadOwnView(own, registry.catalogue)], processes: [] };
 }
 
 /** @throws Error for a view that the registry does not have */

@@ -5,6 +5,7 @@ import { followWithRetry, type EventLog, type Following } from '#event-log';
 import { errorMessageOf } from '#kernel';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type FailedBuild, type RunningBuild } from './build-thread.ts';
+import type { OwnFile } from './own/file.ts';
 import { Pace } from './pace.ts';
 import {
   SharedPositions,
@@ -24,6 +25,8 @@ export interface ViewSupervisorParts {
   readonly registry: Registry;
   /** The URL of a module that exports a Registry, for workers to load. */
   readonly registryUrl: string;
+  /** Set if the only view is an operator's own projection. */
+  readonly own?: OwnFile;
   /** The names of views that are built in a pass of their own at startup, so that they are ready before the rest. */
   readonly buildFirst?: readonly string[];
   /** Called when a view fails. Its status also shows the failure. */
@@ -53,6 +56,9 @@ const RETRY_BUILD = 5_000;
  * waste memory.
  */
 const LIMITS = { maxYoungGenerationSizeMb: 12 };
+/** An operator's file may leak, and its timers or loops may keep its thread from stopping. */
+const OWN_LIMITS = { ...LIMITS, maxOldGenerationSizeMb: 256 };
+const OWN_STOPS_WITHIN_MS = 1_000;
 const CLOSING = 'the views are closing';
 
 export class ViewSupervisor {
@@ -151,18 +157,20 @@ export class ViewSupervisor {
     if (this.worker.threadId !== -1) {
       const exited = once(this.worker, 'exit');
       this.send({ kind: 'stop' });
-      await exited;
+      const timer = this.parts.own && setTimeout(() => void this.worker.terminate(), OWN_STOPS_WITHIN_MS);
+      await exited.finally(() => clearTimeout(timer));
     }
     this.directory.release();
   }
 
   private startWorker(): Worker {
-    const { log, registryUrl } = this.parts;
+    const { log, registryUrl, own } = this.parts;
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, shared: this.positions.buffer };
+    const shared = this.positions.buffer;
+    const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, own, shared };
     const worker = new Worker(new URL(`./projection-worker.${extension}`, import.meta.url), {
       workerData,
-      resourceLimits: LIMITS,
+      resourceLimits: own ? OWN_LIMITS : LIMITS,
     });
     worker.on('message', (message: FromProjection) => this.handleMessage(message));
     worker.on('error', (error) => {
@@ -246,9 +254,9 @@ export class ViewSupervisor {
   ): Promise<FailedBuild[]> {
     if (this.closing) return chosen.map(({ view }) => ({ view: view.name, reason: CLOSING }));
     const requests = chosen.map((serving) => ({ view: serving.view.name, path: this.nextBuildPath(serving) }));
-    const { log, registry, registryUrl } = this.parts;
+    const { log, registry, registryUrl, own } = this.parts;
     this.building = startBuild(
-      { log, logFile: log.location.file, registry, registryUrl, coresLeft: 1, requests },
+      { log, logFile: log.location.file, registry, registryUrl, own, coresLeft: 1, requests },
       (progress) => {
         for (const serving of chosen) serving.progress = progress;
         onProgress?.(progress);

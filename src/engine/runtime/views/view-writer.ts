@@ -76,6 +76,14 @@ export class ViewWriter {
     }
   }
 
+  /** @throws ProjectionFailed */
+  applyAll(events: readonly Recorded<Event>[], catalogue: EventCatalogue): void {
+    const { guard = (projectPage) => projectPage() } = this.view;
+    guard(() => {
+      for (const event of events) this.apply(event, catalogue);
+    });
+  }
+
   /** Writes all pending changes in the open transaction. */
   flush(): void {
     this.values.flush();

@@ -1,0 +1,61 @@
+// Makes the route of an operator's own projection. Its filters and rows are those that the file declares.
+import { Controller, Get, type Type as Class } from '@nestjs/common';
+import { Transform, Type } from 'class-transformer';
+import { IsBoolean, IsInt, IsString, Max, Min } from 'class-validator';
+import { type OwnProjection, toOwnView } from '#engine/runtime/views';
+import { defined, defineRejections, readsCommunity, type Viewer } from '#kernel';
+import type { TemporalTable } from '#runtime';
+import { Doc, Optional } from '#validation';
+import { ForLinkedPersons } from '../auth/access.ts';
+import { Viewing } from '../auth/caller.ts';
+import { Answers, Describes, Rejects, rowOf } from '../openapi/describe.ts';
+import { Listing, Paging, Reading } from '../requests/reading.ts';
+import { notFound, timeDependentAnswer } from '../responses/answer.ts';
+
+export const PROJECTIONS_PATH = '/projections/';
+
+const projectionRejections = defineRejections({
+  ProjectionIsForMembers: [403, 'only members and auditors may read a projection', 'Ask a member for its figures.'],
+  ProjectionStopped: [503, 'this projection has stopped', 'Whoever runs the service sees why with `biolithic status`.'],
+});
+
+const FILTER_RULES: Readonly<Record<string, () => PropertyDecorator[]>> = {
+  text: () => [IsString()],
+  integer: () => [Type(() => Number), IsInt(), Min(Number.MIN_SAFE_INTEGER), Max(Number.MAX_SAFE_INTEGER)],
+  boolean: () => [Transform(({ value }) => (value === 'true' ? true : value !== 'false' && value)), IsBoolean()],
+};
+
+export function createProjectionController({ file, views }: OwnProjection): Class {
+  const { name, query } = file;
+  const view = toOwnView(file);
+  const table = view.tables[query.table] as TemporalTable;
+  const description = 'The operator has added this route with `--projection`. For members and auditors.';
+  const rowName = `-${name}-projection-row`.replaceAll(/-(.)/g, (_, first: string) => first.toUpperCase());
+
+  class Filter extends Paging {}
+  for (const column of query.filters ?? []) {
+    const rules = FILTER_RULES[table.columns[column]?.replace('?', '') ?? '']?.() ?? [];
+    for (const decorate of [Doc(`Only rows with this \`${column}\`.`), Optional(), ...rules])
+      decorate(Filter.prototype, column);
+  }
+
+  @Controller()
+  class ProjectionController {
+    @Get(PROJECTIONS_PATH + name)
+    @ForLinkedPersons()
+    @Describes(`List the rows of the projection ${name}`, description)
+    @Answers(rowName, rowOf(table, { key: 'The key that the projection gave this row.' }), 'page')
+    @Rejects('ProjectionIsForMembers', 'ProjectionStopped')
+    async [name](@Reading() at: Reading, @Listing(Filter) filter: Paging, @Viewing() viewer: Viewer) {
+      if (!readsCommunity(viewer)) throw projectionRejections.ProjectionIsForMembers();
+      const { cursor: after, limit, ...where } = filter;
+      const { position, tables } = await views.read(view, at).finally(() => {
+        if (views.status()[0]?.state === 'failed') throw projectionRejections.ProjectionStopped();
+      });
+      const rows = tables[query.table] ?? notFound('table', query.table);
+      // An edit changes the rows without a new event, so a position cannot tell that they are the same.
+      return timeDependentAnswer(position, rows.find({ where: defined(where), ...defined({ after, limit }) }));
+    }
+  }
+  return ProjectionController;
+}

@@ -1,0 +1,54 @@
+// Finds out what an operator's file declares, without running it in this thread.
+import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Worker } from 'node:worker_threads';
+import { errorCodeOf, type EventCatalogue, VERSION } from '#kernel';
+import { layoutOf } from '../layout.ts';
+import type { FromDescribing } from './describe-worker.ts';
+import { describeFault, type OwnCode, type OwnFile, toOwnView } from './file.ts';
+
+const LOAD_SECONDS = 10;
+
+function readCode(path: string): OwnCode {
+  try {
+    return { path, code: readFileSync(path, 'utf8') };
+  } catch (error) {
+    throw new Error(`${path}: it cannot be read (${errorCodeOf(error)})`, { cause: error });
+  }
+}
+
+async function loadInThread(file: OwnCode): Promise<FromDescribing> {
+  const url = new URL(`./describe-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
+  const worker = new Worker(url, { workerData: file, resourceLimits: { maxOldGenerationSizeMb: 256 } });
+  const { promise, resolve } = Promise.withResolvers<FromDescribing>();
+  const fail = (why: unknown): void => resolve({ fault: describeFault(file, why) });
+  const timer = setTimeout(fail, LOAD_SECONDS * 1000, `it was still loading after ${LOAD_SECONDS} s`);
+  worker.once('message', resolve).on('error', fail);
+  worker.once('exit', () => fail('it waits for something that never comes'));
+  return promise.finally(() => {
+    clearTimeout(timer);
+    void worker.terminate();
+  });
+}
+
+function findEventFault(name: string, catalogue: EventCatalogue): string | undefined {
+  const type = catalogue.findPublished(name);
+  if (type === undefined) return catalogue.explainUnpublished(name);
+  const isConfidential = catalogue.describe(type).visibility === 'officers';
+  return isConfidential ? `only officers may read ${name}, so a projection never gets it` : undefined;
+}
+
+/** @throws Error that names the file, and the line if there is one */
+export async function describeOwnFile(name: string, path: string, catalogue: EventCatalogue): Promise<OwnFile> {
+  const source = readCode(path);
+  const described = await loadInThread(source);
+  if ('fault' in described) throw new Error(described.fault);
+  for (const event of described.events) {
+    const fault = findEventFault(event, catalogue);
+    if (fault !== undefined) throw new Error(describeFault(source, fault, event));
+  }
+  const version = Number.parseInt(hash('sha256', VERSION + source.code).slice(0, 8), 16) + 1;
+  const file = { ...described, name, path, version };
+  layoutOf(toOwnView(file));
+  return file;
+}

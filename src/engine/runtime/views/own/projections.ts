@@ -1,0 +1,101 @@
+// Runs the operator's own projections. Each has its own threads and directory, so that none can hold up the town.
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { errorMessageOf } from '#kernel';
+import { LiveViews, type ViewsParts } from '../live-views.ts';
+import type { OfflineParts } from '../offline.ts';
+import type { Registry } from '../registry.ts';
+import type { ViewStatus } from '../serving.ts';
+import { ViewDirectory } from '../view-directory.ts';
+import { RebuildFailed, ViewSupervisor } from '../view-supervisor.ts';
+import { describeOwnFile } from './describe.ts';
+import { OWN_VIEW_PREFIX, type OwnFile, toOwnView } from './file.ts';
+
+export interface OwnProjection {
+  readonly file: OwnFile;
+  readonly views: LiveViews;
+}
+
+const DIRECTORY = 'projections';
+/** Lets `status`, `rebuild` and `verify views` work without the service's flags. */
+const DESCRIPTION = 'file.json';
+
+const nameDirectory = ({ name, version }: OwnFile): string => `${name}-${version}`;
+
+function listDirectories(data: string): string[] {
+  const parent = join(data, DIRECTORY);
+  return existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
+}
+
+const partsOf = (own: OwnFile, { catalogue }: Registry, data: string) => ({
+  own,
+  directory: join(data, DIRECTORY, nameDirectory(own)),
+  registry: { catalogue, views: [toOwnView(own)], processes: [] },
+});
+
+/** The projections that the service last ran on this data. */
+export const listOwnOfflineParts = (parts: OfflineParts): OfflineParts[] =>
+  listDirectories(parts.directory)
+    .map((directory) => join(directory, DESCRIPTION))
+    .filter((path) => existsSync(path))
+    .map((path) => JSON.parse(readFileSync(path, 'utf8')) as OwnFile)
+    .map((own) => ({ ...parts, ...partsOf(own, parts.registry, parts.directory) }));
+
+export class OwnProjections {
+  readonly running: OwnProjection[] = [];
+  private readonly unloaded: (ViewStatus & { readonly reason: string })[] = [];
+
+  /**
+   * Deletes the rows of files that were edited or left out. A file that does not load is only reported.
+   * @param paths by the projection's name
+   * @param parts those of the built-in views
+   */
+  static async open(paths: Readonly<Record<string, string>>, parts: ViewsParts): Promise<OwnProjections> {
+    const all = new OwnProjections();
+    await Promise.all(Object.entries(paths).map(([name, path]) => all.start(name, path, parts)));
+    const kept = all.running.map(({ file }) => join(parts.directory, DIRECTORY, nameDirectory(file)));
+    for (const directory of listDirectories(parts.directory))
+      if (!kept.includes(directory)) rmSync(directory, { recursive: true, force: true });
+    return all;
+  }
+
+  status(): ViewStatus[] {
+    return [...this.running.flatMap(({ views }) => views.status()), ...this.unloaded];
+  }
+
+  /** Reports on these projections and the built-in views, and rebuilds any of them. */
+  togetherWith(builtIn: LiveViews) {
+    const rebuild = async (names: readonly string[]): Promise<void> => {
+      for (const views of [builtIn, ...this.running.map((one) => one.views)]) {
+        const chosen = names.filter((name) => views.status().some((one) => one.name === name));
+        if (chosen.length > 0) await views.rebuild(chosen);
+      }
+      const unloaded = this.unloaded.filter(({ name }) => names.includes(name));
+      if (unloaded.length > 0) throw new RebuildFailed(unloaded.map(({ name, reason }) => ({ view: name, reason })));
+    };
+    return { rebuild, status: () => [...builtIn.status(), ...this.status()] };
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled(this.running.map(({ views }) => views.close()));
+  }
+
+  private async start(name: string, path: string, builtIn: ViewsParts): Promise<void> {
+    const view = OWN_VIEW_PREFIX + name;
+    try {
+      const file = await describeOwnFile(name, path, builtIn.registry.catalogue);
+      const parts = { ...builtIn, ...partsOf(file, builtIn.registry, builtIn.directory) };
+      const directory = new ViewDirectory(parts.directory);
+      const description = join(parts.directory, DESCRIPTION);
+      writeFileSync(`${description}.new`, JSON.stringify(file));
+      renameSync(`${description}.new`, description);
+      const supervisor = new ViewSupervisor(parts, directory);
+      supervisor.opened.catch((error: unknown) => builtIn.onFailed?.(view, errorMessageOf(error)));
+      this.running.push({ file, views: new LiveViews(parts, supervisor) });
+    } catch (error) {
+      const reason = errorMessageOf(error);
+      this.unloaded.push({ name: view, version: 0, state: 'failed', reason, position: 0, lag: 0 });
+      builtIn.onFailed?.(view, reason);
+    }
+  }
+}
