@@ -1,4 +1,5 @@
 // Writes the types that the package exports, for `--projection`. The events' come from their JSON schemas.
+import { isAlwaysConfidential } from '#engine/runtime/views/own/file.ts';
 import { catalogue } from '#registry.ts';
 import { readDataSchemas, withoutProperties } from '#site/meanings/data-schemas.ts';
 
@@ -68,7 +69,7 @@ function typeOf(schema) {
 
 export function generateProjectionTypes() {
   const { events, definitions } = readDataSchemas();
-  const readable = catalogue.types().filter((type) => catalogue.describe(type).visibility !== 'officers');
+  const readable = catalogue.types().filter((type) => !isAlwaysConfidential(catalogue, type));
   const lines = readable.map((type) => {
     const data = withoutProperties(events[type] ?? {}, catalogue.describe(type).withheld ?? []);
     return `'${catalogue.publishedNameOf(type)}': ${typeOf(data)};\n`;

@@ -1,4 +1,5 @@
 // The service's entry point: reads the configuration, starts the service, prints its address, and stops it cleanly.
+import { OWN_VIEW_PREFIX } from '#engine/runtime/views';
 import { existsSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { relative } from 'node:path';
@@ -44,7 +45,7 @@ async function serve(config: Config): Promise<ExitCode> {
     process.stderr.write(`biolithic: ${describeFailedStart(error as StartError)}\n`);
     return error instanceof ConfigError ? 2 : 1;
   }
-  process.stdout.write(formatStartupMessage(service));
+  process.stdout.write(formatStartupMessage(service) + describeProjections(service));
   const signal = await stop.told();
   service.logger.info({ signal }, 'stopping');
   await service.close();
@@ -92,6 +93,12 @@ function listenForStopSignal(): { told(): Promise<NodeJS.Signals> } {
       }),
   };
 }
+
+const describeProjections = ({ url, stores }: Service): string =>
+  stores.projections
+    .status()
+    .map(({ name, reason }) => `Projection: ${reason ?? `${url}/projections/${name.slice(OWN_VIEW_PREFIX.length)}`}\n`)
+    .join('');
 
 function formatStartupMessage(service: Service): string {
   const { url, config, isFounded } = service;

@@ -153,7 +153,7 @@ export function parseProjectionFiles(text: string): Readonly<Record<string, stri
   const paths = text.split(',').map((path) => resolve(parsePath(path.trim())));
   const named = paths.map((path) => [parse(path).name.toLowerCase().replaceAll('_', '-'), path] as const);
   if (named.some(([name]) => !/^[a-z][a-z\d]*(-[a-z\d]+)*$/.test(name) || name === 'constructor'))
-    throw new Error('must be a file whose name has only letters, digits and dashes, such as refusals.mts');
+    throw new Error('must be a file whose name begins with a letter, and has only a–z, digits and dashes');
   if (new Map(named).size < named.length) throw new Error('must be files with different names');
   return Object.fromEntries(named);
 }

@@ -28,9 +28,9 @@ test('the command line knows a projection from the data, until a start leaves it
         expect(await run('status')).toMatch(
           /^1 .*own-town .* live.*wrong.mts:5: there is no event a.b.v1.*mend its file/s,
         );
-        // The rebuild runs the file as it was at the start.
-        writeProjections(path, { 'town.mjs': 'half an edit' });
         expect(await run('rebuild', 'own-town')).toMatch(/^0 .*swapped in/s);
+        writeProjections(path, { 'town.mjs': 'half an edit' });
+        expect(await run('rebuild', 'own-town')).toMatch(/^1 .*has changed since the start/s);
       },
     );
     expect(await run('verify', 'views', 'own-town')).toMatch(/^0 .*own-town .* 1 +equal/s);
@@ -49,8 +49,9 @@ test('the command line knows a projection from the data, until a start leaves it
     });
     expect(readdirSync(`${data}/projections`)).not.toContain(before[0]);
 
+    writeProjections(`${data}/projections`, { 'kept-1': 'an operator’s own file' });
     await withTrial(data, async () => expect(await run('status')).not.toContain('own-'));
-    expect(readdirSync(`${data}/projections`)).toEqual([]);
+    expect(readdirSync(`${data}/projections`)).toEqual(['kept-1']);
     expect(await run('log', '--type', 'community.fonded')).toMatch(/^2 .*use community.founded.v2/);
     expect(await run('log', '--type', 'community.founded', 'swept')).toMatch(/^0 .*founded.v2.*no event swept/s);
   } finally {

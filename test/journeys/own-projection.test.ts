@@ -1,4 +1,5 @@
 // An operator's own projection: what it is served with, who may read it, and that no file stops the town.
+import { isAlwaysConfidential } from '#engine/runtime/views/own/file.ts';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { loadsProjection, writeProjections } from '../support/own-projection.ts';
 import { Replicas } from '../support/replicas.ts';
@@ -24,6 +25,14 @@ const FAULTY: readonly [name: string, code: string, loads: boolean, reason: RegE
   ['mistyped', loadsProjection({ first: 'quantity.unit = 7;' }), true, /:8: loads.unit takes text, not 7/],
   ['later', loadsProjection({ first: 'setTimeout(() => null.weight);' }), true, /:6: Cannot read/],
   ['misspelt', loadsProjection({ event: 'custody.lot-registred.v1' }), false, /:5: .*use custody.lot-registered.v1/],
+  ['private', loadsProjection({ event: 'community.signed-in.v1' }), false, /:5: not every member may read/],
+  [
+    'promises',
+    loadsProjection({ first: 'return Promise.resolve();' }),
+    true,
+    /:5: a handler must not return a promise/,
+  ],
+  ['partial', loadsProjection({ first: 'loads.put(lot, { material });' }), true, /:6: the row has no unit/],
   ['unreadable', loadsProjection({ first: 'let let = ;' }), false, /:6: /],
   ['empty', '', false, /: it must `export default/],
   ['waits', loadsProjection({ top: 'await new Promise(() => {});' }), false, /: it waits for something/],
@@ -47,7 +56,7 @@ describe('a projection of one’s own', () => {
 
   beforeAll(async () => {
     const { catalogue } = await import('#registry.ts');
-    const names = catalogue.types().filter((type) => catalogue.describe(type).visibility !== 'officers');
+    const names = catalogue.types().filter((type) => !isAlwaysConfidential(catalogue, type));
     const argv = writeProjections(files.path, {
       'Loads.ts': loadsProjection({ top: 'setInterval(() => {}, 1000);' }),
       'everything.js': EVERYTHING.replace('NAMES', JSON.stringify(names.map((one) => catalogue.publishedNameOf(one)))),
@@ -81,6 +90,10 @@ describe('a projection of one’s own', () => {
   test('is for members, and is in the reference', async () => {
     const statuses = [await get('/projections/loads', ''), await get('/projections/loads', town.rana.token)];
     expect(statuses.map(({ status }) => status)).toEqual([401, 403]);
+    const page = await fetch(`${town.url}/projections/loads`, {
+      headers: { authorization: `Bearer ${town.mara.token}`, accept: 'text/html' },
+    });
+    expect(await page.text()).toMatch(/>Key<.*>Material<.*>By</);
     expect(await (await get('/docs/feed')).text()).toContain('id="ProjectionController.loads"');
     const { paths } = await (await get('/openapi.json')).json();
     expect(JSON.stringify(paths['/projections/loads'].get.parameters)).toContain('heavy');

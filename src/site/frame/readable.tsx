@@ -1,6 +1,6 @@
 // Data that has no page of its own yet, in words that can be read: names for ids, days for instants, lists as tables.
 import type { ComponentChildren } from 'preact';
-import { isPageOfRows } from '#http';
+import { isPageOfRows, PROJECTIONS_PATH } from '#http';
 import { INSTANT, isUuid, type Quantity } from '#kernel';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -104,7 +104,7 @@ function Rows({
     .filter(isFields)
     .map((row) => withUnits(visit, row));
   const fitsCell = ([, value]: readonly [string, unknown]): boolean => isPlain(value) && !isNamelessId(visit, value);
-  const columns = [
+  const fitting = [
     ...new Set(
       fields.flatMap((row) =>
         Object.entries(row)
@@ -116,6 +116,9 @@ function Rows({
   ]
     .filter((name) => name !== 'key')
     .slice(0, MAX_COLUMNS);
+  // In an operator's own projection, every column may be the answer.
+  const own = ['key', ...Object.keys(fields[0] ?? {}).filter((name) => name !== 'key' && name !== 'since')];
+  const columns = visit.path.startsWith(PROJECTIONS_PATH) ? own : fitting;
   if (fields.length === 0) return <p>{visit.words.readable.nothing}</p>;
   return (
     <div class="wide" tabindex={0} role="region" aria-label={visit.words.readable.data}>

@@ -15,14 +15,18 @@ const UNIT_MARKS: Readonly<Record<Unit, string>> = {
 export const marksOfUnit = (unit: Unit): string[] => UNIT_MARKS[unit].split(' ');
 
 const WHOLE = { minimumFractionDigits: 0, maximumFractionDigits: 0 };
-const DIGITS_AND_SPACES = /[\d\s]+/;
 
 /** What people write beside an amount in this currency, such as `R$`, `BRL` and `reais`. */
 export function marksOfCurrency(currency: string, language: string): string[] {
   const write = (currencyDisplay: 'symbol' | 'narrowSymbol' | 'code' | 'name') =>
     [language, 'en'].flatMap((locale) => {
       const format = new Intl.NumberFormat(locale, { style: 'currency', currency, currencyDisplay, ...WHOLE });
-      return [1, 2].flatMap((amount) => format.format(amount).toLowerCase().split(DIGITS_AND_SPACES));
+      return [1, 2].flatMap((amount) =>
+        format
+          .format(amount)
+          .toLowerCase()
+          .split(/[\d\s]+/),
+      );
     });
   const marks = (['symbol', 'narrowSymbol', 'code', 'name'] as const).flatMap(write);
   return marks.some((mark) => mark.endsWith('$')) ? [...marks, '$'] : marks;

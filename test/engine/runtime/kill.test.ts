@@ -81,7 +81,7 @@ async function expectRebuiltEqual(): Promise<void> {
 /** After the last kill: everything is sent again, what is owed is carried out, and then log and views are looked at. */
 async function examine(told: readonly Told[]): Promise<void> {
   const log = await openSqliteLog({ directory: logDirectory(), namespace: 'village', clock: systemClock });
-  const secrets = openSecretsDirectory(join(place.path, 'secrets'), { create: false });
+  const secrets = openSecretsDirectory(join(place.path, 'secrets'), { create: true });
   const views = await openViews({ directory: place.path, log, registry, registryUrl });
   const executor = executorOver(log, { secrets, views });
   const clockWatch = new ClockWatch(systemClock);

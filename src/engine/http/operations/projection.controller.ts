@@ -19,10 +19,12 @@ const projectionRejections = defineRejections({
   ProjectionStopped: [503, 'this projection has stopped', 'Whoever runs the service sees why with `biolithic status`.'],
 });
 
+const BOOLEANS = new Map(Object.entries({ true: true, yes: true, false: false, no: false }));
+
 const FILTER_RULES: Readonly<Record<string, () => PropertyDecorator[]>> = {
   text: () => [IsString()],
   integer: () => [Type(() => Number), IsInt(), Min(Number.MIN_SAFE_INTEGER), Max(Number.MAX_SAFE_INTEGER)],
-  boolean: () => [Transform(({ value }) => (value === 'true' ? true : value !== 'false' && value)), IsBoolean()],
+  boolean: () => [Transform(({ value }) => BOOLEANS.get(value) ?? value), IsBoolean()],
 };
 
 export function createProjectionController({ file, views }: OwnProjection): Class {

@@ -5,6 +5,7 @@ import { LogError, type LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import { MEMORY, type BuildProgress } from './build.ts';
 import type { FromBuild } from './build-worker.ts';
+import { OWN_HEAP } from './own/file.ts';
 import type { BuildWorkerData } from './protocol.ts';
 import { findViewByName, viewsOf, type Registry } from './registry.ts';
 import { groupViewsByCost } from './build-groups.ts';
@@ -102,7 +103,7 @@ function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const worker = new Worker(new URL(`./build-worker.${extension}`, import.meta.url), {
     workerData: data,
-    resourceLimits: LIMITS,
+    resourceLimits: data.own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
   });
   const { promise, resolve } = Promise.withResolvers<readonly (BuiltView | FailedBuild)[]>();
   const settle = (outcomes: readonly (BuiltView | FailedBuild)[]): void => {

@@ -69,7 +69,7 @@ export function createColumnCodecs(table: string, columns: Columns): readonly Co
 }
 
 const describeValue = (value: unknown): string =>
-  value === undefined ? 'undefined' : `${JSON.stringify(value)?.slice(0, 60)}`;
+  value === undefined || typeof value === 'number' ? String(value) : `${JSON.stringify(value)?.slice(0, 60)}`;
 
 /** Returns the values in column order. @throws TypeError for a missing or extra column, or a value of the wrong type */
 export function encodeRow(table: string, forms: readonly ColumnCodec[], row: object): SqlValue[] {

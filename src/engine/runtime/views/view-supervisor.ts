@@ -5,7 +5,7 @@ import { followWithRetry, type EventLog, type Following } from '#event-log';
 import { errorMessageOf } from '#kernel';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type FailedBuild, type RunningBuild } from './build-thread.ts';
-import type { OwnFile } from './own/file.ts';
+import { OWN_HEAP, type OwnFile } from './own/file.ts';
 import { Pace } from './pace.ts';
 import {
   SharedPositions,
@@ -56,8 +56,7 @@ const RETRY_BUILD = 5_000;
  * waste memory.
  */
 const LIMITS = { maxYoungGenerationSizeMb: 12 };
-/** An operator's file may leak, and its timers or loops may keep its thread from stopping. */
-const OWN_LIMITS = { ...LIMITS, maxOldGenerationSizeMb: 256 };
+/** The timers or loops of an operator's file may keep its thread from stopping. */
 const OWN_STOPS_WITHIN_MS = 1_000;
 const CLOSING = 'the views are closing';
 
@@ -142,6 +141,14 @@ export class ViewSupervisor {
     this.buildWithRetries([serving]);
   }
 
+  /** Marks every view as failed, and ends the threads. */
+  giveUp(why: string): void {
+    this.trouble = { reason: `the projection has ended: ${why}`, lasting: true };
+    for (const { view } of this.serving.values()) this.markViewFailed(view.name, this.trouble.reason, true);
+    for (const { settle } of this.given.values()) settle({ paused: this.trouble.reason });
+    void Promise.all([this.worker.terminate(), this.building?.stop()]);
+  }
+
   /** Stops any build, lets the worker save its checkpoints, and closes. */
   async close(): Promise<void> {
     this.closing = true;
@@ -170,15 +177,11 @@ export class ViewSupervisor {
     const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, own, shared };
     const worker = new Worker(new URL(`./projection-worker.${extension}`, import.meta.url), {
       workerData,
-      resourceLimits: own ? OWN_LIMITS : LIMITS,
+      resourceLimits: own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
     });
     worker.on('message', (message: FromProjection) => this.handleMessage(message));
-    worker.on('error', (error) => {
-      // The worker crashed, from an engine bug or a registry that cannot be loaded. Mark every view as failed.
-      this.trouble = { reason: `the projection has ended: ${error.message}`, lasting: true };
-      for (const { view } of this.serving.values()) this.markViewFailed(view.name, this.trouble.reason, true);
-      for (const { settle } of this.given.values()) settle({ paused: this.trouble.reason });
-    });
+    // The worker crashed, from an engine bug or a registry that cannot be loaded.
+    worker.on('error', (error) => this.giveUp(error.message));
     return worker;
   }
 

@@ -31,6 +31,8 @@ function* findFaults({ tables, on, query }: Partial<OwnExport>): Generator<[faul
 
 async function describe(): Promise<FromDescribing> {
   const code = stripTypeScriptTypes(file.code, { sourceUrl: pathToFileURL(file.path).href });
+  if (/ from ['"]biolithic['"]/.test(code))
+    return { fault: describeFault(file, 'write `import type`: the package has only types', 'biolithic') };
   const exported = Object(await importOwnCode({ ...file, code })) as OwnExport;
   for (const [fault, near] of findFaults(exported)) return { fault: describeFault(file, fault, near) };
   return { code, tables: exported.tables, query: exported.query, events: Object.keys(exported.on) };

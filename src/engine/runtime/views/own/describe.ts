@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads';
 import { errorCodeOf, type EventCatalogue, VERSION } from '#kernel';
 import { layoutOf } from '../layout.ts';
 import type { FromDescribing } from './describe-worker.ts';
-import { describeFault, type OwnCode, type OwnFile, toOwnView } from './file.ts';
+import { describeFault, isAlwaysConfidential, OWN_HEAP, type OwnCode, type OwnFile, toOwnView } from './file.ts';
 
 const LOAD_SECONDS = 10;
 
@@ -17,9 +17,17 @@ function readCode(path: string): OwnCode {
   }
 }
 
+const versionOf = ({ code }: OwnCode): number => Number.parseInt(hash('sha256', VERSION + code).slice(0, 8), 16) + 1;
+
+/** @throws Error if a rebuild would not be of what the file says now */
+export function assertUnedited({ path, version }: OwnFile): void {
+  if (versionOf(readCode(path)) !== version)
+    throw new Error(`${path} has changed since the start: restart the service`);
+}
+
 async function loadInThread(file: OwnCode): Promise<FromDescribing> {
   const url = new URL(`./describe-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
-  const worker = new Worker(url, { workerData: file, resourceLimits: { maxOldGenerationSizeMb: 256 } });
+  const worker = new Worker(url, { workerData: file, resourceLimits: OWN_HEAP });
   const { promise, resolve } = Promise.withResolvers<FromDescribing>();
   const fail = (why: unknown): void => resolve({ fault: describeFault(file, why) });
   const timer = setTimeout(fail, LOAD_SECONDS * 1000, `it was still loading after ${LOAD_SECONDS} s`);
@@ -34,8 +42,9 @@ async function loadInThread(file: OwnCode): Promise<FromDescribing> {
 function findEventFault(name: string, catalogue: EventCatalogue): string | undefined {
   const type = catalogue.findPublished(name);
   if (type === undefined) return catalogue.explainUnpublished(name);
-  const isConfidential = catalogue.describe(type).visibility === 'officers';
-  return isConfidential ? `only officers may read ${name}, so a projection never gets it` : undefined;
+  return isAlwaysConfidential(catalogue, type)
+    ? `not every member may read ${name}, so a projection never gets it`
+    : undefined;
 }
 
 /** @throws Error that names the file, and the line if there is one */
@@ -47,8 +56,12 @@ export async function describeOwnFile(name: string, path: string, catalogue: Eve
     const fault = findEventFault(event, catalogue);
     if (fault !== undefined) throw new Error(describeFault(source, fault, event));
   }
-  const version = Number.parseInt(hash('sha256', VERSION + source.code).slice(0, 8), 16) + 1;
-  const file = { ...described, name, path, version };
-  layoutOf(toOwnView(file));
+  const file = { ...described, name, path, version: versionOf(source) };
+  try {
+    layoutOf(toOwnView(file));
+  } catch (error) {
+    const rule = 'Names have a–z, digits and _, and key and since are taken';
+    throw new Error(`${describeFault(source, error, 'tables')}. ${rule}`, { cause: error });
+  }
   return file;
 }

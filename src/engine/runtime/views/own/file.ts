@@ -1,4 +1,6 @@
 // An operator's own projection file, and how to run it. Only worker threads may run it.
+import { type EventCatalogue, maySee, type Viewer } from '#kernel';
+import assert from 'node:assert';
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import type { PublishedEvent } from '../../published.ts';
@@ -25,6 +27,22 @@ export type OwnCode = Pick<OwnFile, 'path' | 'code'>;
 
 /** Keeps the views' names apart from those of the built-in ones. */
 export const OWN_VIEW_PREFIX = 'own-';
+
+/** A file that leaks must not take the town's memory. */
+export const OWN_HEAP = { maxOldGenerationSizeMb: 256 };
+
+export const EVERY_MEMBER: Viewer = { linked: true, member: true, roles: ['member'], parties: [] };
+
+/** Whether no event of this type is for every member. That is sure if its audience depends only on people's ids. */
+export function isAlwaysConfidential(catalogue: EventCatalogue, type: string): boolean {
+  const get = (_: object, name: string) => (/^(person|officer|voter|party)$/.test(name) ? name : assert.fail());
+  try {
+    return !maySee(EVERY_MEMBER, catalogue.audienceOf({ type, data: new Proxy({}, { get }) }));
+  } catch {
+    // The audience depends on what the event says.
+    return false;
+  }
+}
 
 /** Without handlers, which is enough for reading. */
 export function toOwnView({ name, version, tables, query }: OwnFile): View<Record<string, TemporalTable>> {

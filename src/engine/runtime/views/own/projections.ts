@@ -8,7 +8,7 @@ import type { Registry } from '../registry.ts';
 import type { ViewStatus } from '../serving.ts';
 import { ViewDirectory } from '../view-directory.ts';
 import { RebuildFailed, ViewSupervisor } from '../view-supervisor.ts';
-import { describeOwnFile } from './describe.ts';
+import { assertUnedited, describeOwnFile } from './describe.ts';
 import { OWN_VIEW_PREFIX, type OwnFile, toOwnView } from './file.ts';
 
 export interface OwnProjection {
@@ -20,11 +20,15 @@ const DIRECTORY = 'projections';
 /** Lets `status`, `rebuild` and `verify views` work without the service's flags. */
 const DESCRIPTION = 'file.json';
 
+const STALL_SECONDS = 60;
+
 const nameDirectory = ({ name, version }: OwnFile): string => `${name}-${version}`;
 
 function listDirectories(data: string): string[] {
   const parent = join(data, DIRECTORY);
-  return existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
+  // An operator may keep the projections' own files here too.
+  const paths = existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
+  return paths.filter((path) => /-\d+$/.test(path) && existsSync(join(path, DESCRIPTION)));
 }
 
 const partsOf = (own: OwnFile, { catalogue }: Registry, data: string) => ({
@@ -36,13 +40,24 @@ const partsOf = (own: OwnFile, { catalogue }: Registry, data: string) => ({
 /** The projections that the service last ran on this data. */
 export const listOwnOfflineParts = (parts: OfflineParts): OfflineParts[] =>
   listDirectories(parts.directory)
-    .map((directory) => join(directory, DESCRIPTION))
-    .filter((path) => existsSync(path))
-    .map((path) => JSON.parse(readFileSync(path, 'utf8')) as OwnFile)
+    .map((directory) => JSON.parse(readFileSync(join(directory, DESCRIPTION), 'utf8')) as OwnFile)
     .map((own) => ({ ...parts, ...partsOf(own, parts.registry, parts.directory) }));
+
+/** Gives up on a projection that has work and does none, as when a timer of its own loops. */
+function watchForStall(views: LiveViews, giveUp: (why: string) => void): NodeJS.Timeout {
+  let before: string | undefined;
+  return setInterval(() => {
+    const [status] = views.status();
+    const now =
+      status?.lag && status.state !== 'failed' ? [status.position, status.progress?.position].join() : undefined;
+    if (now !== undefined && now === before) giveUp(`it has not moved for ${STALL_SECONDS} s, outside its handlers`);
+    before = now;
+  }, STALL_SECONDS * 1000).unref();
+}
 
 export class OwnProjections {
   readonly running: OwnProjection[] = [];
+  private readonly watches: NodeJS.Timeout[] = [];
   private readonly unloaded: (ViewStatus & { readonly reason: string })[] = [];
 
   /**
@@ -66,6 +81,8 @@ export class OwnProjections {
   /** Reports on these projections and the built-in views, and rebuilds any of them. */
   togetherWith(builtIn: LiveViews) {
     const rebuild = async (names: readonly string[]): Promise<void> => {
+      for (const { file } of this.running)
+        if (names.length === 1 && names[0] === OWN_VIEW_PREFIX + file.name) assertUnedited(file);
       for (const views of [builtIn, ...this.running.map((one) => one.views)]) {
         const chosen = names.filter((name) => views.status().some((one) => one.name === name));
         if (chosen.length > 0) await views.rebuild(chosen);
@@ -77,6 +94,7 @@ export class OwnProjections {
   }
 
   async close(): Promise<void> {
+    for (const watch of this.watches) clearInterval(watch);
     await Promise.allSettled(this.running.map(({ views }) => views.close()));
   }
 
@@ -91,7 +109,9 @@ export class OwnProjections {
       renameSync(`${description}.new`, description);
       const supervisor = new ViewSupervisor(parts, directory);
       supervisor.opened.catch((error: unknown) => builtIn.onFailed?.(view, errorMessageOf(error)));
-      this.running.push({ file, views: new LiveViews(parts, supervisor) });
+      const views = new LiveViews(parts, supervisor);
+      this.watches.push(watchForStall(views, (why) => supervisor.giveUp(`${path}: ${why}`)));
+      this.running.push({ file, views });
     } catch (error) {
       const reason = errorMessageOf(error);
       this.unloaded.push({ name: view, version: 0, state: 'failed', reason, position: 0, lag: 0 });

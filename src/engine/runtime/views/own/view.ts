@@ -1,14 +1,12 @@
 // Turns an operator's file into a view. Its handlers get what every member gets from the feed.
 import { createContext, Script } from 'node:vm';
-import { errorCodeOf, type EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
+import { errorCodeOf, type EventCatalogue, maySee, type Recorded } from '#kernel';
 import { toPublishedEvent } from '../../published.ts';
 import type { Columns, Row, TemporalRows, View } from '../../view.ts';
 import { isSqliteError, ProjectionFailed } from '../view-writer.ts';
-import { describeFault, importOwnCode, type OwnExport, type OwnFile, toOwnView } from './file.ts';
+import { describeFault, EVERY_MEMBER, importOwnCode, type OwnExport, type OwnFile, toOwnView } from './file.ts';
 
 type Rows = Readonly<Record<string, TemporalRows<Columns>>>;
-
-const EVERY_MEMBER: Viewer = { linked: true, member: true, roles: ['member'], parties: [] };
 
 /** For a page of up to 1,024 events. A limit for each event would make builds crawl. */
 const PAGE_SECONDS = 10;
@@ -18,9 +16,13 @@ function checkKey(key: unknown): string {
   throw new TypeError(`a key must be a string, not ${String(key)}`);
 }
 
-const toOwnTable = (rows: TemporalRows<Columns>) => ({
+const toOwnTable = (rows: TemporalRows<Columns>, columns: readonly string[]) => ({
   get: (key: unknown) => rows.current(checkKey(key)),
-  put: (key: unknown, row: Row<Columns>) => rows.put(checkKey(key), row),
+  put(key: unknown, row: Row<Columns>): void {
+    const missing = columns.find((column) => row[column] === undefined);
+    if (missing !== undefined) throw new TypeError(`the row has no ${missing}`);
+    rows.put(checkKey(key), row);
+  },
   delete(key: string): void {
     if (rows.current(checkKey(key))) rows.close(key);
   },
@@ -43,11 +45,15 @@ export async function loadOwnView(file: OwnFile, catalogue: EventCatalogue): Pro
     current = event;
     if (!maySee(EVERY_MEMBER, catalogue.audienceOf(event))) return;
     const tables =
-      tablesByRows.get(rows) ?? Object.fromEntries(Object.entries(rows).map(([name, one]) => [name, toOwnTable(one)]));
+      tablesByRows.get(rows) ??
+      Object.fromEntries(
+        Object.entries(rows).map(([name, one]) => [name, toOwnTable(one, Object.keys(file.tables[name] ?? {}))]),
+      );
     tablesByRows.set(rows, tables);
     const published = toPublishedEvent(catalogue, event);
     try {
-      on[published.type]?.(published, tables);
+      if (on[published.type]?.(published, tables) instanceof Promise)
+        throw new Error('a handler must not return a promise');
     } catch (error) {
       throw isSqliteError(error) ? error : explain(error);
     }
