@@ -26,6 +26,8 @@ export interface Shown {
   readonly alone?: boolean;
   /** Only the content is shown, as on a projector: no tabs, and nothing about the reader. */
   readonly isBare?: boolean;
+  /** `main` is only the first of the page's live parts. The script that asked for it fetches the rest later. */
+  readonly isLeadOnly?: boolean;
   readonly status?: number;
   /** Scripts that it is quicker with, by their names in `browser/`: without them it works as well. */
   readonly scripts?: readonly string[];

@@ -232,6 +232,11 @@ export class Visit {
     return readCookie(this.facts.request, name);
   }
 
+  /** Whether the page's own script asks, and can do with the first of its live parts. */
+  get takesLead(): boolean {
+    return this.facts.request.headers['biolithic-takes-lead'] !== undefined;
+  }
+
   /** A field of the form submitted with this request, whether or not the form was rejected. */
   submittedField(name: string): string | undefined {
     return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];

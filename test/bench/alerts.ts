@@ -12,7 +12,7 @@ import { smtpServer } from '../support/smtp-server.ts';
 import { done } from '../support/requests.ts';
 import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
-import { stated, type BenchOptions, type Emit } from './harness.ts';
+import { type BenchOptions, type Emit, sized, SMALLEST, stated } from './harness.ts';
 import { configOf, filledStore, issuerOf, newDirectory, startProduct, Voters } from './product.ts';
 import { keepStore, TOWN } from './stores.ts';
 
@@ -119,12 +119,13 @@ export async function firstAlertDuringBuild({ quick, keep }: BenchOptions, emit:
   const times: number[] = [];
   for (const kind of ALARM_KINDS) {
     times.push(await timeAlarm(url, token, kind, siren));
-    await sleep(events / 200);
+    await sleep(sized(events / 200, 0));
   }
   const report = await (await fetch(`${url}/health/ready`)).text();
   await product.stop();
   siren.close();
-  if (!report.includes('building')) throw new Error('the views were built before the last alarm');
+  if (!report.includes('building') && !process.env[SMALLEST])
+    throw new Error('the views were built before the last alarm');
   emit(
     stated('defence/first-alert-during-build', 'ms', Math.max(...times), times.length, ['at most', 2_000]),
     `The slowest alarm, while all views of ${events} events are built`,

@@ -11,7 +11,7 @@ import { openSqliteLog, type AppendRequest, type EventLog } from '#event-log';
 import { createTables, hashOfCommand, hashOfName, openForWriting } from '#engine/event-log/sqlite/schema.ts';
 import { systemClock } from '#kernel';
 import { SpawnedServer } from '../support/eventstoredb-server/index.ts';
-import { compared, interleaved, type Bench } from './harness.ts';
+import { type Bench, compared, interleaved, sized } from './harness.ts';
 
 /** What stands in the log for a vote: a new stream, one event of about 180 bytes. */
 function vote(n: number): AppendRequest {
@@ -103,7 +103,7 @@ export const bench: Bench = {
   name: 'append',
   async run({ quick, eventStoreDb }, emit) {
     const rounds = quick ? 3 : 9;
-    const count = quick ? 6_400 : 32_000;
+    const count = sized(quick ? 6_400 : 32_000, 640);
 
     const local = await interleaved(rounds, {
       ours: () =>
@@ -140,7 +140,7 @@ export const bench: Bench = {
     const client = EventStoreDBClient.connectionString(connectionString);
     const which = eventStoreDb === undefined ? 'the stand-in' : 'the named server';
     try {
-      const some = quick ? 1_000 : 5_000;
+      const some = sized(quick ? 1_000 : 5_000, 128);
       const direct = (perCall: boolean) => () => {
         const votes = Array.from({ length: some }, (_, n) => vote(n));
         const append = async ({ stream, commandId, events: [event], metadata }: AppendRequest) => {
@@ -195,7 +195,7 @@ export const bench: Bench = {
 
       // Following: the events of one namespace, all there before it starts.
       const namespace = `bench-${randomUUID().slice(0, 8)}`;
-      const prefilled = quick ? 5_000 : 30_000;
+      const prefilled = sized(quick ? 5_000 : 30_000, 500);
       await inTemporary(async (directory) => {
         const log = await openEventStoreDbLog({ connectionString, directory, namespace, clock: systemClock });
         for (let done = 0; done < prefilled; done += 100) {

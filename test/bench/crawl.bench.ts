@@ -3,7 +3,16 @@
 import assert from 'node:assert/strict';
 import { planCrawl, SPREADSHEETS, UNREACHABLE, type Read } from './crawl-plan.ts';
 import { makeUnlistedThings, Site } from './crawl-site.ts';
-import { compared, interleaved, stated, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
+import {
+  type Bench,
+  type BenchOptions,
+  compared,
+  type Emit,
+  type Figure,
+  interleaved,
+  sized,
+  stated,
+} from './harness.ts';
 import { newDirectory, startCpuWatch, startProduct } from './product.ts';
 import { repeatExample } from './repeated.ts';
 import { keepStore } from './stores.ts';
@@ -116,13 +125,13 @@ async function startSites({ quick, keep }: BenchOptions): Promise<[few: Site, ma
     };
     return Site.start(await keepStore(`repeated-${times}`, make, keep));
   };
-  const times = quick ? 10 : 20;
+  const times = sized(quick ? 10 : 20, 1);
   const few = await start(times);
   await checkRepetition(few, times).catch(async (error: unknown) => {
     await few.service.stop();
     throw error;
   });
-  return [few, await start(10 * times)];
+  return [few, await start(sized(10 * times, 2))];
 }
 
 async function measure(site: Site, read: Read, address: string) {
@@ -257,7 +266,7 @@ export const bench: Bench = {
       format in SPREADSHEETS || format === 'file' ? 'downloads' : READERS.includes(reader) ? reader : 'steward';
     const excused: [string, Figure][] = [];
     for (const part of options.parts) {
-      const own = reads.filter((read) => partOf(read) === part);
+      const own = reads.filter((read) => partOf(read) === part).slice(0, sized(Infinity, 10));
       excused.push(...(await compareReads(few, many, own, emit)));
       emit(stated(`crawl/${part}`, 'kinds of read', own.length, 1), `Compared: ${part}`);
     }

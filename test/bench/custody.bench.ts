@@ -1,9 +1,9 @@
 // Custody over HTTP: handovers beside bare routes, runs of three sizes, and a long trace; and the rebuild of its view beside the floor.
 import { createHandoverPlayer, get, kg, newLots, post, representedParty, viewsCaughtUp } from './handovers.ts';
 import type { Trial } from './handovers.ts';
-import { compared, interleaved, median, stated, type Bench, type Emit } from './harness.ts';
+import { type Bench, compared, type Emit, interleaved, median, sized, stated } from './harness.ts';
 import { COMMUNITY, memberOf } from './history.ts';
-import { copyOf, filledStore, startBare, startProduct, Voters, type Running } from './product.ts';
+import { copyOf, filledStore, fillerOf, type Running, startBare, startProduct, Voters } from './product.ts';
 import { Subject } from './rebuild.bench.ts';
 import type { Passes } from '#custody';
 
@@ -14,7 +14,7 @@ interface Run extends Trial {
 
 /** The lots go back and forth between two members. */
 async function handovers(trial: Run, bare: Running): Promise<void> {
-  const lots = await newLots(trial, 2_000, memberOf(0));
+  const lots = await newLots(trial, sized(2_000, 200), memberOf(0));
   const player = (server: Running) => {
     const handOver = createHandoverPlayer(trial, lots, [memberOf(0), memberOf(1)], 'custody');
     return () => handOver(server);
@@ -51,8 +51,7 @@ async function compareWithBaseline(root: string, rounds: number, emit: Emit): Pr
     };
   };
   const ours = await start(filledStore);
-  // A baseline with an older event format cannot open a store that this version has filled.
-  const theirs = await start((await import(`${root}/test/bench/product.ts`)).filledStore, { root });
+  const theirs = await start(await fillerOf(root), { root });
   for (const what of ['Handovers', 'Sales'] as const) {
     const contenders = { ours: ours[what], theirs: theirs[what] };
     await interleaved(1, contenders);
@@ -137,7 +136,7 @@ export const bench: Bench = {
     await trace(trial);
     await handovers(trial, bare);
     for (const server of [trial.service, bare]) await server.stop();
-    await rebuild(trial, quick ? 20_000 : 100_000);
+    await rebuild(trial, sized(quick ? 20_000 : 100_000, 2_000));
     if (baseline !== undefined) await compareWithBaseline(baseline, quick ? 3 : 11, emit);
   },
 };

@@ -1,7 +1,7 @@
 // What the dashboard costs: its page as the log grows and on a slow phone, a year's series, and "What changed?".
 import { addDays, divideIntoSteps, stepAround } from '#kernel';
 import { post, viewsCaughtUp, type Trial } from './handovers.ts';
-import { compared, interleaved, type Bench, type BenchOptions, type Emit, type Figure } from './harness.ts';
+import { type Bench, type BenchOptions, compared, type Emit, type Figure, interleaved, sized } from './harness.ts';
 import { COMMUNITY, lotOf, material } from './history.ts';
 import { copyOf, servingSecondsOf, startProduct, Voters } from './product.ts';
 import { Reader, type Asked } from './reader.ts';
@@ -53,7 +53,7 @@ async function comparePages(
   { quick }: BenchOptions,
   most = 1.3,
 ): Promise<Figure> {
-  const showings = quick ? 15 : 40;
+  const showings = sized(quick ? 15 : 40, 3);
   const costOn = (site: Site) => async () => {
     const cpu = () => servingSecondsOf(site.service.pid) * 1000;
     let total = 0;

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import { MAX_LETTERS } from '#community/register/pages/letters.ts';
-import type { Bench } from './harness.ts';
+import { type Bench, sized } from './harness.ts';
 import { AS_PAGE, prepareHeavyTown } from './heavy-town.ts';
 import { COMMUNITY } from './history.ts';
 import { filledStore, startProduct, Voters } from './product.ts';
@@ -69,14 +69,14 @@ function listScenarios(keep?: string): Readonly<Record<string, () => Promise<rea
   // The first member has done everything, and made every letter.
   const first = { from: [0], isReadLate: false };
   return {
-    'csv-lots': download(year, '/lots.csv?asOf=207000'),
-    'csv-movements': download(year, '/movements.csv?asOf=153000'),
-    'csv-measure': download(year, '/movements.csv?measure=takenIn&asOf=207000'),
+    'csv-lots': download(year, `/lots.csv?asOf=${sized(207_000, 1_000)}`),
+    'csv-movements': download(year, `/movements.csv?asOf=${sized(153_000, 1_000)}`),
+    'csv-measure': download(year, `/movements.csv?measure=takenIn&asOf=${sized(207_000, 1_000)}`),
     'csv-refusals': download(year, '/refused-requests.csv'),
-    'workbook-lots': download(year, '/lots.xlsx?asOf=207000'),
-    'workbook-movements': download(year, '/movements.xlsx?asOf=153000'),
-    'record-csv': download(year, '/record.csv?asOf=100000'),
-    'record-workbook': download(year, '/record.xlsx?asOf=100000'),
+    'workbook-lots': download(year, `/lots.xlsx?asOf=${sized(207_000, 1_000)}`),
+    'workbook-movements': download(year, `/movements.xlsx?asOf=${sized(153_000, 1_000)}`),
+    'record-csv': download(year, `/record.csv?asOf=${sized(100_000, 1_000)}`),
+    'record-workbook': download(year, `/record.xlsx?asOf=${sized(100_000, 1_000)}`),
     'record-events': download(year, '/events?limit=10000'),
     'record-epcis': download(year, `/parties/${COMMUNITY}/epcis?asOf=30000`),
     'own-data': download(year, '/my-page/data', first),

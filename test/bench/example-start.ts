@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { findChromium, startChromium } from '../support/chromium.ts';
 import { findFreePort } from '../support/free-port.ts';
-import { compared, interleaved, type Emit } from './harness.ts';
+import { compared, type Emit, interleaved, SMALLEST } from './harness.ts';
 import { listening, newDirectory, ROOT, running } from './product.ts';
 
 /** A first start, up to its first page. */
@@ -49,6 +49,8 @@ export async function measureExampleStart(quick: boolean, emit: Emit): Promise<v
   );
   const chromium = findChromium();
   if (chromium === undefined) return console.error('The watched year was left out: it needs Chromium.');
+  // Two whole years would take minutes.
+  if (process.env[SMALLEST]) return;
   const browser = await startChromium(chromium);
   const years = await interleaved(quick ? 1 : 3, { ours: () => timeYear(browser), theirs: timeYear });
   await browser.close();

@@ -4,9 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SESSIONS_STREAM, type SessionEvent } from '#governance/sessions/session.events.ts';
 import { instantOf } from '#kernel';
-import { compared, quantile, stated, type Bench, type Emit } from './harness.ts';
+import { type Bench, compared, type Emit, interleaved, quantile, sized, SMALLEST, stated } from './harness.ts';
 import { idOf, memberOf, seeded, type Chapter } from './history.ts';
-import { filledStore, startProduct, Voters } from './product.ts';
+import { fillerOf, ROOT, startProduct, Voters } from './product.ts';
 import { Reader } from './reader.ts';
 import { ScriptedPhone } from './scripted-phone.ts';
 
@@ -33,11 +33,11 @@ function callMeeting(): Chapter {
   return { stream: SESSIONS_STREAM, before: 0, actor: by, events, at: now - 4 * DAY };
 }
 
-async function openHall(members: number, runsScripts: boolean) {
+async function openHall(members: number, runsScripts: boolean, root = ROOT) {
   const size = { members, open: 0, events: 0, rules: { roomVotes: true }, foundedAt: Date.now() - 5 * DAY } as const;
-  const data = await filledStore(size, [callMeeting()]);
+  const data = await (await fillerOf(root))(size, [callMeeting()]);
   const voters = await Voters.of(data, members);
-  const service = await startProduct(data, { isRateLimited: true });
+  const service = await startProduct(data, { isRateLimited: true, root });
   const signIn = async (n: number) =>
     new ScriptedPhone(service.port, (await Reader.signIn(service, voters, n)).cookie, runsScripts);
   const chair = await signIn(0);
@@ -70,8 +70,8 @@ const orGiveUp = (time: Promise<number>): Promise<number> =>
   Promise.race([time, sleep(GIVE_UP_MS, undefined, { ref: false }).then(() => performance.now())]);
 
 /** Without scripts, the phones are handed the ballot before the clock starts. That is the floor. */
-async function holdVote(members: number, runsScripts: boolean) {
-  const { phones, chair, projector, close } = await openHall(members, runsScripts);
+async function holdVote(members: number, runsScripts: boolean, root?: string) {
+  const { phones, chair, projector, close } = await openHall(members, runsScripts, root);
   const forCheckIns = countRefreshes(phones);
   const mover = phones[1] as ScriptedPhone;
   await mover.submit(`${MEETING}/motions`, { text: 'We spend 50 euros on a second scale for the gate.' });
@@ -80,13 +80,14 @@ async function holdVote(members: number, runsScripts: boolean) {
   await chair.open(`${at}/room-vote`);
   const opened = performance.now();
   await chair.submit(`${at}/room-vote`, { minutes: '2' });
+  const opening = (performance.now() - opened) / 1_000;
   if (!runsScripts) for (const phone of phones) await phone.open(MEETING);
   const began = runsScripts ? opened : performance.now();
   const before = countRefreshes(phones);
   const random = seeded(members);
   const votes = await Promise.all(
     phones.map(async (phone) => {
-      const plannedAt = began + random() * VOTING_MS;
+      const plannedAt = began + random() * sized(VOTING_MS, 1_000);
       const arrivedAt = await orGiveUp(phone.shows(`action="${at}/ballot"`));
       await sleep(Math.max(plannedAt - performance.now(), READING_MS));
       const tappedAt = performance.now();
@@ -98,21 +99,28 @@ async function holdVote(members: number, runsScripts: boolean) {
     }),
   );
   const pagesEach = (countRefreshes(phones) - before) / (members - STEWARDS);
-  if (runsScripts) await orGiveUp(projector.shows('Carried'));
-  const counted = Number(/Yes<\/dt><dd>([\d,]+)/.exec(projector.html)?.[1]?.replace(',', '') ?? 0);
+  // The result takes two minutes, whereas the chair sees the turnout at once.
+  const waitsForResult = runsScripts && root === undefined && !process.env[SMALLEST];
+  await (waitsForResult ? orGiveUp(projector.shows('Carried')) : chair.open(MEETING));
+  const found = waitsForResult
+    ? /Yes<\/dt><dd>([\d,]+)/.exec(projector.html)
+    : /([\d,]+) members have/.exec(chair.html);
+  const counted = Number(found?.[1]?.replace(',', '') ?? 0);
   await close();
   const waits = votes.map(({ wait }) => wait);
-  return { counted, forCheckIns, pagesEach, waits, slowestArrival: Math.max(...votes.map(({ arrival }) => arrival)) };
+  const slowestArrival = Math.max(...votes.map(({ arrival }) => arrival));
+  return { counted, opening, forCheckIns, pagesEach, waits, slowestArrival };
 }
 
 async function measure(members: number, emit: Emit): Promise<void> {
   const isTarget = members <= 500;
   const floor = isTarget && (await holdVote(members, false));
-  const { counted, forCheckIns, pagesEach, waits, slowestArrival } = await holdVote(members, true);
+  const { counted, opening, forCheckIns, pagesEach, waits, slowestArrival } = await holdVote(members, true);
   const name = `hall/${members}`;
   const most = (limit: number) => (isTarget ? (['at most', limit] as const) : undefined);
   const p99 = quantile(waits, 0.99);
   emit(stated(`${name}/counted`, 'ballots', counted, 1, ['at least', members]), `${members} phones: counted`);
+  emit(stated(`${name}/opening`, 's', opening, 1), '  Opening the vote takes');
   emit(stated(`${name}/arrival`, 's', slowestArrival, members, most(10)), '  The last phone has the ballot after');
   emit(stated(`${name}/next-page-p99`, 's', p99, members, most(2)), '  99 of 100 see their next page within');
   // In a larger hall the ballots reach the phones so late that they are cast at another pace than the floor's.
@@ -125,10 +133,26 @@ async function measure(members: number, emit: Emit): Promise<void> {
   emit(stated(`${name}/check-ins`, 'pages', forCheckIns, members, ['at most', 0]), '  Refreshes for all check-ins');
 }
 
+async function compareWithBaseline(members: number, baseline: string, emit: Emit): Promise<void> {
+  const held: Record<'ours' | 'theirs', Awaited<ReturnType<typeof holdVote>>[]> = { ours: [], theirs: [] };
+  const hold = (who: keyof typeof held, root: string) => async () =>
+    held[who].push(await holdVote(members, true, root));
+  await interleaved(members <= 500 ? 3 : 2, { ours: hold('ours', ROOT), theirs: hold('theirs', baseline) });
+  const compare = (name: string, unit: string, headline: string, of: (vote: (typeof held.ours)[number]) => number) => {
+    const rounds = { ours: held.ours.map(of), theirs: held.theirs.map(of), against: 'the baseline build' };
+    emit(compared({ name: `hall/${members}/${name}-against-baseline`, unit, ...rounds }), headline);
+  };
+  compare('counted', 'ballots', `${members} phones: counted, against the baseline`, ({ counted }) => counted);
+  compare('opening', 's', '  Opening the vote takes', ({ opening }) => opening);
+  compare('arrival', 's', '  The last phone has the ballot after', ({ slowestArrival }) => slowestArrival);
+  compare('next-page-p99', 's', '  99 of 100 see their next page within', ({ waits }) => quantile(waits, 0.99));
+}
+
 export const bench: Bench = {
   name: 'hall',
   parts: ['500', '2000'],
-  async run({ quick, parts }, emit) {
-    for (const members of quick ? [100] : parts.map(Number)) await measure(members, emit);
+  async run({ quick, parts, baseline }, emit) {
+    for (const members of quick ? [100] : parts.map(Number))
+      await (baseline === undefined ? measure(members, emit) : compareWithBaseline(members, baseline, emit));
   },
 };

@@ -39,6 +39,13 @@ export interface Bench {
   run(options: BenchOptions, emit: Emit): Promise<void>;
 }
 
+/** With `--smallest`, a benchmark only shows that it still runs. Its processes and threads inherit this. */
+export const SMALLEST = 'BIOLITHIC_TEST_SMALLEST';
+
+/** The size, or with `--smallest` at most `smallest`. */
+export const sized = (size: number, smallest: number): number =>
+  process.env[SMALLEST] ? Math.min(size, smallest) : size;
+
 export function quantile(values: readonly number[], q: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   const at = (sorted.length - 1) * q;
@@ -58,7 +65,7 @@ export async function interleaved<K extends string>(
 ): Promise<Record<K, number[]>> {
   const names = Object.keys(contenders) as K[];
   const results = Object.fromEntries(names.map((name) => [name, [] as number[]])) as Record<K, number[]>;
-  for (let round = 0; round < rounds; round += 1) {
+  for (let round = 0; round < sized(rounds, 1); round += 1) {
     for (const name of round % 2 === 0 ? names : names.toReversed()) {
       globalThis.gc?.();
       results[name].push(await contenders[name]());

@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { instantOf } from '#kernel';
-import { compared, interleaved, median, stated, type Bench } from './harness.ts';
+import { type Bench, compared, interleaved, median, sized, stated } from './harness.ts';
 import { cpuSecondsOf, filledStore, load, startProduct, Voters } from './product.ts';
 import { PAUSE, Viewers } from './viewers.ts';
 import { Line } from './wire.ts';
 
-const VIEWERS = 5_000;
+const VIEWERS = sized(5_000, 100);
 const MEMBERS = 2_000;
 const OPEN = 60;
 /** Far more often than anybody writes, so that every stale answer is noticed. In ms. */

@@ -24,6 +24,7 @@ import { SigningIssuer } from '#engine/http/signing';
 import { derivedId, instantOf, systemClock } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { KEY_PURPOSES, openSecretsDirectory } from '#runtime';
+import { sized } from './harness.ts';
 import { historyOf, memberOf, openProposal, type Chapter, type HistorySize } from './history.ts';
 import type { LoadResult, Plan } from './load.ts';
 import { Line, type Request } from './wire.ts';
@@ -65,7 +66,7 @@ export function onCluster(connectionString: string): string[] {
 
 export function issuerOf(data: string, flags: readonly string[] = []): SigningIssuer {
   const { secrets, namespace, audience } = configOf(data, flags);
-  return new SigningIssuer(openSecretsDirectory(secrets, { create: false }), namespace, audience);
+  return new SigningIssuer(openSecretsDirectory(secrets, { create: true }), namespace, audience);
 }
 
 /** Appends in flight while a store is filled. */
@@ -89,7 +90,7 @@ export async function filledStore(
     ? openSqliteLog(options)
     : openEventStoreDbLog({ ...options, connectionString: config.eventLog }));
   const chapters = (function* () {
-    yield* historyOf({ ...size, sealedName });
+    yield* historyOf({ ...size, events: sized(size.events, 15_000), sealedName });
     yield* typeof more === 'function' ? more(sealedName) : more;
   })();
   let n = 0;
@@ -114,6 +115,10 @@ export async function filledStore(
   await log.shutdown();
   return data;
 }
+
+/** A build of an older event format cannot open a store that this one has filled, so each fills its own. */
+export const fillerOf = async (root = ROOT): Promise<typeof filledStore> =>
+  (await import(join(root, 'test/bench/product.ts'))).filledStore;
 
 export const filesIn = (directory: string): string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })
@@ -290,7 +295,7 @@ export class Voters {
 
   /** The next votes, each of another voter until all have voted on a proposal. */
   next(count: number): Request[] {
-    return Array.from({ length: count }, () => {
+    return Array.from({ length: sized(count, 200) }, () => {
       const n = this.votes;
       this.votes += 1;
       const proposal = openProposal(Math.floor(n / this.tokens.length));

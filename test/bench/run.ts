@@ -1,8 +1,8 @@
 // `npm run bench`: runs the benchmarks, and prints a short table as each one ends.
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
-import type { Bench, BenchOptions } from './harness.ts';
+import { Command, InvalidArgumentError, Option } from 'commander';
+import { type Bench, type BenchOptions, SMALLEST } from './harness.ts';
 import { formatTable, type Emitted } from './table.ts';
 
 const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
@@ -49,25 +49,28 @@ function parseDirectory(directory: string): string {
 const program: Command = new Command('npm run bench --')
   .argument('[names...]', `${NAMES.join(', ')}; or parts of one, as in pages/cost,phone`)
   .option('--quick', 'smaller logs and fewer rounds, for a rough result', false)
+  .addOption(new Option('--smallest', 'only check that its first part runs: the figures mean nothing').implies({ quick: true }))
   .option('--detail', 'print every figure as a line of JSON, instead of the tables', false)
   .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
   .option(
     '--baseline <directory>',
-    'a built checkout of 1.0 or later, to compare with for votes, sales and handovers, and on the slow phone',
+    'a built checkout of 1.0 or later, to compare with for votes, sales, handovers and the hall, and on the slow phone',
     parseCheckout,
   )
   .showHelpAfterError()
   .parse();
-const { quick, detail, keep, baseline } = program.opts<
-  Pick<BenchOptions, 'quick' | 'keep' | 'baseline'> & { detail: boolean }
+const { quick, smallest, detail, keep, baseline } = program.opts<
+  Pick<BenchOptions, 'quick' | 'keep' | 'baseline'> & { detail: boolean; smallest?: true }
 >();
+
+if (smallest) process.env[SMALLEST] = 'yes';
 
 async function findBench(asked: string) {
   const [name = '', list] = asked.split(/\/(.*)/);
   const load = BENCHES.get(name) ?? program.error(`error: no benchmark is named '${name}'`);
   const { bench } = await load();
   const known = bench.parts ?? [];
-  const parts = list?.split(',') ?? known;
+  const parts = list?.split(',') ?? (smallest ? known.slice(0, 1) : known);
   const unknown = parts.find((part) => !known.includes(part));
   if (unknown !== undefined)
     program.error(`error: ${name} has no part '${unknown}'. It has ${known.join(', ') || 'none'}.`);

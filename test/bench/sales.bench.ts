@@ -6,7 +6,7 @@ import { COMPETING_RULES, playCompetingCommands, prepareCompetingCommands } from
 import { SpawnedServer } from '../support/eventstoredb-server/index.ts';
 import { SEED } from '../support/seed.ts';
 import { TestTown } from '../support/town.ts';
-import { compared, interleaved, median, stated, type Bench } from './harness.ts';
+import { type Bench, compared, interleaved, median, sized, stated } from './harness.ts';
 import { issuerOf, newDirectory, onCluster, startProduct } from './product.ts';
 
 interface SetUp {
@@ -55,7 +55,7 @@ export const bench: Bench = {
   name: 'sales',
   async run({ quick, eventStoreDb, baseline }, emit) {
     const rounds = quick ? 1 : 3;
-    const count = quick ? 200 : 600;
+    const count = sized(quick ? 200 : 600, 40);
     const standIn = eventStoreDb === undefined ? await SpawnedServer.start({ version: '24.2' }) : undefined;
     const cluster = eventStoreDb ?? standIn!.connectionString;
     const server = standIn ? 'The stand-in' : 'The named server';

@@ -183,6 +183,10 @@ export class ScriptedPhone {
 
       overrideMimeType(): void {}
 
+      getResponseHeader(): null {
+        return null;
+      }
+
       async send(): Promise<void> {
         const { abort, answer } = refresh(this.path, this.headers);
         this.abort = abort;
@@ -203,6 +207,8 @@ export class ScriptedPhone {
       onerror?: () => void;
       onmessage?: (event: { readonly lastEventId: string }) => void;
       readonly close: () => void;
+
+      addEventListener(): void {}
 
       constructor(path: string) {
         const sent = connect(path);

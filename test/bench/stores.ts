@@ -2,7 +2,7 @@
 import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { addDays, dayOf } from '#kernel';
-import type { BenchOptions } from './harness.ts';
+import { type BenchOptions, sized } from './harness.ts';
 import { TIME_ZONE } from './history.ts';
 import { copyOf, filledStore, startProduct, Voters } from './product.ts';
 import { refusals } from './refusals.ts';
@@ -40,9 +40,10 @@ async function settle(data: string): Promise<string> {
 /** A settled store that the caller may change. Without `keep`, it is made anew. */
 export async function prepareStore(
   history: keyof typeof HISTORIES,
-  events: number,
+  asked: number,
   keep?: BenchOptions['keep'],
 ): Promise<string> {
+  const events = sized(asked, 3_000);
   const make = async () => settle(await HISTORIES[history](events));
   // A year ends today, so yesterday's is of no use.
   return keepStore(history === 'year' ? `year-${events}-${TODAY}` : `${history}-${events}`, make, keep);

@@ -5,7 +5,7 @@ import { rmSync } from 'node:fs';
 import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
-import { stated, worstOf, type Emit, type Figure } from './harness.ts';
+import { type Emit, type Figure, sized, stated, worstOf } from './harness.ts';
 import { copyOf, PEAK_MEMORY, startProduct, type Voters } from './product.ts';
 import { watch } from './waiting.ts';
 
@@ -98,7 +98,7 @@ export class Strain {
 
   constructor(bench: string, isQuick: boolean, emit: Emit) {
     this.bench = bench;
-    this.counts = isQuick ? [10] : [1, 10];
+    this.counts = isQuick ? [sized(10, 1)] : [1, 10];
     this.emit = emit;
   }
 

@@ -14,7 +14,7 @@ import { newPrivateKey, openSealedBallot, publicKeyOf, sealBallot, type Sealing 
 import { derivedId, systemClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { Inquiries } from '#runtime';
-import { compared, interleaved, quantile, stated, type Bench, type Emit } from './harness.ts';
+import { type Bench, compared, type Emit, interleaved, quantile, sized, stated } from './harness.ts';
 import { memberOf } from './history.ts';
 import { newDirectory } from './product.ts';
 
@@ -308,8 +308,8 @@ export const bench: Bench = {
   name: 'tally',
   async run({ quick }, emit) {
     const rounds = quick ? 3 : 5;
-    await measure(yesOrNo(quick ? 100_000 : 1_000_000), rounds, ['at least', 0.5], emit);
-    await measure(rankings(quick ? 10_000 : 100_000), rounds, undefined, emit);
+    await measure(yesOrNo(sized(quick ? 100_000 : 1_000_000, 2_000)), rounds, ['at least', 0.5], emit);
+    await measure(rankings(sized(quick ? 10_000 : 100_000, 500)), rounds, undefined, emit);
     await opened(rounds, emit);
   },
 };

@@ -5,12 +5,13 @@ import {
   copyOf,
   cpuSecondsOf,
   filledStore,
+  fillerOf,
   load,
   onCluster,
+  type Running,
   startBare,
   startProduct,
   Voters,
-  type Running,
 } from './product.ts';
 import { prepareStore, TOWN } from './stores.ts';
 
@@ -30,11 +31,10 @@ export async function startVoting(
   return { server, play };
 }
 
-/** The other build must know this one's event format. */
 async function compareWithBaseline(root: string, rounds: number, votes: number, emit: Emit): Promise<void> {
-  const store = await prepareStore('town', 0);
-  const theirs = await startVoting(copyOf(store), votes, { root });
-  const ours = await startVoting(store, votes);
+  const start = async (options: { root?: string }) =>
+    startVoting(await (await fillerOf(options.root))({ ...TOWN, events: 0 }), votes, options);
+  const [theirs, ours] = [await start({ root }), await start({})];
   const rates = await interleaved(rounds, { ours: ours.play, theirs: theirs.play });
   emit(
     compared({ name: 'votes/rate-against-baseline', unit: 'requests/s', ...rates, against: 'the baseline build' }),
@@ -60,6 +60,7 @@ export const bench: Bench = {
   async run({ quick, keep, baseline, eventStoreDb }, emit) {
     const rounds = quick ? 3 : 11;
     const votes = quick ? 2_000 : 6_000;
+    if (baseline !== undefined) return compareWithBaseline(baseline, rounds, votes, emit);
     const small = await prepareStore('town', 0);
     const large = await prepareStore('town', quick ? 100_000 : 1_000_000, keep);
     const servers = {
@@ -128,6 +129,5 @@ export const bench: Bench = {
     emit(compared({ name: 'votes/cpu-1M', unit: 'µs CPU/request', ours: cpu.large, theirs: cpu.ours, against }));
     for (const server of Object.values(servers)) await server.stop();
     if (eventStoreDb !== undefined) await compareWithCluster(eventStoreDb, rounds, votes, emit);
-    if (baseline !== undefined) await compareWithBaseline(baseline, rounds, votes, emit);
   },
 };

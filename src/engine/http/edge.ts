@@ -164,7 +164,8 @@ export class Edge {
   /** @returns the server's URL, without a trailing slash */
   async listen(host: string, port: number): Promise<string> {
     await this.server.ready();
-    return this.server.listen({ host, port });
+    // A hall's phones all connect at once, and one that finds the queue full tries again only seconds later.
+    return this.server.listen({ host, port, backlog: 4_096 });
   }
 
   /** Stops accepting connections, finishes the pending requests, and closes. */

@@ -120,11 +120,14 @@ export function Document({
         {...(around.isPlaying ? { 'data-waiting': '' } : { 'data-position': around.newsAfter })}
         data-reader={reader}
         data-shared={visit.phone && ''}
+        data-lead={shown.isLeadOnly ? '' : undefined}
         data-follows={shown.follows}
         data-news={frame.showNews}
       >
         <PhoneContext.Provider value={visit.phone}>
-          {isBare ? (
+          {shown.isLeadOnly ? (
+            main
+          ) : isBare ? (
             [<Patterns />, <StaleNote visit={visit} />, <main id="main">{main}</main>]
           ) : (
             <>

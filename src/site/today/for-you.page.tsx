@@ -81,7 +81,6 @@ export function ForYou(props: Props) {
   const newsSection = renderEntries(visit, today.news.title, news);
   const page = (
     <>
-      {room.isLive && <div>{leadsWithRoom(props) && room.lead}</div>}
       {renderHeadline(visit, count, Boolean(checklist))}
       <ErrorSummary visit={visit} labels={{}} />
       <Columns
@@ -113,5 +112,12 @@ export function ForYou(props: Props) {
       />
     </>
   );
-  return room.isLive && !visit.refused ? <div data-live="in-place">{page}</div> : page;
+  if (!room.isLive) return page;
+  const mark = visit.refused ? undefined : 'in-place';
+  return (
+    <>
+      <div data-live={mark}>{leadsWithRoom(props) && room.lead}</div>
+      <div data-live={mark}>{page}</div>
+    </>
+  );
 }

@@ -1,4 +1,6 @@
 // The first page: what waits for the reader, or with `?wall` the display for the hall.
+import { incidentsView } from '#defence/incidents';
+import { loadRuleMarks } from '#governance/proposals/pages/marks.ts';
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { ComponentChildren, VNode } from 'preact';
@@ -36,7 +38,6 @@ import { loadForYou, readOwnTables } from './for-you.ts';
 import { nextSteps } from './guide.ts';
 import { HideHint, hidingCookie } from './hints.ts';
 import { Lookups } from '#governance/voting/pages/lookups.ts';
-import { marksOf } from '#chronicle/dashboards/pages/marks.ts';
 import { Outside, renderEndedAccess } from './outside.page.tsx';
 import { outsidePage } from './outside.ts';
 import { joinTasks } from './to-do.ts';
@@ -52,6 +53,9 @@ const dashboardAt = (visit: Visit): string =>
   visit.query['at'] === undefined || visit.query['asOf'] !== undefined
     ? visit.to('/dashboard')
     : `/dashboard?at=${encodeURIComponent(visit.query['at'])}`;
+
+const hasOpenIncident = async (visit: Visit): Promise<boolean> =>
+  (await visit.read(incidentsView)).incident.count({ state: 'open' }) > 0;
 
 @Controller()
 export class TodayPages {
@@ -75,7 +79,8 @@ export class TodayPages {
     if (visit.isPast && isInside(visit)) return new SeeOther(dashboardAt(visit));
     const { title } = visit.words.today;
     if (isInside(visit)) {
-      const room = await renderRoomOnToday(visit);
+      const room = await renderRoomOnToday(visit, await hasOpenIncident(visit));
+      if (room.leadOnly) return this.pages.show(visit, room.leadOnly);
       const inRoom = room.isLive ? { scripts: ['time-left'], follows: feedInRoom(visit) } : {};
       return this.show(visit, title, await this.withThingsToTry(visit, await this.forMember(visit, room)), inRoom);
     }
@@ -112,8 +117,7 @@ export class TodayPages {
     main: ComponentChildren,
     options: Partial<Shown> = {},
   ): Promise<Html> {
-    // The core, which has the marks, is shown only in the past.
-    const marks = visit.isPast ? marksOf(visit, await visit.read(protocolStatusView)) : [];
+    const marks = await loadRuleMarks(visit);
     return this.pages.show(visit, { title, marks, main, ...options });
   }
 

@@ -4,20 +4,24 @@ import { REFRESH } from './phone/requests.ts';
 
 /** How long a connection may hang. */
 const PATIENCE_MS = 15_000;
+/** In a full hall, a phone that gave up would lose its place in the line. */
+const PATIENCE_FOR_LEAD_MS = 30_000;
 
 /**
  * Resolves with the status 0 if there is no answer. XMLHttpRequest parses the page itself, whereas DOMParser would need
  * a Trusted Types policy that lets any markup through.
+ * @param takesLead whether the page's first live part alone will do
  */
-export function fetchPage(address: string | URL): Promise<XMLHttpRequest> {
+export function fetchPage(address: string | URL, takesLead = false): Promise<XMLHttpRequest> {
   const request = new XMLHttpRequest();
   request.open('GET', address);
   request.responseType = 'document';
   for (const [name, value] of Object.entries(REFRESH)) request.setRequestHeader(name, value);
+  if (takesLead) request.setRequestHeader('biolithic-takes-lead', 'true');
   // An answer without a type, such as a 204, would be parsed as XML, and the parser's complaint has inline styles.
   request.overrideMimeType('text/html; charset=utf-8');
   request.send();
-  const timer = setTimeout(() => request.abort(), patience(PATIENCE_MS));
+  const timer = setTimeout(() => request.abort(), patience(takesLead ? PATIENCE_FOR_LEAD_MS : PATIENCE_MS));
   return new Promise((resolve) => {
     request.addEventListener('loadend', () => {
       clearTimeout(timer);

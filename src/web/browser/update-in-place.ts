@@ -1,5 +1,5 @@
 // Brings the parts of a page marked `data-live="in-place"` up to date, without disturbing its reader.
-import { createPacer } from './back-off.ts';
+import { backOff, createPacer } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
 import { showStaleness, STALE_HEADER } from './staleness.ts';
 
@@ -11,6 +11,13 @@ let reached = 0;
 let wanted = 0;
 let isRunning = false;
 
+/** A hall's pages are quiet. While it votes, they get the ballot alone, and fetch the rest within this time. */
+const isQuiet = (): boolean => document.body.dataset['follows'] === 'quiet';
+const REST_WITHIN_MS = 30_000;
+let rest: 'shown' | 'later' | 'due' = 'shown';
+/** The times of the latest updates that had no pause after them. */
+let hurried: number[] = [];
+
 /** How long a tapped link or form may take to lead to its page. */
 const LEAVING_MS = 15_000;
 let leavingUntil = 0;
@@ -20,7 +27,7 @@ addEventListener('click', ({ target, defaultPrevented }) => {
   if (leadsAway && !defaultPrevented) leavingUntil = Date.now() + LEAVING_MS;
 });
 
-const isBehind = (): boolean => reached < wanted;
+const isBehind = (): boolean => reached < wanted || rest === 'due';
 
 export const findLiveParts = (page: Document): Element[] => [...page.querySelectorAll('[data-live="in-place"]')];
 
@@ -71,9 +78,25 @@ export function tryReload(): boolean {
   return true;
 }
 
+const isLeadOnly = (page: Document): boolean => 'lead' in page.body.dataset;
+
+function noteShown(page: Document): void {
+  if (!isLeadOnly(page)) rest = 'shown';
+  else if (rest === 'shown') {
+    rest = 'later';
+    setTimeout(fetchRest, backOff(REST_WITHIN_MS));
+  }
+}
+
+function fetchRest(): void {
+  if (rest !== 'later') return;
+  rest = 'due';
+  void updateInPlace(wanted);
+}
+
 /** Returns false if a part had to be left as it was. */
 function show(page: Document): boolean {
-  const shown = findLiveParts(document);
+  const shown = findLiveParts(document).slice(0, isLeadOnly(page) ? 1 : undefined);
   const fresh = findLiveParts(page);
   // If the sign-in has ended, the frame is out of date too.
   const isOtherReader = page.body.dataset['reader'] !== document.body.dataset['reader'];
@@ -89,13 +112,23 @@ function show(page: Document): boolean {
 /** Updates the page once, unless its reader is in the way. Returns false if the service did not answer. */
 export async function update(): Promise<boolean> {
   if (mustWait()) return true;
-  const answer = await fetchPage(location.href);
+  const answer = await fetchPage(location.href, isQuiet() && rest !== 'due');
   const { status, responseXML: page } = answer;
   // A captive portal answers 200 too, but not with one of our pages.
   const position = Number(page?.body.dataset['position']);
   if (status !== 200 || !page || Number.isNaN(position)) return false;
   showStaleness(answer.getResponseHeader(STALE_HEADER));
-  if (!mustWait() && show(page)) reached = position;
+  if (mustWait() || !show(page)) return true;
+  reached = position;
+  noteShown(page);
+  return true;
+}
+
+/** A vote often opens moments after its motion, so in a hall the first two updates for a while need no pause. */
+function mayHurry(): boolean {
+  hurried = hurried.filter((at) => at > Date.now() - REST_WITHIN_MS);
+  if (!isQuiet() || hurried.length >= 2) return false;
+  hurried.push(Date.now());
   return true;
 }
 
@@ -104,6 +137,6 @@ export async function updateInPlace(position: number): Promise<void> {
   wanted = position;
   if (isRunning) return;
   isRunning = true;
-  while (isBehind()) await pace(update);
+  while (isBehind()) await (mayHurry() ? update() : pace(update));
   isRunning = false;
 }

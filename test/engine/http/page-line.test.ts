@@ -1,6 +1,7 @@
 // Pages take turns, and none is made for a client that has gone.
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { Socket } from 'node:net';
+import { setImmediate as nextRound } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { PageLine } from '#engine/http/requests/page-line.ts';
 import { until } from '../../support/until.ts';
@@ -15,7 +16,7 @@ function openLine() {
     line.join(response, isRefresh, () => started.push(name));
     return socket;
   }
-  return { started, join };
+  return { line, started, join };
 }
 
 test('a page that somebody opens goes before the refreshes that are waiting', async () => {
@@ -40,4 +41,17 @@ test('refreshes that are never answered do not hold up the others for good', asy
   for (let n = 0; n < 20; n += 1) join(String(n), true);
   await until(() => started.length === 20);
   expect(started.map(Number)).toEqual([...Array(20).keys()]);
+});
+
+test('refreshes wait while connections keep arriving, and a page that somebody opens does not', async () => {
+  const { line, started, join } = openLine();
+  line.noteConnection();
+  join('refresh', true);
+  join('by hand', false);
+  for (let round = 0; round < 5; round += 1) {
+    await nextRound();
+    line.noteConnection();
+  }
+  expect(started).toEqual(['by hand']);
+  await until(() => started.includes('refresh'));
 });

@@ -21,11 +21,17 @@ export class PageLine {
   private readonly refreshes: Waiter[] = [];
   private refreshing = 0;
   private isTurnDue = false;
+  private hasNewConnection = false;
 
   /** `start` is never called if the client goes first. A page that somebody has opened goes before any refresh. */
   join(response: ServerResponse, isRefresh: boolean, start: () => void): void {
     (isRefresh ? this.refreshes : this.byHand).push({ response, start });
     this.scheduleTurn();
+  }
+
+  /** Node accepts one connection a round. More may be waiting, so the next round renders no refresh. */
+  noteConnection(): void {
+    this.hasNewConnection = true;
   }
 
   private scheduleTurn(): void {
@@ -38,6 +44,9 @@ export class PageLine {
     this.isTurnDue = false;
     const isRefresh = this.byHand.length === 0;
     if (isRefresh && this.refreshing >= MAX_REFRESHES) return;
+    const givesWay = isRefresh && this.hasNewConnection;
+    this.hasNewConnection = false;
+    if (givesWay) return this.scheduleTurn();
     const next = (isRefresh ? this.refreshes : this.byHand).shift();
     if (!next) return;
     this.scheduleTurn();
@@ -62,6 +71,7 @@ export class PageLine {
 /** It comes after the response cache, whose hits need no turn. */
 export function lineUpPages(server: FastifyInstance): void {
   const line = new PageLine();
+  server.server.on('connection', () => line.noteConnection());
   server.addHook('preHandler', (request, reply, done) => {
     if (request.method !== 'GET' || !asksForPage(request)) return done();
     line.join(reply.raw, request.headers['cache-control'] === 'no-cache', done);

@@ -1,4 +1,7 @@
 // What a meeting's page and Today lead with: the vote that is under way, or else the last result.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import type { Shown } from '#web/pages.ts';
 import type { ComponentChildren } from 'preact';
 import { isForCouncil } from '#community';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -14,16 +17,24 @@ import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
 import { awaitsVote, isUnderWay, listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
-import { describeRoomTerms, followsTurnout, isRoomLive, readRoomTables, type RoomProps } from './room.ts';
+import {
+  countPresent,
+  describeRoomTerms,
+  feedInRoom,
+  followsTurnout,
+  isRoomLive,
+  readRoomTables,
+  type RoomProps,
+} from './room.ts';
 import { RunoffOffer } from './runoff.tsx';
 import { Result, splitMotion, Turnout, verdictOf, Wording, type VoteProps } from './vote.tsx';
 import { MoveAgainOffer, WithdrawalOffer } from './withdrawal.tsx';
 import { hasRoomVotes } from '../notice.ts';
 
-/** The log position at which a vote ended. A withdrawal is its proposal's last change. */
+/** The log position at which a vote ended. A withdrawn vote never closed, so its row's last change counts. */
 const endOf = ({ pollsClosedAt, since }: ProposalRow): number => pollsClosedAt ?? since;
 
-/** A withdrawn motion gives way to the next one, which may be its correction. */
+/** Whether a withdrawn motion is no longer shown, because another has been moved since. */
 const isOvertaken = ({ tables, meeting }: RoomProps, vote: ProposalRow): boolean =>
   vote.state === 'withdrawn' &&
   meeting.agenda.some((item) => {
@@ -31,7 +42,7 @@ const isOvertaken = ({ tables, meeting }: RoomProps, vote: ProposalRow): boolean
     return row && awaitsVote(row) && row.since > vote.since;
   });
 
-/** Of several votes under way, the one that the address names, or else the first in which the reader has yet to vote. */
+/** Picks the vote to show: the one in `?vote=`, else one that waits for the reader, else the latest. */
 export function chooseLeadingVote(room: RoomProps, reader = ''): ProposalRow | undefined {
   const { visit, tables, meeting } = room;
   const votes = listRoomVotes(tables, meeting.key);
@@ -43,6 +54,11 @@ export function chooseLeadingVote(room: RoomProps, reader = ''): ProposalRow | u
   return named ?? awaited ?? underWay.at(-1) ?? (isLastShown ? lastDecided : undefined);
 }
 
+/** From this many people present, whole pages would keep the last phones waiting for seconds. */
+const FULL_HALL = 100;
+
+const isHallFull = ({ tables, row }: VoteProps): boolean => countPresent(tables, row.room ?? '') >= FULL_HALL;
+
 function OpenVote(props: VoteProps) {
   const { visit, tables, row } = props;
   const { viewer, words } = visit;
@@ -51,7 +67,7 @@ function OpenVote(props: VoteProps) {
   const possible = proposalActionsFor(tables.governance, viewer, row, visit);
   return (
     <>
-      {/* This part and the last come and go. Their wrappers stay, so that an update leaves the ballot alone. */}
+      {/* The two divs are always there. If the number of children changed, a live update would replace the ballot. */}
       <div>
         <WithdrawalOffer {...props} />
       </div>
@@ -64,7 +80,11 @@ function OpenVote(props: VoteProps) {
           {words.council.decides} <a href={`/proposals/${row.key}`}>{words.council.watch}</a>
         </p>
       ) : (
-        !visit.isPast && <BallotForm visit={visit} row={row} possible={possible} />
+        !visit.isPast && (
+          <BallotForm visit={visit} row={row} possible={possible}>
+            {isHallFull(props) && !isSteward && <input type="hidden" name="hall" value="full" />}
+          </BallotForm>
+        )
       )}
 
       <Turnout {...props} isFollowed={isSteward} />
@@ -110,6 +130,36 @@ export async function renderLeadingVote(props: VoteProps) {
   );
 }
 
+/** The ballot alone, for a phone in a full hall that asks for it. */
+export async function renderLeadOnly(
+  { visit, tables }: RoomProps,
+  row: ProposalRow | undefined,
+): Promise<Shown | undefined> {
+  if (!visit.takesLead || !row || !isVotingOpen(row) || !isHallFull({ visit, tables, row })) return undefined;
+  const main = <div data-live="in-place">{await renderLeadingVote({ visit, tables, row })}</div>;
+  return { title: '', isLeadOnly: true, main };
+}
+
+/** What a voter in a full hall gets instead of the meeting's page. The result and the next vote appear on it too. */
+export async function renderAfterVoting(
+  { visit, tables, meeting }: RoomProps,
+  row: ProposalRow | undefined,
+): Promise<Shown | undefined> {
+  const voted = tables.governance.proposal.get(visit.query['voted'] ?? '');
+  if (!row || voted?.room !== meeting.key || visit.isPast) return undefined;
+  const main = (
+    <div class="slim">
+      <Headline>{meeting.title}</Headline>
+      <div data-live="in-place">{await renderLeadingVote({ visit, tables, row })}</div>
+      <p class="acts">
+        <ButtonLink href={`/sessions/${meeting.key}`}>{visit.words.sessions.seeAgenda}</ButtonLink>
+        <a href={`/proposals/${voted.key}/receipt`}>{visit.words.decisions.fixedReceipt}</a>
+      </p>
+    </div>
+  );
+  return { title: meeting.title, main, scripts: ['time-left'], follows: feedInRoom(visit) };
+}
+
 function Announced({ visit, tables, meeting }: RoomProps) {
   const rows = listAnnounced(tables, meeting);
   if (rows.length === 0) return null;
@@ -132,20 +182,25 @@ export interface RoomOnToday {
   readonly lead?: ComponentChildren;
   /** The page of the proposal that it leads with. */
   readonly leadPath?: string;
+  /** Set if the reader's phone is to get only the ballot for now. */
+  readonly leadOnly?: Shown;
   /** What the coming meetings can decide. */
   readonly announced: readonly ComponentChildren[];
 }
 
-export async function renderRoomOnToday(visit: Visit): Promise<RoomOnToday> {
+/** @param hasIncident an alarm stands above the ballot, so the page is then always sent whole */
+export async function renderRoomOnToday(visit: Visit, hasIncident: boolean): Promise<RoomOnToday> {
   if (!hasRoomVotes(visit.community?.rules)) return { isLive: false, announced: [] };
   const tables = await readRoomTables(visit);
   const coming = listVotingMeetings(tables, visit.now);
-  // A vote outlasts its meeting's close.
+  // A vote can still be open after its meeting has closed, so look for open votes first.
   const voting = tables.governance.proposal
     .list({ where: { state: 'voting' }, order: 'newest' })
     .rows.flatMap(({ room }) => tables.sessions.session.get(room ?? '') ?? []);
   const meeting = voting[0] ?? coming.find((one) => one.state === 'open') ?? coming[0];
   const leading = meeting && chooseLeadingVote({ visit, tables, meeting }, visit.viewer.person);
+  const leadOnly = meeting && !hasIncident && (await renderLeadOnly({ visit, tables, meeting }, leading));
+  if (leadOnly) return { isLive: true, leadOnly, announced: [] };
   return {
     ...(leading && isVotingOpen(leading) && { leadPath: `/proposals/${leading.key}` }),
     isLive: meeting !== undefined && isRoomLive({ visit, tables, meeting }, leading),

@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { RevokeDelegation } from '../../delegation/delegation.commands.ts';
 import { proxyScope } from '../../delegation/delegation.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { chooseLeadingVote, renderLeadingVote } from '../../room/pages/lead.tsx';
+import { chooseLeadingVote, renderAfterVoting, renderLeadingVote, renderLeadOnly } from '../../room/pages/lead.tsx';
 import { feedInRoom, isRoomLive, readRoomTables } from '../../room/pages/room.ts';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
@@ -76,6 +76,8 @@ export class SessionPages {
     const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
     const room = { visit, tables: await readRoomTables(visit), meeting: row };
     const leading = chooseLeadingVote(room, viewer.person);
+    const short = (await renderLeadOnly(room, leading)) ?? (await renderAfterVoting(room, leading));
+    if (short) return this.pages.show(visit, short);
     const seen = {
       row,
       room,

@@ -13,6 +13,11 @@ export class FilledBallot {
   @IsUUID()
   readonly room?: string;
 
+  /** Set if the hall is full, so that the next page must be short. */
+  @Optional()
+  @IsIn(['full'])
+  readonly hall?: string;
+
   @Optional()
   @MaxLength(12_000)
   readonly choice?: string;

@@ -4,6 +4,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Swatch } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
+import type { ComponentChildren } from 'preact';
 import { ignoresDelegations } from '../../delegation/delegation.queries.ts';
 import type { ChooseOne, Option } from '../../proposal-state/measure.ts';
 import { labelOptions } from '../../proposals/pages/candidates.ts';
@@ -141,7 +142,7 @@ function explainWhyCannotVote(
   return ballot && isVotingOpen(row) ? decisions.whyNot[ballot.standing] : '';
 }
 
-export function BallotForm({ visit, row, possible }: Props) {
+export function BallotForm({ visit, row, possible, children }: Props & { readonly children?: ComponentChildren }) {
   const { refused } = visit;
   const { decisions } = visit.words;
   const { vote, ballot } = possible;
@@ -182,6 +183,7 @@ export function BallotForm({ visit, row, possible }: Props) {
       data-sealing={sealing}
     >
       {row.room !== null && <input type="hidden" name="room" value={row.room} />}
+      {children}
       <fieldset>
         <legend>
           {hasVoted ? decisions.change : isForCouncil(row) ? visit.words.council.yourVote : decisions.yourVote}

@@ -1,0 +1,82 @@
+// In a hall of a hundred, phones get the ballot before the rest of their page.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { openAssembly, type Assembly } from '../governance/room/assembly.ts';
+import { inBrowser, PHONE, signIn } from '../support/browser.ts';
+import { browserOf } from '../support/plain-browser.ts';
+import { sees, submit } from './founders.ts';
+import { inspect } from './shared-phone.ts';
+
+inBrowser('a full hall', (browser) => {
+  let a: Assembly;
+  let session: string;
+  beforeAll(async () => {
+    a = await openAssembly();
+    const crowd = [];
+    for (let n = 0; n < 92; n += 1) crowd.push(await a.town.member(`Guest ${n}`));
+    session = await a.opens(await a.calls(), [...a.members, ...crowd]);
+  });
+  afterAll(() => a.town.close());
+
+  /** Also collects the pages that the phone's script fetches. */
+  async function phoneAt(person: string, path: string) {
+    const page = await signIn(await browser.page(PHONE), a.town.service, person);
+    const fetched: Promise<string>[] = [];
+    page.on(
+      'response',
+      (one) => void (one.request().resourceType() === 'xhr' && fetched.push(one.text().catch(() => ''))),
+    );
+    await page.clock.install();
+    await page.goto(a.town.url + path);
+    return { page, last: async () => (await Promise.all(fetched)).at(-1) ?? '' };
+  }
+
+  async function votes(page: Page): Promise<void> {
+    await page.getByRole('radio', { name: 'Yes' }).check();
+    await submit(page, 'Cast my vote');
+  }
+
+  test('shows the ballot on Today and on the meeting’s page, the rest later, and an alarm above it', async () => {
+    const soup = await a.moves(session, 'Soup');
+    const [rosa, bea, caio] = [
+      await phoneAt(a.rosa.id, '/'),
+      await phoneAt(a.bea.id, `/sessions/${session}`),
+      await phoneAt(a.caio.id, '/'),
+    ];
+    await a.town.does(a.dina, `POST /sessions/${session}/items`, { words: 'Cake' });
+    await sees(bea.page, 'Cake');
+    await a.triesVote(session, soup);
+    for (const { page } of [rosa, bea, caio]) await page.locator('.in-room #ballot').waitFor();
+    for (const [{ last }, { id }] of [
+      [rosa, a.rosa],
+      [bea, a.bea],
+    ] as const) {
+      expect(await last()).toMatch(new RegExp(`data-reader="${id}" data-lead`));
+      expect(await last()).not.toContain('Cake');
+    }
+    await inspect(rosa.page, 'hall-today');
+
+    await bea.page.getByRole('radio', { name: 'No', exact: true }).check();
+    await a.town.does(a.dina, `POST /sessions/${session}/items`, { words: 'Music' });
+    await bea.page.clock.runFor(40_000);
+    await sees(bea.page, 'Music');
+    expect(await bea.page.getByRole('radio', { name: 'No', exact: true }).isChecked()).toBe(true);
+
+    for (const { page } of [rosa, bea]) await votes(page);
+    await inspect(rosa.page, 'hall-voted');
+    await bea.page.getByRole('link', { name: 'See your receipt' }).click();
+    await sees(bea.page, 'Save the receipt');
+    await rosa.page.getByRole('link', { name: 'Back to the meeting' }).click();
+    await sees(rosa.page, 'Music');
+
+    await a.town.does(a.dina, 'POST /incidents', { kind: 'heat' });
+    await caio.page.locator('main a[href^="/incidents/"]').first().waitFor();
+    const links = await caio.page
+      .locator('main a')
+      .evaluateAll((all) => all.map((one) => one.getAttribute('href') ?? ''));
+    expect(links.findIndex((href) => href.startsWith('/incidents/'))).toBeLessThan(links.indexOf(`/proposals/${soup}`));
+
+    const { text } = await (await browserOf(a.town.service, a.joao.id)).open(`/sessions/${session}`);
+    expect(text).toMatch(/Cast my vote.*Music/);
+  });
+});
