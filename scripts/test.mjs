@@ -9,9 +9,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node
 import { availableParallelism, getPriority, setPriority, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isBuildStale, needsBuild } from '../test/runner/build-state.ts';
+import { needsBuild } from '../test/runner/build-state.ts';
 import { isQuickSuite, THOROUGH_ADDS } from '../test/runner/quick-run.mjs';
 import { recordTimes } from '../test/runner/times.ts';
+import { isBuildStale } from './build-state.ts';
 
 /** About how long each run takes on two cores. */
 const MINUTES = { quick: 3, thorough: 45 };

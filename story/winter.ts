@@ -167,7 +167,7 @@ function places(s: Script): void {
   for (const [name, type] of Object.entries(PLANTS))
     s.send(actsFor(name), `PUT /facilities/{${name}}`, { type, state: 'in-use', place: `{${name}-place}` });
   s.tell(
-    "The Biovivarium, the Biolooms, Kaito's mycelial network, Bioreactor Three and the carnival ground are on the books; so are five outside parties.",
+    'The town enters its workshops, which grow and weave new materials from waste, and the five outside companies that it deals with.',
   );
 }
 

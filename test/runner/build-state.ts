@@ -1,17 +1,6 @@
-// Whether suites need the build in dist, and whether it is older than what it is made from.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+// Whether suites need the build in dist.
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-
-const INPUTS = ['scripts/build.mjs', '.swcrc', 'package.json', 'package-lock.json', 'src'];
-
-/** The build dates `dist/cli.js` to its own start. Folders count too, since they change when a file is deleted. */
-export function isBuildStale(root: string): boolean {
-  const builtAt = statSync(join(root, 'dist/cli.js'), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).map((file) =>
-    join('src', file),
-  );
-  return [...INPUTS, ...sources].some((input) => statSync(join(root, input)).ctimeMs >= builtAt);
-}
 
 /** A service in the test's process serves the built assets, and the command line runs the build itself. */
 const USES_BUILD = /'#app\/service\.ts'|'#engine\/http\/opening'|\.\.\/(dist|bin)\//;

@@ -2,9 +2,10 @@
 import { mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { isBuildStale } from '../../scripts/build-state.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { until } from '../support/until.ts';
-import { isBuildStale, needsBuild } from './build-state.ts';
+import { needsBuild } from './build-state.ts';
 import { divideIntoShards, slowestFirst } from './order.ts';
 import { secondsOf } from './times.ts';
 
@@ -50,7 +51,14 @@ describe('a build', () => {
 
   beforeEach(async () => {
     checkout = temporaryDirectory();
-    for (const file of ['scripts/build.mjs', '.swcrc', 'package.json', 'package-lock.json', 'src/lots/lot.ts'])
+    for (const file of [
+      'scripts/build.mjs',
+      'scripts/projection-types.mjs',
+      '.swcrc',
+      'package.json',
+      'package-lock.json',
+      'src/lots/lot.ts',
+    ])
       write(file);
     // Files get their times from a clock that ticks only every few milliseconds.
     await until(() => {

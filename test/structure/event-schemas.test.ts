@@ -23,7 +23,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   4: '348144af2748d640',
   5: '20249830c53cb3e8',
   6: 'f168dc703b07f854',
-  7: '39e543ecea8f9028',
+  7: 'dfc1dd34adcb6edd',
 };
 
 test('the events are those of their format', () => {

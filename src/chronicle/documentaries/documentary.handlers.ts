@@ -17,14 +17,14 @@ import { publishDocumentaryDecider, withdrawDocumentaryDecider, restateDocumenta
 const storyPublishedFold: Fold<StoryEvent, boolean> = {
   name: 'story-is-published',
   initial: false,
-  evolve: (was, { type }) => was || type === 'StoryPublished',
+  evolve: (was, { type }) => type === 'StoryPublished' || (was && type !== 'StoryWithdrawn'),
 };
 
 const streamForCommand = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
 
 const loadPublishContext = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
   ...loadWritingRights(load, act),
-  areStoriesPublished: stories.every((story) => load(storyPublishedFold, storyStream(story))),
+  unpublished: stories.filter((story) => !load(storyPublishedFold, storyStream(story))),
 });
 
 @CommandHandler(PublishDocumentary)

@@ -48,18 +48,23 @@ interface WriterContext extends Act {
 
 interface PublishContext extends WriterContext {
   /** Whether every story that the command names is published. */
-  readonly areStoriesPublished: boolean;
+  /** The command's stories that are drafts, or were withdrawn. */
+  readonly unpublished: readonly string[];
 }
 
 function checkDocumentary(
   { stories = [], from, to }: PublishDocumentary,
   context: PublishContext,
+  before?: Contents,
 ): Rejection | undefined {
   if (!context.mayWrite) return mediaRejections.NotAChronicler();
   if (from === undefined ? to !== undefined : to === undefined || to < from) return rejections.PeriodUnclear();
   if (from && to && countSteps({ from, to }, 'year') > MAX_YEARS) return dashboardRejections.TooManyYears();
   if (stories.length === 0 && from === undefined) return rejections.DocumentaryEmpty();
-  return context.areStoriesPublished ? undefined : rejections.ChapterNotPublished();
+  // A story that was withdrawn keeps its place, in case it is published again.
+  return context.unpublished.every((story) => before?.stories.includes(story))
+    ? undefined
+    : rejections.ChapterNotPublished();
 }
 
 /** A change that keeps the period keeps the figures too, so mending a title never alters a published number. */
@@ -88,7 +93,7 @@ export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>(
       { isPublished, contents },
       context: PublishContext,
     ): Decision<DocumentaryEvent> {
-      const fault = isPublished ? checkDocumentary(command, context) : rejections.NoSuchDocumentary();
+      const fault = isPublished ? checkDocumentary(command, context, contents) : rejections.NoSuchDocumentary();
       if (fault) return refuse(fault);
       return accept({
         type: 'DocumentaryChanged',

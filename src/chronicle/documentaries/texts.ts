@@ -5,6 +5,8 @@ import { documentariesEvents } from './event.texts.ts';
 export const documentaries = {
   title: 'Reports',
   headline: 'Our reports, for anybody to download and check.',
+  noTonnageAhead:
+    'The report will have no tonnage, because the charter keeps totals to members. A vote can change that.',
   purpose: 'A report collects stories, and the decisions and tonnage of a period.',
   none: 'No report has been published yet.',
   chapterCount: message<{ count: number }>('{count, plural, =1 {1 chapter} other {{count} chapters}}'),

@@ -103,6 +103,7 @@ export const stories = {
     markers: 'Put each number where its quote or picture belongs in the text. Any that you leave out are still shown.',
     insert: message<{ marker: string }>('Insert {marker}'),
     claim: 'Answer an outside claim',
+    claimantUnnamed: 'This is published as you type it. So write something like “A scrap dealer”, and not their name.',
     claimHint: 'The claim appears at the top, beside what you quote from the record.',
     sourceHint: 'For example, a newspaper and its date, or a link.',
     consequence: 'Saving publishes nothing. Never say where material is stored.',

@@ -29,7 +29,9 @@ export const clauses = {
   quotaTerms:
     'Under a quota, lots without a weight are refused, and asking for too much is recorded as a siphon attempt.',
   mandate: message<{ party: string; protocol: string }>('{party} is exempt while “{protocol}” is in force.'),
-  keepers: message<{ roles: string; materials: string }>('Only a {roles} may take over {materials}.'),
+  keepers: message<{ roles: string; article: string; materials: string }>(
+    'Only {article} {roles} may take over {materials}.',
+  ),
   twoPerson: message<{ materials: string; role: string }>(
     'Nobody hands over {materials} alone: another {role} has to confirm it.',
   ),
@@ -44,8 +46,8 @@ export const clauses = {
   closes: message<{ attempts: string; within: string; materials: string; lasting: string }>(
     'Whoever is refused {attempts} times within {within} gets no {materials} for {lasting}.',
   ),
-  hands: message<{ materials: string; roles: string }>(
-    'While a barrier keeps {materials} in, only a {roles} may take it over.',
+  hands: message<{ materials: string; roles: string; article: string }>(
+    'While a barrier keeps {materials} in, only {article} {roles} may take it over.',
   ),
   reporting: message<{ materials: string; time: string; report: string }>(
     'Whoever holds or gets {materials} reports every {time}: {report}.',

@@ -48,6 +48,11 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const isOthersWord = heldBy.kind === 'member' && heldBy.id !== (target.proposedBy ?? act.actor);
   const arrival = isOthersWord ? findArrivalDetails(context.trail) : undefined;
   const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
-  const correctors = loadCorrectors(target.proposedBy ?? act.actor, [target.lot], load);
+  const correctors = loadCorrectors(
+    target.proposedBy ?? act.actor,
+    [target.lot],
+    load,
+    findArrivalDetails(context.trail) ? 'sale' : 'entry',
+  );
   return { ...context, ...correctors, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
 }

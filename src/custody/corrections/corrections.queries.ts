@@ -4,7 +4,7 @@ import { maySee, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
-import { findCorrectors, type Correctors, type Roster } from '../lot-state/remedy.ts';
+import { type Corrected, type Correctors, findCorrectors, type Roster } from '../lot-state/remedy.ts';
 
 type Tables = typeof correctionsView.tables;
 export type CorrectionTables = ReaderOf<Tables>;
@@ -85,9 +85,10 @@ export function correctorsOf(
   { remedy }: CorrectionTables,
   proposedBy: string,
   lots: readonly string[],
+  what: Corrected = 'entry',
 ): Correctors {
   const remedies = lots.flatMap((lot) => Array.from(remedy.scan({ lot }), ({ terms }) => terms));
-  return findCorrectors(proposedBy, remedies, rosterOf(people));
+  return findCorrectors(proposedBy, remedies, rosterOf(people), what);
 }
 
 export function mayCorrect(

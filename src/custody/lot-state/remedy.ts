@@ -19,6 +19,8 @@ export interface Remedy {
   /** Id of the dispute. */
   readonly case: string;
   readonly lot: LotId;
+  /** Set since 1.5 if the dispute was about the load that the lot began as. It then gives no rights over a sale. */
+  readonly isLoad?: true;
   readonly judges: readonly string[];
   /** Whoever acted, is or represents a party, is named in the complaint, or gave a statement. */
   readonly involved: readonly string[];
@@ -78,7 +80,16 @@ export interface Correctors {
   readonly decliners: readonly string[];
 }
 
-export function findCorrectors(proposedBy: string, remedies: readonly Remedy[], roster: Roster): Correctors {
+/** What is to be corrected. A sale includes the buyer's weight and a return. */
+export type Corrected = 'entry' | 'sale';
+
+export function findCorrectors(
+  proposedBy: string,
+  open: readonly Remedy[],
+  roster: Roster,
+  what: Corrected = 'entry',
+): Correctors {
+  const remedies = open.filter(({ isLoad }) => what === 'entry' || !isLoad);
   const usual = eligibleConfirmers(proposedBy, roster.holdersOf);
   if (remedies.length === 0) return { empowered: [], sidelined: [], seconds: usual, decliners: usual };
   const isUninvolved = (person: string): boolean => !remedies.some(({ involved }) => involved.includes(person));
@@ -94,9 +105,9 @@ export function findCorrectors(proposedBy: string, remedies: readonly Remedy[], 
   return { empowered, sidelined, seconds: mayActAlone ? [proposedBy, ...seconds] : seconds, decliners };
 }
 
-export function loadCorrectors(proposedBy: string, lots: readonly LotId[], load: Load): Correctors {
+export function loadCorrectors(proposedBy: string, lots: readonly LotId[], load: Load, what: Corrected): Correctors {
   const remedies = lots.flatMap((lot) => load(remediesFold, remediesStream(lot)));
-  return findCorrectors(proposedBy, remedies, loadRoster(load));
+  return findCorrectors(proposedBy, remedies, loadRoster(load), what);
 }
 
 /** Its judges close a remedy. If none of them is still a member, the uninvolved stewards do. */

@@ -21,7 +21,7 @@ export class RecordHandoverHandler extends DeciderHandler(recordHandoverDecider,
       ...offer,
       destination: command.place === undefined ? undefined : loadDestination(command.place, load),
       // A ruling matters only for a return.
-      ...(isOurs(offer.recipient) && { correctors: loadCorrectors(act.actor, [command.lot], load) }),
+      ...(isOurs(offer.recipient) && { correctors: loadCorrectors(act.actor, [command.lot], load, 'sale') }),
     };
   },
 }) {}

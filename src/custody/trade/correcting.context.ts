@@ -72,5 +72,5 @@ export function loadSaleCorrectionContext(
     return { line, change, context };
   });
   const lots = [...state.lines, ...changes].map(({ lot }) => lot);
-  return { ...standing, ...loadCorrectors(proposedBy, lots, load), lines };
+  return { ...standing, ...loadCorrectors(proposedBy, lots, load, 'sale'), lines };
 }

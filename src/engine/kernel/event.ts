@@ -60,7 +60,7 @@ export interface EventDescription<Data> {
   readonly withheld?: readonly (keyof Data & string)[];
   /** Other streams whose folds also see this event. The command's binding must load each of them. */
   readonly touches?: (data: Data) => readonly string[];
-  /** Set if a whole hall causes this at once. It names the one person whose phone must show it without delay. */
+  /** For ballots, check-ins and the like: whose it is. In a meeting, only that person's phone refreshes for it. */
   readonly routineOf?: (data: Data) => string;
   /** Older wire names, each with a function that converts its data to the current form. */
   readonly upcasters?: Readonly<Record<string, (data: never) => Data>>;

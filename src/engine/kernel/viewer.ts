@@ -63,3 +63,6 @@ const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
 /** Whether the viewer belongs to any of the audiences. Auditors may see everything. */
 export const maySee = (viewer: Viewer, audience: readonly Audience[]): boolean =>
   viewer.roles.includes('auditor') || audience.some((one) => isInAudience(viewer, one));
+
+/** The English article before a list of roles. */
+export const articleFor = ([first]: readonly string[]): string => (/^[aeiou]/.test(first ?? '') ? 'an' : 'a');

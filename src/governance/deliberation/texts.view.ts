@@ -153,7 +153,7 @@ function endProtocolVersion(
 
 export const textsView = view<CharterEvent | ProposalEvent>()({
   name: 'texts',
-  version: 8,
+  version: 9,
   tables,
   project: {
     ProposalDrafted: ({ data, time }, rows) => addRevision(rows, data, time, 'community'),

@@ -10,6 +10,8 @@ import { isElection, type Measure } from './measure.ts';
  */
 const wordsIn = translatable('generatedTitles', {
   unnamed: 'A member',
+  /** An auditor can come from outside. */
+  somebody: 'Somebody',
   grant: message<{ role: string }>('becomes {role}'),
   recall: message<{ role: string }>('is no longer {role}'),
   expel: 'is expelled',
@@ -25,9 +27,10 @@ const wordsIn = translatable('generatedTitles', {
 
 /** Builds the title of a proposal about a person. Omit `name` to get the anonymous title that views store. */
 export function generateTitle(measure: OrderOnPerson, language: Language, name?: string): string {
-  const { unnamed, grant, recall, expel, roles } = wordsIn(language);
+  const { unnamed, somebody, grant, recall, expel, roles } = wordsIn(language);
   if (measure.kind === 'expel-member') return `${name ?? unnamed} ${expel}`;
-  return `${name ?? unnamed} ${(measure.kind === 'grant-role' ? grant : recall)({ role: roles[measure.role] })}`;
+  const who = name ?? (measure.role === 'auditor' ? somebody : unnamed);
+  return `${who} ${(measure.kind === 'grant-role' ? grant : recall)({ role: roles[measure.role] })}`;
 }
 
 interface Titled {

@@ -158,7 +158,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 38,
+  version: 39,
   tables,
   parts: [
     charterProjection,

@@ -148,8 +148,8 @@ export const sessions = {
     toOrdinary: 'Call an ordinary meeting instead',
     notYours: {
       ordinary: 'Stewards call meetings.',
-      emergency: message<{ roles: string }>(
-        '{hasRoles, select, true {Only a {roles} can call an emergency meeting.} other {The charter does not provide for emergency meetings.}}',
+      emergency: message<{ roles: string; article: string }>(
+        '{hasRoles, select, true {Only {article} {roles} can call an emergency meeting.} other {The charter does not provide for emergency meetings.}}',
       ),
     },
     title: 'What is it called?',

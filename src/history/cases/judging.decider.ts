@@ -97,12 +97,12 @@ interface OpinionContext extends Act, Pick<DrawContext, 'barred'> {
 }
 
 function openRemedy(upheld: KnownCase, judges: readonly string[], barred: readonly string[]): RemedyEvent[] {
-  const { about, lot, named, statements } = upheld;
+  const { about, lot, isLoad, named, statements } = upheld;
   if (about === 'refusal' || lot === undefined) return [];
   // A judge who has since come to represent a party, or has acted on the lot, is still a judge.
   const people = new Set([...barred, ...named, ...statements.map(({ by }) => by)]);
   const involved = [...people].filter((person) => !judges.includes(person));
-  return [{ type: 'RemedyOpened', data: { case: upheld.case, lot, judges, involved } }];
+  return [{ type: 'RemedyOpened', data: { case: upheld.case, lot, ...defined({ isLoad }), judges, involved } }];
 }
 
 export const caseOpinionDecider = decider<CaseEvent | RemedyEvent, Case>()({

@@ -1,7 +1,6 @@
 // The bar above every page of the example community, where a visitor picks a person to sign in as.
 import type { ExamplePart } from '#http';
-import type { Visit } from '#web/visit.ts';
-import { SkipButton } from './skip.tsx';
+import { SkipButton, type SkipProps } from './skip.tsx';
 
 /** The choice for browsing without signing in. */
 export const VISITOR = 'visitor';
@@ -9,7 +8,7 @@ export const VISITOR = 'visitor';
 /** The query parameter of the page on which a visitor watches the year. Afterwards that page says where to go on. */
 export const WATCHING = 'year';
 
-export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; readonly cast: readonly ExamplePart[] }) {
+export function ExampleSignInBar({ visit, cast, skips }: SkipProps & { readonly cast: readonly ExamplePart[] }) {
   const {
     words: { example },
     viewer,
@@ -36,7 +35,7 @@ export function ExampleSignInBar({ visit, cast }: { readonly visit: Visit; reado
             </button>
           </div>
         </details>
-        {!visit.isPast && <SkipButton visit={visit} />}
+        {!visit.isPast && <SkipButton visit={visit} skips={skips} />}
       </form>
       {visit.path === '/sign-in' && (
         <aside class="cast year" aria-label={example.youAre}>

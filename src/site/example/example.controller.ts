@@ -1,4 +1,5 @@
 // Routes for the bar above the example or a trial: sign in as one of the example's people, or skip ahead in time.
+import { Visits } from '#web/visits.ts';
 import { randomUUID } from 'node:crypto';
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
@@ -11,7 +12,7 @@ import { Form, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { VISITOR } from './cast.tsx';
 import { NothingToSkipPage } from './skip.tsx';
-import { findNextWait } from './waits.ts';
+import { findNextWait, findWaitForOutcome, type Wait } from './waits.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -21,6 +22,7 @@ export class ExamplePages {
     private readonly commands: Commands,
     private readonly browsers: BrowserSessions,
     private readonly pages: Pages,
+    private readonly visits: Visits,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
   ) {}
@@ -49,17 +51,27 @@ export class ExamplePages {
    */
   @Form('skip', 'skip')
   @Public()
-  async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<Html | SeeOther> {
+  async skip(
+    @Visiting() visit: Visit,
+    @Req() request: FastifyRequest,
+    @Body('about') about: unknown,
+    @Body('outcomeOf') outcomeOf: unknown,
+  ): Promise<Html | SeeOther> {
     // A refused form is shown again by this same method, which must not move the clock then.
     if (visit.refused) throw visit.refused.rejection;
     const dial = this.dial ?? notFound('example', 'example');
     if (!this.example && !visit.viewer.member) throw communityRejections.MembersOnly();
-    const next = await findNextWait(visit, about);
+    const next = await findNextWait(visit, outcomeOf ?? about);
     if (!next) return this.pages.show(visit, { title: visit.words.example.skip, main: NothingToSkipPage({ visit }) });
-    await dial.advanceTo(next.at).catch((error: unknown) => {
-      // Somebody else may have skipped further in the meantime.
-      if (!(error instanceof RangeError)) throw error;
-    });
+    let wait: Wait | undefined = next;
+    while (wait) {
+      await dial.advanceTo(wait.at).catch((error: unknown) => {
+        // Somebody else may have skipped further in the meantime.
+        if (!(error instanceof RangeError)) throw error;
+      });
+      wait =
+        outcomeOf === next.about ? await findWaitForOutcome(await this.visits.begin(request), next.about) : undefined;
+    }
     visit.phone?.keepAwake();
     return new SeeOther(next.path);
   }

@@ -3,26 +3,45 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { AuthorField } from '#web/kit/author.tsx';
+import { type Skips, subjectOfPage } from './waits.ts';
 
-export function SkipButton({ visit: { words, params } }: { readonly visit: Visit }) {
-  const about = params['proposal'] ?? params['session'] ?? params['import'];
+export interface SkipProps {
+  readonly visit: Visit;
+  /** Undefined while the views are being built. */
+  readonly skips: Skips | undefined;
+}
+
+export function SkipButton({ visit, skips }: SkipProps) {
+  const { example } = visit.words;
+  const next = skips?.next;
   return (
     <>
       <AuthorField />
-      <button class="later" formaction="/example/skip" name="about" value={about} title={words.example.skipHint}>
-        {words.example.skip}
+      <button
+        class="later"
+        formaction="/example/skip"
+        name="about"
+        value={subjectOfPage(visit)}
+        title={example.skipHint}
+      >
+        {next ? example.skipTo({ when: visit.formatDayAndTime(next.at) }) : example.skip}
       </button>
+      {skips?.leadsToOutcome && (
+        <button class="later" formaction="/example/skip" name="outcomeOf" value={next?.about}>
+          {example.skipToOutcome}
+        </button>
+      )}
     </>
   );
 }
 
-export function TrialBar({ visit }: { readonly visit: Visit }) {
+export function TrialBar({ visit, skips }: SkipProps) {
   const { trial } = visit.words.example;
   if (!visit.viewer.member || visit.isPast) return undefined;
   return (
     <form class="cast" method="post" aria-label={trial}>
       {trial}
-      <SkipButton visit={visit} />
+      <SkipButton visit={visit} skips={skips} />
     </form>
   );
 }

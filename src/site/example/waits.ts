@@ -10,11 +10,12 @@ import {
   upcomingSessions,
 } from '#governance';
 import { impartialStewardsOf } from '#governance/proposals/pages/admitters.ts';
+import { UNDER_WAY } from '#governance/protocol-status/rivals.queries.ts';
 import { msOf, type Instant } from '#kernel';
 import { deadlinePathOf, listUpcomingDeadlines } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
-interface Wait {
+export interface Wait {
   readonly at: Instant;
   /** The id of what is waited for. */
   readonly about: string;
@@ -60,3 +61,23 @@ export async function findNextWait(visit: Visit, about: unknown): Promise<Wait |
     .toSorted((a, b) => msOf(a.at) - msOf(b.at));
   return waits.find((wait) => wait.about === about) ?? waits[0];
 }
+
+/** The proposal's next wait, if its vote has opened and is not in force or over yet. */
+export async function findWaitForOutcome(visit: Visit, proposal: string): Promise<Wait | undefined> {
+  const row = (await visit.read(protocolStatusView)).proposal.get(proposal);
+  const wait = row && row.state !== 'frozen' && UNDER_WAY.includes(row.state) && (await findNextWait(visit, proposal));
+  return wait && wait.about === proposal ? wait : undefined;
+}
+
+export interface Skips {
+  readonly next: Wait | undefined;
+  /** Whether the next wait is one of several until a vote's outcome. */
+  readonly leadsToOutcome: boolean;
+}
+
+export async function findSkips(visit: Visit): Promise<Skips> {
+  const next = await findNextWait(visit, subjectOfPage(visit));
+  return { next, leadsToOutcome: next !== undefined && (await findWaitForOutcome(visit, next.about)) !== undefined };
+}
+
+export const subjectOfPage = ({ params }: Visit) => params['proposal'] ?? params['session'] ?? params['import'];

@@ -1,4 +1,5 @@
 // Renders a page's content inside the site's frame.
+import { unlessLagging } from '#runtime';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -7,6 +8,7 @@ import { assetPath, ClockDial, ExampleCast, Html, LogReader, Views } from '#http
 import { ExampleSignInBar } from '../example/cast.tsx';
 import { TrialBar } from '../example/skip.tsx';
 import type { Pages, Shown } from '#web/pages.ts';
+import { findSkips } from '../example/waits.ts';
 import { Document } from './frame.tsx';
 import { OfferedTabs } from './offered-tabs.ts';
 import { Core } from './strata.ts';
@@ -40,20 +42,23 @@ export class FramedPages implements Pages {
     const status = shown.status ?? visit.refused?.rejection.status ?? 200;
     const around = {
       strata: visit.isPast ? this.core.strata() : undefined,
-      tabs: await this.tabs.list(visit.viewer, visit.path),
+      tabs: shown.isLeadOnly ? [] : await this.tabs.list(visit.viewer, visit.path),
       newsAfter: this.skipDisclosures(visit),
       asset: assetPath,
-      top: this.renderBar(visit),
+      top: await this.renderBar(visit),
       isPlaying: playing !== undefined,
     };
     const page = h(WrittenLanguage.Provider, { value: writtenLanguageOf(visit) }, Document({ visit, shown, around }));
     return new Html(`<!doctype html>${renderToString(page)}`, status);
   }
 
-  private renderBar(visit: Visit) {
+  private async renderBar(visit: Visit) {
     const { example, dial } = this;
     if (example?.playing) return YearBar({ visit, ...example.playing.progress() });
-    return example ? ExampleSignInBar({ visit, cast: example.cast }) : dial && TrialBar({ visit });
+    if (!dial && !example) return undefined;
+    const maySkip = visit.community && !visit.isPast && (example ?? visit.viewer.member);
+    const skips = maySkip ? await unlessLagging(findSkips(visit)) : undefined;
+    return example ? ExampleSignInBar({ visit, skips, cast: example.cast }) : TrialBar({ visit, skips });
   }
 
   /** Reading something confidential is itself recorded, after the page's position. That is no news to its reader. */

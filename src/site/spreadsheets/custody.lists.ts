@@ -41,12 +41,14 @@ async function movementKindColumn({ text, visit, lookups: { custody } }: Columns
   const { kinds, movements } = words.custody.ledger;
   const labels: Readonly<Record<string, string>> = { ...kinds, ...words.spreadsheets.happened };
   return text('happened', (row) => {
-    const { key, lot, since, kind, amount, corrects, reweighed } = row as unknown as MovementRow;
+    const { key, lot, since, kind, amount, corrects, reweighed, formerOwner } = row as unknown as MovementRow;
     const isOfWeighing = (kind === 'lost' || kind === 'found') && ledger.arrival.get(key);
     if (isOfWeighing && isWeightOfSale(visit, custody, lot, since)) return words.custody.trade.difference;
     if (reweighed !== null && isSale(visit, custody.transfer.get(reweighed))) return words.custody.trade.difference;
     const isOpeningStock = isOfOpeningStock(ledger, { kind, since, corrects });
     const label = isOpeningStock ? words.dashboards.measures.openingStock : (labels[kind] ?? '');
+    if (corrects !== null && kind === 'handed-over')
+      return words.materials.signed.cancelled({ buyer: visit.name(formerOwner ?? '') });
     if (corrects !== null) return movements.corrected({ kind: label });
     return kind === 'taken' && Number(amount) > 0 ? words.custody.heaps.forms.recovered.name : label;
   });

@@ -9,7 +9,7 @@ import {
   type Untouchable,
 } from '#community';
 import { generateTitle, type SingleMeasure } from '#governance';
-import { isUuid, type Duration, type Instant } from '#kernel';
+import { articleFor, type Duration, type Instant, isUuid } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { formatExactQuantity } from './amount.tsx';
 
@@ -137,7 +137,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
       return describeUntouchableClause(visit, clause, materials);
     case 'certified-keeper':
       return [
-        clauses.keepers({ roles: formatRoles(clause.roles), materials }),
+        clauses.keepers({ roles: formatRoles(clause.roles), article: articleFor(clause.roles), materials }),
         ...describeExemptions(visit, clause.exceptions),
       ].join(' ');
     case 'two-person':
@@ -179,7 +179,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
               }),
             ]
           : []),
-        ...(hands ? [clauses.hands({ materials, roles: formatRoles(hands) })] : []),
+        ...(hands ? [clauses.hands({ materials, roles: formatRoles(hands), article: articleFor(hands) })] : []),
       ].join(' ');
     }
     case 'reporting':

@@ -256,6 +256,8 @@ export const example = {
   youAre: 'Example. You are',
   choose: 'Everybody here is made up. Choose a person, and try things out.',
   skip: 'Skip ahead',
+  skipTo: message<{ when: string }>('Skip ahead to {when}'),
+  skipToOutcome: 'Skip to the outcome',
   skipHint: 'Moves the clock to the next deadline',
   noSignIn: 'You do not need to sign in here. Choose who you are, just above.',
   playing: {
@@ -270,7 +272,7 @@ export const example = {
     vote: {
       title: 'Vote, and be refused',
       detail:
-        'At the top, become the member and vote. Skip ahead until it is in force, then become the outsider and ask for copper.',
+        'At the top, become the member and vote. Skip to the outcome, then become the outsider and ask for copper.',
     },
     protocol: {
       title: 'See whether a protocol works',

@@ -17,7 +17,7 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#governance/voting/pages/lookups.ts';
 import { toTonnage } from '../tonnage.ts';
-import { marksOf } from './marks.ts';
+import { loadDashboardMarks } from './marks.ts';
 import type { Visit } from '#web/visit.ts';
 import { COMPARISONS, readComparedDashboard, type Dashboard } from '../index.ts';
 import { DashboardPage } from './dashboard.page.tsx';
@@ -96,7 +96,7 @@ export class DashboardPages {
     return this.pages.show(visit, {
       title: visit.words.frame.tabs.dashboard,
       status: wrongDates?.status ?? 200,
-      marks: visit.isPast ? marksOf(visit, governance, defence) : [],
+      marks: await loadDashboardMarks(visit),
       scripts: ['folds'],
       main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main) : main,
     });

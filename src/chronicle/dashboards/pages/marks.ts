@@ -1,25 +1,15 @@
-// Moments that the first page leads back to: when the community came into force, what it put in force, barriers, sabotage.
+// Moments that the dashboard leads back to: what the community put in force, and sabotage.
+import { defenceLogView } from '#defence/defence-log';
+import { loadRuleMarks, MAX_MARKS } from '#governance/proposals/pages/marks.ts';
 import { maySee } from '#kernel';
-import type { DefenceTables } from '#defence/defence-log';
-import type { GovernanceTables } from '#governance';
 import type { Mark } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** More than these find no room on the core. */
-const MAX_ROWS = 12;
-
-export function marksOf(
-  visit: Pick<Visit, 'viewer' | 'words' | 'name'>,
-  { milestone }: Pick<GovernanceTables, 'milestone'>,
-  defence?: DefenceTables,
-): readonly Mark[] {
-  const listed = (['protocol-enacted', 'barrier-raised'] as const).flatMap(
-    (what) => milestone.list({ where: { what }, order: 'newest', limit: MAX_ROWS }).rows,
-  );
-  const decided = listed.map(({ since, title, at }): Mark => ({ at: since, title, time: at }));
-  if (!defence || !maySee(visit.viewer, ['community'])) return decided;
-  const reports = defence.sabotage
-    .list({ order: 'newest', limit: MAX_ROWS })
+export async function loadDashboardMarks(visit: Visit): Promise<readonly Mark[]> {
+  const decided = await loadRuleMarks(visit);
+  if (!visit.isPast || !maySee(visit.viewer, ['community'])) return decided;
+  const reports = (await visit.readPresent(defenceLogView)).sabotage
+    .list({ order: 'newest', limit: MAX_MARKS })
     .rows.filter(({ outcome }) => outcome !== 'false-alarm');
   return [
     ...decided,

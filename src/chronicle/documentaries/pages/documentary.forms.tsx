@@ -80,7 +80,11 @@ const sharedFormOptions = {
 const publishingForm = commandForm(PublishDocumentary, {
   ...sharedFormOptions,
   path: 'documentaries/new',
-  subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
+  subject: ({ words: { documentaries }, viewer }) => ({
+    title: documentaries.title,
+    href: '/documentaries',
+    ...(!viewer.totalsArePublic && { details: <p class="wait">{documentaries.noTonnageAhead}</p> }),
+  }),
   text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
   pickers: { stories: (visit) => listStoryOptions(visit) },
   preview: (typed, _, visit, providers) => providers.get(Documentaries).renderPreview(visit, typed),

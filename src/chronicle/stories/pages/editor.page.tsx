@@ -118,7 +118,12 @@ export function EditorPage(props: EditorProps) {
           <summary>{editing.claim}</summary>
           <p class="hint">{editing.claimHint}</p>
           {!namesParties && <UnnamedAskerNote visit={visit} />}
-          <Field {...fieldProps('claim.by')} value={claim?.by} autocomplete="off" />
+          <Field
+            {...fieldProps('claim.by')}
+            hint={namesParties ? undefined : editing.claimantUnnamed}
+            value={claim?.by}
+            autocomplete="off"
+          />
           <Field {...fieldProps('claim.text')} value={claim?.text} rows={3} />
           <Field {...fieldProps('claim.source')} hint={editing.sourceHint} value={claim?.source} autocomplete="off" />
         </details>

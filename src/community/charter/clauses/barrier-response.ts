@@ -1,5 +1,5 @@
 // Access tightens when somebody tries to get a material out: a lockout, or fewer hands under a barrier.
-import { instantOf, msOf, msOfDuration, type Duration, type Instant, type Role } from '#kernel';
+import { articleFor, type Duration, type Instant, instantOf, msOf, msOfDuration, type Role } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
 import { takesCustody } from './movement.ts';
 import { describeDuration, joinWords, type ClauseOfKind, type Restriction } from './terms.ts';
@@ -62,7 +62,9 @@ export const barrierResponse: ClauseRules<BarrierResponse> = {
     const lockout =
       closes &&
       `After ${closes.attempts} refused requests within ${describeDuration(closes.within)}, ${materials} is closed to a party for ${describeDuration(closes.lasting)}`;
-    const fewerHands = hands && `While a barrier keeps ${materials} in, only a ${joinWords(hands, 'or')} takes it over`;
+    const fewerHands =
+      hands &&
+      `While a barrier keeps ${materials} in, only ${articleFor(hands)} ${joinWords(hands, 'or')} takes it over`;
     return [lockout, fewerHands].filter(Boolean).join('. ');
   },
   explain(clause, { attempts, at }) {

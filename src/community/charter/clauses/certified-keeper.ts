@@ -1,5 +1,5 @@
 // Only people with a role take a material over.
-import type { Role } from '#kernel';
+import { articleFor, type Role } from '#kernel';
 import type { ClauseRules } from './clause-rules.ts';
 import { takesCustody } from './movement.ts';
 import { joinWords, replaceExceptions, type ClauseOfKind, type Restriction, allowsExceptions } from './terms.ts';
@@ -17,9 +17,14 @@ export const certifiedKeeper: ClauseRules<CertifiedKeeper> = {
     !exceptions.includes(movement.party) &&
     !roles.some((role) => movement.roles.includes(role)),
   allows: allowsExceptions,
-  sentence: ({ roles }, materials) => `Only a ${joinWords(roles, 'or')} may take over ${materials}`,
+  sentence: ({ roles }, materials) => `Only ${articleFor(roles)} ${joinWords(roles, 'or')} may take over ${materials}`,
   explain: () => [],
-  conditionsToAllow: ({ roles }) => [`A ${roles.join(' or a ')} takes it over.`],
+  conditionsToAllow: ({ roles }) => [
+    `${roles
+      .map((role) => `${articleFor([role])} ${role}`)
+      .join(' or ')
+      .replace('a', 'A')} takes it over.`,
+  ],
 
   coversProducts: true,
   limitsAmount: false,

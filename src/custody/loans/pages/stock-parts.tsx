@@ -52,6 +52,12 @@ const hasGivenBack = ({ visit, row, loan }: LoanOnLot): boolean =>
   !viewerActsFor(visit, loan.lender, 'transfers');
 
 async function showLoan(seen: LoanOnLot): Promise<LotParts> {
+  const { visit, row, loan } = seen;
+  const isInSafekeeping = loan.accepted && row.custodian === visit.community?.community;
+  return { ...(await chooseLoanNotice(seen)), ...(isInSafekeeping && { holder: loan.borrower }) };
+}
+
+async function chooseLoanNotice(seen: LoanOnLot): Promise<LotParts> {
   const { visit, tables, row, loan } = seen;
   const notice = <LoanNotice {...seen} />;
   if (visit.isPast || findActiveHoldOnLot(await visit.read(holdsView), row, visit.now)) return { notice };

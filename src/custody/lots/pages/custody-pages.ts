@@ -29,6 +29,8 @@ export interface LotParts {
   readonly section?: VNode | undefined;
   /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */
   readonly isMixed?: boolean;
+  /** Who really has it. The books give a leaver's lots to the community, even one that the leaver still owes. */
+  readonly holder?: string;
   /** If true, the page must not claim that the lot is free of restrictions. */
   readonly isOnHold?: boolean;
   /** True if the lot or one of its handovers is, or was, the subject of a dispute. */

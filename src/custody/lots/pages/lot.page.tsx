@@ -208,6 +208,7 @@ export function LotPage(props: LotPageProps) {
   const { visit, tables, row, chain, bindings, present, actions, refusal, parts } = props;
   const isFilled = row.amount !== '0';
   const isMixed = parts.some((part) => part.isMixed);
+  const custodian = parts.find((part) => part.holder)?.holder ?? row.custodian;
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
@@ -219,7 +220,7 @@ export function LotPage(props: LotPageProps) {
     <>
       <p class="when">{formatLotName(visit, row.key)}</p>
       <Headline detail={origin} actions={<LotHeadlineActions {...props} />}>
-        <Phrase of={lotHeadingOf(visit, tables, row)} />
+        <Phrase of={lotHeadingOf(visit, tables, { ...row, custodian })} />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}

@@ -36,9 +36,8 @@ export const handedOverLotPath = (done: Acknowledgement): string =>
 
 async function isKeeperOrCarriesOutRuling(visit: Visit): Promise<boolean> {
   const { person = '' } = visit.viewer;
-  const { empowered } = correctorsOf(visit.people, await visit.read(correctionsView), person, [
-    visit.params['lot'] ?? '',
-  ]);
+  const lots = [visit.params['lot'] ?? ''];
+  const { empowered } = correctorsOf(visit.people, await visit.read(correctionsView), person, lots, 'sale');
   return isKeeper(visit) || empowered.includes(person);
 }
 

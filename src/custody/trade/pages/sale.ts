@@ -23,7 +23,7 @@ export async function loadSale(visit: Visit) {
   return {
     visit,
     sales,
-    correctorsFor: (proposedBy: string) => correctorsOf(visit.people, corrections, proposedBy, lots),
+    correctorsFor: (proposedBy: string) => correctorsOf(visit.people, corrections, proposedBy, lots, 'sale'),
     breach: findBreachOfSale(await loadBreachSources(visit), id),
     custody: await visit.read(materialCustodyView),
     governance: await visit.read(protocolStatusView),

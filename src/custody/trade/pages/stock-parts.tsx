@@ -39,7 +39,7 @@ async function listCorrectionsToConfirm(visit: Visit): Promise<Task[]> {
   return sales.waiting
     .list()
     .rows.filter(({ key, proposedBy }) =>
-      correctorsOf(people, tables, proposedBy, lotsOf(key)).seconds.includes(viewer.person ?? ''),
+      correctorsOf(people, tables, proposedBy, lotsOf(key), 'sale').seconds.includes(viewer.person ?? ''),
     )
     .map(({ key, proposedBy, cancellation }) => ({
       kind: 'corrections',

@@ -61,7 +61,7 @@ export const disputeForm = commandForm(OpenDispute, {
       remedies.map((id) => ({ id, name: words.disputes.open.fields.remedy.options[id] })),
   },
   initial: ({ joined }) =>
-    joined ? { irregularity: joined.irregularity, remedy: joined.remedy, affected: joined.affected } : { affected: 1 },
+    joined ? { irregularity: joined.irregularity, remedy: joined.remedy, affected: joined.affected } : {},
   sample: ({ remedies: [remedy = 'annul'], least }) => ({
     irregularity: 'procedure' as const,
     remedy,

@@ -1,5 +1,6 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency meeting.
 import { listActiveHolders } from '#community';
+import { articleFor } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
@@ -35,7 +36,11 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
       <p>{describeWhoCanOrder(visit)}</p>
       <p>
         {conveners.length > 0 && `${words.network.protect.byMeeting} `}
-        {!mayCall && words.sessions.calling.notYours.emergency({ roles: say.list(conveners, 'disjunction') })}
+        {!mayCall &&
+          words.sessions.calling.notYours.emergency({
+            article: articleFor(conveners),
+            roles: say.list(conveners, 'disjunction'),
+          })}
       </p>
       <p class="acts">
         <ButtonLink href={newProposalPath({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>

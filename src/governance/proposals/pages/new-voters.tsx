@@ -8,7 +8,7 @@ import type { GovernanceTables, ProposalRow } from '../../protocol-status/protoc
 /** The latest votes to search for one that was called before this one. */
 const MAX_VOTES = 50;
 
-/** Makes a test for the roll of a vote. Until it is called, that is the roll that it would get now. */
+/** Returns a function that says who is on a vote's roll. If the vote has not been called, it assumes a call now. */
 export function createRollTest(
   visit: Visit,
   {
@@ -34,7 +34,10 @@ function listNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow)
   return onRoll.filter(({ person }) => !wasOnPreviousRoll?.(person));
 }
 
-/** For whoever can call the vote. Stewards see it until the result is in, since the caller may be the admitter. */
+/**
+ * Shown to whoever can call the vote. The steward who admitted these voters might call it, so all stewards also see
+ * this while the vote runs.
+ */
 export function renderNewVoters(visit: Visit, tables: GovernanceTables, row: ProposalRow, mayCall: boolean) {
   const isUnderWay = row.state === 'frozen' || row.state === 'voting';
   if (isForCouncil(row)) return undefined;

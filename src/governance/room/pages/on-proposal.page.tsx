@@ -52,7 +52,7 @@ export async function renderMotionOffer(visit: Visit, row: ProposalRow) {
   );
 }
 
-/** How the proposal's vote in the room went, and what follows. Its figures have their own section, unless it returned. */
+/** What follows from the vote in the room. If the proposal went back to discussion, this also shows the count. */
 export async function renderRoomOutcome(visit: Visit, row: ProposalRow) {
   if (row.room === null && !(awaitsVote(row) && row.round > 0)) return undefined;
   const tables = await readRoomTables(visit);

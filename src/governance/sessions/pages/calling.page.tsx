@@ -1,7 +1,7 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { ComponentChildren } from 'preact';
 import { type EmergencyRule, BODIES, hasCouncil, isForCouncil } from '#community';
-import { msOfDuration } from '#kernel';
+import { articleFor, msOfDuration } from '#kernel';
 import { formatDuration } from '#web/kit/clause.ts';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm, Select, FieldGroup } from '#web/kit/form.tsx';
@@ -265,6 +265,7 @@ function whyCannotCallSession(
     return kind === 'ordinary'
       ? words.notYours.ordinary
       : words.notYours.emergency({
+          article: articleFor(limits?.conveners ?? []),
           roles: say.list(
             (limits?.conveners ?? []).map((role) => clauses.roles[role]),
             'disjunction',

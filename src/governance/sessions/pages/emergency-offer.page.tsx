@@ -1,4 +1,5 @@
 // The section of a proposal's page that leads to an emergency meeting, if one could decide it.
+import { articleFor } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -18,7 +19,7 @@ export const suitsEmergency = ({ community }: Visit, governance: GovernanceTable
   emergencyRuleOf(community) !== undefined &&
   isDecidableInEmergency(governance, row);
 
-/** The emergency meetings called to decide the proposal: one that still can, and one that names an earlier text. */
+/** Finds the proposal's emergency meetings. `called` has its present text on the agenda, and `missed` an earlier one. */
 async function findMeetingsFor(visit: Visit, row: ProposalRow) {
   const governance = await visit.read(protocolStatusView);
   const revisionAt = ({ agenda }: SessionRow): number | undefined =>
@@ -37,7 +38,7 @@ async function findMeetingsFor(visit: Visit, row: ProposalRow) {
 export const isCalledToDecide = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
   (await findMeetingsFor(visit, row)).called !== undefined;
 
-/** For every page on which the proposer can make a new revision. */
+/** Warns the proposer that the emergency meeting cannot decide a text that is revised now. */
 export async function renderRevisionWarning(visit: Visit, row: ProposalRow) {
   if (visit.isPast || visit.viewer.person !== row.proposer) return null;
   const { urgent } = visit.words.sessions;
@@ -61,7 +62,7 @@ function describeNextStep(visit: Visit, row: ProposalRow): string {
       });
 }
 
-/** A steward who can admit the proposal is told in that form instead, before they open an ordinary vote. */
+/** Offers an emergency meeting. A steward who can admit the proposal gets the offer in the admission form instead. */
 export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possible: AllowedProposalActions) {
   const { community, viewer, say, isPast } = visit;
   const { sessions: words, clauses } = visit.words;
@@ -103,7 +104,12 @@ export async function renderEmergencyOffer(visit: Visit, row: ProposalRow, possi
           </ButtonLink>
         </div>
       ) : (
-        <p>{words.calling.notYours.emergency({ roles: say.list(conveners, 'disjunction') })}</p>
+        <p>
+          {words.calling.notYours.emergency({
+            article: articleFor(limits.conveners),
+            roles: say.list(conveners, 'disjunction'),
+          })}
+        </p>
       )}
     </Section>
   );

@@ -214,6 +214,17 @@ describe('a load', () => {
     expect((await town.file(town.mara, `lot/${lot}`)).summary.findings.rulings).toHaveLength(2);
   });
 
+  test('gives its judges rights over its intake, and none over the lot’s sale', async () => {
+    const lot = await bring(town.mara);
+    const to = await town.party('external', 'Birch');
+    const sale = await town.makes(town.kim, 'POST /sales', { to, lines: [{ lot }] });
+    const id = await town.disputes(town.mara, { lot });
+    await upholds(id);
+    const judge = await browserOf(town.service, (await shown(id)).judges[0]!);
+    expect((await judge.open(`/cases/${id}`)).text).toContain('Correct the amount');
+    expect((await judge.send(`/sales/${sale}/cancellation`, { reason: 'As ruled.' })).status).toBe(403);
+  });
+
   test('that went onto a heap is disputed by a keeper as herself, and the ruling leads to its intake', async () => {
     const lot = await bring(town.lee, { into: await bring(town.mara) });
     expect((await open(town.lee, `/lots/${lot}`)).text).toContain('Dispute this load');

@@ -19,7 +19,7 @@ import { checkboxListInput } from './fields/named.tsx';
 import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
 import { checkboxInput, countInput, radioInput, textInput } from './fields/values.tsx';
 import { officeAndTermInputs } from './measures.fields.tsx';
-import { listCandidates, withSignInNote } from './subjects.fields.tsx';
+import { listAllCandidates, withSignInNote } from './subjects.fields.tsx';
 
 /** The hidden field that tells an election from any other vote between options. */
 export const ELECTION = 'election';
@@ -67,7 +67,7 @@ function answersInput(sheet: Sheet): Input<Answers> {
       role,
       seats: countInput(sheet, { label: words.seats }, MAX_OPTIONS),
       replacesHolders: checkboxInput(sheet, words.replaces, words.replacesHint),
-      candidates: withSignInNote(sheet, checkboxListInput(sheet, words.candidates, { of: listCandidates(sheet) })),
+      candidates: withSignInNote(sheet, checkboxListInput(sheet, words.candidates, { of: listAllCandidates(sheet) })),
       from,
       until,
     },
