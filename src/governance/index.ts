@@ -245,7 +245,7 @@ export {
   type TableVoteEvent,
 } from './proposal-state/table-vote.ts';
 export { findRepeatedDecision } from './protocol-status/repeats.queries.ts';
-export { findEarlierRival, isOvertakenWhileWaiting } from './protocol-status/rivals.queries.ts';
+export { findEarlierRival, isOvertakenWhileWaiting, UNDER_WAY } from './protocol-status/rivals.queries.ts';
 export { paperWordsIn } from './sessions/paper/paper.words.ts';
 export { roomRegistry } from './room/index.ts';
 export { findListingTime } from './room/notice.ts';

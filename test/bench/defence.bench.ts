@@ -1,10 +1,10 @@
 // How soon the first alert leaves, and what the defence page costs at a million refusals against ten thousand.
 import { firstAlert, firstAlertDuringBuild } from './alerts.ts';
-import { compared, interleaved, type Bench, type BenchOptions, type Emit } from './harness.ts';
+import { type Bench, type BenchOptions, compared, type Emit, interleaved, sized } from './harness.ts';
 import { servingSecondsOf, startProduct, Voters } from './product.ts';
 import { prepareStore } from './stores.ts';
 
-const FEW = 10_000;
+const FEW = sized(10_000, 1_000);
 
 async function serviceWith(count: number, seconds: number, keep?: string) {
   const data = await prepareStore('refusals', count, keep);
@@ -27,7 +27,7 @@ async function serviceWith(count: number, seconds: number, keep?: string) {
 }
 
 async function pageGrowth({ quick, keep }: BenchOptions, emit: Emit): Promise<void> {
-  const [count, rounds, seconds] = quick ? [50_000, 3, 0.5] : [1_000_000, 7, 1];
+  const [count, rounds, seconds] = quick ? [sized(50_000, 2_000), 3, 0.5] : [1_000_000, 7, 1];
   const few = await serviceWith(FEW, seconds);
   const many = await serviceWith(count, seconds, keep);
   const contenders = { ours: many.cost, theirs: few.cost };

@@ -14,7 +14,7 @@ import { viewsOf } from '#runtime';
 import { MEMORY } from '#engine/runtime/views/build.ts';
 import { assignViewsToThreads, LIMITS } from '#engine/runtime/views/build-thread.ts';
 import { findViewByName } from '#engine/runtime/views/registry.ts';
-import { compared, interleaved, type Bench } from './harness.ts';
+import { type Bench, compared, interleaved, sized } from './harness.ts';
 import { filledStore, newDirectory } from './product.ts';
 import type { FloorTook, NamedFile, Task, Took } from './rebuild-worker.ts';
 
@@ -140,7 +140,9 @@ function filesFor(names: readonly string[]): NamedFile[] {
 export const bench: Bench = {
   name: 'rebuild',
   async run({ quick }, emit) {
-    const names = viewsOf(registry).map(({ name }) => name);
+    const names = viewsOf(registry)
+      .map(({ name }) => name)
+      .slice(0, sized(Infinity, 2));
     const [short, long] = quick
       ? [await Subject.of('20k', 20_000, names), await Subject.of('100k', 100_000, names)]
       : [await Subject.of('100k', 100_000, names), await Subject.of('1m', 1_000_000, names)];

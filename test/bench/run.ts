@@ -49,7 +49,9 @@ function parseDirectory(directory: string): string {
 const program: Command = new Command('npm run bench --')
   .argument('[names...]', `${NAMES.join(', ')}; or parts of one, as in pages/cost,phone`)
   .option('--quick', 'smaller logs and fewer rounds, for a rough result', false)
-  .addOption(new Option('--smallest', 'only check that its first part runs: the figures mean nothing').implies({ quick: true }))
+  .addOption(
+    new Option('--smallest', 'only check that its first part runs: the figures mean nothing').implies({ quick: true }),
+  )
   .option('--detail', 'print every figure as a line of JSON, instead of the tables', false)
   .option('--keep <directory>', 'keep the large stores here, and reuse them in later runs', parseDirectory)
   .option(

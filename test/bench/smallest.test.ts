@@ -15,8 +15,20 @@ const NAMES = readdirSync(new URL('.', import.meta.url))
 const stores = temporaryDirectory();
 afterAll(() => stores.remove());
 
-test.each(NAMES)('the benchmark %s gives its figures', async (name) => {
-  const { stdout } = await promisify(execFile)(process.execPath, [RUN, name, '--smallest', '--detail', '--keep', stores.path], { maxBuffer: 2 ** 26 });
-  const figures = stdout.trim().split('\n').map((line) => JSON.parse(line));
-  for (const figure of figures) expect(figure).toMatchObject({ name: expect.stringMatching(`^${name}/`), value: expect.any(Number) });
-});
+test.each(NAMES)(
+  'the benchmark %s gives its figures',
+  async (name) => {
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      [RUN, name, '--smallest', '--detail', '--keep', stores.path],
+      { maxBuffer: 2 ** 26 },
+    );
+    const figures = stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    for (const figure of figures)
+      expect(figure).toMatchObject({ name: expect.stringMatching(`^${name}/`), value: expect.any(Number) });
+  },
+  900_000,
+);

@@ -43,7 +43,7 @@ export async function prepareStore(
   asked: number,
   keep?: BenchOptions['keep'],
 ): Promise<string> {
-  const events = sized(asked, 3_000);
+  const events = sized(asked, history === 'town' ? 15_000 : 3_000);
   const make = async () => settle(await HISTORIES[history](events));
   // A year ends today, so yesterday's is of no use.
   return keepStore(history === 'year' ? `year-${events}-${TODAY}` : `${history}-${events}`, make, keep);

@@ -82,7 +82,9 @@ const kindOf = (scenario: string): string => scenario.replace(/-.*/, '');
 export const listKinds = (scenarios: object): string[] => [...new Set(Object.keys(scenarios).map(kindOf))];
 
 export const chooseScenarios = <S>(scenarios: Readonly<Record<string, S>>, kinds: readonly string[]) =>
-  Object.entries(scenarios).filter(([name]) => kinds.includes(kindOf(name)));
+  Object.entries(scenarios)
+    .filter(([name]) => kinds.includes(kindOf(name)))
+    .slice(0, sized(Infinity, 1));
 
 export interface Store {
   readonly data: string;

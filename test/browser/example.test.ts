@@ -525,8 +525,7 @@ inBrowser('the example', (browser) => {
     await page.getByRole('button', { name: 'Cast my vote' }).click();
     await page.getByRole('heading', { name: 'Your vote counts' }).waitFor();
     // The vote closes, the time for disputes ends, and so does the guardians' day.
-    for (let skips = 0; skips < 3; skips += 1)
-      await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Skip ahead' }).click()]);
+    await page.getByRole('button', { name: 'Skip to the outcome' }).click();
     await page.getByRole('heading', { name: 'Copper stays here In force' }).waitFor();
     await becomeInExample(page, 'Lucan Vane');
     await page.getByRole('link', { name: 'Ask for material' }).click();

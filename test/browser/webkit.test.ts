@@ -115,9 +115,7 @@ const PIN = '2468';
   }
 
   async function skipUntilInForce(): Promise<void> {
-    await browser.click('Skip ahead');
-    await browser.sees('Passed, but can still be disputed');
-    await browser.click('Skip ahead');
+    await browser.click('Skip to the outcome');
     await browser.sees('Copper stays here In force');
   }
 

@@ -36,13 +36,12 @@ const NEW_IN_FORMAT_7 = [
   'RemedyOpened.isLoad',
 ];
 
-/** What the sample of 1.4 lacks. */
+/** What the sample of 1.4 lacks. An option's `decidedBy` is in the schema, but no command accepts it. */
 const NEW_IN_FORMAT_6 = [
   'AlertSent.deliveries.retryAt',
   'AmendmentProposed.decidedBy',
   'ProposalRevised.decidedBy',
   'ProposalRebased.decidedBy',
-  'ProposalDrafted.measure.options.decidedBy',
   'ProposalDrafted.measure.rules.council',
   'BarrierLifted.council',
   'ProtocolRepealed.council',
@@ -70,7 +69,9 @@ async function runOn(files: Record<string, string>, data: string): Promise<strin
   const { time, position } = log.head();
   const paths: string[] = [];
   for (let after = 0; after < position; after += 500)
-    for (const { type, data: properties } of log.readAll(after, 500).flatMap((one) => toRecordedEvent(catalogue, one) ?? []))
+    for (const { type, data: properties } of log
+      .readAll(after, 500)
+      .flatMap((one) => toRecordedEvent(catalogue, one) ?? []))
       paths.push(...listPaths(type, properties));
   log.close();
   const here = await startTestService({ data, clock: new SimulatedClock(time) });

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { keeps, openHall, type Hall } from '../governance/council/hall.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';
+import { hiddenFields } from '../support/shared-phone.ts';
 import { sheetsOf } from '../support/workbook.ts';
 
 let h: Hall;
@@ -24,10 +25,15 @@ test('a short protocol offers its renewal at once, and once it has ended, to bri
   await h.passes({ days: 3 });
   expect((await mara.open('/protocols/short')).html).toMatch(/class="btn"[^>]*>Propose to renew it/);
   await h.passes({ days: 60 });
-  const { html } = await follows('/protocols/short', 'Propose to bring it back');
+  const form = await follows('/protocols/short', 'Propose to bring it back');
+  const { html } = form;
   expect(html).toMatch(/name="title"[^>]* value="As told"/);
   expect(html).toMatch(new RegExp(`name="clauses.0.materials.${copper}"[^>]* checked`));
-  expect(html).not.toMatch(/name="until"[^>]* value="\d/);
+  const until = /name="until"[^>]* value="([\d-]+)"/.exec(html)?.[1] ?? '';
+  expect(until > h.in({ days: 55 })).toBe(true);
+  const typed = { title: 'As told', prose: 'Again.', until, [`clauses.0.materials.${copper}`]: 'true' };
+  const { location } = await mara.send('/proposals', { ...hiddenFields(form, '/proposals'), ...typed });
+  expect(await h.reads(h.mara, location!.replace('/preview', ''))).toMatchObject({ measure: { protocol: 'short' } });
 });
 
 test('a failed vote is proposed again with its text, and a failed change as a change', async () => {

@@ -17,7 +17,10 @@ import { publishDocumentaryDecider, withdrawDocumentaryDecider, restateDocumenta
 const storyPublishedFold: Fold<StoryEvent, boolean> = {
   name: 'story-is-published',
   initial: false,
-  evolve: (was, { type }) => type === 'StoryPublished' || (was && type !== 'StoryWithdrawn'),
+  evolve(was, { type }) {
+    if (type === 'StoryPublished') return true;
+    return type === 'StoryWithdrawn' ? false : was;
+  },
 };
 
 const streamForCommand = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);

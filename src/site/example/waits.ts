@@ -6,11 +6,11 @@ import {
   proposerMayFreezeFrom,
   protocolStatusView,
   sessionsView,
+  UNDER_WAY,
   upcomingExpiries,
   upcomingSessions,
 } from '#governance';
 import { impartialStewardsOf } from '#governance/proposals/pages/admitters.ts';
-import { UNDER_WAY } from '#governance/protocol-status/rivals.queries.ts';
 import { msOf, type Instant } from '#kernel';
 import { deadlinePathOf, listUpcomingDeadlines } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
@@ -77,7 +77,8 @@ export interface Skips {
 
 export async function findSkips(visit: Visit): Promise<Skips> {
   const next = await findNextWait(visit, subjectOfPage(visit));
-  return { next, leadsToOutcome: next !== undefined && (await findWaitForOutcome(visit, next.about)) !== undefined };
+  const isOwn = next !== undefined && (subjectOfPage(visit) ?? next.about) === next.about;
+  return { next, leadsToOutcome: isOwn && (await findWaitForOutcome(visit, next.about)) !== undefined };
 }
 
 export const subjectOfPage = ({ params }: Visit) => params['proposal'] ?? params['session'] ?? params['import'];

@@ -149,7 +149,7 @@ test('a quota that another protocol blocks says so, to its voters and on both pa
 test('near its end, Today and a button lead to renewing it, or to the proposal that would', async () => {
   const button = (href: string) =>
     new RegExp(`<a [^>]*class="btn[^>]*href="${href}"|<a [^>]*href="${href}"[^>]*class="btn`);
-  expect((await open(PAGE)).html).not.toMatch(button(`${PAGE}/renewal`));
+  expect((await open('/')).html).not.toContain(`href="${PAGE}/renewal"`);
   await town.passes({ days: 45 });
   expect((await open(PAGE)).html).toMatch(button(`${PAGE}/renewal`));
   expect((await open('/')).html).toContain(`href="${PAGE}/renewal"`);

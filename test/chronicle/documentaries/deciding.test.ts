@@ -11,7 +11,7 @@ const contents = { title: 'Our year', stories: ['second', 'first'] };
 const year = { from: '2147-01-01', to: '2147-12-31' };
 const published: DocumentaryEvent = { type: 'DocumentaryPublished', data: { documentary, ...contents } };
 const withdrawn: DocumentaryEvent = { type: 'DocumentaryWithdrawn', data: { documentary } };
-const WRITER = { mayWrite: true, areStoriesPublished: true };
+const WRITER = { mayWrite: true, unpublished: [] };
 
 test('a chronicler publishes stories in an order they choose', () => {
   given(publishDocumentaryDecider, WRITER).when('PublishDocumentary', contents).then(published);
@@ -40,7 +40,7 @@ test('a report from before the dashboard keeps its figures until its period is c
 
 test.each([
   ['NotAChronicler', contents, { mayWrite: false }],
-  ['ChapterNotPublished', contents, { areStoriesPublished: false }],
+  ['ChapterNotPublished', contents, { unpublished: ['first'] }],
   ['DocumentaryEmpty', { title: 'Nothing' }, {}],
   ['PeriodUnclear', { ...contents, from: year.from }, {}],
   ['PeriodUnclear', { ...contents, to: year.to }, {}],

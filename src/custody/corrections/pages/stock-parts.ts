@@ -27,8 +27,10 @@ export const correctionsParts: StockParts = {
     const words = visit.words.custody.corrections;
     const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
     const waiting = viewer.member ? findCorrections(tables, viewer, { state: 'waiting' }).rows : [];
-    const toConfirm = waiting.filter(({ proposedBy, lot }) =>
-      correctorsOf(visit.people, tables, proposedBy, [lot]).seconds.includes(viewer.person ?? ''),
+    const toConfirm = waiting.filter(({ proposedBy, lot, cause }) =>
+      correctorsOf(visit.people, tables, proposedBy, [lot], cause === 'arrival' ? 'sale' : 'entry').seconds.includes(
+        viewer.person ?? '',
+      ),
     );
     return [...toConfirm, ...listUnreadCorrections(tables, viewer)].map((row) => {
       const summary = summariseCorrection(visit, custody, row);

@@ -7,18 +7,20 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 export const MAX_MARKS = 12;
 
 /**
- * They are today's, so that choosing one does not hide the later ones. Only a page of the past shows them.
+ * They are the newest of that moment and of today, so that choosing one does not hide the later ones. Only a page of the past shows them.
  * @param protocol leaves out all other protocols, and the barriers
  */
 export async function loadRuleMarks(visit: Visit, protocol?: string): Promise<Mark[]> {
   if (!visit.isPast) return [];
   const { marks: words } = visit.words.decisions;
   const { milestone } = await visit.readPresent(protocolStatusView);
-  const list = (where: Parameters<typeof milestone.count>[0] & {}) =>
-    milestone.list({ where, order: 'newest', limit: MAX_MARKS }).rows;
-  const rows = protocol
-    ? list({ about: protocol })
-    : [...list({ what: 'protocol-enacted' }), ...list({ what: 'barrier-raised' })];
+  const kinds = protocol
+    ? [{ about: protocol }]
+    : ([{ what: 'protocol-enacted' }, { what: 'barrier-raised' }] as const);
+  const newest = [milestone, (await visit.read(protocolStatusView)).milestone].flatMap((table) =>
+    kinds.flatMap((where) => table.list({ where, order: 'newest', limit: MAX_MARKS }).rows),
+  );
+  const rows = [...new Map(newest.map((row) => [row.key, row])).values()];
   return rows.flatMap(({ what, about, title, since, at }) => {
     const isFirst = milestone.list({ where: { about }, limit: 1 }).rows[0]?.since === since;
     const kind =

@@ -153,7 +153,9 @@ export async function renderAfterVoting(
       <div data-live="in-place">{await renderLeadingVote({ visit, tables, row })}</div>
       <p class="acts">
         <ButtonLink href={`/sessions/${meeting.key}`}>{visit.words.sessions.seeAgenda}</ButtonLink>
-        <a href={`/proposals/${voted.key}/receipt`}>{visit.words.decisions.fixedReceipt}</a>
+        <a href={`/proposals/${voted.key}/receipt`}>
+          {visit.words.decisions.fixedReceipt} ({voted.title})
+        </a>
       </p>
     </div>
   );

@@ -1,4 +1,6 @@
 // Starts a new proposal from the text of one that failed, or whose protocol has ended.
+import { isForCouncil } from '#community';
+import { defined, instantOf, msOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ProposedText } from '../../../proposal-state/measure.ts';
@@ -10,16 +12,25 @@ import {
 import { mayPropose, newProposalPath } from './links.ts';
 import type { Sheet } from './fields/sheet.ts';
 
-/** The text that the address names with `again`, without an end that has passed. */
+/** The text that the address names with `again`, with an end that is as far ahead as it was then. */
 export function findTextToRepeat({ visit, choices }: Sheet): ProposedText | undefined {
   const row = visit.refused
     ? undefined
     : findVisibleProposal(choices.governance, visit.viewer, visit.query['again'] ?? '');
   if (!row || row.measure.kind === 'change-rules') return undefined;
-  const { title, prose, measure } = row;
-  if (measure.kind !== 'adopt-protocol') return { title, prose, measure };
-  const { until, ...lasting } = measure;
-  return { title, prose, measure: until !== undefined && until <= visit.now ? lasting : measure };
+  const { title, prose, measure, privacy, topic, requires, draftedAt } = row;
+  const settings = defined({ privacy: privacy ?? undefined, topic: topic ?? undefined });
+  const text = {
+    title,
+    prose,
+    measure,
+    requires,
+    ...settings,
+    ...(isForCouncil(row) && { decidedBy: 'council' as const }),
+  };
+  if (measure.kind !== 'adopt-protocol' || measure.until === undefined || measure.until > visit.now) return text;
+  const until = instantOf(msOf(visit.now) + msOf(measure.until) - msOf(draftedAt));
+  return { ...text, measure: { ...measure, until } };
 }
 
 function pathToRepeat({ protocol }: GovernanceTables, { key: again, measure }: ProposalRow): string {

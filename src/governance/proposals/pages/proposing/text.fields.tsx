@@ -63,6 +63,10 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
 
 function assignProtocolCode<M extends Measure>(sheet: Sheet, measure: M, title: string): M {
   if (measure.kind !== 'adopt-protocol' || Object.hasOwn(measure, 'protocol')) return measure;
+  // A protocol that is brought back keeps its code, which other rules may name.
+  const { proposal, protocol: inForce } = sheet.choices.governance;
+  const earlier = proposal.get(sheet.get('again'))?.protocol;
+  if (earlier && !inForce.get(earlier)) return { ...measure, protocol: earlier };
   return { ...measure, protocol: deriveProtocolCode(sheet.choices.governance, title, sheet.get('idempotency-key')) };
 }
 
@@ -276,6 +280,7 @@ export function proposalTextForm(standing: EditMode, before?: ProposedText, { is
       const listsMembers = standing === 'open' || kinds[0] === 'choose-one';
       return (
         <>
+          {!sheet.isBlank('again') && <input type="hidden" name="again" value={sheet.get('again')} />}
           {listsMembers && kinds.some(isAboutPerson) && <MemberSearch sheet={sheet} />}
           {main.show('', before)}
           <BodyField
