@@ -1,4 +1,5 @@
 // Skip ahead: its button, its bar in a trial with a simulated clock, and the page for when nothing is waiting.
+import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -10,6 +11,9 @@ export interface SkipProps {
   /** Undefined while the views are being built. */
   readonly skips: Skips | undefined;
 }
+
+const formatWhen = ({ say, now }: Visit, at: Instant): string =>
+  say.day(at) === say.day(now) ? say.time(at) : say.day(at);
 
 export function SkipButton({ visit, skips }: SkipProps) {
   const { example } = visit.words;
@@ -24,7 +28,7 @@ export function SkipButton({ visit, skips }: SkipProps) {
         value={subjectOfPage(visit)}
         title={example.skipHint}
       >
-        {next ? example.skipTo({ when: visit.formatDayAndTime(next.at) }) : example.skip}
+        {next ? example.skipTo({ when: formatWhen(visit, next.at) }) : example.skip}
       </button>
       {skips?.leadsToOutcome && (
         <button class="later" formaction="/example/skip" name="outcomeOf" value={next?.about}>
