@@ -10,14 +10,14 @@ async function serviceWith(count: number, seconds: number, keep?: string) {
   const data = await prepareStore('refusals', count, keep);
   const headers = { accept: 'text/html', authorization: `Bearer ${(await Voters.of(data, 1)).token(0)}` };
   const service = await startProduct(data);
-  const headline = `refused ${count.toLocaleString('en')} times`;
+  const headline = `refused outsiders ${count.toLocaleString('en')} times`;
 
   /** The service's CPU for one showing, in ms. */
   async function cost(): Promise<number> {
     const before = servingSecondsOf(service.pid);
     for (let times = 1; ; times += 1) {
       const page = await (await fetch(`http://127.0.0.1:${service.port}/defence`, { headers })).text();
-      if (!page.includes(headline) || !page.includes('with Party'))
+      if (!page.includes(headline) || !page.includes('Party 1'))
         throw new Error(`/defence does not show ${headline} and the parties: ${page.slice(0, 2_000)}`);
       const taken = servingSecondsOf(service.pid) - before;
       if (taken >= seconds) return (taken / times) * 1000;
