@@ -121,6 +121,8 @@ describe('a build', () => {
       'src/custody/intake/event.texts.ts',
     ])
       cpSync(join(root, path), join(checkout, path), { recursive: true });
+    // The real one loads every event. .ci/package checks its output.
+    write('scripts/projection-types.mjs', "export const generateProjectionTypes = () => '';");
     write('dist/cli.js', 'before');
   });
 

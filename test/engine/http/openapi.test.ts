@@ -201,6 +201,8 @@ describe('descriptions', () => {
       ungrouped.map(({ operationId }) => `add ${operationId} or its controller to src/site/reference/groups.ts`),
     ).toEqual([]);
     const known = new Set(operations.flatMap(({ operationId }) => [operationId, operationId.split('.')[0]]));
+    // It has routes only with --projection.
+    known.add('ProjectionController');
     const members = API_GROUPS.flatMap((group) => group.members);
     expect(members.filter((one, at) => !known.has(one) || members.indexOf(one) < at)).toEqual([]);
     const groups = [...Map.groupBy(operations, ({ tags }) => tags[0])];

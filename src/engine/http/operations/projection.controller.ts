@@ -15,8 +15,8 @@ import { notFound, timeDependentAnswer } from '../responses/answer.ts';
 export const PROJECTIONS_PATH = '/projections/';
 
 const projectionRejections = defineRejections({
-  ProjectionIsForMembers: [403, 'only members and auditors may read a projection', 'Ask a member for its figures.'],
-  ProjectionStopped: [503, 'this projection has stopped', 'Whoever runs the service sees why with `biolithic status`.'],
+  RowsAreForMembers: [403, 'only members and auditors may read a projection', 'Ask a member for its figures.'],
+  RowsNotUpdated: [503, 'this projection has stopped', 'Whoever runs the service sees why with `biolithic status`.'],
 });
 
 const BOOLEANS = new Map(Object.entries({ true: true, yes: true, false: false, no: false }));
@@ -47,12 +47,12 @@ export function createProjectionController({ file, views }: OwnProjection): Clas
     @ForLinkedPersons()
     @Describes(`List the rows of the projection ${name}`, description)
     @Answers(rowName, rowOf(table, { key: 'The key that the projection gave this row.' }), 'page')
-    @Rejects('ProjectionIsForMembers', 'ProjectionStopped')
+    @Rejects('RowsAreForMembers', 'RowsNotUpdated')
     async [name](@Reading() at: Reading, @Listing(Filter) filter: Paging, @Viewing() viewer: Viewer) {
-      if (!readsCommunity(viewer)) throw projectionRejections.ProjectionIsForMembers();
+      if (!readsCommunity(viewer)) throw projectionRejections.RowsAreForMembers();
       const { cursor: after, limit, ...where } = filter;
       const { position, tables } = await views.read(view, at).finally(() => {
-        if (views.status()[0]?.state === 'failed') throw projectionRejections.ProjectionStopped();
+        if (views.status()[0]?.state === 'failed') throw projectionRejections.RowsNotUpdated();
       });
       const rows = tables[query.table] ?? notFound('table', query.table);
       // An edit changes the rows without a new event, so a position cannot tell that they are the same.
