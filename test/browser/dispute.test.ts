@@ -88,6 +88,7 @@ inBrowser('disputing a vote', (browser) => {
     await mara.getByRole('radio', { name: 'Voters were pressured or bribed' }).check();
     await mara.getByLabel('What happened?').fill('Bo was told that he would lose his stall.');
     await mara.getByRole('radio', { name: 'Annul the vote' }).check();
+    await mara.getByLabel('How many ballots were affected?').fill('1');
     await submit(mara, 'Send my dispute');
     await sees(mara, 'the ballots match what was announced');
     const dispute = new URL(mara.url()).pathname;

@@ -66,6 +66,7 @@ inBrowser('at 200% text', (browser) => {
       await page.getByRole('radio', { name: 'Voters were pressured or bribed' }).check();
       await page.getByLabel('What happened?').fill('Iva was told that she would lose her stall.');
       await page.getByRole('radio', { name: 'Annul the vote' }).check();
+      await page.getByLabel('How many ballots were affected?').fill('1');
       await page.getByRole('button', { name: 'Send my dispute' }).click();
       await page.waitForURL(/\/disputes\/[\da-f-]{36}/);
       await expectWrapped(page);
