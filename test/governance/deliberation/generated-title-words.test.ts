@@ -34,7 +34,9 @@ const PINNED = [
 ] as const;
 
 test.each(PINNED)('generated titles keep their words in %s', (language, unnamed, grant, recall, expel, offices) => {
-  const title = (kind: string, role?: string) => generateTitle({ kind, role } as OrderOnPerson, language);
+  // An auditor without a name is "Somebody". Titles are recognised by what follows the name.
+  const title = (kind: string, role?: string) =>
+    generateTitle({ kind, role } as OrderOnPerson, language, role === 'auditor' ? unnamed : undefined);
   const expected = (words: string) => offices.split(',').map((office) => `${unnamed} ${words.replace('%', office)}`);
   expect(OFFICES.map((role) => title('grant-role', role))).toEqual(expected(grant));
   expect(OFFICES.map((role) => title('recall-role', role))).toEqual(expected(recall));
