@@ -100,6 +100,14 @@ test('a lent lot’s history keeps the weight that its receiver gave, and so doe
   expect(await textOf(rana, `/corrections/${correction}`)).toContain('Dispute this handover');
 });
 
+test('a keeper’s correction of her weight is marked as one in the entries that she reads', async () => {
+  const { lot, correct } = await buy();
+  await correct({ arrived: kg(390) });
+  const marked = 'Difference at the buyer’s scale (correction)';
+  expect(await textOf(town.rana, `/lots/${lot}`)).toContain(marked);
+  expect(await download(town.rana, `/movements.xlsx?lot=${lot}`)).toContain(marked);
+});
+
 test('a member’s statement gives the earlier amount of a corrected load', async () => {
   const { kim, mara, community, place } = town;
   const load = { material: await town.material(), quantity: kg(40), owner: community, custodian: community, place };

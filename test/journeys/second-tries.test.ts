@@ -53,6 +53,16 @@ test('a failed vote is proposed again with its text, and a failed change as a ch
   }
 });
 
+test('a failed change of the charter is proposed again with its setting and its reasons', async () => {
+  const failed = await h.voting('members', { kind: 'change-rules', rules: { sponsors: 4 } });
+  await h.votes(failed, h.members, 'no');
+  await h.passes({ days: 4 });
+  const { html } = await follows(`/proposals/${failed}`, 'Propose it again');
+  expect(html).toContain('action="/charter/rules/sponsors"');
+  expect(html).toMatch(/name="rules.sponsors"[^>]* value="4"/);
+  expect(html).toMatch(/name="title"[^>]* value="As told"/);
+});
+
 test('the marks of the past say what happened, and the later ones stay', async () => {
   const lead = await h.material('Lead');
   const before = await h.passes({});

@@ -47,7 +47,6 @@ interface WriterContext extends Act {
 }
 
 interface PublishContext extends WriterContext {
-  /** Whether every story that the command names is published. */
   /** The command's stories that are drafts, or were withdrawn. */
   readonly unpublished: readonly string[];
 }

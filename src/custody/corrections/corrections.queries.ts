@@ -85,20 +85,28 @@ export function correctorsOf(
   { remedy }: CorrectionTables,
   proposedBy: string,
   lots: readonly string[],
-  what: Corrected = 'entry',
+  what: Corrected,
 ): Correctors {
   const remedies = lots.flatMap((lot) => Array.from(remedy.scan({ lot }), ({ terms }) => terms));
   return findCorrectors(proposedBy, remedies, rosterOf(people), what);
 }
 
+/** As `correctorsOf`, for one entry. An arrival is the buyer's weight, so it belongs to the sale. */
+export const correctorsOfEntry = (
+  people: CommunityTables,
+  tables: CorrectionTables,
+  proposedBy: string,
+  { lot, cause }: Pick<EntryRow, 'lot' | 'cause'>,
+): Correctors => correctorsOf(people, tables, proposedBy, [lot], cause === 'arrival' ? 'sale' : 'entry');
+
 export function mayCorrect(
   { viewer, people }: { readonly viewer: Viewer; readonly people: CommunityTables },
   tables: CorrectionTables,
-  { lot, custodian }: EntryRow,
+  entry: EntryRow,
 ): boolean {
   const { person = '', roles } = viewer;
-  if (roles.includes('keeper') || partiesViewerActsFor(viewer).includes(custodian)) return true;
-  return viewer.member && correctorsOf(people, tables, person, [lot]).empowered.includes(person);
+  if (roles.includes('keeper') || partiesViewerActsFor(viewer).includes(entry.custodian)) return true;
+  return viewer.member && correctorsOfEntry(people, tables, person, entry).empowered.includes(person);
 }
 
 export const possibleConfirmersOf = (

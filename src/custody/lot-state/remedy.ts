@@ -87,7 +87,7 @@ export function findCorrectors(
   proposedBy: string,
   open: readonly Remedy[],
   roster: Roster,
-  what: Corrected = 'entry',
+  what: Corrected,
 ): Correctors {
   const remedies = open.filter(({ isLoad }) => what === 'entry' || !isLoad);
   const usual = eligibleConfirmers(proposedBy, roster.holdersOf);

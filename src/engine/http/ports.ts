@@ -1,21 +1,21 @@
 // The runtime's ports as classes, so that Nest can inject them by type.
 import type { LogLocation, LogReader as LogReaderPort } from '#event-log';
 import type { Clock, Instant } from '#kernel';
-import {
-  type KeyPurpose,
-  type InquiryRequest,
-  type Blobs as BlobsPort,
-  type Delivery,
-  type Inquiry,
-  type Letter,
-  type Mail,
-  type OpenObligation,
-  type ReadAt,
-  type Secrets as SecretsPort,
-  type Snapshot,
-  type Tables,
-  type View,
-  type ClockDoubt,
+import type {
+  KeyPurpose,
+  InquiryRequest,
+  Blobs as BlobsPort,
+  Delivery,
+  Inquiry,
+  Letter,
+  Mail,
+  OpenObligation,
+  ReadAt,
+  Secrets as SecretsPort,
+  Snapshot,
+  Tables,
+  View,
+  ClockDoubt,
 } from '#runtime';
 
 /** Reads views; see `Views` in the runtime. */

@@ -61,7 +61,7 @@ export const disputes = {
     },
     noOpinionYet: message<{ judge: string }>('{judge} has not given an opinion yet.'),
     noOpinion: message<{ judge: string }>('{judge} gave no opinion.'),
-    emptySeat: message<{ judge: string }>('{judge} is no longer a member, and nobody is left to take the seat.'),
+    emptySeat: message<{ judge: string }>('{judge} is no longer a member, and the seat is empty.'),
     gone: message<{ name: string }>('{name} is no longer a member, and was replaced by the next person in the draw.'),
     steppedAside: message<{ name: string }>('{name} stepped aside.'),
   },

@@ -14,7 +14,7 @@ import type { PagedRows } from '#http';
 import { add, type Quantity, type Unit, readsCommunity } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
-import { isSale, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
+import { describeLaterWeight, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
 import { BROUGHT_LISTS } from './brought.lists.ts';
 import { optional, summed, type Column, type Columns, type Row } from './columns.ts';
 import type { ListSheet, ListSheets } from './list.ts';
@@ -44,7 +44,8 @@ async function movementKindColumn({ text, visit, lookups: { custody } }: Columns
     const { key, lot, since, kind, amount, corrects, reweighed, formerOwner } = row as unknown as MovementRow;
     const isOfWeighing = (kind === 'lost' || kind === 'found') && ledger.arrival.get(key);
     if (isOfWeighing && isWeightOfSale(visit, custody, lot, since)) return words.custody.trade.difference;
-    if (reweighed !== null && isSale(visit, custody.transfer.get(reweighed))) return words.custody.trade.difference;
+    const laterWeight = reweighed && describeLaterWeight(visit, custody.transfer.get(reweighed));
+    if (laterWeight) return laterWeight;
     const isOpeningStock = isOfOpeningStock(ledger, { kind, since, corrects });
     const label = isOpeningStock ? words.dashboards.measures.openingStock : (labels[kind] ?? '');
     if (corrects !== null && kind === 'handed-over')

@@ -19,12 +19,10 @@ export const certifiedKeeper: ClauseRules<CertifiedKeeper> = {
   allows: allowsExceptions,
   sentence: ({ roles }, materials) => `Only ${articleFor(roles)} ${joinWords(roles, 'or')} may take over ${materials}`,
   explain: () => [],
-  conditionsToAllow: ({ roles }) => [
-    `${roles
-      .map((role) => `${articleFor([role])} ${role}`)
-      .join(' or ')
-      .replace('a', 'A')} takes it over.`,
-  ],
+  conditionsToAllow({ roles }) {
+    const anyOne = roles.map((role) => `${articleFor([role])} ${role}`).join(' or ');
+    return [`${anyOne.replace(/^a/, 'A')} takes it over.`];
+  },
 
   coversProducts: true,
   limitsAmount: false,

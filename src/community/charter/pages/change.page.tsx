@@ -17,10 +17,13 @@ interface Props {
   /** A title for the proposal, if there is a better one than the rule's name. */
   readonly title: string | undefined;
   readonly idea: ProposalRow | undefined;
+  /** A failed change that is being proposed again. */
+  readonly earlier: ProposalRow | undefined;
 }
 
-function ChangeForm({ visit, community, rule, form, title, idea }: Props) {
+function ChangeForm({ visit, community, rule, form, title, idea, earlier }: Props) {
   const { change, rules } = visit.words.charter;
+  const text = idea ?? earlier;
   return (
     <PostForm action={visit.path}>
       <ErrorSummary
@@ -37,7 +40,7 @@ function ChangeForm({ visit, community, rule, form, title, idea }: Props) {
         name="title"
         label={change.title}
         publicWhen="decision"
-        value={idea?.title ?? title ?? change.titled({ rule: rules[rule] })}
+        value={text?.title ?? title ?? change.titled({ rule: rules[rule] })}
         required
       />
       <Field
@@ -45,7 +48,7 @@ function ChangeForm({ visit, community, rule, form, title, idea }: Props) {
         name="prose"
         label={change.why}
         publicWhen="decision"
-        value={idea?.prose}
+        value={text?.prose}
         rows={3}
         required
       />

@@ -8,9 +8,10 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
+import { applyRulesChange, type RulesChange } from '../rules.ts';
 import { RuleChangePage } from './change.page.tsx';
 import { CharterPage } from './charter.page.tsx';
-import { loadIdea, votingSettingsOf } from './idea.ts';
+import { loadChangeToRepeat, loadIdea, votingSettingsOf } from './idea.ts';
 import { isRule } from './sentences.ts';
 import { readSettings, settingsOfRule } from './settings.tsx';
 import { withSuggestedRules } from './suggested-rules.ts';
@@ -23,7 +24,8 @@ function findCouncilStart({ community, query }: Visit) {
   return query['off'] === undefined ? undefined : 'no-council';
 }
 
-function loadRequestedRule(visit: Visit) {
+/** @param change what the form's fields start with, in place of the rules in force */
+function loadRequestedRule(visit: Visit, change: RulesChange = {}) {
   const community = requireCommunity(visit);
   const name = visit.params['rule'] ?? '';
   const rule = isRule(name) ? name : notFound('rule', name);
@@ -34,7 +36,8 @@ function loadRequestedRule(visit: Visit) {
       ? { ...suggested, council: { ...USUAL_COUNCIL, ...suggested.council, decides: [] } }
       : suggested;
   const title = start && visit.words.decisions.proposing.starts[start][0];
-  return { community, rule, title, form: { name: 'rules', settings: settingsOfRule(rule), rules } };
+  const form = { name: 'rules', settings: settingsOfRule(rule), rules: applyRulesChange(rules, change) };
+  return { community, rule, title, form };
 }
 
 @Controller('charter')
@@ -54,7 +57,8 @@ export class CharterPages {
   async change(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/charter'));
-    const subject = { ...loadRequestedRule(visit), idea: await loadIdea(visit) };
+    const earlier = await loadChangeToRepeat(visit);
+    const subject = { ...loadRequestedRule(visit, earlier?.rules), idea: await loadIdea(visit), earlier };
     const title = visit.words.charter.rules[subject.rule];
     return this.pages.show(visit, { title, main: RuleChangePage({ visit, ...subject }) });
   }

@@ -7,7 +7,7 @@ import { type CorrectionRow, findArrivalEntry } from '../corrections.queries.ts'
 import {
   correctionById,
   correctionsView,
-  correctorsOf,
+  correctorsOfEntry,
   findCorrections,
   findLotEntry,
   isUnread,
@@ -131,13 +131,7 @@ export class CorrectionPages {
         custody,
         ledger,
         row,
-        correctors: correctorsOf(
-          visit.people,
-          tables,
-          row.proposedBy,
-          [row.lot],
-          row.cause === 'arrival' ? 'sale' : 'entry',
-        ),
+        correctors: correctorsOfEntry(visit.people, tables, row.proposedBy, row),
         sales: await renderReachedSales(visit, this.executor, row.state === 'waiting' ? [row] : []),
         told: await listPartiesTold(visit, row),
         isUnread: isUnread(tables, viewer, id),

@@ -1,7 +1,7 @@
 // What corrections add to the reader's tasks and to a lot's page.
 import {
   correctionsView,
-  correctorsOf,
+  correctorsOfEntry,
   findCorrections,
   listLotEntries,
   listUnreadCorrections,
@@ -27,10 +27,8 @@ export const correctionsParts: StockParts = {
     const words = visit.words.custody.corrections;
     const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
     const waiting = viewer.member ? findCorrections(tables, viewer, { state: 'waiting' }).rows : [];
-    const toConfirm = waiting.filter(({ proposedBy, lot, cause }) =>
-      correctorsOf(visit.people, tables, proposedBy, [lot], cause === 'arrival' ? 'sale' : 'entry').seconds.includes(
-        viewer.person ?? '',
-      ),
+    const toConfirm = waiting.filter((row) =>
+      correctorsOfEntry(visit.people, tables, row.proposedBy, row).seconds.includes(viewer.person ?? ''),
     );
     return [...toConfirm, ...listUnreadCorrections(tables, viewer)].map((row) => {
       const summary = summariseCorrection(visit, custody, row);

@@ -16,7 +16,7 @@ import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorde
 import { describeCustodyLink } from '../../lots/pages/lot.ts';
 import { describeMixedOrigin, formatNonBreakingLotNumber } from '../../lots/pages/naming.ts';
 import { buildHref, materialName, type LedgerProps } from './links.tsx';
-import { isSale, isWeightOfSale } from '../../recorded-handovers/pages/handover-options.ts';
+import { describeLaterWeight, isWeightOfSale } from '../../recorded-handovers/pages/handover-options.ts';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -56,7 +56,8 @@ function describeWeightOnArrival({ visit, row, ledger, custody }: DescriptionPro
   const onArrival = movements.onArrival[row.kind === 'found' ? 'found' : 'lost'];
   if (ledger.arrival.get(row.key)) return isWeightOfSale(visit, custody, row.lot, row.since) ? difference : onArrival;
   if (row.reweighed === null) return undefined;
-  if (isSale(visit, custody.transfer.get(row.reweighed))) return difference;
+  const ofSale = describeLaterWeight(visit, custody.transfer.get(row.reweighed));
+  if (ofSale) return ofSale;
   // In a list of what changed the stock, a corrected arrival has two rows: the loss, and what it takes off the sale.
   const isLoss = row.counted !== null && row.outsideParty === null;
   return isLoss ? movements.corrected({ kind: onArrival }) : movements.reweighed;

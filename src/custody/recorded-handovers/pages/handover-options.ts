@@ -31,6 +31,14 @@ export function isWeightOfSale(visit: Visit, custody: CustodyTables, lot: string
   return isSale(visit, custody.transfer.get(link?.transfer ?? ''));
 }
 
+/** Names a weight that a keeper entered after a sale. If the buyer had accepted it in person, it corrects their word. */
+export function describeLaterWeight(visit: Visit, transfer: TransferRow | undefined): string | undefined {
+  if (!transfer || !isSale(visit, transfer)) return undefined;
+  const { trade, ledger } = visit.words.custody;
+  const isFirstWord = transfer.enteredFor?.includes(transfer.to);
+  return isFirstWord ? trade.difference : ledger.movements.corrected({ kind: trade.difference });
+}
+
 export const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
   !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;
 

@@ -129,7 +129,7 @@ async function suggestCorrections(visit: Visit, subjects: SubjectTables, row: Ca
     ...listCorrectionsSince(visit, subjects, tables, openedAt, lot),
     ...(line ? listStepsOnSale(visit, sales, line, openedAt) : []),
   ];
-  const { empowered, sidelined } = correctorsOf(people, tables, person, [lot]);
+  const { empowered, sidelined } = correctorsOf(people, tables, person, [lot], row.isLoad ? 'entry' : 'sale');
   const isEmpowered = !visit.isPast && empowered.includes(person);
   const isSettled = row.remedyClosure !== null || (done.length > 0 && !row.isRemedyOpen);
   const caution = line && !isSettled ? remedy.returnOrCancel : undefined;

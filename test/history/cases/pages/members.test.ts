@@ -223,6 +223,10 @@ describe('a load', () => {
     const judge = await browserOf(town.service, (await shown(id)).judges[0]!);
     expect((await judge.open(`/cases/${id}`)).text).toContain('Correct the amount');
     expect((await judge.send(`/sales/${sale}/cancellation`, { reason: 'As ruled.' })).status).toBe(403);
+    const entries = await town.reads<{ rows: { entry: number }[] }>(town.kim, `/lots/${lot}/entries`);
+    const [ofSale, ofIntake] = entries.rows.map(({ entry }) => `/lots/${lot}/entries/${entry}`);
+    expect((await judge.open(ofIntake!)).html).toContain(`${ofIntake}/amount`);
+    expect((await judge.open(ofSale!)).html).not.toContain(`${ofSale}/amount`);
   });
 
   test('that went onto a heap is disputed by a keeper as herself, and the ruling leads to its intake', async () => {

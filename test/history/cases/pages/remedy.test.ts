@@ -113,19 +113,22 @@ describe('in a community of three', () => {
   const roster = { holdersOf: () => ['loser'], isMember: () => true };
 
   test('the only judge needs no second person, since the loser’s silence would be a veto', () => {
-    expect(findCorrectors('judge', remedies, roster)).toMatchObject({ seconds: ['judge', 'loser'], decliners: [] });
+    expect(findCorrectors('judge', remedies, roster, 'entry')).toMatchObject({
+      seconds: ['judge', 'loser'],
+      decliners: [],
+    });
   });
 
   test('the only keeper, who lost, now needs the judge', () => {
-    expect(findCorrectors('loser', remedies, roster).seconds).toEqual(['judge']);
+    expect(findCorrectors('loser', remedies, roster, 'entry').seconds).toEqual(['judge']);
   });
 
   test('an uninvolved keeper needs no second person once the judge has left', () => {
     const keepers = { holdersOf: (role: string) => (role === 'keeper' ? ['loser', 'new'] : []), isMember: () => false };
-    expect(findCorrectors('new', remedies, keepers).seconds).toEqual(['new', 'loser']);
+    expect(findCorrectors('new', remedies, keepers, 'entry').seconds).toEqual(['new', 'loser']);
   });
 
   test('a judge who has left has no say', () => {
-    expect(findCorrectors('judge', remedies, { ...roster, isMember: () => false }).empowered).toEqual([]);
+    expect(findCorrectors('judge', remedies, { ...roster, isMember: () => false }, 'entry').empowered).toEqual([]);
   });
 });

@@ -11,7 +11,6 @@ export function LostEntries(props: OutboxProps) {
       <h2>{words.title({ count })}</h2>
       <p>{words.hint}</p>
       <div class="acts">
-        {' '}
         <button class="btn" onClick={() => commit(() => outbox.resendLost())}>
           {words.send({ count })}
         </button>

@@ -34,7 +34,11 @@ export function findTextToRepeat({ visit, choices }: Sheet): ProposedText | unde
 }
 
 function pathToRepeat({ protocol }: GovernanceTables, { key: again, measure }: ProposalRow): string {
-  if (measure.kind === 'change-rules') return '/charter';
+  if (measure.kind === 'change-rules') {
+    // The form has one rule. Only a program can propose several at once.
+    const [rule, another] = Object.keys(measure.rules);
+    return rule && !another ? `/charter/rules/${rule}?again=${again}` : '/charter';
+  }
   const isChange = measure.kind === 'adopt-protocol' && protocol.get(measure.protocol);
   return isChange ? `/protocols/${measure.protocol}/change?again=${again}` : newProposalPath({ again });
 }
