@@ -47,6 +47,7 @@ export class LogFile {
   private readonly checkLater: NodeJS.Timeout;
   private checker: Worker | undefined;
   private damage: string | undefined;
+  private hasJustLooked = false;
   private closing: Promise<void> | undefined;
 
   private constructor(file: string, lock: WriterLock, reader: SqliteLogReader, options: LogFileOptions) {
@@ -102,8 +103,7 @@ export class LogFile {
   }
 
   status(): LogStatus {
-    // A deleted file can still be written, but in vain. The service asks for the status twice a second.
-    if (!existsSync(this.file)) this.damage ??= 'the log file is gone; stop the service, and restore a backup';
+    this.lookForFile();
     if (this.damage !== undefined) return { state: 'unavailable', reason: this.damage, lag: 0 };
     return { ...this.writer.state, lag: 0 };
   }
@@ -112,6 +112,14 @@ export class LogFile {
   close(): Promise<void> {
     this.closing ??= this.stopThreadsAndClose();
     return this.closing;
+  }
+
+  /** A deleted file can still be written, but in vain. Every request asks, so those that arrive together share one look. */
+  private lookForFile(): void {
+    if (this.hasJustLooked) return;
+    this.hasJustLooked = true;
+    setImmediate(() => (this.hasJustLooked = false));
+    if (!existsSync(this.file)) this.damage ??= 'the log file is gone; stop the service, and restore a backup';
   }
 
   private notifyChanged(streams: readonly (string | undefined)[]): void {
