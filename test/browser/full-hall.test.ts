@@ -10,8 +10,10 @@ import { inspect } from './shared-phone.ts';
 inBrowser('a full hall', (browser) => {
   let a: Assembly;
   let session: string;
+  let late: { id: string };
   beforeAll(async () => {
     a = await openAssembly();
+    late = await a.town.member('Lars');
     const crowd = [];
     for (let n = 0; n < 92; n += 1) crowd.push(await a.town.member(`Guest ${n}`));
     session = await a.opens(await a.calls(), [...a.members, ...crowd]);
@@ -66,10 +68,15 @@ inBrowser('a full hall', (browser) => {
     await inspect(rosa.page, 'hall-voted');
     await bea.page.getByRole('link', { name: 'See your receipt' }).click();
     await sees(bea.page, 'Save the receipt');
+
+    const joao = await phoneAt(a.joao.id, `/sessions/${session}`);
+    await joao.page.getByRole('radio', { name: 'Yes' }).check();
+    await a.town.does(a.dina, 'POST /incidents', { kind: 'heat' });
+    for (const { page } of [rosa, joao]) await page.locator('div:has(> .incident-banner) + .in-room').waitFor();
+    expect(await joao.page.getByRole('radio', { name: 'Yes' }).isChecked()).toBe(true);
+    await inspect(rosa.page, 'hall-alarm');
     await rosa.page.getByRole('link', { name: 'Back to the meeting' }).click();
     await sees(rosa.page, 'Music');
-
-    await a.town.does(a.dina, 'POST /incidents', { kind: 'heat' });
     await caio.page.locator('main a[href^="/incidents/"]').first().waitFor();
     const links = await caio.page
       .locator('main a')
@@ -78,5 +85,11 @@ inBrowser('a full hall', (browser) => {
 
     const { text } = await (await browserOf(a.town.service, a.joao.id)).open(`/sessions/${session}`);
     expect(text).toMatch(/Cast my vote.*Music/);
+
+    // Somebody who has neither checked in nor voted gets no short page after voting, and no receipt.
+    const absent = await browserOf(a.town.service, late.id);
+    const { html } = await absent.open(`/sessions/${session}?voted=${soup}`);
+    expect(html).toContain('Cast my vote');
+    expect(html).not.toMatch(/name="hall"|See your receipt/);
   });
 });

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
 import { defenceLogView, listDeniedOffers, listRefusedRequests } from '#defence/defence-log';
-import { recentPeriod, renderKeptLately, renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
+import { RECENT_DAYS, recentPeriod, renderKeptLately, renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
 import { maySee, type Instant } from '#kernel';
 import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import { nameInSentence } from '#web/kit/clause.ts';
@@ -16,6 +16,7 @@ interface Refusal {
 }
 
 export interface RecentRefusals {
+  readonly days: number;
   /** The latest few, newest first. */
   readonly rows: readonly Refusal[];
   /** The sentences that count them all. Undefined if there are none. */
@@ -57,7 +58,8 @@ export async function loadRecentRefusals(
         party: visit.name(party),
       }),
     }));
-  return { rows, summary: rows.length > 0 ? renderKeptLately(visit, defence, protocol) : undefined };
+  const summary = rows.length > 0 ? renderKeptLately(visit, defence, protocol) : undefined;
+  return { days: RECENT_DAYS, rows, summary };
 }
 
 export const renderRefusalsSoFar = async (visit: Visit, protocol: string): Promise<VNode | undefined> =>

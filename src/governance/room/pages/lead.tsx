@@ -1,4 +1,5 @@
 // What a meeting's page and Today lead with: the vote that is under way, or else the last result.
+import { IncidentBanners, loadOpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Shown } from '#web/pages.ts';
@@ -16,6 +17,7 @@ import { HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { loadShowOfHands } from '../../show-of-hands/pages/hands.ts';
 import { awaitsShowOfHands } from '../../show-of-hands/show-of-hands.queries.ts';
 import { BallotForm } from '../../voting/pages/ballot.tsx';
+import { wasAtSession } from '../../voting/presence.rows.ts';
 import { awaitsVote, isUnderWay, listAnnounced, listRoomVotes, listVotingMeetings } from '../room.queries.ts';
 import {
   countPresent,
@@ -64,6 +66,8 @@ function OpenVote(props: VoteProps) {
   const { viewer, words } = visit;
   const isSteward = followsTurnout(visit);
   const isConcerned = isSteward || dependsOnStewards(visit, tables.governance, row, viewer.person ?? '');
+  // Whoever has not checked in must get the meeting's page, which asks them to.
+  const isPresent = wasAtSession(tables.governance, row.room ?? '', viewer.person ?? '', visit.position);
   const possible = proposalActionsFor(tables.governance, viewer, row, visit);
   return (
     <>
@@ -82,7 +86,7 @@ function OpenVote(props: VoteProps) {
       ) : (
         !visit.isPast && (
           <BallotForm visit={visit} row={row} possible={possible}>
-            {isHallFull(props) && !isSteward && <input type="hidden" name="hall" value="full" />}
+            {isHallFull(props) && !isSteward && isPresent && <input type="hidden" name="hall" value="full" />}
           </BallotForm>
         )
       )}
@@ -114,7 +118,7 @@ export function Stage({ visit, row }: VoteProps) {
   return <p class={row.outcome === 'passed' ? 'stage' : 'stage not-passed'}>{verdictOf(visit, row)}</p>;
 }
 
-export async function renderLeadingVote(props: VoteProps) {
+async function renderLeadingVote(props: VoteProps) {
   const { visit, row } = props;
   const { heading, rest } = splitMotion(visit, row);
   return (
@@ -130,32 +134,44 @@ export async function renderLeadingVote(props: VoteProps) {
   );
 }
 
+/** People in the room look at this part alone, so open alarms stand above the vote. Their div is always there. */
+export async function renderAlarmsAndVote({ visit, tables, meeting }: RoomProps, row: ProposalRow | undefined) {
+  const isInSession = !visit.isPast && (row !== undefined || meeting.state === 'open');
+  return (
+    <>
+      <div class="no-print">
+        {isInSession && <IncidentBanners visit={visit} incidents={await loadOpenIncidents(visit)} />}
+      </div>
+      {row && (await renderLeadingVote({ visit, tables, row }))}
+    </>
+  );
+}
+
 /** The ballot alone, for a phone in a full hall that asks for it. */
-export async function renderLeadOnly(
-  { visit, tables }: RoomProps,
-  row: ProposalRow | undefined,
-): Promise<Shown | undefined> {
+export async function renderLeadOnly(room: RoomProps, row: ProposalRow | undefined): Promise<Shown | undefined> {
+  const { visit, tables } = room;
   if (!visit.takesLead || !row || !isVotingOpen(row) || !isHallFull({ visit, tables, row })) return undefined;
-  const main = <div data-live="in-place">{await renderLeadingVote({ visit, tables, row })}</div>;
+  const main = <div data-live="in-place">{await renderAlarmsAndVote(room, row)}</div>;
   return { title: '', isLeadOnly: true, main };
 }
 
 /** What a voter in a full hall gets instead of the meeting's page. The result and the next vote appear on it too. */
-export async function renderAfterVoting(
-  { visit, tables, meeting }: RoomProps,
-  row: ProposalRow | undefined,
-): Promise<Shown | undefined> {
+export async function renderAfterVoting(room: RoomProps, row: ProposalRow | undefined): Promise<Shown | undefined> {
+  const { visit, tables, meeting } = room;
   const voted = tables.governance.proposal.get(visit.query['voted'] ?? '');
   if (!row || voted?.room !== meeting.key || visit.isPast) return undefined;
+  const hasReceipt = voted.state !== 'withdrawn' && hasVoted(tables.governance, voted, visit.viewer.person ?? '');
   const main = (
     <div class="slim">
       <Headline>{meeting.title}</Headline>
-      <div data-live="in-place">{await renderLeadingVote({ visit, tables, row })}</div>
-      <p class="acts">
+      <div data-live="in-place">{await renderAlarmsAndVote(room, row)}</div>
+      <p class="acts" data-live="in-place">
         <ButtonLink href={`/sessions/${meeting.key}`}>{visit.words.sessions.seeAgenda}</ButtonLink>
-        <a href={`/proposals/${voted.key}/receipt`}>
-          {visit.words.decisions.fixedReceipt} ({voted.title})
-        </a>
+        {hasReceipt && (
+          <a href={`/proposals/${voted.key}/receipt`}>
+            {visit.words.decisions.fixedReceipt} ({voted.title})
+          </a>
+        )}
       </p>
     </div>
   );
@@ -206,7 +222,7 @@ export async function renderRoomOnToday(visit: Visit, hasIncident: boolean): Pro
   return {
     ...(leading && isVotingOpen(leading) && { leadPath: `/proposals/${leading.key}` }),
     isLive: meeting !== undefined && isRoomLive({ visit, tables, meeting }, leading),
-    lead: leading && (await renderLeadingVote({ visit, tables, row: leading })),
+    lead: leading && (await renderAlarmsAndVote({ visit, tables, meeting }, leading)),
     announced: coming.map((one) => Announced({ visit, tables, meeting: one })).filter(Boolean),
   };
 }

@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { RevokeDelegation } from '../../delegation/delegation.commands.ts';
 import { proxyScope } from '../../delegation/delegation.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { chooseLeadingVote, renderAfterVoting, renderLeadingVote, renderLeadOnly } from '../../room/pages/lead.tsx';
+import { chooseLeadingVote, renderAfterVoting, renderAlarmsAndVote, renderLeadOnly } from '../../room/pages/lead.tsx';
 import { feedInRoom, isRoomLive, readRoomTables } from '../../room/pages/room.ts';
 import { NoteItem } from '../minutes/minutes.commands.ts';
 import { sessionKindsCallableBy, sessionActionsFor } from '../possible.ts';
@@ -82,7 +82,7 @@ export class SessionPages {
       row,
       room,
       leading,
-      leadingSection: leading && (await renderLeadingVote({ ...room, row: leading })),
+      leadingSection: await renderAlarmsAndVote(room, leading),
       tables: sessions,
       governance,
       present: sessions.attendance.get(row.key)?.present ?? 0,
