@@ -143,6 +143,16 @@ test('a report’s form says that it will have no tonnage, and takes no withdraw
   await h.does(h.mara, `PUT /documentaries/${published}`, { ...report, title: 'Our first year' });
 });
 
+test('the form for a claim refuses a company’s name while the charter keeps names private', async () => {
+  const kim = await browserOf(h.service, h.kim.id);
+  const save = (by: string) =>
+    kim.send('/stories/new', { title: 'Not so', text: 'It is ours.', 'claim.by': by, 'claim.text': 'It is theirs.' });
+  await h.carries('members', { kind: 'grant-role', person: h.kim.id, role: 'chronicler' });
+  await h.passes({ days: 3 });
+  expect((await save('MERIDIAN Ltd')).text).toContain('This looks like an outside party’s name');
+  expect((await save('A company from upriver')).status).toBe(303);
+});
+
 test('an erased borrower’s lot says one thing about who has it', async () => {
   const [ben, lot] = [await h.member('Ben'), await h.lot(await h.material(), 10)];
   const loan = { until: h.in({ days: 7 }).slice(0, 10) };
@@ -152,4 +162,6 @@ test('an erased borrower’s lot says one thing about who has it', async () => {
   await h.does(h.oren, `POST /persons/${ben.id}/erasure`);
   await h.passes({ days: 1 });
   expect(await h.sees(h.kim, `/lots/${lot}`)).toMatch(/held by a.member and owned by all.of.us.*It is on loan/);
+  expect(await h.sees(h.kim, `/lots/${lot}`)).toMatch(/Who has held it(?!.*All.of.us since)/);
+  expect(await h.sees(h.kim, '/lots')).toMatch(/Held by a.member ·[^·]*·[^·]*On loan/);
 });

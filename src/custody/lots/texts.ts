@@ -178,7 +178,9 @@ export const materials = {
     ),
     confirmed: message<{ who: string }>('<capital>{who}</capital> confirmed it.'),
     owned: message<{ who: string; isYou: boolean }>('Ownership passed to {who}.'),
-    entrusted: message<{ who: string }>('<capital>{who}</capital> left or was suspended. We took it into safekeeping.'),
+    entrusted: message<{ who: string }>(
+      '<capital>{who}</capital> left or was suspended, so it is now booked in our care.',
+    ),
     returned: message<{ who: string }>('<capital>{who}</capital> is back, and has it again.'),
     givenUp: message<{ who: string }>('<capital>{who}</capital> gave it up. Ownership passed to all of us.'),
     cancelled: message<{ buyer: string }>('The sale to {buyer} was cancelled. The lot never left.'),

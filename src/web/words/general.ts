@@ -184,6 +184,7 @@ export const catchingUp = {
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
   price: 'Enter a number with up to four decimals, such as 2.35.',
+  namesParty: 'This looks like an outside party’s name, which the charter keeps private. Describe them instead.',
   noPrice: 'Enter its price. If it is worth nothing, enter 0.',
   pin: 'Use 4 to 8 digits.',
   samePin: 'The two PINs were not the same. Type both again.',

@@ -1,7 +1,8 @@
 // The pages for writing a story: the editor, the draft preview, and "Quote this".
+import { isLongerOrShorterForm } from '#engine/kernel/names';
 import { Controller } from '@nestjs/common';
 import { protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, SeeOther, toValidatedCommand, type Html } from '#http';
+import { Acting, Command, ForLinkedPersons, type Html, malformedField, SeeOther, toValidatedCommand } from '#http';
 import { defined } from '#kernel';
 import { mayWrite } from '../../media/index.ts';
 import {
@@ -57,7 +58,12 @@ export class StoryWritingPages {
 
   @Form('new', 'start')
   @ForLinkedPersons()
-  create(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting): Promise<SeeOther> {
+  async create(
+    @Visiting() visit: Visit,
+    @Command(DraftStory) command: DraftStory,
+    @Acting() acting: Acting,
+  ): Promise<SeeOther> {
+    await this.assertClaimantUnnamed(visit, command.claim?.by);
     return this.forms.carryOut(command, acting, ({ id }) => savedDraftPath(id as string));
   }
 
@@ -84,6 +90,7 @@ export class StoryWritingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const saved = editableFieldsOf(await requireDraft(visit));
+    await this.assertClaimantUnnamed(visit, command.claim?.by);
     return this.forms.edit(command, acting, savedDraftPath(command.story), { visit, saved });
   }
 
@@ -189,6 +196,13 @@ export class StoryWritingPages {
    * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
    * text is not lost.
    */
+  /** @throws Rejection MalformedRequest if it is a registered party's name, and the charter keeps those private */
+  private async assertClaimantUnnamed({ people, viewer }: Visit, by: string | undefined): Promise<void> {
+    if (by === undefined || !viewer.member || (await this.teller.readPublicityRules()).names) return;
+    if ([...people.party.scan({ kind: 'external' })].some(({ name }) => isLongerOrShorterForm(by, name)))
+      throw malformedField('claim.by', 'claim.by must not name an outside party', 'namesParty');
+  }
+
   private redirectOrRefuseNonWriter(visit: Visit, title: string): Promise<Html> | SeeOther | undefined {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));

@@ -1,6 +1,6 @@
 // Says who has a loan, from whom, and until when, and what a handover meant for it.
 import { hasLeft } from '#community';
-import type { LoanHandoverRow, LoanRow, TransferRow } from '#custody';
+import type { LoanHandoverRow, LoanRow, LotRow, TransferRow } from '#custody';
 import { readsCommunity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { partyAsObject, partyRelativeToReader } from '../../lots/pages/naming.ts';
@@ -46,3 +46,7 @@ export function nameLoanStep({ words }: Visit, { step }: LoanHandoverRow): strin
   const names: Readonly<Record<string, string>> = words.custody.loans.steps;
   return names[step] ?? step;
 }
+
+/** Who really has a lot. The books give a leaver's lots to the community, even one that the leaver still owes. */
+export const holderOf = ({ community }: Visit, { custodian }: LotRow, loan: LoanRow | undefined): string =>
+  loan?.accepted && custodian === community?.community ? loan.borrower : custodian;

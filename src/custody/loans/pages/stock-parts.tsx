@@ -24,7 +24,7 @@ import {
   RecordReturnForm,
   type LoanOnLot,
 } from './on-lot.page.tsx';
-import { hasLenderLeft } from './describe-loan.ts';
+import { hasLenderLeft, holderOf } from './describe-loan.ts';
 import { mayRecordLoanReturn } from './return.page.tsx';
 import { loanTasks } from './tasks.ts';
 
@@ -52,12 +52,6 @@ const hasGivenBack = ({ visit, row, loan }: LoanOnLot): boolean =>
   !viewerActsFor(visit, loan.lender, 'transfers');
 
 async function showLoan(seen: LoanOnLot): Promise<LotParts> {
-  const { visit, row, loan } = seen;
-  const isInSafekeeping = loan.accepted && row.custodian === visit.community?.community;
-  return { ...(await chooseLoanNotice(seen)), ...(isInSafekeeping && { holder: loan.borrower }) };
-}
-
-async function chooseLoanNotice(seen: LoanOnLot): Promise<LotParts> {
   const { visit, tables, row, loan } = seen;
   const notice = <LoanNotice {...seen} />;
   if (visit.isPast || findActiveHoldOnLot(await visit.read(holdsView), row, visit.now)) return { notice };
@@ -88,7 +82,7 @@ export const loansParts: StockParts = {
   async onLot(visit, row, tables) {
     const loans = await visit.read(loansView);
     const loan = loanOfLot(loans, visit.viewer, row.key);
-    if (loan) return showLoan({ visit, tables, row, loan });
+    if (loan) return { ...(await showLoan({ visit, tables, row, loan })), holder: holderOf(visit, row, loan) };
     const putBack = loans.putBack.get(row.key);
     const transfer = putBack && transferById(tables, visit.viewer, putBack.transfer);
     const notice = transfer && (

@@ -29,7 +29,7 @@ export interface LotParts {
   readonly section?: VNode | undefined;
   /** True if the lot combines several loads. The first load's source is then not shown as the lot's source. */
   readonly isMixed?: boolean;
-  /** Who really has it. The books give a leaver's lots to the community, even one that the leaver still owes. */
+  /** Who really has it, which may not be its custodian in the books. */
   readonly holder?: string;
   /** If true, the page must not claim that the lot is free of restrictions. */
   readonly isOnHold?: boolean;

@@ -230,7 +230,7 @@ export function LotPage(props: LotPageProps) {
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
             visit={visit}
-            chain={chain}
+            chain={custodian === row.custodian ? chain : chain.slice(0, -1)}
             bindings={bindings.filter(({ clauses }) => clauses.length > 0)}
           />
         )}

@@ -1,6 +1,6 @@
 // The Stock tab: how much there is of each material, then the lots in short pages.
 import type { VNode } from 'preact';
-import type { CustodyTables, LotRow, LotSearch, LoanTables } from '#custody';
+import { type CustodyTables, loanOfLot, type LoanTables, type LotRow, type LotSearch } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -14,6 +14,7 @@ import type { Visit } from '#web/visit.ts';
 import { mayRequestMaterial } from '../../handovers/pages/ask-link.tsx';
 import { mayManageYard } from '../../intake/pages/yard.queries.ts';
 import { buildHref } from '../../ledger/pages/links.tsx';
+import { holderOf } from '../../loans/pages/describe-loan.ts';
 import { ownFacilityLinks } from '../../runs/pages/facilities/own-facility-links.ts';
 import { leavesOutSoldLots } from './community-stock.ts';
 import type { Link } from './custody-pages.ts';
@@ -73,7 +74,9 @@ function StockTotals({ visit, asked, stock: { weighed, unweighed } }: StockPageP
   );
 }
 
-function describeLotInList(visit: Visit, { key, custodian, owner, offeredTo, provenance }: LotRow): string {
+function describeLotInList(visit: Visit, loans: LoanTables, row: LotRow): string {
+  const { key, owner, offeredTo, provenance } = row;
+  const custodian = holderOf(visit, row, loanOfLot(loans, visit.viewer, key));
   const { stock } = visit.words.materials;
   const isTheirs = isOutsider(visit, owner);
   return [
@@ -103,7 +106,7 @@ export function StockAndLots(props: StockPageProps) {
               <ListItem
                 href={visit.to(`/lots/${row.key}`)}
                 title={describeMaterialAmount(visit, tables, row)}
-                detail={describeLotInList(visit, row)}
+                detail={describeLotInList(visit, loans, row)}
               >
                 <LoanBadge visit={visit} loans={loans} lot={row.key} />
               </ListItem>

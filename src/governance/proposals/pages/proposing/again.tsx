@@ -1,4 +1,4 @@
-// Starts a new proposal from the text of one that failed, or whose protocol has ended.
+// Starts a new proposal from the text of one that failed or was annulled, or whose protocol has ended.
 import { isForCouncil } from '#community';
 import { defined, instantOf, msOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -44,7 +44,7 @@ function pathToRepeat({ protocol }: GovernanceTables, { key: again, measure }: P
 }
 
 export function renderProposeAgain(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
-  if (!mayPropose(visit) || row.state !== 'failed') return undefined;
+  if (!mayPropose(visit) || !['failed', 'annulled'].includes(row.state)) return undefined;
   return (
     <ButtonLink variant="secondary" href={pathToRepeat(tables, row)}>
       {visit.words.decisions.proposeAgain}
