@@ -33,8 +33,11 @@ export interface Shown {
   readonly scripts?: readonly string[];
   /** Its own script keeps it up to date, so it does not follow the feed. */
   readonly refreshesItself?: boolean;
-  /** For a page that a whole hall has open. `quiet` skips other people's ballots and check-ins; `none` follows nothing. */
-  readonly follows?: 'quiet' | 'none' | undefined;
+  /**
+   * For a page that a whole hall has open. `quiet` skips other people's ballots and check-ins. `closely` is for the few
+   * who follow those, and pauses less. `none` follows nothing.
+   */
+  readonly follows?: 'quiet' | 'closely' | 'none' | undefined;
   /** It updates every few seconds, until what it waits for is ready. */
   readonly isWaiting?: boolean;
   /** Name of the web manifest with which it can be put on a home screen. */

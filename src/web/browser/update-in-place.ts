@@ -3,8 +3,8 @@ import { backOff, createPacer } from './back-off.ts';
 import { fetchPage, isUpgraded } from './fetch-page.ts';
 import { showStaleness, STALE_HEADER } from './staleness.ts';
 
-/** The usual pause between two updates. */
-const pace = createPacer(5_000);
+/** The usual pause between two updates. Stewards in a meeting update so often that a long one would hold up their ballot. */
+const pace = createPacer(document.body.dataset['follows'] === 'closely' ? 1_500 : 5_000);
 
 /** The log position that the page shows, and the one that it should. */
 let reached = 0;

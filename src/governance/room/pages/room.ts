@@ -63,7 +63,7 @@ export function isRoomLive({ visit: { now }, tables, meeting }: RoomProps, leadi
 /** Only stewards follow the turnout on their phones. For a whole hall, that would take a page for every ballot. */
 export const followsTurnout = ({ viewer }: Visit): boolean => viewer.roles.includes('steward');
 
-export const feedInRoom = (visit: Visit) => (followsTurnout(visit) ? undefined : ('quiet' as const));
+export const feedInRoom = (visit: Visit) => (followsTurnout(visit) ? ('closely' as const) : ('quiet' as const));
 
 export const countPresent = ({ sessions }: RoomTables, session: string): number =>
   sessions.attendance.get(session)?.present ?? 0;

@@ -22,7 +22,7 @@ test('a member’s pages follow the quiet feed and show no turnout, and a stewar
   await a.triesVote(session, await a.moves(session, 'Soup'));
   for (const path of [`/sessions/${session}`, '/']) {
     const [member, steward] = [await rosa.open(path), await zara.open(path)];
-    expect([member, steward].map(({ html }) => html.includes(' data-follows="quiet"'))).toEqual([true, false]);
+    expect([member, steward].map(({ html }) => / data-follows="(\w+)"/.exec(html)?.[1])).toEqual(['quiet', 'closely']);
     expect([member, steward].map(({ text }) => text.includes('Nobody has voted.'))).toEqual([false, true]);
   }
 });
