@@ -109,6 +109,7 @@ inBrowser('disputing a vote', (browser) => {
     await sees(mara, 'The vote is annulled.');
     const { text } = await (people.get('Mara') as Browser).open(proposal);
     expect(text).toContain('this count no longer stands');
+    expect(text).toContain('Propose it again');
 
     await mara.locator('.headline summary').click();
     await follow(mara, 'Take it to a mediator');

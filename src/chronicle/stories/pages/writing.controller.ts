@@ -192,10 +192,6 @@ export class StoryWritingPages {
     return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id}/edit`);
   }
 
-  /**
-   * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
-   * text is not lost.
-   */
   /** @throws Rejection MalformedRequest if it is a registered party's name, and the charter keeps those private */
   private async assertClaimantUnnamed({ people, viewer }: Visit, by: string | undefined): Promise<void> {
     if (by === undefined || !viewer.member || (await this.teller.readPublicityRules()).names) return;
@@ -203,6 +199,10 @@ export class StoryWritingPages {
       throw malformedField('claim.by', 'claim.by must not name an outside party', 'namesParty');
   }
 
+  /**
+   * Redirects or refuses anybody who may not write now. A rejected form is still shown to non-writers, so that their
+   * text is not lost.
+   */
   private redirectOrRefuseNonWriter(visit: Visit, title: string): Promise<Html> | SeeOther | undefined {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/stories'));

@@ -209,6 +209,7 @@ export function LotPage(props: LotPageProps) {
   const isFilled = row.amount !== '0';
   const isMixed = parts.some((part) => part.isMixed);
   const custodian = parts.find((part) => part.holder)?.holder ?? row.custodian;
+  const isStillLent = custodian !== row.custodian && chain.at(-1)?.how === 'entrusted';
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
@@ -230,7 +231,7 @@ export function LotPage(props: LotPageProps) {
         {isFilled && chain.length > 1 && (
           <CustodyTimeline
             visit={visit}
-            chain={custodian === row.custodian ? chain : chain.slice(0, -1)}
+            chain={isStillLent ? chain.slice(0, -1) : chain}
             bindings={bindings.filter(({ clauses }) => clauses.length > 0)}
           />
         )}
