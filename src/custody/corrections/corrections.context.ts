@@ -46,13 +46,8 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const context = loadTrailContext(target, load, act);
   const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
   const isOthersWord = heldBy.kind === 'member' && heldBy.id !== (target.proposedBy ?? act.actor);
-  const arrival = isOthersWord ? findArrivalDetails(context.trail) : undefined;
-  const shortfallEnd = arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
-  const correctors = loadCorrectors(
-    target.proposedBy ?? act.actor,
-    [target.lot],
-    load,
-    findArrivalDetails(context.trail) ? 'sale' : 'entry',
-  );
+  const arrival = findArrivalDetails(context.trail);
+  const shortfallEnd = isOthersWord && arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
+  const correctors = loadCorrectors(target.proposedBy ?? act.actor, [target.lot], load, arrival ? 'sale' : 'entry');
   return { ...context, ...correctors, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
 }

@@ -62,11 +62,15 @@ export async function findNextWait(visit: Visit, about: unknown): Promise<Wait |
   return waits.find((wait) => wait.about === about) ?? waits[0];
 }
 
-/** The proposal's next wait, if its vote has opened and is not in force or over yet. */
-export async function findWaitForOutcome(visit: Visit, proposal: string): Promise<Wait | undefined> {
+/** Whether the proposal's vote has opened, and is not in force or over yet. */
+async function awaitsOutcome(visit: Visit, proposal: string): Promise<boolean> {
   const row = (await visit.read(protocolStatusView)).proposal.get(proposal);
-  const wait = row && row.state !== 'frozen' && UNDER_WAY.includes(row.state) && (await findNextWait(visit, proposal));
-  return wait && wait.about === proposal ? wait : undefined;
+  return row !== undefined && row.state !== 'frozen' && UNDER_WAY.includes(row.state);
+}
+
+export async function findWaitForOutcome(visit: Visit, proposal: string): Promise<Wait | undefined> {
+  const wait = (await awaitsOutcome(visit, proposal)) ? await findNextWait(visit, proposal) : undefined;
+  return wait?.about === proposal ? wait : undefined;
 }
 
 export interface Skips {
@@ -78,7 +82,7 @@ export interface Skips {
 export async function findSkips(visit: Visit): Promise<Skips> {
   const next = await findNextWait(visit, subjectOfPage(visit));
   const isOwn = next !== undefined && (subjectOfPage(visit) ?? next.about) === next.about;
-  return { next, leadsToOutcome: isOwn && (await findWaitForOutcome(visit, next.about)) !== undefined };
+  return { next, leadsToOutcome: isOwn && (await awaitsOutcome(visit, next.about)) };
 }
 
 export const subjectOfPage = ({ params }: Visit) => params['proposal'] ?? params['session'] ?? params['import'];

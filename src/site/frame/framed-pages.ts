@@ -45,7 +45,7 @@ export class FramedPages implements Pages {
       tabs: shown.isLeadOnly ? [] : await this.tabs.list(visit.viewer, visit.path),
       newsAfter: this.skipDisclosures(visit),
       asset: assetPath,
-      top: await this.renderBar(visit),
+      top: shown.isLeadOnly ? undefined : await this.renderBar(visit),
       isPlaying: playing !== undefined,
     };
     const page = h(WrittenLanguage.Provider, { value: writtenLanguageOf(visit) }, Document({ visit, shown, around }));

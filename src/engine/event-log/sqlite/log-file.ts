@@ -114,7 +114,10 @@ export class LogFile {
     return this.closing;
   }
 
-  /** A deleted file can still be written, but in vain. Every request asks, so those that arrive together share one look. */
+  /**
+   * A deleted file can still be written, but in vain. Every request checks for that, so the result is reused for a turn
+   * of the event loop.
+   */
   private lookForFile(): void {
     if (this.hasJustLooked) return;
     this.hasJustLooked = true;

@@ -7,7 +7,8 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 export const MAX_MARKS = 12;
 
 /**
- * They are the newest of that moment and of today, so that choosing one does not hide the later ones. Only a page of the past shows them.
+ * For a page of the past. Besides the newest marks of that moment it returns today's, so that choosing a mark does not
+ * hide the later ones.
  * @param protocol leaves out all other protocols, and the barriers
  */
 export async function loadRuleMarks(visit: Visit, protocol?: string): Promise<Mark[]> {
