@@ -5,7 +5,7 @@ interface Props {
   readonly children: ComponentChildren;
   /** One quiet line under it. */
   readonly detail?: ComponentChildren;
-  /** The page's main button, and its `More`. */
+  /** The page's main button, and its `More`. On a phone they come last, if the headline's parent is `.acts-last`. */
   readonly actions?: ComponentChildren;
 }
 

@@ -125,6 +125,26 @@ export function StackedBar({ parts, title }: BarProps) {
   );
 }
 
+interface BreakdownProps extends Pick<BarProps, 'parts'> {
+  /** A line with a `paint` gets the colour of that part of the bar. */
+  readonly lines: readonly { readonly name: string; readonly paint?: string; readonly figure: ComponentChildren }[];
+}
+
+/** A bar, and under it each part's label and figure. It belongs inside a `.chart`. */
+export const Breakdown = ({ parts, lines }: BreakdownProps) => (
+  <div class="breakdown">
+    {parts.length > 0 && <StackedBar parts={parts} />}
+    <ul class="outflows">
+      {lines.map(({ name, paint, figure }) => (
+        <li>
+          <span class={paint}>{name}</span>
+          <span>{figure}</span>
+        </li>
+      ))}
+    </ul>
+  </div>
+);
+
 /** Each entry is the class that a shape is drawn with, and its meaning. */
 export const Legend = ({ of }: { readonly of: readonly (readonly [string, string] | false)[] }) => (
   <p class="legend" aria-hidden="true">

@@ -118,7 +118,7 @@ export function DashboardPage(props: Props) {
   const shown = { visit, dashboard, shortfalls };
   const actions = listActions(shown);
   return (
-    <div class="period-dashboard" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
+    <div class="period-dashboard acts-last" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
       <p class="printed">
         {page.printed({
           community: visit.community?.name ?? '',

@@ -5,7 +5,7 @@ import { isPositive, negated, subtractAmounts, type Quantity, addAmounts } from 
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { leavesOutUnits, showsLosses, sumInAllUnits, type CustodyShown } from '../index.ts';
-import { Amounts, StackedBar, type ChartProps } from './chart-parts.tsx';
+import { Amounts, Breakdown, type ChartProps } from './chart-parts.tsx';
 import { Co2eFigure, showsCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatAlike, formatShare } from './wording.ts';
@@ -56,27 +56,12 @@ function Outflows({ custody, lines, shortfalls, ...props }: Props & { readonly l
   const bar = lines.flatMap(({ paint, amounts }) =>
     amounts.flatMap(({ amount, unit }) => (paint && unit === custody.unit ? { paint, amount } : [])),
   );
-  return (
-    <div>
-      {bar.length > 0 && <StackedBar parts={bar} />}
-      <ul class="outflows">
-        {lines.map(({ name, amounts, paint, measure }) => (
-          <li>
-            <span class={paint}>
-              {measure?.startsWith('lost') ? nameLosses(visit, shortfalls, amounts, name) : name}
-            </span>
-            <span>
-              {measure ? (
-                <Amounts {...props} measure={measure} amounts={amounts} format={format} />
-              ) : (
-                amounts.map(format)
-              )}
-            </span>
-          </li>
-        ))}
-      </ul>
-    </div>
-  );
+  const labelled = lines.map(({ name, amounts, measure, ...line }) => ({
+    ...line,
+    name: measure?.startsWith('lost') ? nameLosses(visit, shortfalls, amounts, name) : name,
+    figure: measure ? <Amounts {...props} measure={measure} amounts={amounts} format={format} /> : amounts.map(format),
+  }));
+  return <Breakdown parts={bar} lines={labelled} />;
 }
 
 function Diverted({ custody, ...props }: Props) {

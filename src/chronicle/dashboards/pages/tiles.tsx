@@ -17,12 +17,13 @@ import { formatAlike, formatShare } from './wording.ts';
 
 interface TileProps {
   readonly title: string;
-  readonly spark: ComponentChildren;
+  readonly spark?: ComponentChildren;
   readonly notes: readonly ComponentChildren[];
   readonly children: ComponentChildren;
 }
 
-const Tile = ({ title, spark, notes, children }: TileProps) => (
+/** A label and its figure, inside a `<dl class="tiles">`. */
+export const Tile = ({ title, spark, notes, children }: TileProps) => (
   <div>
     <dt>{title}</dt>
     <dd class="figure">
