@@ -51,7 +51,7 @@ inBrowser('the first ten minutes', (browser) => {
     expect(await barriers(zara)).toEqual([]);
 
     await turnTo(oren, 'Today', 'Dashboard');
-    await sees(oren, 'Went to outsiders: 200 kg');
+    await sees(oren, 'Passed on to outsiders: 200 kg');
     await sees(oren, '1 blocked offer');
     await turnTo(oren, 'Defence');
     await sees(oren, 'We refused outsiders once in the last 30 days: 1 blocked offer.');

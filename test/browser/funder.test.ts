@@ -50,6 +50,7 @@ inBrowser('a page for a funder', (browser) => {
     await follow(zara, 'Quarter');
     await follow(zara, 'Compare with last year');
     await zara.evaluate('window.print = () => { document.title = "printed"; }; 0');
+    await unfold(zara);
     await zara.getByRole('button', { name: 'Print' }).click();
     expect(await zara.title()).toBe('printed');
     expect(await barriers(zara)).toEqual([]);

@@ -270,7 +270,8 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
   test('sees what its material fetched, and that it is gone', async () => {
     const page = await phoneOf('Iva', '/dashboard');
     await inspect(page, 'trade-dashboard');
-    await follow(page, /brought in R\$1,135.20/);
+    await sees(page, 'Sales, as entered');
+    await follow(page, 'R$1,135.20');
     await sees(page, 'No price was recorded for 42 kg.');
     await inspect(page, 'trade-sales');
     await follow(page, 'Show by buyer');

@@ -518,7 +518,7 @@ test('a report and quotes that 1.0 published keep their numbers, and say which a
 test('a gross report and quotes, a dated factor and rejects read as before', async () => {
   const { read, signed, story } = await readPublications('gross-figures.json.br');
   expect(signed).toEqual(
-    expect.arrayContaining(['Went to outsiders: 1,100 kg', 'Diverted from disposal: 22% by weight']),
+    expect.arrayContaining(['Passed on to outsiders: 1,100 kg', 'Diverted from disposal: 22% by weight']),
   );
   expect(story).toContain('We took in 10,980 kg , and 1,100 kg went out.');
   expect(await read('/carbon-factors')).toMatchObject({ rows: [{ from: null }, { from: '2026-01-01' }] });

@@ -33,7 +33,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     as: MEMBER,
     screen: WIDE,
     path: '/dashboard?from=2147-01-01&to=2147-12-31',
-    shows: ['In 2147 we reclaimed', 'Sales brought in', 'Protocol status', 'Waste Sovereignty in force from'],
+    shows: ['In 2147 we reclaimed', 'Sales, as entered', 'Protocol status', 'Waste Sovereignty in force from'],
     to: '.custody-chart .under',
   },
   protocol: {

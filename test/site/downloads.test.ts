@@ -270,7 +270,7 @@ describe('the figures', () => {
   test('show a visitor only what is public, and say that it does not add up', async () => {
     const sheets = await sheetsOf(await fetch(`${town.service.url}/dashboard.xlsx?${SPRING}`));
     expect(sheets['Materials']?.[0]?.join()).toBe(
-      'Material,Unit,Stock at the start,Taken in,Came from outsiders,Made,Went to outsiders,Stock at the end',
+      'Material,Unit,Stock at the start,Taken in,Came from outsiders,Made,Passed on to outsiders,Stock at the end',
     );
     expect(sheets['Materials']?.at(-1)?.[0]).toContain('do not add up');
     expect(JSON.stringify(sheets)).not.toMatch(/Meridian|Sabotage/);

@@ -132,12 +132,7 @@ const outflow = {
   made: 'Made here, beyond what was used',
   diverted: 'Diverted from disposal',
   divertedWeight: 'Weight diverted from disposal',
-  divertedAmount: sentence<{ amount: string }>(
-    'That is <b>{amount}</b>. What came in and is still in stock counts too.',
-  ),
-  withoutReceived: message<{ received: string; rest: string }>(
-    'Without the {received} that came from outsiders, it is {rest}.',
-  ),
+  withoutReceived: message<{ rest: string }>('Without what came from outsiders: {rest}'),
 };
 
 const co2e = {
@@ -157,7 +152,7 @@ const co2e = {
 const method = {
   title: 'How this is counted',
   days: 'The figures cover what the community, its facilities and its members own. An entry counts on the day it happened, even if it was entered later.',
-  returns: 'What a buyer returns counts as “Came from outsiders”. The sale stays under “Went to outsiders”.',
+  returns: 'What a buyer returns counts as “Came from outsiders”. The sale stays under “Passed on to outsiders”.',
   withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
   keptHere: '“Kept here” is what came in, less what went to outsiders or was disposed of, lost or stolen.',
   diverted:
@@ -166,6 +161,7 @@ const method = {
     'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share. Nor has one in which more came back from thefts than was lost.',
   usedHere:
     '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
+  shortfalls: message<{ amount: string }>('The losses include {amount} short on buyers’ scales.'),
   kept: '“Refused” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
   co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
@@ -233,7 +229,7 @@ const protocols = {
   asAmended: 'In force as amended',
   amended: 'Amended',
   overlap: message<{ total: string }>(
-    'The rows add up to more than {total}, because one refusal can fall under several of them.',
+    'The rows of “Protocol status” add up to more than {total}, because one refusal can fall under several of them.',
   ),
   ended: 'Was in force',
   since: message<{ day: string }>('since {day}'),
@@ -307,7 +303,7 @@ const measures = {
   openingStock: 'Stock that was already here',
   otherFinds: 'Found',
   received: 'Came from outsiders',
-  passedOn: 'Went to outsiders',
+  passedOn: 'Passed on to outsiders',
   wentOut: 'Went to outsiders, net',
   used: 'Used',
   usedHere: 'Used here',
@@ -326,7 +322,8 @@ const defence = {
   times: 'Times',
   overTime: 'Over time',
   upheld: message<{ count: number }>('({count, plural, =1 {1 complaint} other {{count} complaints}} upheld)'),
-  differs: 'Each party on its own, in this period. Defence counts siphon attempts of all time, and adds affiliates.',
+  differs:
+    'The table of refusals counts each party on its own, in this period. Defence counts siphon attempts of all time, and adds affiliates.',
   more: message<{ count: number }>('{count} more parties'),
   reported: message<{ count: number; formatted: string }>(
     'Members also reported {count, plural, =1 {1 attempt} other {{formatted} attempts}}',

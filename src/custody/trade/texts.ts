@@ -207,6 +207,6 @@ export const trade = {
     showByBuyer: 'Show by buyer',
     toMembers: 'To members',
     each: 'Each sale',
-    onDashboard: message<{ total: string }>('Sales brought in {total}, at the prices entered.'),
+    onDashboard: 'Sales, as entered',
   },
 };

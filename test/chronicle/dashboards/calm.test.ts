@@ -36,11 +36,24 @@ test('a small return gets no column, but its material’s row still adds up', as
   expect(text).toContain('Gold 20 kg and 20 kg from outsiders 20 kg 20 kg');
 });
 
+test('the sparklines of one unit share a scale, on which a small stock can still be seen', async () => {
+  await town.lot(await town.material('Ladders'), 0, {
+    quantity: { amount: '3', unit: 'H87' },
+    method: 'counted',
+  });
+  const rows = (await open('/dashboard')).html.split('<tr');
+  const tallestOf = (name: string): number => {
+    const row = rows.find((one) => one.includes(`>${name}</a>`) && one.includes('class="spark')) ?? '';
+    return Math.max(...[...row.matchAll(/v-(\d+)/g)].map(([, height]) => Number(height)));
+  };
+  expect(['Glass', 'Gold', 'Ladders'].map(tallestOf)).toEqual([30, 2, 30]);
+});
+
 test('one refusal in two rows is explained, and so is a party’s figure', async () => {
-  expect((await open('/dashboard')).text).not.toMatch(/rows add up|Defence counts/);
+  expect((await open('/dashboard')).text).not.toMatch(/add up to more|Defence counts/);
   const request = { party: town.meridian, material: glass, quantity: kg(5), purpose: 'Bottles' };
   await town.refuses('DeniedByProtocol', town.rana, 'POST /requests', request);
-  expect((await open('/dashboard')).text).toMatch(/The rows add up to more than 1,.*Defence counts/);
+  expect((await open('/dashboard')).text).toMatch(/How this is counted.*add up to more than 1,.*Defence counts/);
 });
 
 test.each([

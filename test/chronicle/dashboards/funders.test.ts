@@ -89,7 +89,7 @@ describe('where it went', () => {
     await sell(heap, 650);
     const text = await textOf(APRIL);
     expect(text).toContain('we got 2,000 kg from outsiders and kept 68% here.');
-    expect(text).toContain('Went to outsiders 650 kg');
+    expect(text).toContain('Passed on to outsiders 650 kg');
     expect(text).not.toContain('−1,350');
     expect((await figuresOf(APRIL)).custody).toMatchObject({ passedOn: '650', received: '2000', wentOut: '-1350' });
     expect(await textOf(APRIL, visitor)).toContain('we got 2,000 kg from outsiders, and 650 kg went to outsiders.');
@@ -192,9 +192,7 @@ describe('a protocol', () => {
     const sentence = `Outsiders got 650 kg in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
     for (const reader of [member, visitor]) {
       expect(await textOf('/protocols/glass-stays', reader)).toContain(sentence);
-      expect(await textOf('/dashboard', reader)).toContain(
-        `650 kg in the ${days} days before, nothing in the ${days} after.`,
-      );
+      expect(await textOf('/dashboard', reader)).not.toContain('days before');
     }
     expect(await textOf(await linkOn('/protocols/glass-stays', '650 kg'))).toMatch(
       /\(Glass\) between 1 March.*: 650 kg/,
@@ -290,7 +288,7 @@ test('a report counts a gift apart from sales, and our blocked offers among what
     to: '2147-05-31',
   });
   const text = await textOf(`/documentaries/${story}/report`, visitor);
-  expect(text).toMatch(/Came from outsiders: 2,000 kg Went to outsiders 950 kg Also 3 pieces/);
+  expect(text).toMatch(/Came from outsiders: 2,000 kg Passed on to outsiders 950 kg Also 3 pieces/);
   expect(text).toMatch(/glass-stays .*?Refused: 1/);
 });
 

@@ -84,7 +84,7 @@ test('a member sees what a protocol does, what it refused and to whom, and what 
 test('the stock table adds up without rounding, and the opening stock links to its entries', async () => {
   const { text, html } = await member.open(APRIL);
   expect(text).toContain(
-    'Stock at the start + Taken in − Went to outsiders = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
+    'Stock at the start + Taken in − Passed on to outsiders = Stock at the end Glass (kg) 40,400 0 50.25 40,349.75',
   );
   expect((await member.open(linkOn(html, '40,400'))).text).toMatch(/40\.4 t|40,400 kg/);
 });

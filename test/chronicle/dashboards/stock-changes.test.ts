@@ -53,7 +53,7 @@ test('one page gives the difference, its terms, and the entries on the days on w
   expect(text).toContain(
     'Our stock of glass went from 1,000 kg to 879.5 kg: 120.5 kg less . From the end of 31 March 2147 to the end of 5 April 2147.',
   );
-  expect(text).toContain('+ Taken in − Went to outsiders = Stock at the end Glass (kg) 1,000 180 300.5 879.5');
+  expect(text).toContain('+ Taken in − Passed on to outsiders = Stock at the end Glass (kg) 1,000 180 300.5 879.5');
   expect(text).toMatch(
     /add up to the difference, −120.5 kg.* Went to Glassworks .* −300.5 kg .* Correction to the entry of 1 April.* −20 kg .* Late entry: happened on 1 April.*, recorded on 10 April.* \+200 kg/,
   );
@@ -115,8 +115,8 @@ test('an unknown material and a cursor from elsewhere are refused', async () => 
 test('visitors and outside parties get the public terms, and no entry', async () => {
   for (const reader of [visitor, outsider]) {
     const { text, html } = await reader.open(changes('2147-03-31', '2147-04-05'));
-    expect(text).toMatch(/120.5 kg less .* − Went to outsiders .* Members also see the entries/);
-    expect(html).not.toMatch(/Glassworks|Passed on|Quay|\/movements/);
+    expect(text).toMatch(/120.5 kg less .* − Passed on to outsiders .* Members also see the entries/);
+    expect(html).not.toMatch(/Glassworks|Passed on(?! to outsiders)|Quay|\/movements/);
   }
 });
 

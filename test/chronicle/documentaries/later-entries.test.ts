@@ -68,7 +68,7 @@ describe('a report on a month in which 10 t came in, and 4 t went to landfill un
   });
 
   test('said nothing of changes before the entry', () => {
-    expect(before).toMatch(/Diverted from disposal 100% That is 10\st/);
+    expect(before).toMatch(/Diverted from disposal 100% \(10\st\)/);
     expect(before).not.toContain('Later entries');
   });
 
@@ -78,7 +78,7 @@ describe('a report on a month in which 10 t came in, and 4 t went to landfill un
     expect(text).toContain('Later entries have changed this period');
     expect(text).toContain('Diverted from disposal 100% by weight 60% by weight');
     expect(text).toMatch(/Weight diverted from disposal 10,000\skg 6,000\skg/);
-    expect(text).toContain('Diverted from disposal 100% That is');
+    expect(text).toContain('Diverted from disposal 100% (');
     expect(text).not.toMatch(/Taken in 10,000\skg 10,000/);
     expect(html).not.toContain('/movements');
   });
@@ -143,7 +143,7 @@ describe('a report on a month in which 10 t came in, and 4 t went to landfill un
     expect(text).toMatch(/Restated on .*Diverted from disposal 60%/);
     expect(text).not.toContain('Later entries');
     const earlier = await visitor().open(hrefOf(html, 'See the earlier figures'));
-    expect(earlier.text).toMatch(/These figures were replaced on .*Diverted from disposal 100% That is/);
+    expect(earlier.text).toMatch(/These figures were replaced on .*Diverted from disposal 100% \(/);
     expect(await reportIn()).toMatch(/Restated on.*60%/s);
     expect((await open(town.zara, '/')).text).not.toContain('have changed the report');
     expect((await open(town.zara, '/record')).text).toContain('restated the figures of the report');

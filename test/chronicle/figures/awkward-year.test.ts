@@ -54,7 +54,7 @@ describe('the dashboard', () => {
   test('shows members and visitors what came from outsiders and what went to them, each by itself', async () => {
     for (const reader of [member, visitor]) {
       const { text, html } = await reader.open(YEAR);
-      expect(text).toContain('Taken in 2,620 kg Came from outsiders: 2,000 kg Went to outsiders 1,100 kg');
+      expect(text).toContain('Taken in 2,620 kg Came from outsiders: 2,000 kg Passed on to outsiders 1,100 kg');
       expect(text).toContain('Steel 0 2,000 kg 500 kg 1,500 kg');
       expect(text).not.toMatch(/[−-]900|\bnet\b|on balance/);
       expect(
@@ -65,7 +65,7 @@ describe('the dashboard', () => {
       ).toBe('takenIn,received,passedOn,passedOn');
     }
     expect(await textOf('/ledger')).toMatch(
-      /Steel 2,000 kg Came in 2,000 kg Came from outsiders 2,000 kg = .* Went to outsiders 500 kg/,
+      /Steel 2,000 kg Came in 2,000 kg Came from outsiders 2,000 kg = .* Passed on to outsiders 500 kg/,
     );
   });
 
@@ -186,10 +186,10 @@ describe('a report', () => {
     await town.decides({ kind: 'change-rules', rules: { publicity: { totals: true, outflows: true } } });
     const text = await textOf(report, visitor);
     expect(text).toMatch(
-      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% That is 1,020 kg .* Without the 2,000 kg that came from outsiders, it is 0 kg. CO₂e avoided −196 kg/,
+      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% \(1,020 kg\) Without what came from outsiders: 0 kg CO₂e avoided −196 kg/,
     );
     expect(text).toContain(
-      '+ Taken in + Came from outsiders − Went to outsiders − Used − Disposed of − Stolen = Stock at the end ' +
+      '+ Taken in + Came from outsiders − Passed on to outsiders − Used − Disposed of − Stolen = Stock at the end ' +
         'All, by weight (kg) 8,360 2,620 2,000 1,100 300 3,500 100 7,980',
     );
     expect(await textOf('/charter', visitor)).toContain('with where it went');
@@ -226,17 +226,17 @@ test('a sold bicycle counts, and the share says that it goes by weight', async (
   const bicycles = await takeIn(await town.material('Bicycles'), pieces('4'));
   await town.does(town.kim, `POST /lots/${bicycles}/handovers`, { ...SALE, to: dealer, quantity: pieces('1') });
   expect(await textOf(today)).toMatch(
-    /we reclaimed 4 pieces , and 1 piece went to outsiders\..*Where it went Went to outsiders 1 piece/,
+    /we reclaimed 4 pieces , and 1 piece went to outsiders\..*Where it went Passed on to outsiders 1 piece/,
   );
   await takeIn(timber, kg(50));
   const text = await textOf(today);
   expect(text).toContain('we reclaimed 50 kg and 4 pieces , and kept 100% of the weight here.');
-  expect(text).toMatch(/Kept here 100% by weight .*?Went to outsiders: 1 piece/);
+  expect(text).toMatch(/Kept here 100% by weight .*?Passed on to outsiders: 1 piece/);
 
   const { html, text: totals } = await steward.open('/stories/quote/totals');
-  expect(totals).toContain('Went to outsiders (by weight) 1,100 kg Went to outsiders 1 piece');
+  expect(totals).toContain('Passed on to outsiders (by weight) 1,100 kg Passed on to outsiders 1 piece');
   const link = /href="([^"]+subject=passedOn&amp;unit=H87[^"]+)"/.exec(html)?.[1]?.replaceAll('&amp;', '&') ?? '';
-  expect(await textOf(link, steward)).toMatch(/Went to outsiders As of .*? 1 piece This has not changed/);
+  expect(await textOf(link, steward)).toMatch(/Passed on to outsiders As of .*? 1 piece This has not changed/);
 });
 
 test('a page of the past names the chosen day, keeps it in its links, and says what was entered later', async () => {

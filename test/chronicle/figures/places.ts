@@ -25,7 +25,7 @@ const NAMES = {
   'Came from outsiders': 'received',
   Made: 'made',
   Found: 'found',
-  'Went to outsiders': 'passedOn',
+  'Passed on to outsiders': 'passedOn',
   Used: 'used',
   'Used here': 'usedHere',
   'Disposed of': 'disposed',
@@ -102,7 +102,7 @@ function inTiles(html: string): Sighting[] {
   const tiles = between(html, '<dl class="tiles">', '</dl>')?.split('<dt>').slice(1) ?? [];
   return tiles.flatMap((tile) => {
     const [title = '', figure = ''] = [tile.split('</dt>')[0], plain(between(tile, '<b>', '</b>'))];
-    const notes = all(tile, /<dd>(\w+ \w+ outsiders): (.*?)<\/dd>/g).flatMap(([name = '', amounts]) =>
+    const notes = all(tile, /<dd>([\w ]+ outsiders): (.*?)<\/dd>/g).flatMap(([name = '', amounts]) =>
       amountsIn(plain(amounts), measureNamed(name)),
     );
     if (title === 'Turnout') return [];

@@ -450,7 +450,7 @@ describe('for example', () => {
     const mara = await browserOf(town.service, town.mara.id);
     const path = entryLinks.movements({ from: '2146-02-01', to: '2146-02-28' }, 'passedOn', { material });
     const { text, html } = await mara.open(path);
-    expect(text).toMatch(/Went to outsiders \(Flint\) in February 2146: 90\skg/);
+    expect(text).toMatch(/Passed on to outsiders \(Flint\) in February 2146: 90\skg/);
     expect(text).toMatch(/Changes what went to Dealer on 10 February 2146 −10\skg.*Went to Dealer.*\+100\skg/);
     const [, download = ''] = /href="(\/movements\.xlsx[^"]+)"/.exec(html) ?? [];
     const filtersOf = (address: string) => Object.fromEntries(new URLSearchParams(address.split('?')[1]));

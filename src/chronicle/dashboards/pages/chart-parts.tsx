@@ -74,21 +74,31 @@ interface SparkProps {
   readonly paint: string;
   /** A stock is measured on one day, so no step of it is partial. */
   readonly isStock?: boolean;
+  /** The rows of a table share one, so that they can be compared. By default, that of its own values. */
+  readonly range?: ReturnType<typeof findRange> | undefined;
 }
 
-/** Small columns that show a figure's shape over the steps. They hang from the baseline if they are negative. */
-export function Spark({ dashboard, values, paint, isStock }: SparkProps) {
+export function findRange(values: SparkProps['values']) {
   const numbers = values.map(Number);
-  const top = Math.max(0, ...numbers);
-  const bottom = Math.min(0, ...numbers);
-  if (top === bottom || numbers.length < 2) return null;
+  return { top: Math.max(0, ...numbers), bottom: Math.min(0, ...numbers) };
+}
+
+/** Out of 30. That is at least a pixel in the smallest spark. */
+const SHORTEST_COLUMN = 2;
+
+/** Small columns that show a figure's shape over the steps. They hang from the baseline if they are negative. */
+export function Spark({ dashboard, values, paint, isStock, range = findRange(values) }: SparkProps) {
+  const numbers = values.map(Number);
+  const { top, bottom } = range;
+  if (!numbers.some(Boolean) || numbers.length < 2) return null;
   const scale = (value: number): number => Math.round((value / (top - bottom)) * 30);
+  const heightOf = (value: number): number => Math.sign(value) * Math.max(scale(Math.abs(value)), SHORTEST_COLUMN);
   const { whole = [], partial } = Object.groupBy(
     dashboard.steps.flatMap((step, index) => (numbers[index] ? { step, index, value: numbers[index] } : [])),
     ({ step }) => (!isStock && isPartial(dashboard, step) ? 'partial' : 'whole'),
   );
   const draw = (columns: typeof whole): string =>
-    columns.map(({ index, value }) => `M${index} ${scale(top)}v${-scale(value) || -Math.sign(value)}`).join('');
+    columns.map(({ index, value }) => `M${index} ${scale(top)}v${-heightOf(value)}`).join('');
   return (
     <svg class={`spark ${paint}`} viewBox={`-.5 0 ${numbers.length} 31`} preserveAspectRatio="none" aria-hidden="true">
       <path class="zero" d={`M-.38 ${scale(top) + 0.5}h${numbers.length}`} />

@@ -1,6 +1,7 @@
 // The dashboard: what is in force, where our material is, and whether the protocols worked.
 import { type VNode } from 'preact';
 import type { SaleLine } from '#custody';
+import { renderSales } from '#custody/trade/pages/in-figures.tsx';
 import { IncidentBanners, type OpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import type { ProtocolCourse } from '#governance';
 import { maySee, type Quantity, readsCommunity } from '#kernel';
@@ -24,7 +25,6 @@ import { PeriodChoice, type PeriodChoiceProps } from './period-choice.tsx';
 import { Threats, type ThreatProps } from './threats.tsx';
 import { Tiles } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
-import { SalesLine } from '#custody/trade/pages/in-figures.tsx';
 
 interface Props extends PeriodChoiceProps, Pick<ThreatProps, 'describeReport'> {
   readonly incidents: OpenIncidents;
@@ -43,6 +43,10 @@ function listActions({ visit, dashboard }: ChartProps) {
   const { from, to, custody, protocols } = dashboard;
   const hasFigures = hasMaterial(dashboard) || protocols.length > 0;
   const rare = [
+    hasFigures && <PrintButton text={page.print} />,
+    hasMaterial(dashboard) && readsCommunity(visit.viewer) && (
+      <a href={visit.to(`/tonnage?from=${from}&to=${to}`)}>{visit.words.dashboards.tonnage.open}</a>
+    ),
     maySee(visit.viewer, ['community']) && !visit.isPast && <a href="/access-keys">{page.showElsewhere}</a>,
     hasMaterial(dashboard) && readsCommunity(visit.viewer) && (
       <a href={visit.to('/flows.xlsx')}>{page.downloadSources}</a>
@@ -52,15 +56,9 @@ function listActions({ visit, dashboard }: ChartProps) {
     ),
   ].filter(Boolean);
   return [
-    hasFigures && <PrintButton text={page.print} />,
     custody && hasFigures && (
       <ButtonLink variant="secondary" href={visit.to(dashboardPath(visit, { from, to }, '/dashboard.xlsx'))}>
         {page.download}
-      </ButtonLink>
-    ),
-    hasMaterial(dashboard) && readsCommunity(visit.viewer) && (
-      <ButtonLink variant="secondary" href={visit.to(`/tonnage?from=${from}&to=${to}`)}>
-        {visit.words.dashboards.tonnage.open}
       </ButtonLink>
     ),
     rare.length > 0 && <More visit={visit}>{rare}</More>,
@@ -117,6 +115,7 @@ export function DashboardPage(props: Props) {
   const { custody } = dashboard;
   const shown = { visit, dashboard, shortfalls };
   const actions = listActions(shown);
+  const sales = renderSales(visit, sold, dashboard, dashboard.material ?? undefined);
   return (
     <div class="period-dashboard acts-last" data-live={visit.isPast || wrongDates ? undefined : 'in-place'}>
       <p class="printed">
@@ -126,18 +125,17 @@ export function DashboardPage(props: Props) {
           day: visit.say.dayAndYear(visit.now),
         })}
       </p>
+      <div class="no-print">
+        <IncidentBanners visit={visit} incidents={props.incidents} isBrief />
+      </div>
       <Headline detail={explainScope(shown)} actions={actions.length > 0 && actions}>
         <Phrase of={describeCustody(visit, dashboard)} />
       </Headline>
-      <div class="no-print">
-        <IncidentBanners visit={visit} incidents={props.incidents} />
-      </div>
       {props.reported}
       <PeriodChoice {...props} />
       <ComparisonChoice {...shown} />
       <Tiles {...shown} />
-      <SalesLine visit={visit} lines={sold} from={dashboard.from} to={dashboard.to} material={dashboard.material} />
-      {custody && <WhereItWent {...shown} custody={custody} />}
+      {custody && <WhereItWent {...shown} custody={custody} sales={sales} />}
       {dashboard.protocols.length > 0 && (
         <Section title={protocols.title}>
           <ProtocolTimeline {...shown} notes={notes} />

@@ -14,7 +14,7 @@ import {
   type MaterialShown,
   type ProtocolShown,
 } from '../index.ts';
-import { Amount, FoldedTable, Legend, Spark, StackedBar, type ChartProps } from './chart-parts.tsx';
+import { Amount, findRange, FoldedTable, Legend, Spark, StackedBar, type ChartProps } from './chart-parts.tsx';
 import { Equation } from './equation.tsx';
 import { foldRow, MoreRows } from './long-list.tsx';
 import { dayIn } from './time-axis.tsx';
@@ -122,6 +122,8 @@ export function Materials(props: Props) {
     visit,
     materials.flatMap((one) => columns.map((measure) => ({ amount: one[measure], unit: one.unit }))),
   );
+  const byUnit = Map.groupBy(materials, ({ unit }) => unit);
+  const ranges = new Map([...byUnit].map(([unit, all]) => [unit, findRange(all.flatMap((one) => one.stockBySteps))]));
   const cell = (one: MaterialShown, measure: (typeof columns)[number]) => {
     const amount = one[measure];
     const { unit, lent } = one;
@@ -166,7 +168,7 @@ export function Materials(props: Props) {
               </th>
               {columns.map((measure) => cell(one, measure))}
               <td class="over-time">
-                <Spark dashboard={dashboard} paint="takenIn" values={one.stockBySteps} isStock />
+                <Spark {...props} paint="inStock" values={one.stockBySteps} range={ranges.get(one.unit)} isStock />
               </td>
               {holders.length > 0 && (
                 <td class="held">

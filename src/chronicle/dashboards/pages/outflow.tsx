@@ -1,6 +1,7 @@
-// Where the period's material went, and the two figures that funders ask for.
+// Where the period's material went, and the figures that funders ask for.
+import type { VNode } from 'preact';
 import type { MaterialMeasure } from '#custody';
-import { nameLosses } from '#custody/trade/pages/in-figures.tsx';
+import { isOnlyShortfall } from '#custody/trade/pages/in-figures.tsx';
 import { isPositive, negated, subtractAmounts, type Quantity, addAmounts } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -9,7 +10,6 @@ import { Amounts, Breakdown, type ChartProps } from './chart-parts.tsx';
 import { Co2eFigure, showsCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatAlike, formatShare } from './wording.ts';
-import { Phrase } from '#web/kit/phrase.tsx';
 
 type Props = ChartProps & { readonly custody: CustodyShown; readonly shortfalls: readonly Quantity[] };
 
@@ -56,9 +56,10 @@ function Outflows({ custody, lines, shortfalls, ...props }: Props & { readonly l
   const bar = lines.flatMap(({ paint, amounts }) =>
     amounts.flatMap(({ amount, unit }) => (paint && unit === custody.unit ? { paint, amount } : [])),
   );
+  const { difference } = visit.words.custody.trade;
   const labelled = lines.map(({ name, amounts, measure, ...line }) => ({
     ...line,
-    name: measure?.startsWith('lost') ? nameLosses(visit, shortfalls, amounts, name) : name,
+    name: measure?.startsWith('lost') && isOnlyShortfall(shortfalls, amounts) ? difference : name,
     figure: measure ? <Amounts {...props} measure={measure} amounts={amounts} format={format} /> : amounts.map(format),
   }));
   return <Breakdown parts={bar} lines={labelled} />;
@@ -76,21 +77,16 @@ function Diverted({ custody, ...props }: Props) {
       ? `${formatShare(visit, then.diverted)}, ${format({ amount: then.divertedAmount, unit })}`
       : undefined;
   const rest = subtractAmounts(divertedAmount, received);
-  const parts = {
-    received: format({ amount: received, unit }),
-    rest: format({ amount: Number(rest) > 0 ? rest : '0', unit }),
-  };
+  const weight = format({ amount: divertedAmount, unit });
+  const ownWeight = format({ amount: Number(rest) > 0 ? rest : '0', unit });
   return (
     <div>
       <dt>{outflow.diverted}</dt>
       <dd class="figure">
         {formatShare(visit, diverted)}
-        {leavesOutUnits(custody) && <small> {tiles.byWeight}</small>}
+        {leavesOutUnits(custody) && <small> {tiles.byWeight}</small>} <small class="unbroken">({weight})</small>
       </dd>
-      <dd>
-        <Phrase of={outflow.divertedAmount({ amount: format({ amount: divertedAmount, unit }) })} />{' '}
-        {parts.rest !== format({ amount: divertedAmount, unit }) && outflow.withoutReceived(parts)}
-      </dd>
+      {ownWeight !== weight && <dd>{outflow.withoutReceived({ rest: ownWeight })}</dd>}
       {dashboard.comparison && (
         <dd>
           <Earlier {...props} text={earlier} />
@@ -101,10 +97,10 @@ function Diverted({ custody, ...props }: Props) {
 }
 
 /** Nothing for a reader who may not see the outflows, or if there is no figure. */
-export function WhereItWent(props: Props) {
+export function WhereItWent({ sales, ...props }: Props & { readonly sales?: VNode | undefined }) {
   const { visit, custody } = props;
   const lines = listLines(visit, custody);
-  const hasFigures = custody.diverted !== null || showsCo2e(props);
+  const hasFigures = custody.diverted !== null || sales !== undefined || showsCo2e(props);
   if (!showsLosses(custody) || (lines.length === 0 && !hasFigures)) return null;
   return (
     <Section id="where-it-went" title={visit.words.dashboards.outflow.title}>
@@ -113,6 +109,7 @@ export function WhereItWent(props: Props) {
         {hasFigures && (
           <dl>
             <Diverted {...props} />
+            {sales}
             {showsCo2e(props) && <Co2eFigure {...props} />}
           </dl>
         )}

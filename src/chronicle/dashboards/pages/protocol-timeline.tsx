@@ -4,7 +4,6 @@ import { addDays, countDays, isInPeriod, type Period, type Day } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RANKS, isOver, type Dashboard, type ProtocolShown } from '../index.ts';
-import { BeforeAndAfterSentence, hasAnyAmount } from './before-and-after.tsx';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
 import { KeptInRow, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
@@ -38,7 +37,7 @@ const hasEnded = ({ state }: Row): boolean => state === 'repealed' || state === 
 function asAtEnd(dashboard: Dashboard, protocol: ProtocolShown): Row {
   const texts = listInForce(protocol);
   const last = texts.findLast(({ start }) => dayIn(dashboard, start) <= dashboard.to);
-  if (!last) return { ...protocol, state: 'proposed', keptFromOutsiders: null, beforeAndAfter: null };
+  if (!last) return { ...protocol, state: 'proposed', keptFromOutsiders: null };
   const lasted = last.end === null || dayIn(dashboard, last.end) > dashboard.to;
   const state = lasted ? 'in-force' : last === texts.at(-1) ? protocol.state : 'ended';
   return { ...protocol, state, materials: last.materials ?? protocol.materials };
@@ -166,7 +165,7 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
 
 function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly protocol: Row; readonly most: number }) {
   const { visit, links = true } = props;
-  const { key, title, state, beforeAndAfter } = protocol;
+  const { key, title, state } = protocol;
   const note = notes?.get(key) ?? describeCover(visit, protocol);
   return (
     <>
@@ -179,11 +178,6 @@ function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly pro
       <Badge tone={TONES[state]}>{visit.words.dashboards.protocols.states[state]}</Badge>
       <Track {...props} protocol={protocol} most={most} />
       <Refusals {...props} protocol={protocol} />
-      {beforeAndAfter && hasAnyAmount(beforeAndAfter) && (
-        <small class="effect">
-          <BeforeAndAfterSentence visit={visit} of={beforeAndAfter} isBrief />
-        </small>
-      )}
     </>
   );
 }
@@ -260,8 +254,6 @@ export function ProtocolTimeline(props: Props) {
   );
   const ranked = all.toSorted((a, b) => weigh(b) - weigh(a));
   const isAmended = all.some((one) => listAmendmentDays(dashboard, one).length > 0);
-  const inRows = all.reduce((sum, one) => sum + (one.keptFromOutsiders?.count ?? 0), 0);
-  const inAll = dashboard.keptFromOutsiders?.count ?? 0;
   return (
     <div class="chart protocol-timeline">
       <div class="heads" aria-hidden="true">
@@ -277,9 +269,6 @@ export function ProtocolTimeline(props: Props) {
           </li>
         ))}
       </ul>
-      {!props.isOlderReport && inRows > inAll && (
-        <small class="overlap">{protocols.overlap({ total: visit.say.number(inAll) })}</small>
-      )}
       <div class="under">
         <Legend
           of={[

@@ -4,7 +4,7 @@ import type { describeIncidentOfReport } from '#defence/sabotage/pages/report.ts
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { KeptShown, SabotageShown } from '../index.ts';
-import { Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
+import { findRange, Linked, linkEntries, Spark, type ChartProps } from './chart-parts.tsx';
 import { KeptInRow } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
@@ -12,6 +12,7 @@ import { foldRow, MoreRows } from './long-list.tsx';
 function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNullable<KeptShown['parties']> }) {
   const { visit, dashboard } = props;
   const { defence } = visit.words.dashboards;
+  const range = findRange(parties.flatMap(({ bySteps }) => bySteps));
   return (
     <div class="chart party-table">
       <table>
@@ -30,7 +31,7 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
                 {upheld > 0 && <small> {defence.upheld({ count: upheld })}</small>}
               </th>
               <td class="over-time">
-                <Spark dashboard={dashboard} paint="refusals" values={bySteps} />
+                <Spark dashboard={dashboard} paint="refusals" values={bySteps} range={range} />
               </td>
               <td class="n">
                 <KeptInRow {...props} kept={kept} of={{ party }} />
@@ -40,7 +41,6 @@ function Parties({ parties, ...props }: ChartProps & { readonly parties: NonNull
         </tbody>
       </table>
       <MoreRows id="more-parties" count={parties.length} label={defence.more} />
-      {parties.some(({ siphonAttempts }) => siphonAttempts > 0) && <small>{defence.differs}</small>}
     </div>
   );
 }

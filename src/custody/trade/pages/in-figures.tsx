@@ -21,6 +21,11 @@ export async function loadPricedOrWeighed(visit: Visit, period: Period, material
 export const loadShortfalls = async (visit: Visit, period: Period, material?: string): Promise<Quantity[]> =>
   sumShortfalls(await readLines(visit, { ...PUBLIC, member: true }, period, material));
 
+export function isOnlyShortfall(shortfalls: readonly Quantity[], lost: readonly Quantity[]): boolean {
+  const sums = sumAmounts(shortfalls.filter(isPositive));
+  return lost.every((whole) => sums.some((one) => one.unit === whole.unit && compare(one, whole) === 0));
+}
+
 /** A shortfall is booked as lost. A figure that includes one says so in its name. */
 export function nameLosses(
   visit: Visit,
@@ -33,25 +38,20 @@ export function nameLosses(
     lost.some(({ unit }) => dimensionOf(unit) === dimensionOf(one.unit)),
   );
   if (included.length === 0) return usual;
-  const isAll = lost.every((whole) => included.some((one) => one.unit === whole.unit && compare(one, whole) === 0));
   const amount = visit.say.list(included.map((one) => visit.formatQuantity(one)));
-  return isAll ? difference : withDifference({ losses: usual, amount });
+  return isOnlyShortfall(shortfalls, lost) ? difference : withDifference({ losses: usual, amount });
 }
 
-interface Props extends Period {
-  readonly visit: Visit;
-  readonly lines: readonly SaleLine[];
-  readonly material: string | null;
-}
-
-/** Nothing unless there are prices. */
-export function SalesLine({ visit, lines, from, to, material }: Props) {
+/** The label and figure of what sales brought in. Undefined unless there are prices. */
+export function renderSales(visit: Visit, lines: readonly SaleLine[], { from, to }: Period, material?: string) {
   const total = sumValues(lines);
-  return total.length === 0 ? null : (
-    <p class="fetched">
-      <a href={buildHref(visit, '/sales', { from, to, material: material ?? undefined })}>
-        {visit.words.custody.trade.report.onDashboard({ total: formatMoney(visit, ...total) })}
-      </a>
-    </p>
+  if (total.length === 0) return undefined;
+  return (
+    <div>
+      <dt>{visit.words.custody.trade.report.onDashboard}</dt>
+      <dd class="figure">
+        <a href={buildHref(visit, '/sales', { from, to, material })}>{formatMoney(visit, ...total)}</a>
+      </dd>
+    </div>
   );
 }

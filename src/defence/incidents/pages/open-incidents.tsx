@@ -41,7 +41,14 @@ export async function loadOpenIncidents(visit: Visit, most = 3): Promise<OpenInc
   return { count: rows.length, shown: await Promise.all(shown) };
 }
 
-export function IncidentBanners({ visit, incidents }: { readonly visit: Visit; readonly incidents: OpenIncidents }) {
+interface Props {
+  readonly visit: Visit;
+  readonly incidents: OpenIncidents;
+  /** Only the title and the button, for a page that is about something else. */
+  readonly isBrief?: boolean;
+}
+
+export function IncidentBanners({ visit, incidents, isBrief }: Props) {
   const { list, help } = visit.words.incidents;
   return (
     <>
@@ -51,7 +58,7 @@ export function IncidentBanners({ visit, incidents }: { readonly visit: Visit; r
             <h2>
               <a href={visit.to(`/incidents/${row.key}`)}>{incidentTitle(visit, row)}</a>
             </h2>
-            <p>{[list.since({ when: visit.formatDayAndTime(row.openedAt) }), ...needs].join(' ')}</p>
+            {!isBrief && <p>{[list.since({ when: visit.formatDayAndTime(row.openedAt) }), ...needs].join(' ')}</p>}
           </div>
           {visit.viewer.member && !visit.isPast && <ButtonLink href={`/incidents/${row.key}`}>{help}</ButtonLink>}
         </div>

@@ -27,7 +27,7 @@ beforeEach(async () => {
 afterEach(() => town.close());
 
 test('the books set it apart from our stock, and still add up', async () => {
-  expect(await textOf('/ledger')).toContain('Accounted for 525 kg In stock 245 kg Went to outsiders 280 kg');
+  expect(await textOf('/ledger')).toContain('Accounted for 525 kg In stock 245 kg Passed on to outsiders 280 kg');
 });
 
 test('it leaves the stock, the labels, its place, the count sheet and the yard, until it comes back', async () => {

@@ -33,7 +33,7 @@ test('a community that has sold nothing has no tab or line for sales, and one wi
   for (const html of beforeAnySale) expect(html).not.toMatch(/href="\/sales["?]/);
   const material = await town.material();
   await sell(town, dealer, { lot: await town.lot(material, 5) });
-  expect(await textOf(`/dashboard?material=${material}`)).not.toContain('fetched');
+  expect(await textOf(`/dashboard?material=${material}`)).not.toContain('Sales, as entered');
   expect(await textOf(`/sales?material=${material}`)).toContain('Material Amount Without a price Glass 5 kg 5 kg');
 });
 
@@ -236,8 +236,19 @@ describe('a finished sale that weighed less', () => {
     },
   );
 
+  test('is explained under the dashboard’s figures if something else was lost too', async () => {
+    const zinc = await town.material('Zinc');
+    const sold = await town.lot(zinc, 10);
+    await correct(town, await sell(town, dealer, { lot: sold }), { lot: sold, arrived: kg(9) });
+    const loss = { quantity: kg(2), cause: 'lost', reason: 'Blown away.' };
+    await town.does(town.kim, `POST /lots/${await town.lot(zinc, 5)}/write-offs`, loss);
+    expect(await textOf(`/dashboard?material=${zinc}`)).toMatch(
+      /Lost or stolen 3 kg .*How this is counted.*The losses include 1\skg short on buyers’ scales\./,
+    );
+  });
+
   test('has the same figures on the dashboard and in the downloads', async () => {
-    expect(await textOf(`/dashboard?material=${material}`)).toContain('brought in R$18.00');
+    expect(await textOf(`/dashboard?material=${material}`)).toContain('Sales, as entered R$18.00');
     expect(await textOf(`/sales?material=${material}&by=buyer`)).toMatch(
       /Dealer R\$18.00 .* 9 kg R\$2.00 per kg R\$18.00/,
     );
