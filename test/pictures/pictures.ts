@@ -40,9 +40,9 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     as: MEMBER,
     screen: WIDE,
     path: '/protocols/waste-sovereignty',
-    shows: ['still here', 'of which against this protocol', 'What it says', 'Breaches and reports'],
+    shows: ['What it says', 'The vote that adopted it', 'Still here', 'Left against it', 'Not covered'],
     from: 'main h1',
-    to: '#breaches',
+    to: '#since-the-vote',
   },
   ballot: {
     as: MEMBER,
@@ -95,7 +95,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     path: '/network?at=2147-09-16T13:00',
     prepare: follow('Mycelial network barrier'),
     shows: ['In force until', 'going to any outsider'],
-    to: 'section:has-text("Raised by a vote")',
+    to: 'section:has-text("Raised by the members")',
   },
   refusal: {
     as: KEEPER,
@@ -106,7 +106,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
       await page.getByRole('checkbox', { name: 'Glass cullet' }).first().check();
       await page.getByRole('button', { name: 'Record the sale or gift' }).click();
     },
-    shows: ['It stays here', 'Decided by vote'],
+    shows: ['It stays here', 'Adopted by the members'],
     from: 'main h1',
     to: '[role=alert]',
   },

@@ -168,22 +168,9 @@ const method = {
 
 const beforeAndAfter = {
   title: 'Before and after',
-  sentence: sentence<{
-    day: string;
-    days: number;
-    before: string;
-    after: string;
-    first: Link;
-    second: Link;
-  }>(
-    'Outsiders got <first>{before}</first> in the {days} days before {day}, and <second>{after}</second> in the {days} days after.',
-  ),
-  brief: sentence<{ days: number; before: string; after: string; first: Link; second: Link }>(
-    'Went to outsiders: <first>{before}</first> in the {days} days before, <second>{after}</second> in the {days} after.',
-  ),
-  nothing: 'nothing',
+  brief: message<{ days: number }>('to outsiders, in {days} days each'),
   spans: message<{ materials: string; before: string; after: string }>(
-    'This counts {materials}, and compares {before} with {after}. Other things may have changed as well, such as the season.',
+    '“Before and after” counts only what the first version covered: {materials}. It compares {before} with {after}. Other things may have changed as well, such as the season.',
   ),
 };
 

@@ -33,7 +33,6 @@ export const refused = {
     'Make sure that this is not for {names}. A vote bars them, also as a private buyer.',
   ),
   rule: message<{ title: string }>('Protocol: {title}'),
-  decided: message<{ day: string }>('Decided by vote on {day}.'),
   vote: 'See the vote',
   check: 'Check the count',
   now: 'What you can do now',

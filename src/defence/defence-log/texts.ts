@@ -153,12 +153,8 @@ export const defence = {
   partyAsked: message<{ goods: string; party: string; isTaken: boolean }>(
     '{party} {isTaken, select, true {tried to take} other {asked for}} {goods}.',
   ),
-  keptByVote: 'The community has decided to keep it.',
   lot: 'See the lot',
   rule: { protocol: 'The protocol:', barrier: 'The barrier:' },
-  decidedOn: message<{ day: string; days: number }>(
-    'Decided on {day}, {days, plural, =0 {the same day} =1 {the day before} other {{days} days earlier}}.',
-  ),
   checkCount: 'Check the count',
   instead: 'What you can ask for',
   nothingElse: 'Nothing at the moment: the rules in force keep every material here.',

@@ -1,5 +1,5 @@
 // Texts for a proposal's state and timeline, bringing it to a vote, its roll, and the resulting protocols.
-import { message, sentence, type Link } from '#messages';
+import { message } from '#messages';
 
 export const proposal = {
   /** What happened to a proposal after it was enacted. */
@@ -241,13 +241,12 @@ export const proposal = {
     gone: 'This is no longer in force.',
     repeal: 'The vote that repealed it',
     says: 'What it says',
-    refusals: 'What it refused',
-    noRefusals: message<{ days: number }>('It has refused nothing in the last {days} days.'),
-    latest: sentence<{ link: Link; what: string }>('The latest: <link>{what}</link>.'),
     load: message<{ goods: string; party: string }>('{goods} for {party}'),
     vote: 'The vote that adopted it',
+    voteBack: 'The vote that brought it back',
     how: 'How the vote went',
-    history: 'Earlier versions',
+    history: 'Versions',
+    inForce: 'in force',
     former: 'No longer in force',
   },
 };

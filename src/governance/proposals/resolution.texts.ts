@@ -1,4 +1,5 @@
 // Texts for replacing and ending resolutions, and for the rule book.
+import type { Body } from '#community';
 import { message, pair, sentence, type Link } from '#messages';
 
 export const resolutions = {
@@ -20,9 +21,11 @@ export const resolutions = {
   ),
   doneMeanwhile: message<{ title: string }>('“{title}” has been marked as done in the meantime.'),
   /** What became of a resolution. `title` is that of the proposal whose vote did it. */
-  ended: sentence<{ link: Link; day: string; title: string }>('Ended on {day} by the vote on <link>“{title}”</link>.'),
-  replaced: sentence<{ link: Link; day: string; title: string }>(
-    'Replaced on {day} by the vote on <link>“{title}”</link>.',
+  ended: sentence<{ link: Link; day: string; title: string; body: Body }>(
+    'Ended on {day} by the {body, select, council {council’s} other {members’}} vote on <link>“{title}”</link>.',
+  ),
+  replaced: sentence<{ link: Link; day: string; title: string; body: Body }>(
+    'Replaced on {day} by the {body, select, council {council’s} other {members’}} vote on <link>“{title}”</link>.',
   ),
   done: message<{ day: string; name: string; note: string }>('{name} marked it as done on {day}: “{note}”'),
   forms: {
@@ -49,12 +52,4 @@ export const ruleBook = {
   parts: { charter: 'Charter', protocols: 'Protocols', barriers: 'Barriers', resolutions: 'Resolutions' },
   settings: 'Voting times, majorities and other settings',
   notEnforced: 'Biolithic keeps these on record, but does not enforce them.',
-  decided: {
-    founders: message<{ day: string }>('Agreed by the founders on {day}.'),
-    members: message<{ day: string }>('Decided by the members’ vote on {day}.'),
-    council: message<{ day: string }>('Decided by the council on {day}.'),
-    emergency: message<{ day: string }>('Decided by an emergency meeting on {day}.'),
-    guardian: message<{ day: string; name: string }>('Ordered by {name}, as guardian, on {day}.'),
-    ratified: message<{ day: string }>('Confirmed by the members’ vote on {day}.'),
-  },
 };

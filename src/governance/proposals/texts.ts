@@ -5,6 +5,7 @@ import { elections } from './election.texts.ts';
 import { ideas } from './idea.texts.ts';
 import { proposal } from './proposal.texts.ts';
 import { resolutions, ruleBook } from './resolution.texts.ts';
+import { ruleVotes } from './rule-votes.texts.ts';
 import { writing } from './writing.texts.ts';
 
 export { clauses } from '#community/charter/clause.texts.ts';
@@ -16,6 +17,7 @@ export const decisions = {
   ...proposal,
   resolutions,
   ruleBook,
+  ruleVotes,
   takingBack,
   moderation,
   ideas,

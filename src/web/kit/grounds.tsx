@@ -14,7 +14,6 @@ export interface Grounds {
   readonly rules: readonly {
     readonly heading: string;
     readonly says: readonly string[];
-    readonly decided: string;
     readonly links: readonly Line[];
   }[];
   readonly next: { readonly title: string; readonly lead: string | undefined; readonly ways: readonly Line[] };
@@ -38,16 +37,14 @@ export const RefusalGrounds = ({ grounds: { title, barriers, rules, next, onReco
     {barriers.map((text) => (
       <p>{text}</p>
     ))}
-    {rules.map(({ heading, says, decided, links }, index) => (
+    {rules.map(({ heading, says, links }, index) => (
       <div class="rule">
         <h3>{heading}</h3>
         {says.map((text) => (
           <p>{text}</p>
         ))}
         {votes?.[index]}
-        <p>
-          {decided} {links.map((link, at) => [at > 0 && ' · ', renderLine(link)])}
-        </p>
+        <p>{links.map((link, at) => [at > 0 && ' · ', renderLine(link)])}</p>
       </div>
     ))}
     <h3>{next.title}</h3>

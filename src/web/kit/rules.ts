@@ -1,6 +1,5 @@
 // Finds the title and link of a protocol or barrier that caused a rejection, even if it has since ended.
 import type { GovernanceTables } from '#governance';
-import { type Instant } from '#kernel';
 
 export interface RuleLink {
   readonly title: string;
@@ -26,13 +25,3 @@ export function createRuleLinker(
 /** @param ruleId a protocol's code or a barrier's id */
 export const findRuleLink = (tables: Milestones, ruleId: string, position = Infinity): RuleLink | undefined =>
   createRuleLinker(tables, ruleId)(position);
-
-/** When a rule's vote ended, whoever reads it. One that ended early may still have its planned close. */
-export function findDecisionTime(
-  { proposal }: Pick<GovernanceTables, 'proposal'>,
-  id: string,
-  enactedAt: Instant,
-): Instant {
-  const closesAt = proposal.get(id)?.closesAt;
-  return closesAt && closesAt <= enactedAt ? closesAt : enactedAt;
-}

@@ -91,6 +91,8 @@ export function SpanForm({ visit, span: { earlier, later, isMistyped }, children
   );
 }
 
+export const whatChangedPath = (about: string): string => `/record/compare?about=${encodeURIComponent(about)}`;
+
 /** `about` is a subject of the record. Without it, the link is for the stock. */
 export function WhatChanged({
   visit,
@@ -102,7 +104,7 @@ export function WhatChanged({
   material?: string | undefined;
 }) {
   const stock = material === undefined ? '/stock/changes' : `/stock/changes?material=${encodeURIComponent(material)}`;
-  const path = about === undefined ? stock : `/record/compare?about=${encodeURIComponent(about)}`;
+  const path = about === undefined ? stock : whatChangedPath(about);
   return (
     <ButtonLink variant="secondary" href={visit.to(path)}>
       {visit.words.record.compare.title}

@@ -1,12 +1,12 @@
 // The public page that shares a protocol with other communities.
 import { Controller } from '@nestjs/common';
 import { describeStart } from '#governance/proposals/pages/start.ts';
-import { latestProtocolText, buildProtocolFile } from '../index.ts';
+import { buildProtocolFile } from '../index.ts';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { protocolStatusView, textsView, findVisibleProposal, listProtocolPhases } from '#governance';
+import { protocolStatusView, textsView, mandatesView, listProtocolPhases } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
-import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
+import { listProtocolVotes, listVoteLines } from '#governance/proposals/pages/rule-votes.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -31,19 +31,13 @@ export class SharePages {
     ]);
     const tables = { people: visit.people, governance, texts, custody, defence };
     const file = buildProtocolFile(tables, visit.viewer, protocol, this.site.url) ?? notFound('protocol', protocol);
-    const { proposal } = latestProtocolText(texts, protocol) ?? notFound('protocol', protocol);
-    const vote = findVisibleProposal(governance, visit.viewer, proposal);
-    const start = describeStart(visit, listProtocolPhases(governance, protocol));
+    const phases = listProtocolPhases(governance, protocol);
+    const sources = { visit, tables: governance, mandates: await visit.read(mandatesView) };
+    const votes = listVoteLines(visit, listProtocolVotes(sources, phases).at(-1) ?? []);
     return this.pages.show(visit, {
       title: file.title,
       preview: { url: this.site.url + visit.path, description: shortenToExcerpt(file.prose) },
-      main: SharePage({
-        visit,
-        file,
-        proposal,
-        start,
-        standing: vote && describeVoteStanding(visit, governance, vote),
-      }),
+      main: SharePage({ visit, file, votes, start: describeStart(visit, phases) }),
     });
   }
 }

@@ -1,7 +1,8 @@
 // The page that shares a protocol with other communities. Apart from the vote and its start, it is rendered from the exported file,
 // so it reveals no more than that file.
 import type { SharedProtocol } from '../index.ts';
-import type { VoteStanding } from '#governance/proposals/pages/proposal.ts';
+import type { VoteLine } from '#governance/proposals/pages/rule-votes.ts';
+import { VoteLines } from '#governance/proposals/pages/vote-lines.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Field } from '#web/kit/form.tsx';
@@ -15,11 +16,9 @@ import { AdoptedFromNote } from './origin.tsx';
 interface Props {
   readonly visit: Visit;
   readonly file: SharedProtocol;
-  /** The id of the proposal that enacted the text. */
-  readonly proposal: string;
   /** When it came into force, and was last amended. The file has only the day of its text. */
   readonly start: string;
-  readonly standing: VoteStanding | undefined;
+  readonly votes: readonly VoteLine[];
 }
 
 function describeTimeInForce({ visit: { words, say }, file, start }: Props): string {
@@ -75,7 +74,8 @@ function HowToAdopt({ visit, file: { source } }: Props) {
 }
 
 export function SharePage(props: Props) {
-  const { visit, file, proposal, standing } = props;
+  const { visit, file, votes } = props;
+  const adoption = votes[0]?.vote;
   const { protocols, nothingElse } = visit.words.decisions;
   const words = visit.words.adoption.share;
   const theirs = withFileNames(visit, file);
@@ -98,14 +98,11 @@ export function SharePage(props: Props) {
             ))}
             {file.parties.some(({ name }) => name === undefined) && <p class="soft">{words.numbered}</p>}
           </Section>
-          {standing && (
-            <Section title={protocols.vote}>
-              {standing.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
-              {standing.sentences.map((text) => (
-                <p>{text}</p>
-              ))}
-              <p class="foot">
-                <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
+          {adoption?.path && (
+            <Section title={adoption.act === 'broughtBack' ? protocols.voteBack : protocols.vote}>
+              {adoption.tally && <RollBarWithCounts visit={visit} vote={adoption.tally} />}
+              <p>
+                <VoteLines visit={visit} lines={votes} />
               </p>
             </Section>
           )}

@@ -58,17 +58,26 @@ export function BreachList({ sources, rows }: { readonly sources: PageSources; r
   );
 }
 
-/**
- * Undefined if there are none, or the reader may not see them.
- * @param about a protocol's code, a barrier's id or a buyer's id
- */
-export async function renderBreaches(visit: Visit, about: string): Promise<VNode | undefined> {
+export interface BreachesAbout {
+  readonly sources: PageSources;
+  /** Newest first. Empty if the reader may not see them. */
+  readonly rows: readonly Breach[];
+}
+
+/** @param about a protocol's code, a barrier's id or a buyer's id */
+export async function loadBreachesAbout(visit: Visit, about: string): Promise<BreachesAbout> {
   const sources = await loadBreachSources(visit);
   const doubles = listDoubles(visit.people, about).map(({ key }) => key);
   const rows = [about, ...doubles]
     .flatMap((one) => listBreaches(sources, { about: one, limit: MAX_READ }).rows.map((row) => narrowToRule(row, one)))
     .filter(({ state }) => state !== 'withdrawn' && state !== 'cancelled')
     .toSorted((a, b) => b.enteredAt.localeCompare(a.enteredAt));
+  return { sources, rows };
+}
+
+/** Undefined if there are none, or the reader may not see them. */
+export async function renderBreaches(visit: Visit, buyer: string): Promise<VNode | undefined> {
+  const { sources, rows } = await loadBreachesAbout(visit, buyer);
   const { title, earlier } = visit.words.custody.breaches;
   return rows.length === 0 ? undefined : (
     <Section id="breaches" title={title}>

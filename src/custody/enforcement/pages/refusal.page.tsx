@@ -13,19 +13,13 @@ import { readsCommunity } from '#kernel';
 export function toGrounds({ words, viewer }: Visit, refusal: RefusalExplained): Grounds {
   const { refused } = words.materials;
   const { title, barriers, hasSeveralCauses, isOnRecord, lacksReport } = refusal;
-  const listLinks = ({ vote, href, title: text }: DecidingRule) =>
-    vote
-      ? [
-          { href: `/proposals/${vote.key}`, text: refused.vote },
-          { href: `/proposals/${vote.key}/recount`, text: refused.check },
-        ]
-      : [{ href, text }];
-  const rules = refusal.rules.map((rule) => ({
-    heading: rule.heading,
-    says: rule.says,
-    decided: rule.decided,
-    links: listLinks(rule),
-  }));
+  function listLinks({ votes, href, title: text }: DecidingRule) {
+    const lines = votes.map((line) => ({ text: line.text, ...(line.vote.path && { href: line.vote.path }) }));
+    const path = votes[0]?.vote.path;
+    if (!path) return [...lines, { href, text }];
+    return votes.length > 1 ? lines : [...lines, { href: `${path}/recount`, text: refused.check }];
+  }
+  const rules = refusal.rules.map((rule) => ({ heading: rule.heading, says: rule.says, links: listLinks(rule) }));
   const ways = [
     ...refusal.ways.map((text) => ({ text })),
     ...(lacksReport ? [{ href: '/reports', text: words.custody.reports.dueTitle }] : []),
@@ -65,8 +59,7 @@ export function RefusalNotice({ visit, refusal, labels, children }: RefusalProps
       />
     );
   const votes = refusal.rules.map(
-    ({ standing }) =>
-      standing?.count && <RollBarWithCounts visit={visit} vote={{ ...standing.count, quorum: undefined }} />,
+    ({ votes: [first] }) => first?.vote.tally && <RollBarWithCounts visit={visit} vote={first.vote.tally} />,
   );
   return (
     <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
 import { MaterialList, type Materials } from '#custody/enforcement/pages/open-materials.tsx';
 import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
+import { VoteLines } from '#governance/proposals/pages/vote-lines.tsx';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -37,10 +38,8 @@ interface RefusalProps extends Props {
 }
 
 function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
-  const {
-    words: { defence },
-    say,
-  } = visit;
+  const { defence } = visit.words;
+  const adoption = rule.votes[0]?.vote;
   return (
     <section>
       <h2>
@@ -52,15 +51,12 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
       {rule.says.map((one) => (
         <p>{one}</p>
       ))}
-      {rule.vote && (
-        <>
-          {rule.vote.bar && <RollBarWithCounts visit={visit} vote={rule.vote.bar} />}
-          <p>
-            {defence.decidedOn({ day: say.day(rule.vote.decidedAt), days: rule.vote.days })}{' '}
-            <a href={visit.to(rule.vote.to)}>{defence.checkCount}</a>
-          </p>
-        </>
-      )}
+      {adoption?.tally && <RollBarWithCounts visit={visit} vote={adoption.tally} />}
+      <p>
+        <VoteLines visit={visit} lines={rule.votes} />
+        {rule.votes.length === 1 &&
+          adoption?.path && [' · ', <a href={visit.to(`${adoption.path}/recount`)}>{defence.checkCount}</a>]}
+      </p>
     </section>
   );
 }
@@ -93,9 +89,7 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
   return (
     <>
       <h1>{barred || <Phrase of={defence.staysHere({ material: stuff })} />}</h1>
-      <p class="big">
-        {(instead ? defence.youAsked : defence.partyAsked)(asked)} {defence.keptByVote}
-      </p>
+      <p class="big">{(instead ? defence.youAsked : defence.partyAsked)(asked)}</p>
       <p class="soft">{visit.say.moment(row.at)}</p>
       {row.upheldIn !== null && (
         <p class="wait">

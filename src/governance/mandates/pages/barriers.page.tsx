@@ -1,5 +1,5 @@
 // The page of a barrier: what it blocks, until when, and how members can lift or ratify it.
-import type { VNode } from 'preact';
+import type { RuleResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { seesAllDecisions, readsCommunity } from '#kernel';
@@ -10,6 +10,8 @@ import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/lin
 import { RatificationStatus, type MandateRow, type EmergencyDecision } from './ratification.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { AskMembersButton } from '../../proposals/pages/council.tsx';
+import type { VoteLine } from '../../proposals/pages/rule-votes.ts';
+import { VoteLines } from '../../proposals/pages/vote-lines.tsx';
 import { isLiftedForAWhile } from '../mandates.queries.ts';
 
 type Barrier = MandateRow<'barrier'>;
@@ -53,24 +55,24 @@ export function describeBarrierState(visit: Visit, barrier: Barrier): string {
 export function BarrierPage({
   barrier,
   decisions,
-  lead,
+  votes,
   results,
   ...props
 }: Props & {
   readonly barrier: Barrier;
-  readonly lead: VNode | undefined;
-  readonly results: VNode;
+  readonly votes: readonly VoteLine[];
+  readonly results: RuleResults;
   /** Those that raised or lifted it in an emergency. */
   readonly decisions: readonly EmergencyDecision[];
 }) {
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
-  const { key, title, reasons, orderedBy, raisedAt, liftedBy, until } = barrier;
+  const { key, title, reasons, liftedBy, until } = barrier;
   const ending = { kind: 'lift-barrier', barrier: key };
   const ifRatified =
     visit.now < until && barrier.ifRatified !== null && barrier.ifRatified > until && barrier.ifRatified;
   return (
-    <div class="slim procedure">
+    <div class="procedure">
       <Headline
         detail={<b>{describeBarrierState(visit, barrier)}</b>}
         actions={
@@ -87,23 +89,16 @@ export function BarrierPage({
           <UserTitle>{title}</UserTitle>
         </b>
       </Headline>
-      {lead}
       <section>
-        <p>
-          {describeBarrierScope(props, barrier)} {barrier.decidedBy === 'council' && visit.words.council.voted}
-        </p>
+        <p>{describeBarrierScope(props, barrier)}</p>
         <p>
           {order.fields.transit.label}: {order.fields.transit.options[barrier.transit]}.
         </p>
         <UserText class="quote">{visit.words.people.said({ text: reasons })}</UserText>
         <p class="foot">
-          {orderedBy !== null
-            ? barriers.byGuardian({ name: visit.name(orderedBy), when: visit.formatDayAndTime(raisedAt) })
-            : seesAllDecisions(visit.viewer) && (
-                <a href={visit.to(`/proposals/${key}`)}>
-                  {barriers.byVote({ when: visit.formatDayAndTime(raisedAt) })}
-                </a>
-              )}
+          <span>
+            <VoteLines visit={visit} lines={votes} />
+          </span>
           {liftedBy !== null && seesAllDecisions(visit.viewer) && (
             <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>
           )}
@@ -112,7 +107,7 @@ export function BarrierPage({
           )}
         </p>
       </section>
-      {results}
+      {results.working}
       {decisions.map((decision) => (
         <section>
           <p>
@@ -123,6 +118,7 @@ export function BarrierPage({
           )}
         </section>
       ))}
+      {results.folds}
     </div>
   );
 }

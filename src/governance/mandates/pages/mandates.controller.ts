@@ -11,6 +11,7 @@ import { renderResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { activeBarriers, isOvertaken } from '../mandates.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
+import { listBarrierLines } from '../../proposals/pages/rule-votes.ts';
 import { BarrierPage, isInForce } from './barriers.page.tsx';
 import { LockedPage, type EmergencyListItem } from './locked.page.tsx';
 import type { MandateRow } from './ratification.tsx';
@@ -68,12 +69,13 @@ export class MandatePages {
     const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
-    const { lead, results } = await renderResults(visit, { kind: 'barrier', rule: id });
+    const results = await renderResults(visit, { kind: 'barrier', rule: id });
     const governance = await visit.read(protocolStatusView);
     const decisions = [id, barrier.liftedBy ?? '']
       .flatMap((key) => mandates.decision.get(key) ?? [])
       .map((row) => ({ ...row, isOvertaken: isOvertaken(mandates, governance, row, visit.now) }));
-    const main = BarrierPage({ visit, custody, decisions, barrier, lead, results });
+    const votes = listBarrierLines({ visit, tables: governance, mandates }, barrier);
+    const main = BarrierPage({ visit, custody, decisions, barrier, votes, results });
     return this.pages.show(visit, { title: barrier.title, main });
   }
 

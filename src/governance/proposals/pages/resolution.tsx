@@ -30,7 +30,12 @@ export function describeResolutionEnd(
   const vote = findVisibleProposal(tables, visit.viewer, endedBy ?? '');
   // A former member may read a private decision, but not the later one that ended it.
   if (!vote) return [`${visit.words.decisions.protocols.repealed({ day })}.`];
-  return words[state]({ day, title: vote.title, link: linkTo(visit.to(`/proposals/${vote.key}`)) });
+  return words[state]({
+    day,
+    title: vote.title,
+    body: vote.decidedBy,
+    link: linkTo(visit.to(`/proposals/${vote.key}`)),
+  });
 }
 
 /** The same as plain text, for a proposal of any kind. */
