@@ -95,7 +95,7 @@ inBrowser('a truck that left against a protocol', (browser) => {
     await lee.locator('select[name=to]').selectOption({ label: 'Alder Metals' });
     await lee.locator('select[name=ownership]').selectOption('yes');
     await lee.getByRole('button', { name: 'Hand over 30 kg' }).click();
-    await lee.getByRole('alert').getByText('Decided by vote on').waitFor();
+    await lee.getByRole('alert').getByText('Adopted by the members,').waitFor();
     await lee.getByRole('button', { name: 'It has already left' }).click();
     await lee.getByLabel('Why did it leave?').fill('A second bin.');
     await lee.locator('.already-left input').fill(saturday);

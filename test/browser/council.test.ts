@@ -141,7 +141,7 @@ inBrowser('a town with a council', (browser) => {
     await inspect(zara, 'council-minutes');
     expect(await readRuleBook(mara, 'waiting')).not.toContain(TITLE);
     await clock.passes({ days: 3 });
-    expect(await readRuleBook(mara, 'copper')).toMatch(/Copper stays here[^]*Decided by the council on/);
+    expect(await readRuleBook(mara, 'copper')).toMatch(/Copper stays here[^]*Adopted by the council,/);
 
     await sellCopper(zara);
     await sees(zara, `Protocol: ${TITLE}`);
@@ -156,11 +156,11 @@ inBrowser('a town with a council', (browser) => {
     const title = (await (await mara.request.get(`${here.url}/proposals/${ending}`)).json()).title;
     await opensVote(oren);
     await vote([mara], title);
-    expect(await readRuleBook(mara, 'challenged')).toContain('Decided by the council on');
+    expect(await readRuleBook(mara, 'challenged')).toContain('Adopted by the council,');
     await neighboursVote(ending, 'yes');
     const book = await readRuleBook(mara, 'ended');
     expect(book).toMatch(/No longer in force\s+Copper stays here/);
-    expect(book).not.toContain('Decided by the council');
+    expect(book).not.toContain('Adopted by the council');
     await sellCopper(zara);
     await sees(zara, 'Entered by Zara, not confirmed by Private buyers.');
   }, 400_000);

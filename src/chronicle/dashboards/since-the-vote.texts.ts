@@ -19,7 +19,7 @@ export const since = {
     'Refused {who, select, inside {among ourselves } other {}}in {days} days:',
   ),
   otherBreaches: 'Breach, not in these figures',
-  unconfirmed: 'Unconfirmed report',
+  reports: { waiting: 'Unconfirmed report', declined: 'Declined report' },
   reported: 'Reported to have left',
   withOutsiders: 'Held by outsiders',
   ofFormerMembers: 'Owned by former members',

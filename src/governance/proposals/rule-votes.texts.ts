@@ -20,12 +20,13 @@ export const ruleVotes = {
   /** `changers` is `same` if that body made every later change too. */
   lead: sentence<{
     body: Body | 'emergency';
+    day: string | undefined;
     isBack: boolean;
     count: string | undefined;
     amendments: number;
     changers: 'same' | 'other';
     link: Link;
   }>(
-    '{body, select, council {The council} emergency {An emergency meeting} other {The members}} {isBack, select, true {brought it back} other {adopted it}}{hasCount, select, true { by <b>{count}</b>} other {}}{amendments, plural, =0 {} other {{changers, select, same {, and <link>amended it {amendments, plural, =1 {once} =2 {twice} other {# times}}</link>} other {. It was <link>amended {amendments, plural, =1 {once} =2 {twice} other {# times}}</link>}}}}.',
+    '{body, select, council {The council} emergency {An emergency meeting} other {The members}} {isBack, select, true {brought it back} other {adopted it}}{hasDay, select, true { on {day}} other {}}{hasCount, select, true { by <b>{count}</b>} other {}}{amendments, plural, =0 {} other {{changers, select, same {, and <link>amended it {amendments, plural, =1 {once} =2 {twice} other {# times}}</link>} other {. It was <link>amended {amendments, plural, =1 {once} =2 {twice} other {# times}}</link>}}}}.',
   ),
 };

@@ -189,10 +189,11 @@ describe('a protocol', () => {
     await skipTo('2147-10-01');
     await town.enacts('glass-stays', keep(glass, slate));
     const days = (Date.parse(start) - Date.parse('2147-03-01')) / 86_400_000;
-    const sentence = `Outsiders got 650 kg in the ${days} days before 12 May 2147, and nothing in the ${days} days after.`;
+    const tile = `Before and after 650 kg → 0 to outsiders, in ${days} days each`;
     for (const reader of [member, visitor]) {
-      expect(await textOf('/protocols/glass-stays', reader)).toContain(sentence);
-      expect(await textOf('/dashboard', reader)).not.toContain('days before');
+      expect(await textOf('/protocols/glass-stays', reader)).toContain(tile);
+      expect(await textOf('/protocols/glass-stays', reader)).toContain('only what the first version covered: glass.');
+      expect(await textOf('/dashboard', reader)).not.toContain('Before and after');
     }
     expect(await textOf(await linkOn('/protocols/glass-stays', '650 kg'))).toMatch(
       /\(Glass\) between 1 March.*: 650 kg/,

@@ -52,18 +52,16 @@ test('Sell warns of the wait from the start, and the sale and the page remember 
   expect(await textOf(sale)).toMatch(/This left after a vote had passed “As told”, but before that took effect/);
   expect(await textOf(before)).not.toContain('As told');
   const text = await textOf(PAGE);
-  expect(text).toContain(
-    '100 kg are still here. While the vote on copper waited to take effect, another 399 kg went to outsiders.',
-  );
-  expect(text).toContain('In between, 399 kg went to outsiders. That is no breach');
+  expect(text).toContain('Still here 100 kg of 100 kg Left against it 0');
+  expect(text).toContain('Left before it took effect 399 kg of copper, between the vote and 25 March');
 });
 
-test('the rule comes before its figures, and the lead names what went out uncovered', async () => {
+test('the rule comes before its figures, and a row names what went out uncovered', async () => {
   wire = await town.material('Wire');
   await sell(town, alder, { lot: await town.lot(await town.material('Red metal'), 12) });
   await town.does(town.kim, `POST /lots/${heap}/write-offs`, { cause: 'lost', quantity: kg(9), reason: 'Gone' });
   expect(await textOf(PAGE)).toMatch(
-    /Nobody from outside may take copper.*we have had 100 kg.*Outsiders also got 12 kg of red metal, which it did not cover\./,
+    /Nobody from outside may take copper.*Still here 91 kg of 100 kg.*Not covered Outsiders got 12 kg of red metal/,
   );
 });
 
@@ -74,7 +72,7 @@ test('members see by name what a facility holds and what a former member owns, a
   expect(await textOf(PAGE)).not.toContain('Ned');
   await town.does(ned, 'POST /membership/resignation');
   const text = await textOf(PAGE);
-  expect(text).toContain('People who have left own 18 kg of what is here.');
+  expect(text).toContain('Owned by former members 18 kg of the 139 kg');
   expect(text).toMatch(
     /Still here 139 kg held by Loom, for us or for others 30 kg of which Ned, who has left, owns 18 kg/,
   );
@@ -106,16 +104,16 @@ test('an amendment wipes nothing, whether it adds a material or drops one', asyn
   await sell(town, alder, { lot: await town.lot(wire, 7) });
   await adopts('stays', [keeps([copper, wire])]);
   const added = await textOf(PAGE);
-  expect(added).toMatch(/we have had 159 kg of copper and wire\..*It has covered wire only since/);
-  expect(added).toMatch(/: copper .*Lost 9 kg.*: wire Still here 11 kg.*Not covered.*Red metal 12 kg Wire 7 kg/);
+  expect(added).toMatch(/Still here 150 kg of 159 kg.*Covered later Wire, only since 25 April/);
+  expect(added).toMatch(/got 12 kg of red metal, 7 kg of wire.*: copper .*Lost 9 kg.*: wire Still here 11 kg/);
 
   await adopts('stays', [keeps([wire])]);
   await sell(town, alder, { lot: await town.lot(copper, 5) });
   await town.passes({ days: 1 });
   await sell(town, alder, { lot: heap, quantity: kg(50) });
   const dropped = await textOf(PAGE);
-  expect(dropped).toMatch(/we have had 11 kg of wire\..*It no longer covers copper\./);
-  expect(dropped).toMatch(/then dropped: copper .* Went to outsiders 5 kg Lost 9 kg/);
+  expect(dropped).toMatch(/Still here 11 kg of 11 kg.*No longer covered Copper, since/);
+  expect(dropped).toMatch(/then dropped: copper .* Passed on to outsiders 5 kg Lost 9 kg/);
 });
 
 test('a quota that another protocol blocks says so, to its voters and on both pages', async () => {
@@ -189,6 +187,6 @@ test('a list of all materials never covered one that was added after it', async 
   await town.passes({ days: 1 });
   await sell(town, alder, { lot: await town.lot(await town.material('Bronze'), 3) });
   const text = await textOf('/protocols/most');
-  expect(text).toContain('Outsiders also got 3 kg of bronze, which it did not cover.');
-  expect(text).toContain('It no longer covers wire, red metal and tin.');
+  expect(text).toContain('Not covered Outsiders got 3 kg of bronze');
+  expect(text).toContain('No longer covered Wire, red metal and tin, since 20 August');
 });

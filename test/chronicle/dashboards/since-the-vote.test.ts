@@ -23,21 +23,26 @@ afterAll(() => town.close());
 const open = async (path: string, who = town.mara) => (await browserOf(town.service, who.id)).open(path);
 const textOf = async (path: string, who = town.mara) =>
   (await open(path, who)).text.replace(/\s+/g, ' ').replace(/ ([.,])/g, '$1');
+/** What can be read without opening a fold. */
+const unfolded = async (path: string) => (await textOf(path)).split('Exact figures, and who holds it')[0];
 const figures = () => town.reads<SinceTheVote>(town.zara, API);
 
 test('the page names each way and its amount', async () => {
   const text = await textOf(PAGE);
-  expect(text).toContain('we have had 600 kg of copper. 360 kg are still here, and 120 kg left against this protocol.');
-  expect(text).toMatch(
-    /Still here 360 kg Went to outsiders 160 kg of which against this protocol 120 kg of which not against it 40 kg Disposed of 30 kg Used, sorted or processed 20 kg Lost 5 kg Stolen 25 kg All that we had 600 kg/,
+  expect(text).toContain('Still here 360 kg of 600 kg Left against it 120 kg 1 breach Refused 1 time');
+  expect(await unfolded(PAGE)).toContain(
+    'Still here 360 kg Used, sorted or processed 20 kg Disposed of 30 kg Lost or stolen 30 kg Passed on to outsiders 160 kg',
   );
-  expect(text).toMatch(/Not covered .* Went to outsiders Cu 33 kg Propose a change/);
+  expect(text).toMatch(
+    /Still here 360 kg Passed on to outsiders 160 kg of which against this protocol 120 kg of which not against it 40 kg Disposed of 30 kg Used, sorted or processed 20 kg Lost 5 kg Stolen 25 kg All that we had 600 kg/,
+  );
+  expect(await unfolded(PAGE)).toMatch(/Breach 120 kg of copper went to .* Not covered Outsiders got 33 kg of cu /i);
   expect(text).not.toMatch(/Iron|Before and after/);
 });
 
 test('each figure opens the entries that add up to it', async () => {
   const links = [...(await open(PAGE)).html.matchAll(/href="(\/movements[^"]+)">(\d+)/g)];
-  expect(links).toHaveLength(9);
+  expect(links).toHaveLength(14);
   for (const [, href, amount] of links)
     expect(/<h1.*?<\/h1>/s.exec((await open(href!.replaceAll('&amp;', '&'))).html)![0]).toMatch(
       new RegExp(`\\b${amount}\\skg`),
@@ -92,10 +97,10 @@ test('a read key gets every amount, and a visitor only what the dashboard publis
     sinceFirstCovered: { groups: [{ totals: [{ leftAgainst: null, ofFormerMembers: null, byName: null }] }] },
   });
   expect(await textOf(PAGE, town.rana)).toContain(
-    'Went to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
+    'Passed on to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
   );
   for (const path of [PAGE, '/protocols', '/dashboard'])
-    expect(await textOf(path, town.rana)).not.toMatch(/(left|out) against/);
+    expect(await textOf(path, town.rana)).not.toMatch(/(left|out) against|breach/i);
   await town.refuses('NotFound', town.mara, 'GET /barriers/copper-stays/since-the-vote');
 });
 
@@ -103,6 +108,9 @@ test('a report that waits is shown within the stock, and a cancelled breach coun
   const before = await figures();
   const report = await town.report(town.heap, 15);
   expect(await textOf(PAGE)).toContain('Still here 360 kg of which reported to have left 15 kg');
+  expect(await unfolded(PAGE)).toMatch(
+    /Unconfirmed report .*15 kg of copper.* Reported to have left 15 kg of the 360 kg/,
+  );
   await cancel(town, `/sales/${await town.confirm(report)}`);
   expect(await figures()).toEqual(before);
 });
@@ -122,6 +130,7 @@ test('so are a load that became an open matter, and what members and outsiders h
   expect(await textOf(PAGE)).toContain(
     'Still here 360 kg of which reported to have left 11 kg of which outsiders hold 9 kg of which members hold 24 kg',
   );
+  expect(await unfolded(PAGE)).toContain('Held by outsiders 9 kg of the 360 kg');
   await does(kim, `POST /open-matters/${matter}/resolution`, { resolution: 'It came back.' });
   expect(await figures()).toMatchObject({ totals: [{ reported: '0' }] });
 });
@@ -136,8 +145,8 @@ test('Not covered has the five of which most went', async () => {
 
 test('a product that left against it stands outside the sum', async () => {
   await town.confirm(await town.report(await town.sortOutIron(), 10));
-  expect(await textOf(PAGE)).toContain(
-    '120 kg left against this protocol. Another 130 kg went in other ways. Earlier, or as a product, 10 kg of iron left against',
+  expect(await unfolded(PAGE)).toMatch(
+    /Left against it 120 kg 1 breach .*Breach, not in these figures 10 kg of iron went/,
   );
 });
 
@@ -151,24 +160,24 @@ test('`totals` begins again only when an amendment changes the materials, and th
     otherBreaches: [{ amounts: [kg(120)] }, { amounts: [kg(10)] }],
     notCovered: [],
   });
-  expect(await textOf(PAGE)).toMatch(/Went to outsiders 160 kg of which against this protocol 120 kg/);
-  const [, earlier] = /Earlier versions.*?href="([^"]+)"/s.exec((await open(PAGE)).html)!;
-  expect(await textOf(earlier!)).toContain('Went to outsiders 160 kg');
+  expect(await textOf(PAGE)).toMatch(/Passed on to outsiders 160 kg of which against this protocol 120 kg/);
+  const [, earlier] = /class="versions".*?<h3><a href="([^"]+)"/s.exec((await open(PAGE)).html)!;
+  expect(await textOf(earlier!)).toContain('Passed on to outsiders 160 kg');
 });
 
 test('the figures of a repealed protocol stop on its last day', async () => {
   await town.decides({ kind: 'repeal-protocol', protocol: 'copper-stays' });
   await town.passes({ days: 2 });
   await town.lot(town.copper, 7);
-  expect(await textOf(PAGE)).toContain('we had 610 kg of copper and iron. 360 kg stayed here');
+  expect(await textOf(PAGE)).toMatch(/Did it work\? .* Stayed here 360 kg of 610 kg/);
 });
 
-test('a breach stays in the lead when an amendment drops its material', async () => {
+test('a breach stays in sight when an amendment drops its material', async () => {
   await town.enacts('copper-stays', [town.clause]);
   const lot = await town.lot(town.copper, 8);
   await town.confirm(await town.report(lot, 8));
   await town.enacts('copper-stays', [{ ...town.clause, materials: [town.iron] }]);
-  expect(await textOf(PAGE)).toMatch(/Earlier, or as a product, 8 kg of copper.* left against this protocol/);
+  expect(await unfolded(PAGE)).toMatch(/Breach, not in these figures 8 kg of copper went/);
   await town.decides({ kind: 'repeal-protocol', protocol: 'copper-stays' });
 });
 
@@ -178,6 +187,6 @@ test('a barrier’s page leads in the same way', async () => {
   await town.confirm(await town.report(town.heap, 60));
   const { rows } = await town.reads<{ rows: { key: string }[] }>(town.zara, '/barriers');
   expect(await textOf(`/barriers/${rows[0]!.key}`)).toContain(
-    '367 kg of material. 307 kg are still here, and 60 kg left against this barrier.',
+    'Still here 307 kg of 367 kg Left against it 60 kg 1 breach',
   );
 });

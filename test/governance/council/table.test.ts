@@ -96,7 +96,7 @@ describe('a vote at the table', () => {
       new Date(heldAt),
     );
     expect(await h.sees(h.rui, '/protocols')).toContain(
-      `Decided by the council on ${day}. The vote was taken at the table`,
+      `Adopted by the council, ${day}, 3 to 1 The vote was taken at the table`,
     );
     expect(await h.sees(h.oren, '/my-page')).not.toMatch(/Closed a vote early|Called a vote/);
     await h.refuses('MembersOnly', h.rana, `GET /proposals/${proposal}/council-vote`);

@@ -1,6 +1,6 @@
 // What changes the answer to "Is it working?": a labelled row for each thing that the tiles hide or leave out.
 import type { ComponentChildren, VNode } from 'preact';
-import type { Breach } from '#custody/breaches/breaches.queries.ts';
+import type { Breach } from '#custody';
 import type { BreachesAbout } from '#custody/breaches/pages/lists.tsx';
 import { describeBreach, outcomeOf } from '#custody/breaches/pages/wording.ts';
 import { isPositive } from '#kernel';
@@ -31,7 +31,7 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
   const { since } = visit.words.dashboards;
   function labelOf(breach: Breach): string {
     const outcome = outcomeOf(breach);
-    if (outcome === 'waiting') return since.unconfirmed;
+    if (outcome === 'waiting' || outcome === 'declined') return since.reports[outcome];
     const isOmitted = outcome === 'breach' && props && listKept(props).length > 0 && !isInFigures(props, breach);
     return isOmitted ? since.otherBreaches : labels[outcome];
   }
@@ -42,7 +42,7 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
     </p>
   );
   const isBreach = (one: Breach): boolean => outcomeOf(one) === 'breach';
-  const sorted = rows.filter(({ state }) => state !== 'declined').toSorted((a, b) => +isBreach(b) - +isBreach(a));
+  const sorted = rows.toSorted((a, b) => Number(isBreach(b)) - Number(isBreach(a)));
   return [...Map.groupBy(sorted, labelOf)].map(([label, own], index) => {
     const rest = own.slice(MAX_BREACHES_SHOWN);
     const lines = [

@@ -1,7 +1,6 @@
 // Where a rule's material is, summed over all that it still covers: two tiles and a bar.
 import { coversMaterial } from '#community';
-import { sumByUnit } from '#custody';
-import type { Breach } from '#custody/breaches/breaches.queries.ts';
+import { sumByUnit, type Breach } from '#custody';
 import { dayOf, isPositive, msOf, type Quantity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { CoveredGroup, Term, Whereabouts } from '../index.ts';

@@ -126,7 +126,10 @@ export async function renderRecentRefusals(visit: Visit, protocol: string): Prom
     .filter((who) => counts[who] > 0)
     .map((who) => (
       <p class="no-print">
-        {since.refusedLately({ days: RECENT_DAYS, who })} <b>{visit.say.number(counts[who])}</b>
+        {since.refusedLately({ days: RECENT_DAYS, who })}{' '}
+        <a href={`${visit.to(`/protocols/${protocol}`)}#refusals`}>
+          <b>{visit.say.number(counts[who])}</b>
+        </a>
       </p>
     ));
 }

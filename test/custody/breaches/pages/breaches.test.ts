@@ -67,11 +67,11 @@ test('Sell, Hand over and an outsider’s request get the same refusal, with one
     purpose: 'Wire',
   });
   const pages = [await sell(to), await handOver(to), asked, await handOver(to, 'custody'), await sell(town.meridian)];
-  const day = /Decided on (.+?),/.exec(await textOf(`/denied-offers/${(await refusalsOf(to))[0]!.key}`))![1];
+  const vote = /(Adopted by the members, .+?, 3 to 0)/.exec(
+    await textOf(`/denied-offers/${(await refusalsOf(to))[0]!.key}`),
+  )![1];
   for (const { text } of pages)
-    expect(text).toMatch(
-      new RegExp(`Refused: 120 kg of copper for \\w+ .*It stays here.*Decided by vote on ${day}\\.`),
-    );
+    expect(text).toMatch(new RegExp(`Refused: 120 kg of copper for \\w+ .*It stays here.*${vote}`));
   expect(pages.map(({ html }) => html.includes('/breaches/new'))).toEqual([true, true, false, false, false]);
   expect(asked.text).not.toContain('A keeper will look');
 });
@@ -137,7 +137,8 @@ test('a declined, withdrawn or cancelled report can be entered again, and leaves
   const first = await reportFrom(await handOver(to));
   expect((await zara.send(`${first}/refusal`, { reason: '' })).status).toBe(400);
   await zara.send(`${first}/refusal`, { reason: 'It was Sunday.' });
-  expect(await textOf('/protocols/copper-stays')).toMatch(/went to Birch Declined.*It was Sunday/);
+  expect(await textOf('/protocols/copper-stays')).toMatch(/Declined report .*went to Birch/);
+  expect(await textOf(first)).toContain('It was Sunday');
   expect(await textOf('/', kim)).toContain('went to Birch Declined');
   const second = await reportFrom(await kim.open(first));
   await kim.send(`${second}/withdrawal`);

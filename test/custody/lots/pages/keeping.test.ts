@@ -184,7 +184,7 @@ describe('a sale', () => {
     kim = await browserOf(town.service, town.kim.id);
     const { status, text, html } = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Scrap Ltd' });
     expect(status).toBe(422);
-    expect(text).toMatch(/It stays here.*Decided by vote on/);
+    expect(text).toMatch(/It stays here.*Adopted by the members,/);
     expect(html).toMatch(/href="\/proposals\/[\w-]+">See the vote/);
     expect((await kim.open(lot)).text).toContain('held and owned by all of us');
     mara = await browserOf(town.service, town.mara.id);

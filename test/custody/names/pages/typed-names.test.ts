@@ -68,7 +68,7 @@ describe('an expelled dealer', () => {
         await kim.send(`/lots/${lot}/handover`, { ...typed, passes: 'custody', unit: 'KGM' }),
         await kim.send(`/lots/${lot}/loan`, { ...typed, until: town.in({ days: 9 }).slice(0, 10) }),
       ]) {
-        expect(refused.text).toMatch(/Sucatas Limão was expelled Vote: As told .* Decided by vote on/);
+        expect(refused.text).toMatch(/Sucatas Limão was expelled Vote: As told .* Adopted by the members,/);
         expect(refused.html).toContain(`href="/proposals/${expulsion}/recount"`);
       }
       expect([await ownerOf(lot), await count('/parties')]).toEqual([town.community, parties]);

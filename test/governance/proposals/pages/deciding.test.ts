@@ -398,8 +398,7 @@ describe('a protocol', () => {
 
   test('shows members what it has refused recently', async () => {
     const before = town.service.service.stores.log.head().position;
-    for (const path of [PROTOCOL, '/protocols'])
-      expect((await browsers.mara.open(path)).text).toContain('It has refused nothing in the last 30 days.');
+    expect((await browsers.mara.open(PROTOCOL)).text).toContain('Refused 0 times');
     const party = await town.party('external', 'Harbour Metals');
     const buyer = await town.representative(party, 'Hugo');
     await buyer.posts('/requests', {
@@ -408,11 +407,11 @@ describe('a protocol', () => {
       quantity: { amount: '40', unit: 'KGM' },
       purpose: 'To melt.',
     });
-    for (const path of [PROTOCOL, '/protocols'])
-      expect((await browsers.mara.open(path)).text).toMatch(
-        /refused outsiders once in the last 30 days: 1 siphon attempt.* 40 kg of copper for Harbour Metals/,
-      );
-    expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).toContain('It has refused nothing');
+    expect((await browsers.mara.open(PROTOCOL)).text).toMatch(
+      /Refused 1 time .*The latest refusals 40 kg of copper for Harbour Metals .* 1 siphon attempt/,
+    );
+    expect((await browsers.mara.open('/protocols')).text).toContain('Refused in 30 days: 1');
+    expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).not.toContain('Refused');
     const { text } = await visitor.open(PROTOCOL);
     expect(text).toContain('In force since');
     expect(text).not.toContain('Harbour Metals');

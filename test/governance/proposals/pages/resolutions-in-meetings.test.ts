@@ -16,7 +16,9 @@ test('a motion from the floor can be something to do once, and the minutes name 
   const { location } = await rosa.send(`/sessions/${session}/motions`, { text: 'Buy a scale', 'once:boolean': 'on' });
   const scale = location?.split('#item-')[1] ?? '';
   await carry(scale);
-  expect((await rosa.open('/protocols')).text).toContain('Buy a scale It is something to do once. Decided by');
+  expect((await rosa.open('/protocols')).text).toContain(
+    'Buy a scale It is something to do once. Adopted by the members',
+  );
   await carry(await a.moves(session, 'Save the money', { kind: 'resolution', ends: scale }));
   expect((await rosa.open(`/sessions/${session}/minutes`)).text).toContain('It ends the resolution “Buy a scale”.');
   await a.town.close();
@@ -38,9 +40,11 @@ test('the book says that an emergency meeting raised a barrier, and later that t
   await town.expectState(proposal, 'voting');
   await town.votes(proposal);
   await town.passes({ minutes: 5 });
-  expect(await readBook()).toMatch(/Shut the gate .* Decided by an emergency meeting on \d+ \w+ \d{4}\./);
+  expect(await readBook()).toMatch(/Shut the gate .* Raised by an emergency meeting, \d+ \w+ \d{4}, 6 to 0/);
   await town.approves({ kind: 'ratify-emergency', decision: proposal });
-  expect(await readBook()).toMatch(/emergency meeting on \d+ \w+ \d{4}\. Confirmed by the members’ vote on/);
+  expect(await readBook()).toMatch(
+    /emergency meeting, \d+ \w+ \d{4}, 6 to 0 · Confirmed by the members, \d+ \w+ \d{4}, \d to 0/,
+  );
   await town.passes({ days: 9 });
   expect(await readBook()).not.toContain('Shut the gate');
   await town.close();

@@ -51,7 +51,7 @@ async function readRuleBook(query = '', reader = visitor) {
 test('a new rule book has the charter’s text, as the founders agreed it', async () => {
   const { inForce } = await readRuleBook();
   expect(inForce).toMatch(/The rule book of Rivermouth What is in force on \d+ \w+ \d{4}\. Print/);
-  expect(inForce).toMatch(/What we reclaim is ours\. Agreed by the founders on \d+ \w+ \d{4}\./);
+  expect(inForce).toMatch(/What we reclaim is ours\. Agreed by the founders, \d+ \w+ \d{4}/);
 });
 
 test('a resolution is a standing rule or something to do once, and the book has all its words', async () => {
@@ -61,7 +61,7 @@ test('a resolution is a standing rule or something to do once, and the book has 
   scale = await adopt(await writes({ title: 'Buy a scale', prose: 'For up to 200 kg.', once: 'true' }));
   whileNoDogs = await group.town.head();
   const { inForce } = await readRuleBook();
-  expect(inForce).toMatch(/Guide dogs may come in\. Decided by the members’ vote on \d+ \w+ \d{4}\./);
+  expect(inForce).toMatch(/Guide dogs may come in\. Adopted by the members, \d+ \w+ \d{4}, 3 to 0/);
   expect(inForce).toContain('For up to 200 kg. It is something to do once.');
 });
 
@@ -100,12 +100,12 @@ test('voters read what it replaces, and of two that pass only the first takes ef
   const { inForce, former } = await readRuleBook();
   expect(inForce).toContain('On a short lead.');
   expect(inForce).not.toContain('No dogs');
-  expect(former).toMatch(/No dogs Replaced on \d+ \w+ by the vote on “Dogs on a lead”\./);
+  expect(former).toMatch(/No dogs Replaced on \d+ \w+ by the members’ vote on “Dogs on a lead”\./);
 });
 
 test('its page, the search and the record say by which vote, but not before that vote', async () => {
   for (const path of [dogs, '/search?q=gate'])
-    expect((await visitor.open(path)).text).toMatch(/Replaced on \d+ \w+ by the vote on “Dogs on a lead” ?\./);
+    expect((await visitor.open(path)).text).toMatch(/Replaced on \d+ \w+ by the members’ vote on “Dogs on a lead” ?\./);
   expect((await group.iva.open(`/record?about=${idOf(dogs)}`)).text).toMatch(/was adopted, and replaced “No dogs”/);
   expect((await group.iva.open(dogs)).text).not.toContain('Propose to');
   expect((await visitor.open(`${dogs}?asOf=${whileNoDogs}`)).text).toContain('Adopted as a resolution');
@@ -131,7 +131,7 @@ test('a resolution outlasts a failed vote to end it, and the vote that ends it i
   const ended = await adopt(await writes(ending));
   const { inForce, former } = await readRuleBook();
   expect(inForce).not.toMatch(/On a short lead|No more leads/);
-  expect(former).toMatch(/Dogs on a lead Ended on \d+ \w+ by the vote on “No more leads”\./);
+  expect(former).toMatch(/Dogs on a lead Ended on \d+ \w+ by the members’ vote on “No more leads”\./);
   expect((await group.town.reads(group.town.anybody, '/resolutions'))['rows']).toMatchObject([
     { title: 'No dogs', state: 'replaced', endedAt: expect.any(String), endedBy: idOf(leads) },
     { title: 'Buy a scale', state: 'in-force', once: true, endedAt: null },
@@ -190,12 +190,10 @@ test('the book has a new charter text, a protocol’s clauses and a barrier, eac
   };
   await town.does(town.iva, 'POST /barriers', { ...order, until: town.in({ days: 1 }) });
   const { inForce } = await readRuleBook('', group.oren);
-  expect(inForce).toContain('All of it is ours. Decided by the members’ vote on');
-  expect(inForce).toContain('Nobody keeps copper for longer than 30 days. “At four.” Decided by the members’ vote on');
-  expect(inForce).toMatch(
-    /a barrier stops anybody from outside from getting copper.*“Thefts\.” Decided by the members’/,
-  );
-  expect(inForce).toMatch(/Shut the gate .*“A raid\.” Ordered by Iva, as guardian, on/);
+  expect(inForce).toContain('All of it is ours. Agreed by the founders, 1 March 2147 · Amended by the members, ');
+  expect(inForce).toContain('Nobody keeps copper for longer than 30 days. “At four.” Adopted by the members, ');
+  expect(inForce).toMatch(/a barrier stops anybody from outside from getting copper.*“Thefts\.” Raised by the members/);
+  expect(inForce).toMatch(/Shut the gate .*“A raid\.” Ordered by Iva as guardian, \d+ \w+ \d{4}/);
 });
 
 test('with private decisions, a visitor’s book has no resolutions', async () => {

@@ -48,7 +48,7 @@ async function renew(): Promise<void> {
 }
 
 async function expectEverywhere(said: string): Promise<void> {
-  for (const path of [PROTOCOL, '/protocols', '/search?q=metals', '/?wall', copperLot])
+  for (const path of ['/search?q=metals', '/?wall', copperLot])
     expect([path, await textOf(path)]).toEqual([path, expect.stringMatching(`since ${said}[. ]`)]);
 }
 
@@ -56,7 +56,9 @@ test('a renewal neither moves the start nor counts as an amendment', async () =>
   start = await enact(copper);
   await renew();
   await expectEverywhere(start);
-  expect(await textOf(PROTOCOL)).toContain(`In force since ${start}. It ends on`);
+  expect(await textOf(PROTOCOL)).toContain(`In force since ${start}. The members adopted it by 3 to 0 . It ends on`);
+  expect(await textOf(PROTOCOL)).toContain('Renewed by the members · in force');
+  expect(await textOf('/protocols')).toContain(`Adopted by the members, ${start} 2147, 3 to 0 · Renewed `);
 });
 
 test('an amendment is named after the start, also once it has been renewed', async () => {
@@ -64,6 +66,10 @@ test('an amendment is named after the start, also once it has been renewed', asy
   await expectEverywhere(`${start}, amended ${amended}`);
   await renew();
   await expectEverywhere(`${start}, amended ${amended}`);
+  expect(await textOf(PROTOCOL)).toMatch(
+    new RegExp(`In force since ${start}\\. .* amended it once .* What it says Since ${amended}`),
+  );
+  expect(await textOf('/protocols')).toContain(`${start} 2147, 3 to 0 · Amended ${amended} · Renewed `);
 });
 
 test('a lot has been under the protocol only since it covered its material', async () => {
@@ -73,6 +79,10 @@ test('a lot has been under the protocol only since it covered its material', asy
 
 test('after a repeal, it starts anew', async () => {
   await town.decides({ kind: 'repeal-protocol', protocol: 'metals' });
-  expect(await textOf(PROTOCOL)).toContain(`Adopted on ${start}, amended ${amended}. Repealed on`);
-  await expectEverywhere(await enact(copper));
+  expect(await textOf(PROTOCOL)).toContain(
+    `The members adopted it on ${start} by 3 to 0 , and amended it once . Repealed on`,
+  );
+  const again = await enact(copper);
+  await expectEverywhere(again);
+  expect(await textOf(PROTOCOL)).toContain(`In force since ${again}.`);
 });
