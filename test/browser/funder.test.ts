@@ -21,7 +21,7 @@ inBrowser('a page for a funder', (browser) => {
   });
   afterAll(() => here.close());
 
-  test('has last quarter beside last year and is printed in four taps, with landfill and CO₂e', async () => {
+  test('has last quarter beside last year and is printed in five taps, with landfill and CO₂e', async () => {
     const [zara] = await found(browser, here);
     await enterOldLoad(zara, 'Slate', 500, '2146-01-01T10:00');
     await enterOldLoad(zara, 'Slate', 800, '2147-02-10T10:00');
