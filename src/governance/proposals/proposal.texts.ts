@@ -72,14 +72,18 @@ export const proposal = {
     ),
     step: 'The vote was extended, because the service had been down.',
   },
+  /** A step has no `name` if the reader may not know who took it. */
   step: {
-    proposed: message<{ name: string }>('{name} proposed it.'),
-    admitted: message<{ name: string }>('{name} admitted it.'),
+    proposed: message<{ name?: string | undefined }>('Proposed{hasName, select, true { by {name}} other {}}'),
+    admitted: message<{ name?: string | undefined }>('Admitted{hasName, select, true { by {name}} other {}}'),
     sponsored: 'Enough members supported it, so it was admitted.',
-    declined: message<{ name: string }>('{name} declined it.'),
-    revised: message<{ name: string }>('{name} changed the text or its files.'),
-    takenOver: message<{ name: string }>('{name} took it over.'),
-    called: message<{ name: string }>('{name} called the vote.'),
+    declined: message<{ name?: string | undefined }>('Declined{hasName, select, true { by {name}} other {}}'),
+    revised: message<{ name?: string | undefined }>(
+      'Text or files changed{hasName, select, true { by {name}} other {}}',
+    ),
+    takenOver: message<{ name?: string | undefined }>('Taken over{hasName, select, true { by {name}} other {}}'),
+    called: message<{ name?: string | undefined }>('Vote called{hasName, select, true { by {name}} other {}}'),
+    admittedAndCalled: message<{ name: string }>('Admitted and called by {name}'),
     opened: message<{ roll: string }>('The vote opened for {roll} members.'),
     past: {
       VotingOpened: 'The vote opened.',

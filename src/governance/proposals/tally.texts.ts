@@ -8,7 +8,7 @@ export const roll = {
   abstain: 'Abstain',
   notVoted: 'Not voted',
   uncounted: 'Not counted',
-  together: message<{ cast: string; quorum: string }>('Yes and no together: {cast}. The quorum is {quorum}.'),
+  together: message<{ cast: string; quorum: string }>('Quorum: {cast} yes or no, {quorum} needed'),
   /** What the figures are made of. */
   sources: {
     delegated: message<{ count: number; total: number }>(

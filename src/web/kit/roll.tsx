@@ -17,6 +17,8 @@ export interface RollTally {
 interface Props {
   readonly visit: Visit;
   readonly vote: RollTally;
+  /** A decided vote's result, in a word. */
+  readonly verdict?: string | undefined;
 }
 
 const FILLS = {
@@ -66,12 +68,15 @@ export function RollBar({ visit: { words, say }, vote }: Props) {
   );
 }
 
-/** A bracket above the bar, over yes and no. A line through the bar would look like a hurdle for yes alone. */
-function Quorum({ visit: { words, say }, vote: { roll, yes, no, quorum = 0 } }: Props) {
-  if (quorum === 0) return null;
+/** The quorum has a bracket above the bar, over yes and no. A line through it would look like a hurdle for yes alone. */
+function VerdictAndQuorum({ visit: { words, say }, vote: { roll, yes, no, quorum = 0 }, verdict }: Props) {
+  if (quorum === 0) return verdict === undefined ? null : <b>{verdict}</b>;
   return (
     <div class="quorum">
-      <p>{words.roll.together({ cast: say.number(yes + no), quorum: say.number(quorum) })}</p>
+      <p>
+        {verdict !== undefined && [<b>{verdict}</b>, ' · ']}
+        {words.roll.together({ cast: say.number(yes + no), quorum: say.number(quorum) })}
+      </p>
       <svg aria-hidden="true">
         <rect x="0" y="1" width={formatPercent(yes + no, roll)} height="200%" />
       </svg>
@@ -84,7 +89,7 @@ export function RollBarWithCounts(props: Props) {
   const { words, say } = props.visit;
   return (
     <div class="tally">
-      <Quorum {...props} />
+      <VerdictAndQuorum {...props} />
       <RollBar {...props} />
       <dl class="key">
         {listParts(props.vote).map(([part, count]) => (

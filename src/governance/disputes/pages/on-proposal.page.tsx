@@ -57,20 +57,19 @@ function OpenDisputeOffer({ visit, panel, vote }: Props & { readonly vote: Propo
   );
 }
 
+/** For the page's More, where a member would look for the way to dispute the vote. */
+export function renderWhyCannotDispute(visit: Visit, vote: ProposalRow) {
+  const closed = visit.viewer.member && whyCannotDispute(visit, vote);
+  return closed && <p class="soft small dispute-closed">{visit.words.disputes.closed[closed]}</p>;
+}
+
 export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
   if (vote.round === 0) return null;
   const { disputes: words } = visit.words;
   const tables = await visit.read(disputesView);
   const listed = listVisibleDisputes(visit, tables, vote);
   const isOffered = await mayDisputeVote(visit, tables, vote);
-  if (listed.length === 0 && !isOffered) {
-    const closed = visit.viewer.member && whyCannotDispute(visit, vote);
-    return closed ? (
-      <p id="disputes" class="soft small dispute-closed">
-        {words.closed[closed]}
-      </p>
-    ) : null;
-  }
+  if (listed.length === 0 && !isOffered) return null;
   return (
     <Section id="disputes" title={listed.length > 0 ? words.title : words.question}>
       {listed.length > 0 && (

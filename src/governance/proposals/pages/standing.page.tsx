@@ -6,7 +6,7 @@ import type { VoteStanding } from './proposal.ts';
 
 export const VoteFigures = ({ visit, standing }: { readonly visit: Visit; readonly standing: VoteStanding }) => (
   <>
-    {standing.count && <RollBarWithCounts visit={visit} vote={standing.count} />}
+    {standing.count && <RollBarWithCounts visit={visit} vote={standing.count} verdict={standing.verdict} />}
     {standing.places && (
       <List>
         {standing.places.map(({ title, figures, isChosen }) => (

@@ -125,7 +125,9 @@ export function Result({ visit, tables, row }: VoteProps) {
   const isPlain = row.kind !== 'choose-one' && (row.outcome === 'passed' || row.outcome === 'NotApproved');
   return (
     <>
-      {standing && <VoteFigures visit={visit} standing={isPlain ? { ...standing, sentences: [] } : standing} />}
+      {standing && (
+        <VoteFigures visit={visit} standing={{ ...standing, verdict: undefined, ...(isPlain && { sentences: [] }) }} />
+      )}
       {renderCouncilVotes(visit, tables.governance, row)}
       {consequence && <p>{consequence}</p>}
     </>

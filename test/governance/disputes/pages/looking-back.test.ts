@@ -158,7 +158,9 @@ describe('a dispute', () => {
     expect(file.text).toContain('What it would do Person B ');
     expect(file.html).not.toMatch(/\bIva\b/);
     await town.passes({ days: 3 });
-    expect(await seenBy(town.mara)).toContain('The time to dispute this vote is over.');
+    const { html } = await (await as(town.mara)).open(`/proposals/${page.key}`);
+    const [more] = /<details class="more.*?<\/details>/s.exec(html.slice(html.indexOf('<main'))) ?? [];
+    expect(more).toContain('The time to dispute this vote is over.');
   });
 });
 

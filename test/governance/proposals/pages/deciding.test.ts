@@ -97,7 +97,7 @@ describe('before the vote', () => {
     await noor.posts('/membership/resignation');
     expect((await browsers.mara.open(at)).html).toContain(`href="${at}/takeover"`);
     await browsers.mara.send(`${at}/takeover`);
-    expect((await browsers.mara.open(at)).text).toContain('Mara took it over.');
+    expect((await browsers.mara.open(at)).text).toContain('Taken over by Mara');
   });
 });
 
@@ -113,8 +113,15 @@ describe('calling the vote', () => {
     await browsers.iva.send(`${at}/freeze`, { ...READ, lastDay: '2147-03-10' });
     const { text } = await browsers.mara.open(at);
     expect(text).toContain('10 March, 23:59 The vote closes.');
-    expect(text).toMatch(/Zara.* admitted it\. Iva.* called the vote\./);
-    expect((await visitor.open(at)).text).toContain('A member proposed it. A member admitted it.');
+    expect(text).toMatch(/Admitted by Zara.* · Vote called by Iva/);
+    expect((await visitor.open(at)).text).toContain('Proposed · Admitted · Vote called');
+  });
+
+  test('a steward who admits a proposal and calls its vote is named once', async () => {
+    const at = await admitted();
+    await browsers.zara.send(`${at}/freeze`, READ);
+    expect((await browsers.mara.open(at)).text).toContain('Proposed by Oren · Admitted and called by Zara');
+    expect((await visitor.open(at)).text).toContain('Proposed · Admitted · Vote called');
   });
 
   test('a sealed vote names the trustees who are ticked', async () => {
@@ -149,7 +156,7 @@ test('a change of the text is on the timeline, and its supporters are told to su
   const { title, measure } = (await mara.reads(at, await town.head())).body;
   await mara.posts(`${at}/revisions`, { title, prose: 'On second thoughts.', measure });
   expect((await browsers.oren.open(at)).text).toMatch(
-    /changed after Oren.* supported it\. That support must be given again\. .* Mara.* changed the text or its files\./,
+    /changed after Oren.* supported it\. That support must be given again\. .* Text or files changed by Mara/,
   );
 });
 

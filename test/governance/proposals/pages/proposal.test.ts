@@ -111,15 +111,17 @@ describe('the state of the vote', () => {
     const over = seen(...passed);
     expect(describeVoteStanding(reader(), over.tables, over.row)).toMatchObject({
       count: { yes: 5, no: 1 },
-      sentences: ['It passed.'],
+      verdict: 'Passed',
+      sentences: [],
     });
   });
 
   test('does not show as passed once the vote is annulled', () => {
     const { tables, row } = seen(...passed);
-    expect(describeVoteStanding(reader(), tables, { ...row, state: 'annulled' })?.sentences).toEqual([
-      'The vote was annulled, so this count no longer stands.',
-    ]);
+    expect(describeVoteStanding(reader(), tables, { ...row, state: 'annulled' })).toMatchObject({
+      verdict: undefined,
+      sentences: ['The vote was annulled, so this count no longer stands.'],
+    });
   });
 
   test('comes with the reason why it cannot be disputed', () => {

@@ -25,10 +25,16 @@ function figuresOf(counts: Partial<Certificate>): string {
 
 const delegation = { delegates: 1, carried: 6, largest: 6, hash: '' };
 
-test('a plain result says only what yes and no had to reach together', () => {
-  expect(figuresOf({})).toBe(
-    ' Yes and no together: 10. The quorum is 7. Yes 8 No 2 Abstain 0 Not voted 10 It passed. ',
-  );
+test('a plain result gives its verdict, and what yes and no had to reach together', () => {
+  expect(figuresOf({})).toBe(' Passed  · Quorum: 10 yes or no, 7 needed Yes 8 No 2 Abstain 0 Not voted 10 ');
+});
+
+test.each([
+  [{ yes: 2, no: 8, outcome: 'NotApproved' }, /^ Failed +· Quorum: 10 yes or no, 7 needed .* Not voted 10 $/],
+  [{ yes: 3, no: 0, outcome: 'NoQuorum' }, /^ Failed +· Quorum: 3 yes or no, 7 needed .* Too few people voted\. $/],
+  [{ yes: 5, no: 5, outcome: 'Tied' }, /^ Failed .* It was a tie, so nothing changes\. $/],
+] as const)('a failed vote gives a reason only if it was not simply voted down: %j', (counts, figures) => {
+  expect(figuresOf(counts)).toMatch(figures);
 });
 
 test('it says how many votes were delegated', () => {
