@@ -54,12 +54,12 @@ inBrowser('heaps', (browser) => {
     await shows('Tick at least one.');
     await page.getByLabel('999.5 kg').check();
     await press('Merge them');
-    await shows('Source: several loads.');
+    await shows('Source: several loads');
     await open(heap);
     await shows('1,200 kg of glass · Bay 7');
     await open('/places');
     await follow('Bay 7');
-    await shows('in 1 lot');
+    await shows('We have 1,200 kg in stock.');
     await shows('several loads');
     await follow('Open the count sheet');
     await shows('Bay 7: how much is there?');
@@ -107,8 +107,8 @@ inBrowser('heaps', (browser) => {
     const early = await split();
     await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
     await split();
-    expect(await page.getByText('Source: several loads.').count()).toBe(1);
+    expect(await page.getByText('Source: several loads').count()).toBe(1);
     await page.goto(early);
-    expect(await page.getByText('Source: several loads.').count()).toBe(0);
+    expect(await page.getByText('Source: several loads').count()).toBe(0);
   });
 });

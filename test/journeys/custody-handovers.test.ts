@@ -143,15 +143,13 @@ test('sold material leaves our yard, and the stock says who has it', async () =>
   const { lot, path } = await offer(heap, { quantity: kg(30), passes: 'ownership-and-custody' });
   await town.does(town.rana, `POST ${path}/acceptance`);
   expect(await read(`/lots/${lot}`)).toMatchObject({ place: null, location: 'Meridian' });
-  expect(await page(town.kim, `/places/${town.place}?material=${bricks}`)).toMatch(/70\skg of bricks<\/b> in 1 lot/);
+  expect(await page(town.kim, `/places/${town.place}?material=${bricks}`)).toMatch(/<b>70\skg of bricks<\/b>\./);
   const stock = () => page(town.kim, `/lots?material=${bricks}`);
-  expect(await stock()).toMatch(
-    /We have <b>70\skg of bricks<\/b> in 1 lot\.<\/h1><p>Not included: 30\skg that outside parties own/,
-  );
+  expect(await stock()).toMatch(/We have <b>70\skg of bricks<\/b> in stock\.<\/h1><\/div>/);
   const lent = await offer(heap, { quantity: kg(20), passes: 'custody' });
   await town.does(town.rana, `POST ${lent.path}/acceptance`);
   expect(await stock()).toMatch(
-    /We have <b>70\skg of bricks<\/b> in 2 lots\.<\/h1><p>Outside parties hold 20\skg of it/,
+    /We have <b>70\skg of bricks<\/b> in stock\.<\/h1><p>Held by outsiders: <b>20\skg<\/b>/,
   );
 });
 

@@ -22,11 +22,11 @@ export const materials = {
   mayITake,
 
   stock: {
-    has: { us: message('We have '), you: message('Yours, or on offer to you: ') },
+    inStock: sentence<{ sum: string }>('We have <b>{sum}</b> in stock.'),
+    has: { you: 'Yours, or on offer to you: ' },
     noneLeft: sentence('We have <b>none left.</b>'),
     booked: 'On the books: ',
-    heldOutside: message<{ amount: string }>('Outside parties hold {amount} of it.'),
-    ownedOutside: message<{ amount: string }>('Not included: {amount} that outside parties own.'),
+    heldOutside: sentence<{ amount: string }>('Held by outsiders: <b>{amount}</b>'),
     ownedBy: message<{ name: string }>('owned by {name}'),
     heldAndOwnedBy: message<{ name: string }>('Held and owned by {name}'),
     holds: {
@@ -39,12 +39,7 @@ export const materials = {
       you: message('You own '),
       other: message<{ name: string }>('{name} owns '),
     },
-    weighed: sentence<{ who: string; sum: string; lots: string; others: string | undefined }>(
-      '{who}<b>{sum}</b> in {lots}{hasOthers, select, true {, and {others} with no recorded weight} other {}}.',
-    ),
-    unweighed: sentence<{ who: string; lots: string; material: string | undefined }>(
-      '{who}<b>{hasMaterial, select, true {{lots} of {material}} other {{lots}}}</b>.',
-    ),
+    total: sentence<{ who: string; sum: string }>('{who}<b>{sum}</b>.'),
     found: message<{ search: string }>('Showing matches for “{search}”.'),
     none: 'Nothing matches.',
     all: 'Show everything',
@@ -94,22 +89,17 @@ export const materials = {
     }>(
       '{isOwner, select, true {{goods}, <b>held and owned by {holder}</b>} other {{goods}, <b>{isCarried, select, true {on its way with} other {held by}} {holder}</b> and owned by {owner}}}',
     ),
-    from: message<{ source: string }>('Source: {source}.'),
-    found: {
-      'identity-preserved': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
-        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept unmixed.',
-      ),
-      segregated: message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
-        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept apart from other materials.',
-      ),
-      'controlled-blending': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
-        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and mixed with others in known proportions.',
-      ),
-      'mass-balance': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
-        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and mixed with others.',
-      ),
+    from: message<{ source: string }>('Source: {source}'),
+    measured: message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
+      '{method, select, weighed {Weighed} counted {Counted} other {Estimated}}: {day}',
+    ),
+    /** How it is kept, unless that is the usual way: apart from other materials. */
+    kept: {
+      'identity-preserved': 'Kept unmixed',
+      'controlled-blending': 'Mixed with others in known proportions',
+      'mass-balance': 'Mixed with others',
     },
-    place: message<{ place: string }>('Place: {place}.'),
+    place: message<{ place: string }>('Place: {place}'),
     leaveBy: message<{ day: string }>('It has to leave by {day}.'),
     overdue: message<{ day: string }>('It should have left on {day}.'),
     empty: sentence<{ material: string }>('<b>Nothing is left</b> in this lot of {material}'),
@@ -117,9 +107,9 @@ export const materials = {
       'This lot of {material} was <b>merged into lot {number}</b>',
     ),
     began: {
-      'split-off': message<{ day: string }>('Split off from another lot on {day}.'),
-      made: message<{ day: string }>('Made on {day}.'),
-      found: message<{ day: string }>('Entered on {day} as stock that was already here.'),
+      'split-off': message<{ day: string }>('Split off from another lot: {day}'),
+      made: message<{ day: string }>('Made: {day}'),
+      found: message<{ day: string }>('Entered as existing stock: {day}'),
     },
     notYet: 'This lot had not arrived yet.',
     first: 'Go to its arrival',

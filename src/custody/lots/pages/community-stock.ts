@@ -1,6 +1,7 @@
 // Separates the community's stock from sold material, which stays on the books under its buyer's name.
 import { searchLots, type Balance, type Balances, type CustodyTables, type LotRow, type LotSearch } from '#custody';
 import { add, defined, massOf, quantityOf, subtract, readsCommunity } from '#kernel';
+import type { Sentence } from '#messages';
 import { mapPage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
@@ -42,23 +43,18 @@ export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: Lot
   };
 }
 
-/**
- * The opening words of the stock heading. If outside parties own some of the stock, only the overview says "we have",
- * because only the overview leaves their material out.
- */
-export function stockHeadingPrefix(visit: Visit, tables: CustodyTables, asked: LotSearch): string {
-  const { has, booked } = visit.words.materials.stock;
-  if (!readsCommunity(visit.viewer)) return has.you();
-  return isOverview(visit, asked) || outsiderStockRows(tables, asked, 'owned').length === 0 ? has.us() : booked;
+/** If outside parties own some of the stock, only the overview says "we have", because only it leaves theirs out. */
+export function describeWholeStock(visit: Visit, tables: CustodyTables, asked: LotSearch, sum: string): Sentence {
+  const { has, booked, inStock, total } = visit.words.materials.stock;
+  if (!readsCommunity(visit.viewer)) return total({ who: has.you, sum });
+  const isAllOurs = isOverview(visit, asked) || outsiderStockRows(tables, asked, 'owned').length === 0;
+  return isAllOurs ? inStock({ sum }) : total({ who: booked, sum });
 }
 
-/** The sentences after an overview's heading: how much of our material outsiders hold, and how much they own. */
-export function describeOutsiderStock(visit: Visit, tables: CustodyTables, asked: LotSearch): string[] {
-  if (!isOverview(visit, asked)) return [];
-  return (['held', 'owned'] as const).flatMap((claim) => {
-    const masses = outsiderStockRows(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
-    return masses.length === 0
-      ? []
-      : visit.words.materials.stock[`${claim}Outside`]({ amount: visit.formatQuantity(masses.reduce(add)) });
-  });
+/** For an overview: how much of our material outsiders hold, if any. */
+export function describeHeldByOutsiders(visit: Visit, tables: CustodyTables, asked: LotSearch): Sentence | undefined {
+  if (!isOverview(visit, asked)) return undefined;
+  const masses = outsiderStockRows(tables, asked, 'held').flatMap((row) => massOf(quantityOf(row)) ?? []);
+  if (masses.length === 0) return undefined;
+  return visit.words.materials.stock.heldOutside({ amount: visit.formatQuantity(masses.reduce(add)) });
 }

@@ -151,7 +151,10 @@ function ChangesSinceViewedTime({
 function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
   const { lot } = visit.words.materials;
   return leaveBy === null ? null : (
-    <b> {(overdue === null ? lot.leaveBy : lot.overdue)({ day: visit.say.end.day(leaveBy) })}</b>
+    <b>
+      <br />
+      {(overdue === null ? lot.leaveBy : lot.overdue)({ day: visit.say.end.day(leaveBy) })}
+    </b>
   );
 }
 
@@ -213,7 +216,7 @@ export function LotPage(props: LotPageProps) {
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
-      {describeOrigin(visit, row, chain[0], isMixed).join(' ')}
+      {describeOrigin(visit, row, chain[0], isMixed)}
       <LeaveByNotice visit={visit} row={row} />
     </>
   );

@@ -43,23 +43,23 @@ export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow): 
 /** The ways that a lot can originate other than by intake. */
 const isNonIntakeOrigin = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
 
-/** Sentences that say where the lot came from, how it was measured, and how and where it is kept. */
-export function describeOrigin(
-  visit: Visit,
-  row: LotRow,
-  intake: LinkRow | undefined,
-  isMixed = false,
-): readonly string[] {
+/** One line that says where the lot is, where it came from, how it was measured, and whether it is mixed. */
+export function describeOrigin(visit: Visit, row: LotRow, intake: LinkRow | undefined, isMixed = false): string {
   const { provenance, method, model, location, custodian, amount } = row;
   const { say } = visit;
   const { lot, severalLoads } = visit.words.materials;
+  const isOneLoad = intake?.how === 'taken-in' && !isMixed;
+  const source = isMixed ? severalLoads : provenance;
   return [
-    ...(isMixed || provenance ? [lot.from({ source: isMixed ? severalLoads : provenance })] : []),
-    ...(intake?.how === 'taken-in' && !isMixed ? [lot.found[model]({ method, day: say.day(intake.at) })] : []),
-    ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how]({ day: say.day(intake.at) })] : []),
     // Omit the place if it has the same name as the facility that holds the lot.
-    ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place({ place: location })]),
-  ];
+    amount !== '0' && location !== visit.nameOf(custodian) && lot.place({ place: location }),
+    source && lot.from({ source }),
+    isOneLoad && lot.measured({ method, day: say.day(intake.at) }),
+    isOneLoad && model !== 'segregated' && lot.kept[model],
+    intake && isNonIntakeOrigin(intake.how) && lot.began[intake.how]({ day: say.day(intake.at) }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 interface DatedText {

@@ -171,7 +171,8 @@ function explainEmptyStock({ visit, asked }: StockPageProps) {
 export function StockPage(props: StockPageProps, locked?: VNode) {
   const { visit, asked, stock } = props;
   const isStocked = hasStock(props) || leavesOutSoldLots(visit, props.tables, asked);
-  const note = asked.search === undefined ? stock.note : visit.words.materials.stock.found({ search: asked.search });
+  const held = stock.heldByOutsiders && <Phrase of={stock.heldByOutsiders} />;
+  const note = asked.search === undefined ? held : visit.words.materials.stock.found({ search: asked.search });
   const [heading, detail] = isStocked ? [<Phrase of={stock.heading} />, note] : explainEmptyStock(props);
   return (
     <>

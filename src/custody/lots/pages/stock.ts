@@ -15,7 +15,7 @@ import { add, convert, isUuid, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence, partyRelativeToReader } from './naming.ts';
-import { describeOutsiderStock, listStock, stockHeadingPrefix, withoutOutsiders } from './community-stock.ts';
+import { describeHeldByOutsiders, describeWholeStock, listStock, withoutOutsiders } from './community-stock.ts';
 
 /** Reads the lot filters from the query string, ignoring empty ones. */
 export function parseLotFilters({ query }: Pick<Visit, 'query'>): LotSearch {
@@ -42,39 +42,32 @@ export interface Sum {
 
 export interface Stock {
   readonly heading: Sentence;
-  /** What the heading leaves out, or empty. */
-  readonly note: string;
+  readonly heldByOutsiders: Sentence | undefined;
   readonly weighed: readonly Sum[];
   readonly unweighed: readonly Sum[];
 }
 
-const countLots = (sums: readonly Balance[]): number => sums.reduce((all, { lots }) => all + lots, 0);
-
+/** Gives the weight. Litres and pieces cannot be added up, so a stock of only those is given in lots. */
 function stockHeadingOf(
   visit: Visit,
   tables: CustodyTables,
   asked: LotSearch,
   { balanced, unbalanced }: Balances,
 ): Sentence {
-  const { say } = visit;
   const { materials } = visit.words;
   const { custodian, owner, material } = asked;
-  const relation = custodian === undefined ? 'owns' : 'holds';
-  const party = custodian ?? owner;
-  const subject = party === undefined ? undefined : partyRelativeToReader(visit, party);
-  const who = subject
-    ? materials.stock[relation][subject.is]({ name: subject.name })
-    : stockHeadingPrefix(visit, tables, asked);
-  const formatLotCount = (sums: readonly Balance[]): string =>
-    materials.lots({ count: countLots(sums), formatted: say.number(countLots(sums)) });
-  const stuff = material === undefined ? undefined : materialInSentence(visit, tables, material);
   if (balanced.length + unbalanced.length === 0) return materials.stock.noneLeft();
-  if (balanced.length === 0)
-    return materials.stock.unweighed({ who, lots: formatLotCount(unbalanced), material: stuff });
-  const mass = visit.formatQuantity(balanced.map(({ quantity }) => quantity).reduce(add));
-  const sum = stuff === undefined ? mass : materials.of({ amount: mass, material: stuff });
-  const unweighed = unbalanced.length === 0 ? undefined : formatLotCount(unbalanced);
-  return materials.stock.weighed({ who, sum, lots: formatLotCount(balanced), others: unweighed });
+  const count = unbalanced.reduce((all, { lots }) => all + lots, 0);
+  const amount =
+    balanced.length === 0
+      ? materials.lots({ count, formatted: visit.say.number(count) })
+      : visit.formatQuantity(balanced.map(({ quantity }) => quantity).reduce(add));
+  const sum =
+    material === undefined ? amount : materials.of({ amount, material: materialInSentence(visit, tables, material) });
+  const party = custodian ?? owner;
+  if (party === undefined) return describeWholeStock(visit, tables, asked, sum);
+  const { is, name } = partyRelativeToReader(visit, party);
+  return materials.stock.total({ who: materials.stock[custodian === undefined ? 'owns' : 'holds'][is]({ name }), sum });
 }
 
 /** From this many litres on, cubic metres are easier to picture. */
@@ -94,7 +87,7 @@ export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSe
   const weighed = balances.balanced.toSorted((a, b) => toNumber(b.quantity) - toNumber(a.quantity));
   return {
     heading: stockHeadingOf(visit, tables, asked, balances),
-    note: describeOutsiderStock(visit, tables, asked).join(' '),
+    heldByOutsiders: describeHeldByOutsiders(visit, tables, asked),
     weighed: weighed.map((one) => ({ ...toDisplayedSum(one), part: toNumber(one.quantity) / most })),
     unweighed: balances.unbalanced.map(toDisplayedSum),
   };

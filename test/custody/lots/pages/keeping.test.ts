@@ -248,11 +248,11 @@ describe('adding something that a form needs', () => {
   test('a place is added while moving or packing a lot', async () => {
     const lot = await lotOf(await town.material());
     await kim.send(`${lot}/change/move`, { place: ':new', newPlace: 'Cellar' });
-    expect((await kim.open(lot)).text).toContain('Place: Cellar.');
+    expect((await kim.open(lot)).text).toContain('Place: Cellar ·');
     const packed = { name: 'Crate', 'lots[]': lot.slice('/lots/'.length), place: ':new', newPlace: 'Loft' };
     const { location } = await kim.send('/containers', packed);
     await kim.send(`${location}/moves`, { place: ':new', newPlace: 'cellar' });
-    expect((await kim.open(lot)).text).toContain('Place: Cellar.');
+    expect((await kim.open(lot)).text).toContain('Place: Cellar ·');
     expect(await placeNamed('Loft')).toMatchObject([{ party: town.community }]);
   });
 
@@ -327,7 +327,7 @@ describe('a correction', () => {
     await kim.send(`${place}/name`, { name: 'North bay' });
     await kim.send('/intakes', { ...typed, into: heap.slice('/lots/'.length) });
     const part = (await kim.send(`${heap}/change/split`, { amount: '1' })).location ?? '';
-    for (const lot of [heap, part]) expect((await kim.open(lot)).text).toContain('Place: North bay.');
+    for (const lot of [heap, part]) expect((await kim.open(lot)).text).toContain('Place: North bay ·');
   });
 
   test('of a load’s source reaches its parts, its trace and the totals', async () => {

@@ -118,7 +118,7 @@ test('returns a refused form to the lot’s page with an explanation, and accept
 test('shows each list only to the people entitled to see it', async () => {
   expect((await page('/lots')).text).toContain('Only members can see what we have');
   expect((await page('/lots', lucan)).text).toContain('You are not holding anything');
-  expect((await page('/lots', town.oren)).text).toContain('We have 377 kg in 1 lot.');
+  expect((await page('/lots', town.oren)).text).toContain('We have 377 kg in stock.');
   expect((await page('/materials')).text).toContain('We reclaim one material.');
   expect((await page('/materials')).text).not.toMatch(/\b377\b/);
   expect((await page('/requests')).text).not.toContain('Sails');

@@ -114,12 +114,17 @@ describe('a lot is described', () => {
   });
 
   test('by its source, and by its place if that was not already mentioned', () => {
-    expect(describeOrigin(as(MEMBER), LOT, intake).join(' ')).toBe(
-      'Source: a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
+    expect(describeOrigin(as(MEMBER), LOT, intake)).toBe('Source: a dissolved warehouse · Weighed: 21 June');
+    expect(describeOrigin(as(MEMBER), { ...LOT, location: 'East yard' }, undefined)).toBe(
+      'Place: East yard · Source: a dissolved warehouse',
     );
-    expect(describeOrigin(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe(
-      'Source: a dissolved warehouse. Place: East yard.',
+  });
+
+  test('as estimated or mixed, if it is', () => {
+    expect(describeOrigin(as(MEMBER), { ...LOT, method: 'estimated', model: 'mass-balance' }, intake)).toBe(
+      'Source: a dissolved warehouse · Estimated: 21 June · Mixed with others',
     );
+    expect(describeOrigin(as(MEMBER), LOT, intake, true)).toBe('Source: several loads');
   });
 });
 
@@ -230,14 +235,13 @@ describe('the stock', () => {
   const headed = (asked: Parameters<typeof summariseStock>[2], of = balances, viewer = MEMBER) =>
     toPlainText(summariseStock(as(viewer), catalogue, asked, of).heading);
 
-  test('is summed up in a sentence, with unweighed material listed separately', () => {
-    expect(headed({})).toBe('We have 4,730 kg in 3 lots, and 1 lot with no recorded weight.');
-    expect(headed({ custodian: 'ground' })).toBe(
-      'Carnival Ground holds 4,730 kg in 3 lots, and 1 lot with no recorded weight.',
-    );
+  test('is headed by its weight, or by its lots if none has a weight', () => {
+    expect(headed({})).toBe('We have 4,730 kg in stock.');
+    expect(headed({}, { ...balances, balanced: [] })).toBe('We have 1 lot in stock.');
+    expect(headed({ custodian: 'ground' })).toBe('Carnival Ground holds 4,730 kg.');
     expect(
       headed({ owner: COMMUNITY, material: 'glass' }, { balanced: balances.balanced.slice(0, 1), unbalanced: [] }),
-    ).toBe('The community owns 4,300 kg of glass cullet in 2 lots.');
+    ).toBe('The community owns 4,300 kg of glass cullet.');
     expect(headed({ custodian: 'zara', material: 'silk' }, { balanced: [], unbalanced: balances.unbalanced })).toBe(
       'You hold 1 lot of biosilk, spun from bioplastic.',
     );

@@ -114,13 +114,12 @@ test('sold material does not count as our stock until it comes back', async () =
   const lot = await town.lot(material, 80);
   const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;
   const stock = async () => (await kim.open(`/lots?material=${material}`)).text;
-  expect(await stock()).toContain('We have 30 kg of zinc in 1 lot. Not included: 50 kg');
+  expect(await stock()).toContain('We have 30 kg of zinc in stock.');
   expect(await stock()).not.toContain('owned by Huber');
   expect((await kim.open('/lots?search=zinc')).text).toContain('owned by Huber');
   expect((await kim.open(`/materials/${material}`)).text).toContain('30 kg in 1 lot');
   await kim.send(`${sold}/return`, { place: town.place, passes: 'ownership-and-custody' });
-  expect(await stock()).toContain('We have 80 kg of zinc in 2 lots.');
-  expect(await stock()).not.toContain('Not included');
+  expect(await stock()).toContain('We have 80 kg of zinc in stock.');
 });
 
 test('the stock names each lot’s holder, and lists the lots ten at a time', async () => {
