@@ -10,7 +10,7 @@ async function serviceWith(count: number, seconds: number, keep?: string) {
   const data = await prepareStore('refusals', count, keep);
   const headers = { accept: 'text/html', authorization: `Bearer ${(await Voters.of(data, 1)).token(0)}` };
   const service = await startProduct(data);
-  const headline = `refused outsiders ${count.toLocaleString('en')} times`;
+  const headline = `>${count.toLocaleString('en')}</a></b>`;
 
   /** The service's CPU for one showing, in ms. */
   async function cost(): Promise<number> {

@@ -54,18 +54,11 @@ export const defence = {
       'The judges upheld a complaint about {count, plural, =1 {one siphon attempt. It still counts} other {{count} siphon attempts. They still count}} towards a lockout.',
     ),
     none: message<{ days: number }>('No attempt to get our material was recorded in the last {days} days.'),
-    /** `list` has some of the four that follow. */
-    others: message<{ list: string; days: number; isFurther: boolean }>(
-      '{isFurther, select, true {Also on record} other {On record for the last {days} days}}: {list}.',
-    ),
-    reported: message<{ count: number }>(
-      '{count, plural, =1 {1 attempt that a member reported} other {{count} attempts that members reported}}',
-    ),
-    thefts: message<{ count: number }>('{count, plural, =1 {1 theft} other {{count} thefts}}'),
-    breaches: message<{ count: number }>('{count, plural, =1 {1 breach} other {{count} breaches}} of a vote'),
-    waiting: message<{ count: number }>(
-      '{count, plural, =1 {1 unconfirmed report} other {{count} unconfirmed reports}} of a breach',
-    ),
+    reported: 'Reported by members',
+    thefts: 'Thefts',
+    breaches: 'Breaches',
+    waiting: 'Unconfirmed reports',
+    toOutsiders: 'To outsiders',
     /** Without `days`, it is about all time. `parts` follows it. */
     total: message<{ count: number; times: string; party?: string | undefined; days?: number | undefined }>(
       'We {hasDays, select, true {refused} other {have refused}} {hasParty, select, true {{party}} other {outsiders}} {count, plural, =1 {once} other {{times} times}} {hasDays, select, true {in the last {days} days} other {so far}}:',

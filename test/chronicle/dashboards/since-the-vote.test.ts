@@ -63,9 +63,7 @@ test('the dashboard’s workbook has the breach too', async () => {
 test('Defence counts and lists every kind of attempt', async () => {
   await town.does(town.kim, 'POST /reported-attempts', { channel: 'gate', statement: 'A dealer at the gate.' });
   const text = await textOf('/defence');
-  expect(text).toContain(
-    '1 blocked offer. Also on record: 1 attempt that a member reported, 1 theft and 1 breach of a vote.',
-  );
+  expect(text).toContain('Blocked offers 1 Reported by members 1 Thefts 1 Breaches 1');
   for (const line of ['offered 9 kg', 'A dealer at the gate', 'took 25 kg', '120 kg of copper went'])
     expect(text).toContain(line);
 });

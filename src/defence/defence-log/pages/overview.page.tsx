@@ -50,9 +50,9 @@ function ReportButtons({ visit }: Props) {
 }
 
 function MembersHeadline(props: Props) {
-  const { visit, incidents, kept } = props;
+  const { visit, incidents } = props;
   return (
-    <Headline detail={kept} actions={visit.viewer.member && !visit.isPast && <ReportButtons {...props} />}>
+    <Headline actions={visit.viewer.member && !visit.isPast && <ReportButtons {...props} />}>
       <Phrase of={visit.words.incidents.list.heading({ count: incidents.count })} />
     </Headline>
   );
@@ -84,6 +84,7 @@ export function DefenceOverviewPage(props: Props) {
       )}
       <IncidentBanners visit={visit} incidents={incidents} />
       {props.locked}
+      {props.kept}
       {summaries.shown.length > 0 && <PartySummariesSection visit={visit} {...summaries} />}
       <div class="two flush">
         {lately.length > 0 && (

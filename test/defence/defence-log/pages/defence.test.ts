@@ -54,9 +54,7 @@ describe('a siphon attempt', () => {
     expect([await seen('oren'), await seen('rana'), await seen('other'), await seen('visitor')]).toEqual([
       200, 200, 404, 404,
     ]);
-    expect((await as('oren').open('/defence')).text).toContain(
-      'We refused outsiders once in the last 30 days: 1 siphon attempt',
-    );
+    expect((await as('oren').open('/defence')).text).toContain('Last 30 days Siphon attempts 1 Reported by members 0');
     expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
     for (const query of [`party=${meridian}`, 'cursor=7', `party=${meridian}&cursor=7`])
       expect((await as('oren').open(`/defence?${query}`)).location).toBe(`/refused-requests?${query}`);

@@ -7,7 +7,7 @@ import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-b
 journey();
 
 const PROTOCOL = '/protocols/copper-stays';
-const LATELY = ['/defence', '/protocols', PROTOCOL];
+const LATELY = ['/protocols', PROTOCOL];
 
 let town: TownWithYard;
 let mara: Browser;
@@ -47,6 +47,7 @@ async function countRows(path: string): Promise<number> {
 test('an offer to our own facility is blocked, but is no refusal of an outsider', async () => {
   expect(await textOf('/defence')).toContain('No attempt to get our material was recorded in the last 30 days.');
   await offerTo(town.loom);
+  expect(await textOf('/defence')).toContain('Last 30 days Siphon attempts 0 Blocked offers 1 To outsiders: 0');
   for (const path of LATELY) {
     expect(await textOf(path)).toContain('In the last 30 days, 1 offer was blocked.');
     expect(await textOf(path)).not.toContain('refused outsiders');
@@ -55,6 +56,7 @@ test('an offer to our own facility is blocked, but is no refusal of an outsider'
 
 test('a blocked sale counts although the buyer never asked, and the buyer is not told of it', async () => {
   await offerTo(town.meridian);
+  expect(await textOf('/defence')).toContain('Blocked offers 2 To outsiders: 1');
   for (const path of LATELY)
     expect(await textOf(path)).toContain('We refused outsiders once in the last 30 days: 1 blocked offer .');
   const rana = await browserOf(town.service, town.rana.id);
@@ -83,6 +85,11 @@ test('each part opens a list with exactly that many rows', async () => {
   }
 });
 
+test('so does each figure on Defence', async () => {
+  expect(await textOf('/defence')).toContain('Siphon attempts 1 Blocked offers 13 To outsiders: 12');
+  for (const count of [1, 13, 12]) expect(await countRows(await follow('/defence', String(count)))).toBe(count);
+});
+
 test('the blocked offers to outsiders are a page, JSON and a spreadsheet', async () => {
   const { text, html } = await mara.open('/denied-offers?outsiders=true');
   expect(text).toContain('12 offers to outsiders were blocked.');
@@ -98,7 +105,9 @@ test('the last 30 days are today and the 29 before, and a protocol also counts a
   mara = await browserOf(town.service, town.mara.id);
   await offerTo(town.meridian);
   for (const path of LATELY) expect(await textOf(path)).toContain('14 times in the last 30 days');
+  expect(await textOf('/defence')).toContain('Siphon attempts 1 Blocked offers 14 To outsiders: 13');
   await town.passes({ days: 1 });
+  expect(await textOf('/defence')).toContain('Siphon attempts 0 Blocked offers 1 Reported by members 0');
   for (const path of LATELY) expect(await textOf(path)).toContain('once in the last 30 days');
   expect(await textOf(PROTOCOL)).toContain('refused outsiders 14 times so far: 1 siphon attempt and 13 blocked offers');
   expect(await countRows(await follow(PROTOCOL, '13 blocked offers'))).toBe(13);

@@ -95,7 +95,7 @@ describe('a member’s report', () => {
     expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
     expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
     expect((await mara.open('/defence')).text).toMatch(
-      /open. On record for the last 30 days: 2 attempts that members reported.*Lately Meridian: “Offered cash.”/,
+      /Last 30 days Siphon attempts 0 Reported by members 2 .*Lately Meridian: “Offered cash.”/,
     );
 
     expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
@@ -235,5 +235,5 @@ test('the front page counts every offer that was blocked in the last 30 days', a
   await town.passes({ days: 31 });
   await Promise.all(Array.from({ length: 101 }, offer));
   const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
-  expect(text).toContain('refused outsiders 101 times in the last 30 days: 101 blocked offers');
+  expect(text).toContain('Blocked offers 101 Reported');
 });
