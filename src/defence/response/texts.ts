@@ -47,6 +47,7 @@ export const response = {
     consequence: 'Any member can take it.',
     submit: 'Add task',
   },
+  correctOne: 'Correct a task',
   correct: {
     title: 'Correct the task',
     consequence: 'Only the wording changes. Members can still read the earlier one.',

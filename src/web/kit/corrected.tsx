@@ -3,15 +3,8 @@ import type { ComponentChildren } from 'preact';
 import type { Instant } from '#kernel';
 import type { Visit } from '../visit.ts';
 
-interface LinkProps {
-  readonly visit: Visit;
-  readonly href: string;
-  /** The id of the element with the text. It tells screen readers which of several links this is. */
-  readonly about?: string;
-}
-
-export const CorrectLink = ({ visit, href, about }: LinkProps) => (
-  <a class="correct no-print" href={href} aria-describedby={about}>
+export const CorrectLink = ({ visit, href }: { readonly visit: Visit; readonly href: string }) => (
+  <a class="correct no-print" href={href}>
     {visit.words.form.corrected.link}
   </a>
 );

@@ -7,8 +7,8 @@ import type { Group } from './group.ts';
 const CORRECT = /^Correct this$/;
 
 /** The form opens with the present text. */
-async function correct(page: Page, label: string, from: string, to: string): Promise<void> {
-  await follow(page, CORRECT);
+async function correct(page: Page, label: string, from: string, to: string, link = CORRECT): Promise<void> {
+  await follow(page, link);
   expect(await page.getByLabel(label).inputValue()).toBe(from);
   await page.getByLabel(label).fill(to);
   await submit(page, 'Save the correction');
@@ -30,7 +30,8 @@ async function correctTaskAndClosingNote({ zara, mara }: Group): Promise<void> {
   await mara.getByLabel('What needs doing?').fill('Shut the blue valve');
   await submit(mara, 'Add task');
   await submit(mara, 'I’ll do it');
-  await correct(mara, 'What needs doing?', 'Shut the blue valve', 'Shut the red valve');
+  await unfold(mara);
+  await correct(mara, 'What needs doing?', 'Shut the blue valve', 'Shut the red valve', /^Correct the task$/);
   await sees(mara, 'You will report by');
   await readsHistory(mara, 'Mara', 'Mara', 'Shut the blue valve');
 

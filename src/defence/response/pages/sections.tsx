@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import { WhoIsComing } from './coming.tsx';
 import { Countdown } from './countdown.tsx';
 import { renderHold } from './hold.tsx';
-import { AddTaskFold, TaskList } from './task-list.tsx';
+import { AddTaskFold, CorrectTaskLink, TaskList } from './task-list.tsx';
 
 /** @param parts the incidents that have joined this one, which bring their people, countdowns and tasks */
 export async function renderResponseSections(
@@ -17,7 +17,8 @@ export async function renderResponseSections(
 ) {
   const tables = await visit.read(responseView);
   const hold = await renderHold(visit, incident);
-  const isLive = incident.state === 'open' && !visit.isPast && visit.viewer.member;
+  const mayEdit = !visit.isPast && visit.viewer.member;
+  const isLive = incident.state === 'open' && mayEdit;
   const tasks = [incident, ...parts].flatMap((one) => listIncidentTasks(tables, one));
   const addTask = isLive && <AddTaskFold visit={visit} incident={incident} />;
   return {
@@ -36,6 +37,7 @@ export async function renderResponseSections(
       isLive && !tables.countdown.get(incident.key) && (
         <a href={`/incidents/${incident.key}/countdown/set`}>{visit.words.response.countdown.set.title}</a>
       ),
+      mayEdit && tasks.length > 0 && <CorrectTaskLink visit={visit} tasks={tasks} />,
     ],
   };
 }

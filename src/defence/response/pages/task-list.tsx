@@ -6,7 +6,7 @@ import { listTaskReports, type ResponseTables, type TaskRow } from '../index.ts'
 import { listWordings } from '#community';
 import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Corrected, CorrectLink } from '#web/kit/corrected.tsx';
+import { Corrected } from '#web/kit/corrected.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -94,6 +94,21 @@ export function AddTaskFold({ visit, incident }: { readonly visit: Visit; readon
   );
 }
 
+/** For the page's More. With several tasks, it unfolds to their titles. */
+export function CorrectTaskLink({ visit, tasks }: { readonly visit: Visit; readonly tasks: readonly TaskRow[] }) {
+  const { correct, correctOne } = visit.words.response;
+  const links = tasks.map(({ incident, key, title }) => (
+    <a href={`/incidents/${incident}/tasks/${key}/correction`}>{tasks.length === 1 ? correct.title : title}</a>
+  ));
+  if (tasks.length === 1) return <>{links}</>;
+  return (
+    <details class="correct-task">
+      <summary>{correctOne}</summary>
+      {links}
+    </details>
+  );
+}
+
 interface ListProps {
   readonly visit: Visit;
   readonly tables: ResponseTables;
@@ -117,13 +132,6 @@ export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps)
                 ? words.status.unfinished
                 : describeTaskStatus(visit, task)}
             </span>
-            {visit.viewer.member && !visit.isPast && (
-              <CorrectLink
-                visit={visit}
-                href={`/incidents/${task.incident}/tasks/${task.key}/correction`}
-                about={`title-${task.key}`}
-              />
-            )}
             <Corrected
               visit={visit}
               wordings={listWordings(tables.wording, task.key)}

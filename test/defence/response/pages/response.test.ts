@@ -69,6 +69,19 @@ describe('a task', () => {
     return /action="([^"]+)\/take"/.exec((await kim.open(path)).html)?.[1] ?? '';
   }
 
+  test('is corrected from More, which lists the tasks if there are several', async () => {
+    const { path } = await alarmAt('Pump house');
+    expect((await mara.open(path)).html).not.toContain('/correction');
+    const task = await added(path, 'Fetch sand');
+    expect((await mara.open(path)).html).toContain(`<a href="${task}/correction">Correct the task</a>`);
+    await added(path, 'Fetch rope');
+    const { text, html } = await mara.open(path);
+    expect(text).toMatch(/More .*Correct a task Fetch sand Fetch rope/);
+    expect(text).not.toContain('Correct this');
+    expect(html).toContain(`<a href="${task}/correction">Fetch sand</a>`);
+    expect((await mara.open(`${path}?asOf=${(await town.head()) - 1}`)).html).not.toContain('/correction');
+  });
+
   test('is taken by one person, who reports and finishes it', async () => {
     const { path } = await alarmAt('Cold store');
     const task = await added(path, 'Fetch <b>ice</b>');
