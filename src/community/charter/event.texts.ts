@@ -17,6 +17,8 @@ export const charterEvents = {
   },
   recordSentences: {
     ProtocolEnacted: 'The protocol {protocol} came into force.',
+    'ProtocolEnacted sameTitle isNewVersion': 'A new version of {protocol} [came into force](/proposals/{proposal}).',
+    'ProtocolEnacted sameTitle': '{protocol} [came into force](/proposals/{proposal}).',
     'ProtocolEnacted proposal': 'The protocol {protocol} came into force, as decided in {proposal}.',
     'ProtocolEnacted + council': 'The council decided it.',
     'ResolutionAdopted + council': 'The council decided it.',

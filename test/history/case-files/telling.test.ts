@@ -153,6 +153,6 @@ test('an outside party’s file gives a protocol its title of the time, and does
   expect((await town.reads(town.kim, '/protocols/tin-stays'))['title']).toBe('As told');
 
   const [, support = ''] = (await town.file(town.rana, `case/${id}`)).text.split('Other entries');
-  expect(support).toMatch(/Somebody founded .* The protocol “tin-stays” came into force/);
+  expect(support).toMatch(/Somebody founded .* The protocol “tin-stays” came into force, as decided in/);
   expect(support).not.toMatch(/judge|As told/i);
 });

@@ -41,6 +41,7 @@ import { buildCaseFileTitle, collectSentences } from './wording.ts';
 
 /** For the lines about evidence that a file gains in its list of what is proven. */
 const SPARE_BYTES = 4_096;
+const IN_FULL = { namesEveryProposal: true };
 /** More evidence than this, in bytes, makes a file large. */
 const MAX_SMALL_EVIDENCE = 4 * 1024 * 1024;
 
@@ -88,10 +89,10 @@ export class CaseFileWriter {
       ...(await collectSentences(visit, subject, selection)),
     };
     const proposal = await describeProposal(visit, subject);
-    const tell = await createEventDescriber(visit);
+    const tell = await createEventDescriber(visit, IN_FULL);
     // An outside party is not told who its judges are, which "judge 2 founded the community" would give away.
     const nameless = withNamesOfFile(reader, { person: () => words.people.somebody });
-    const tellSupport = stated.view === 'limited' ? await createEventDescriber(nameless) : tell;
+    const tellSupport = stated.view === 'limited' ? await createEventDescriber(nameless, IN_FULL) : tell;
     const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
     const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
     if (exhibits.reduce((sum, { row }) => sum + (row?.size ?? 0), 0) > MAX_SMALL_EVIDENCE) await download.takeTurn();

@@ -36,6 +36,10 @@ export class RecordNames {
     return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
+  wasEnactedBefore(code: string, position: number): boolean {
+    return [...this.governance.milestone.scan({ about: code })].some(({ since }) => since < position);
+  }
+
   /** The lot's number, as printed on its label. It links to the lot if the reader may see that. */
   lot = (id: string): Marked => ({ text: formatNonBreakingLotNumber(id), to: this.lotRow(id) && `/lots/${id}` });
 

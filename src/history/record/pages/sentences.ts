@@ -11,7 +11,8 @@
 // `{unsignedChange}` is a booking's change without its sign. `loanStep` says what a handover meant for a loan, and
 // `wentTo` who was handed a part that was split off. `isSale` marks a sale that a keeper recorded, and `{goods}` lists
 // a sale's lines. `{broke}` names the rules that a breach broke. A booking that brings stolen material back has the
-// cause `recovered`, and `otherOwner` is the owner if that is not the custodian.
+// cause `recovered`, and `otherOwner` is the owner if that is not the custodian. `sameTitle` marks a protocol that has
+// its proposal's title, and `isNewVersion` one that had been enacted before.
 import { entryCauseOf, loansView, type Booking, type LoanTables, type Price, type ForbiddingRule } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
@@ -36,6 +37,7 @@ interface Lookups {
   readonly things: Things;
   readonly cases: CaseTables;
   readonly loans: LoanTables;
+  readonly namesEveryProposal: boolean;
 }
 
 const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
@@ -87,7 +89,17 @@ class SentenceBuilder {
     const isSold = 'entered' in data && isSale(visit, lookups.names.transferRow(String(data['transfer'])));
     const cause = event.type === 'QuantityBooked' ? entryCauseOf(event.data as Booking) : data['cause'];
     const otherOwner = data['owner'] === data['custodian'] ? undefined : data['owner'];
-    this.data = { ...data, actor: event.actor, loanStep, wentTo, isSale: isSold || undefined, cause, otherOwner };
+    const derived = { loanStep, wentTo, isSale: isSold || undefined, cause, otherOwner };
+    this.data = { ...data, actor: event.actor, ...derived, ...this.deriveForEnactment(data) };
+  }
+
+  private deriveForEnactment({ protocol, proposal }: Data): Data {
+    const { type, position } = this.event;
+    const { names, namesEveryProposal } = this.lookups;
+    if (type !== 'ProtocolEnacted' || namesEveryProposal) return {};
+    const title = names.protocolLink(String(protocol), position)?.text;
+    if (title === undefined || title !== names.proposalLink(String(proposal), position)?.text) return {};
+    return { sameTitle: true, isNewVersion: names.wasEnactedBefore(String(protocol), position) || undefined };
   }
 
   buildSentence(templates: Templates): Sentence {
@@ -229,14 +241,15 @@ class SentenceBuilder {
 
 /**
  * Returns a function that turns events into sentences. The caller must check that the reader may see them. Links keep
- * the visit's position.
+ * the visit's position. A case file has no links to follow, so it names a proposal even if that repeats a title.
  */
-export async function createEventDescriber(visit: Visit): Promise<DescribeEvent> {
+export async function createEventDescriber(visit: Visit, { namesEveryProposal = false } = {}): Promise<DescribeEvent> {
   const lookups = {
     names: await RecordNames.of(visit),
     things: await loadThings(visit),
     cases: await visit.read(casesView),
     loans: await visit.read(loansView),
+    namesEveryProposal,
   };
   const templates = eventTextsOf(visit.words).recordSentences;
   const adjustLink = (part: Part): Part => {

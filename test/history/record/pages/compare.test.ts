@@ -138,5 +138,15 @@ test('each text of a protocol links to the proposal that enacted it', async () =
   for (const material of [await town.material('Tin'), await town.material('Lead')])
     await town.enacts('metal-stays', [{ ...clause, materials: [material] }]);
   const { html } = await member.open(compare('protocol:metal-stays', '2100-01-01', '2200-01-01'));
-  expect(new Set(html.match(/as decided in <a href="\/proposals\/[\w-]+"/g)).size).toBe(2);
+  expect(new Set(html.match(/<a href="\/proposals\/[\w-]+">came into force/g)).size).toBe(2);
+});
+
+test('a protocol’s title is not repeated for its proposal, and a later text is called a new version', async () => {
+  const clause = { kind: 'untouchable', id: 'stays', parties: 'all-external', exceptions: [] };
+  for (const material of [await town.material('Zinc'), await town.material('Brass')])
+    await town.enacts('zinc-stays', [{ ...clause, materials: [material] }]);
+  const { text } = await member.open(compare('protocol:zinc-stays', '2100-01-01', '2200-01-01'));
+  expect(text.match(/“zinc-stays” came into force/g)).toHaveLength(2);
+  expect(text.match(/A new version of “zinc-stays” came into force/g)).toHaveLength(1);
+  expect(text).not.toContain('as decided in');
 });
