@@ -54,6 +54,6 @@ inBrowser('the first ten minutes', (browser) => {
     await sees(oren, 'Passed on to outsiders: 200 kg');
     await sees(oren, '1 blocked offer');
     await turnTo(oren, 'Defence');
-    await sees(oren, 'We refused outsiders once in the last 30 days: 1 blocked offer.');
+    await sees(oren, /^Blocked offers\s*1$/);
   });
 });

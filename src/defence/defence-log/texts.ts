@@ -59,9 +59,9 @@ export const defence = {
     breaches: 'Breaches',
     waiting: 'Unconfirmed reports',
     toOutsiders: 'To outsiders',
-    /** Without `days`, it is about all time. `parts` follows it. */
-    total: message<{ count: number; times: string; party?: string | undefined; days?: number | undefined }>(
-      'We {hasDays, select, true {refused} other {have refused}} {hasParty, select, true {{party}} other {outsiders}} {count, plural, =1 {once} other {{times} times}} {hasDays, select, true {in the last {days} days} other {so far}}:',
+    /** `parts` follows it. */
+    total: message<{ count: number; times: string; party: string }>(
+      'We have refused {party} {count, plural, =1 {once} other {{times} times}} so far:',
     ),
     parts: sentence<{
       attemptCount: number;
@@ -73,9 +73,6 @@ export const defence = {
       isBoth: boolean;
     }>(
       '{attemptCount, plural, =0 {} =1 {<toAttempts>1 siphon attempt</toAttempts>} other {<toAttempts>{attempts} siphon attempts</toAttempts>}}{isBoth, select, true { and } other {}}{offerCount, plural, =0 {} =1 {<toOffers>1 blocked offer</toOffers>} other {<toOffers>{offers} blocked offers</toOffers>}}.',
-    ),
-    allOffers: sentence<{ link: Link; count: number; times: string; days: number; isMixed: boolean }>(
-      '{isMixed, select, true {Counting those to our own members and facilities, } other {In the last {days} days, }}{count, plural, =1 {<link>1 offer</link> was} other {<link>{times} offers</link> were}} blocked.',
     ),
   },
   attempts: {

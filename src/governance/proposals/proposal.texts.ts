@@ -232,7 +232,6 @@ export const proposal = {
     title: 'Rules in force',
     about: 'A protocol is a rule that Biolithic enforces on every movement of material.',
     since: message<{ day: string }>('In force since {day}'),
-    adopted: message<{ day: string }>('Adopted on {day}'),
     amended: message<{ start: string; day: string }>('{start}, amended {day}'),
     until: message<{ day: string }>('until {day}'),
     ends: message<{ day: string }>('It ends on {day}.'),

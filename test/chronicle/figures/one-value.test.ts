@@ -227,7 +227,7 @@ async function* readMoment({ position, story, reports }: Moment): AsyncGenerator
   const month = last30Days(today);
   if (position === moments.at(-1)?.position) yield await readWall('key');
   yield ['Books', ALL_TIME, places.inBooks(await pageAs('member', `/ledger?asOf=${position}`))];
-  yield ['Defence', month, places.inLast30Days(await pageAs('member', `/defence?asOf=${position}`), month)];
+  yield ['Defence', month, places.inDefenceTiles(await pageAs('member', `/defence?asOf=${position}`), month)];
   for (const reader of ['member', 'visitor'] as const) {
     yield [
       `quotes, ${reader}`,

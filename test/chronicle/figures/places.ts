@@ -172,10 +172,15 @@ export const inWallStocks = (html: string): Sighting[] =>
   );
 
 export const inLast30Days = (html: string, period: Period): Sighting[] =>
-  all(html, /refused outsiders (once|\d+)|Refused in 30 days.*?<b>(\d+)/g).map(([defence, wall]) => ({
-    ...count('keptFromOutsiders', (defence ?? wall ?? '').replace('once', '1')),
-    period,
-  }));
+  all(html, /Refused in 30 days.*?<b>(\d+)/g).map(([times = '']) => ({ ...count('keptFromOutsiders', times), period }));
+
+/** Defence's tiles: the siphon attempts, and the blocked offers that were to outsiders. */
+export function inDefenceTiles(html: string, period: Period): Sighting[] {
+  const lastNumberIn = (label: string, end: string): number =>
+    Number(/(\d+)\D*$/.exec(plain(between(html, `<dt>${label}</dt>`, end)))?.[1] ?? 0);
+  const refused = lastNumberIn('Siphon attempts', '</dd>') + lastNumberIn('Blocked offers', '</div>');
+  return [{ ...count('keptFromOutsiders', String(refused)), period }];
+}
 
 export const inBooks = (html: string): Sighting[] =>
   all(html, /<details class="account"><summary>(.*?) <span>(.*?)<\/details>/gs).flatMap(([material, sides]) =>

@@ -2,12 +2,12 @@
 import { ledgerView } from '#custody';
 import { listProtocolCourses, listRunsInForce, protocolStatusView } from '#governance';
 import { countDays } from '#kernel';
+import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
 import { compareBeforeAndAfter, readScope, type BeforeAndAfter } from '../index.ts';
 import { Linked, linkEntries } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 import { queryOf } from './load.ts';
-import { Tile } from './tiles.tsx';
 import { formatPeriod } from './time-axis.tsx';
 import { formatAlike, nameMaterials } from './wording.ts';
 

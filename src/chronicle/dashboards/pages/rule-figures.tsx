@@ -2,11 +2,11 @@
 import { coversMaterial } from '#community';
 import { sumByUnit, type Breach } from '#custody';
 import { dayOf, isPositive, msOf, type Quantity } from '#kernel';
+import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { CoveredGroup, Term, Whereabouts } from '../index.ts';
 import { Breakdown, Linked } from './chart-parts.tsx';
 import { linkTerm, type Props } from './since-the-vote.tsx';
-import { Tile } from './tiles.tsx';
 
 type Figure = Exclude<keyof Whereabouts, 'unit' | 'byName'>;
 

@@ -14,10 +14,10 @@ import { RECENT_DAYS, recentPeriod } from '#defence/defence-log/pages/kept.tsx';
 import { maySee, type Instant, type Period } from '#kernel';
 import { nameInSentence } from '#web/kit/clause.ts';
 import { List, ListItem } from '#web/kit/list.tsx';
+import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Linked } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
-import { Tile } from './tiles.tsx';
 
 const MAX_LISTED = 5;
 

@@ -1,6 +1,7 @@
 // The period's four main figures. One that the reader may not see, or that has nothing to say, is left out.
 import type { ComponentChildren } from 'preact';
 import { seesAllDecisions, type Period } from '#kernel';
+import { Tile } from '#web/kit/tile.tsx';
 import {
   leavesOutUnits,
   sumInAllUnits,
@@ -14,25 +15,6 @@ import { Earlier } from './comparison.tsx';
 import { KeptCount, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { formatAlike, formatShare } from './wording.ts';
-
-interface TileProps {
-  readonly title: string;
-  readonly spark?: ComponentChildren;
-  readonly notes: readonly ComponentChildren[];
-  readonly children: ComponentChildren;
-}
-
-/** A label and its figure, inside a `<dl class="tiles">`. */
-export const Tile = ({ title, spark, notes, children }: TileProps) => (
-  <div>
-    <dt>{title}</dt>
-    <dd class="figure">
-      <b>{children}</b>
-      {spark}
-    </dd>
-    {notes.map((note) => note && <dd>{note}</dd>)}
-  </div>
-);
 
 type CustodyProps = ChartProps & { readonly custody: CustodyShown };
 

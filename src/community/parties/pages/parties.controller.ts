@@ -172,7 +172,7 @@ export class PartyPages {
           : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
       refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
-      kept: renderKeptSoFar(visit, defence, { party }),
+      kept: renderKeptSoFar(visit, defence, party),
       ...(await renderPartySections(visit, party)),
     };
   }

@@ -57,7 +57,7 @@ export class SiphoningPages {
       main: PartySummaryPage({
         visit,
         summary,
-        kept: group.flatMap((party) => renderKeptSoFar(visit, defence, { party }) ?? []),
+        kept: group.flatMap((party) => renderKeptSoFar(visit, defence, party) ?? []),
         names: await loadSummaryNames(visit),
         patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
         handovers: listLatestHandovers(tables, group, LATEST),

@@ -57,5 +57,5 @@ test('it is still found by its owner, its number, in the past and in the API', a
 
 test('once all is sold, the stock says so and keeps its search', async () => {
   await handOver(kept, dealer);
-  expect(await textOf('/lots')).toMatch(/We have none left\. Not included: 525 kg .* Find/);
+  expect(await textOf('/lots')).toMatch(/We have none left\. Take in a load .* Find/);
 });

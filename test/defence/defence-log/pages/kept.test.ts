@@ -7,7 +7,6 @@ import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-b
 journey();
 
 const PROTOCOL = '/protocols/copper-stays';
-const LATELY = ['/protocols', PROTOCOL];
 
 let town: TownWithYard;
 let mara: Browser;
@@ -48,17 +47,15 @@ test('an offer to our own facility is blocked, but is no refusal of an outsider'
   expect(await textOf('/defence')).toContain('No attempt to get our material was recorded in the last 30 days.');
   await offerTo(town.loom);
   expect(await textOf('/defence')).toContain('Last 30 days Siphon attempts 0 Blocked offers 1 To outsiders: 0');
-  for (const path of LATELY) {
-    expect(await textOf(path)).toContain('In the last 30 days, 1 offer was blocked.');
-    expect(await textOf(path)).not.toContain('refused outsiders');
-  }
+  expect(await textOf(PROTOCOL)).toContain('Refused 0 times Refused among ourselves 1 time');
+  expect(await textOf('/protocols')).toMatch(/3 to 0 Refused among ourselves in 30 days: 1/);
 });
 
 test('a blocked sale counts although the buyer never asked, and the buyer is not told of it', async () => {
   await offerTo(town.meridian);
   expect(await textOf('/defence')).toContain('Blocked offers 2 To outsiders: 1');
-  for (const path of LATELY)
-    expect(await textOf(path)).toContain('We refused outsiders once in the last 30 days: 1 blocked offer .');
+  expect(await textOf(PROTOCOL)).toContain('Refused 1 time Refused among ourselves 1 time');
+  expect(await textOf('/protocols')).toContain('Refused in 30 days: 1 Refused among');
   const rana = await browserOf(town.service, town.rana.id);
   for (const path of [`/parties/${town.meridian}`, `/defence/parties/${town.meridian}`]) {
     expect(await textOf(path)).toContain('We have refused Meridian once so far: 1 blocked offer .');
@@ -74,15 +71,9 @@ test('each part opens a list with exactly that many rows', async () => {
   const request = { material: copper, quantity: kg(1), purpose: 'To melt.' };
   await town.refuses('DeniedByProtocol', town.kim, 'POST /requests', { ...request, party: town.loom });
   await town.refuses('DeniedByProtocol', town.rana, 'POST /requests', { ...request, party: town.meridian });
-  for (const path of LATELY) {
-    expect(await textOf(path)).toContain(
-      'refused outsiders 13 times in the last 30 days: 1 siphon attempt and 12 blocked offers . ' +
-        'Counting those to our own members and facilities, 13 offers were blocked.',
-    );
-    expect(await countRows(await follow(path, '1 siphon attempt'))).toBe(1);
-    expect(await countRows(await follow(path, '12 blocked offers'))).toBe(12);
-    expect(await countRows(await follow(path, '13 offers'))).toBe(13);
-  }
+  expect(await textOf(PROTOCOL)).toContain('Refused 13 times Refused among ourselves 2 times');
+  expect(await countRows(await follow(PROTOCOL, '1 siphon attempt'))).toBe(1);
+  expect(await countRows(await follow(PROTOCOL, '12 blocked offers'))).toBe(12);
 });
 
 test('so does each figure on Defence', async () => {
@@ -104,11 +95,11 @@ test('the last 30 days are today and the 29 before, and a protocol also counts a
   await town.passes({ days: 29 });
   mara = await browserOf(town.service, town.mara.id);
   await offerTo(town.meridian);
-  for (const path of LATELY) expect(await textOf(path)).toContain('14 times in the last 30 days');
+  expect(await textOf('/protocols')).toContain('Refused in 30 days: 14');
   expect(await textOf('/defence')).toContain('Siphon attempts 1 Blocked offers 14 To outsiders: 13');
   await town.passes({ days: 1 });
   expect(await textOf('/defence')).toContain('Siphon attempts 0 Blocked offers 1 Reported by members 0');
-  for (const path of LATELY) expect(await textOf(path)).toContain('once in the last 30 days');
-  expect(await textOf(PROTOCOL)).toContain('refused outsiders 14 times so far: 1 siphon attempt and 13 blocked offers');
+  expect(await textOf('/protocols')).toMatch(/Refused in 30 days: 1$/);
+  expect(await textOf(PROTOCOL)).toContain('Refused 14 times 1 in the last 30 days');
   expect(await countRows(await follow(PROTOCOL, '13 blocked offers'))).toBe(13);
 });
