@@ -18,7 +18,6 @@ export const adoption = {
     of: message<{ community: string }>('A protocol of {community}'),
     wasInForce: message<{ start: string; end: string }>('Was in force from {start} to {end}'),
     numbered: 'Some parties are numbered instead of named. Whoever adopts the protocol chooses their own.',
-    seeVote: 'See the debate and the vote',
     effect: 'What it has done',
     noRefusals: 'It has not had to refuse anything yet.',
     deniedOffers: message<{ count: number; formatted: string }>(

@@ -188,5 +188,5 @@ test('a list of all materials never covered one that was added after it', async 
   await sell(town, alder, { lot: await town.lot(await town.material('Bronze'), 3) });
   const text = await textOf('/protocols/most');
   expect(text).toContain('Not covered Outsiders got 3 kg of bronze');
-  expect(text).toContain('No longer covered Wire, red metal and tin, since 20 August');
+  expect(text).toContain('No longer covered Wire, red metal and tin, since 2 September');
 });

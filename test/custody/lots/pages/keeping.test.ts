@@ -185,7 +185,7 @@ describe('a sale', () => {
     const { status, text, html } = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Scrap Ltd' });
     expect(status).toBe(422);
     expect(text).toMatch(/It stays here.*Adopted by the members,/);
-    expect(html).toMatch(/href="\/proposals\/[\w-]+">See the vote/);
+    expect(html).toMatch(/href="\/proposals\/[\w-]+">Adopted by the members/);
     expect((await kim.open(lot)).text).toContain('held and owned by all of us');
     mara = await browserOf(town.service, town.mara.id);
     expect((await mara.open('/transfers')).text).toMatch(/Blocked offers.*to Scrap Ltd, .* Blocked by copper-stays/);

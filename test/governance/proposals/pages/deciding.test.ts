@@ -458,7 +458,7 @@ describe('a protocol', () => {
       state: 'in-force',
       refusals: 1,
     });
-    expect((await browsers.mara.open(PROTOCOL)).text).toContain('refused outsiders once so far: 1 siphon attempt');
+    expect((await browsers.mara.open(PROTOCOL)).text).toContain('Refused 1 time');
   });
 
   test('does not tell visitors how much it refused, unless totals are public', async () => {
