@@ -390,7 +390,7 @@ inBrowser('the yard', (browser) => {
       await press(page, 'Hand over 50 kg');
       await entry(page, 'Recorded', 'to Hubr').waitFor();
     }
-    await page.getByRole('alert').getByRole('link', { name: 'See the vote' }).waitFor();
+    await page.getByRole('alert').getByRole('link', { name: 'Adopted by the members' }).waitFor();
     await isAccessible(page);
 
     const sold = (await rows('/lots?search=lead')).find(({ amount }) => amount === '50');

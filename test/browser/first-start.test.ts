@@ -71,7 +71,7 @@ inBrowser('the example’s first start', (browser) => {
       expect((await fetch(`${url}/health/ready`)).status).toBe(200);
       for (const [name, shown] of [
         ['Vote, and be refused', /Copper stays here/],
-        ['See whether a protocol works', /Waste Sovereignty.*are still here/s],
+        ['See whether a protocol works', /Waste Sovereignty.*Is it working.*Still here/s],
         ['Go back to the night of the blockade', /stood on Tuesday 12 September 2147.*Carnival blockade\s.*In force/s],
       ] as const) {
         await page.goto(url);

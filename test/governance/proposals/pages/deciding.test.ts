@@ -463,7 +463,7 @@ describe('a protocol', () => {
 
   test('does not tell visitors how much it refused, unless totals are public', async () => {
     expect((await town.anybody.reads('/protocols?state=all')).body.rows).toMatchObject([{ refusals: null }]);
-    expect((await visitor.open(PROTOCOL)).text).not.toContain('refused outsiders');
+    expect((await visitor.open(PROTOCOL)).text).not.toContain('Refused');
   });
 });
 
