@@ -96,6 +96,11 @@ export class Script {
     this.line({ tell: text });
   }
 
+  /** A line of the short telling, which is all that `npm run story` prints without `--verbose`. */
+  scene(text: string): void {
+    this.line({ scene: text });
+  }
+
   founder(name: string): void {
     this.line({ founder: name });
   }

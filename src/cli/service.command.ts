@@ -133,12 +133,11 @@ export function addServiceCommands(program: Command): void {
         operator: tryCreateOperator(config, service),
         file: file === '-' ? 'stdin' : basename(file),
         tokens,
-        onPlayed: ({ tell }, index, names) => {
-          if (tell !== undefined) printLine(names.interpolate(tell));
-          progress.update(index + 1, lines.length);
-        },
       });
-      const { sent, refused } = await player.play(lines);
+      const { sent, refused } = await player.play(lines, ({ tell }, index) => {
+        if (tell !== undefined) printLine(player.names.interpolate(tell));
+        progress.update(index + 1, lines.length);
+      });
       printLine(
         `Played ${progress.end(lines.length)}: ${formatNumber(sent)} requests, ${formatNumber(refused)} of them refused as expected.`,
       );

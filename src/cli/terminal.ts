@@ -6,7 +6,7 @@ const REDRAW = 100;
 /** The least time between progress lines when stderr is not a terminal, in ms. */
 const REPORT = 5_000;
 
-const isTerminal = (): boolean => process.stderr.isTTY === true;
+export const isTerminal = (): boolean => process.stderr.isTTY === true;
 
 /** Prints a line of the result to stdout. */
 export const printLine = (line = ''): void => {

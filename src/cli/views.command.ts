@@ -120,6 +120,11 @@ export function reportVerifiedViews(verified: readonly VerifiedView[]): void {
       ]),
     ),
   );
+  assertViewsAreEqual(verified);
+}
+
+/** @throws Failure ViewsDiffer, which names each view that differs */
+export function assertViewsAreEqual(verified: readonly VerifiedView[]): void {
   const differing = verified.flatMap(({ view, problem }) => (problem === undefined ? [] : [`${view}: ${problem}`]));
   if (differing.length > 0) throw new Failure('ViewsDiffer', differing.join('\n  '));
 }

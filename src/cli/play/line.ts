@@ -38,6 +38,8 @@ interface PlayLine {
   readonly founder?: string;
   /** Text to print after the line has been played. */
   readonly tell?: string;
+  /** Text that `story` prints instead of every `tell`, unless it is verbose. */
+  readonly scene?: string;
 }
 
 export interface PlacedLine extends PlayLine {
@@ -64,6 +66,7 @@ const KEYS: Readonly<Record<keyof PlayLine, (value: unknown) => boolean>> = {
   binds: (value) => isText(value) && NAME.test(value),
   founder: (value) => isText(value) && NAME.test(value),
   tell: isText,
+  scene: isText,
 };
 
 const isLineKey = (key: string): key is keyof PlayLine => Object.hasOwn(KEYS, key);
@@ -135,7 +138,7 @@ function parseLine(source: string, place: string): PlayLine {
       ['as', 'for', 'body', 'file', 'sealed', 'expect', 'answer', 'within', 'save', 'binds'] as const
     ).find((key) => key in played);
     if (needless) throw invalidLineFailure(`"${needless}" goes with "send"`);
-    if (!('at' in played || 'founder' in played || 'tell' in played))
+    if (!('at' in played || 'founder' in played || 'tell' in played || 'scene' in played))
       throw invalidLineFailure('the line does nothing: it needs "send", "at", "founder" or "tell"');
   }
   if (played.body !== undefined && played.file !== undefined)

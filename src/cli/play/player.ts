@@ -28,7 +28,6 @@ export interface PlayerParts {
   readonly file: string;
   /** Tokens supplied by the user, by the name of their holder. */
   readonly tokens?: ReadonlyMap<string, string>;
-  readonly onPlayed?: (line: PlacedLine, index: number, names: Names) => void;
 }
 
 export class Player {
@@ -44,7 +43,7 @@ export class Player {
   }
 
   /** @throws Failure whose message names the file and line */
-  async play(lines: readonly PlacedLine[]): Promise<PlayResult> {
+  async play(lines: readonly PlacedLine[], onPlayed: (line: PlacedLine, index: number) => void): Promise<PlayResult> {
     await this.assertClockCanBeMoved(lines);
     let sent = 0;
     let refused = 0;
@@ -61,13 +60,13 @@ export class Player {
         if (error instanceof Failure) throw withLineNumber(line, error);
         throw error;
       }
-      this.parts.onPlayed?.(line, index, this.names);
+      onPlayed(line, index);
     }
     return { sent, refused };
   }
 
   /** Sends a GET as one of the file's people, replacing `{name}` in the path. @throws Failure */
-  async read<T>(as: string, template: string): Promise<T> {
+  private async read<T>(as: string, template: string): Promise<T> {
     const path = this.addWaitFor(this.names.interpolate(template, encodeURIComponent));
     return this.parts.service.requestOrThrow<T>({ method: 'GET', path, token: await this.tokenOf(as) });
   }

@@ -117,13 +117,15 @@ async function playStoryInto(directory: string, asked: Config): Promise<Made> {
       service: client,
       operator: new Operator(config, client),
       file: YEAR,
-      onPlayed(line, index, names) {
-        day = line.at?.slice(0, 10) ?? day;
-        reached = { share: (index + 1) / lines.length, told: line.tell ? names.interpolate(line.tell) : reached.told };
-        progress.update(index + 1, lines.length, day);
-      },
     });
-    await player.play(lines);
+    await player.play(lines, (line, index) => {
+      day = line.at?.slice(0, 10) ?? day;
+      reached = {
+        share: (index + 1) / lines.length,
+        told: line.tell ? player.names.interpolate(line.tell) : reached.told,
+      };
+      progress.update(index + 1, lines.length, day);
+    });
     printNote(`Played ${progress.end(lines.length)}.`);
     const port = asked.tlsCert === undefined ? Number(new URL(service.url).port) : asked.port;
     return { example: { story: storyHash(), cast: readCast(player.names) }, port };

@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url';
 
 /** The play file of the whole year. */
 export const YEAR = 'year.jsonl';
+/** The play file of the questions about the past. It uses the year's names. */
+export const QUESTIONS = 'questions.jsonl';
 
 export const storyFilePath = (name: string): string =>
   fileURLToPath(new URL(`../../../story/${name}`, import.meta.url));
