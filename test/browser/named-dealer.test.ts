@@ -86,7 +86,7 @@ inBrowser('a dealer’s name', (browser) => {
   async function isRefusedWithVote(title: string, kg: number, names: readonly string[]) {
     for (const name of names) {
       await sell(kai, name, kg);
-      await follow(kai, 'See the vote');
+      await follow(kai, 'Adopted by the members');
       await kai.getByRole('heading', { level: 1, name: title }).waitFor();
     }
   }
