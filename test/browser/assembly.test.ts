@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { DESK, inBrowser, signIn } from '../support/browser.ts';
 import type { ServiceHere } from '../support/service.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
-import { follow, found, home, sees, submit, turnTo } from './founders.ts';
+import { follow, found, home, sees, start, submit, turnTo } from './founders.ts';
 import { inspect, lock } from './shared-phone.ts';
 import { sharePhones, takes } from './cooperative.ts';
 
@@ -45,8 +45,7 @@ inBrowser('a general assembly', (browser) => {
     await submit(zara, 'See what it would do');
     await submit(zara, 'Submit it');
 
-    await turnTo(zara, 'Decisions', 'Meetings');
-    await follow(zara, 'Call a meeting');
+    await start(zara, 'Call a meeting');
     await zara.getByLabel('What is it called?').fill('General assembly');
     await zara.getByLabel('When does it begin?').fill(clock.in({ days: 7 }).slice(0, 16));
     await zara.getByLabel('Where?').fill('The shed');

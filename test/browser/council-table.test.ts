@@ -5,7 +5,19 @@ import { inBrowser } from '../support/browser.ts';
 import { Person, type Townsperson } from '../support/person.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import { join } from '../support/town.ts';
-import { admit, follow, found, home, propose, sees, sellCopper, submit, takeIn, turnTo } from './founders.ts';
+import {
+  admit,
+  enterFirstMeeting,
+  follow,
+  found,
+  home,
+  propose,
+  sees,
+  sellCopper,
+  submit,
+  takeIn,
+  turnTo,
+} from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const TITLE = 'Copper stays here';
@@ -75,8 +87,7 @@ inBrowser('a council at its table', (browser) => {
     await carries(await propose(mara));
     await clock.passes({ days: 2 });
 
-    await turnTo(zara, 'Decisions', 'Meetings');
-    await follow(zara, 'Enter an earlier meeting');
+    await enterFirstMeeting(zara);
     await zara.getByRole('radio', { name: 'The council' }).check();
     await zara.getByLabel('On which day did you meet?').fill(dayIn(-1));
     await inspect(zara, 'table-meeting');

@@ -14,6 +14,7 @@ import {
   propose,
   sees,
   sellCopper,
+  start,
   submit,
   takeIn,
   turnTo,
@@ -102,8 +103,7 @@ inBrowser('a town with a council', (browser) => {
     await mara.getByRole('radio', { name: /^The council/ }).check();
     await inspect(mara, 'council-who');
     await propose(mara);
-    await turnTo(zara, 'Decisions', 'Meetings');
-    await follow(zara, 'Call a meeting');
+    await start(zara, 'Call a meeting');
     await zara.getByRole('radio', { name: /^The council/ }).check();
     await zara.getByLabel('What is it called?').fill('April council');
     await zara.getByLabel('When does it begin?').fill(clock.in({ days: 5 }).slice(0, 16));

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { barriers, inBrowser } from '../support/browser.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
-import { follow, found, home, sees, submit, turnTo } from './founders.ts';
+import { follow, found, home, sees, start, submit } from './founders.ts';
 
 inBrowser('a small group', (browser) => {
   let simulated: SimulatedService;
@@ -13,8 +13,7 @@ inBrowser('a small group', (browser) => {
 
   test('calls an emergency meeting to raise a barrier, with nothing prepared', async () => {
     const [zara, oren] = await found(browser, simulated.service);
-    await turnTo(zara, 'Decisions', 'Meetings');
-    await follow(zara, 'Call a meeting');
+    await start(zara, 'Call a meeting');
     await follow(zara, 'Call an emergency meeting');
     await follow(zara, 'Raise a barrier');
     await zara.getByLabel('All materials').check();

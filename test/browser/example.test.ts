@@ -9,7 +9,7 @@ import { becomeInExample, copyExample, startExample } from '../support/example.t
 import { journey } from '../support/journey.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from '../cli/biolithic.ts';
-import { unfold } from './founders.ts';
+import { openTab, unfold } from './founders.ts';
 import { press, type } from './keyboard.ts';
 import { THOROUGH } from '../support/thorough.ts';
 import { withoutFoot } from '../support/workbook.ts';
@@ -337,7 +337,7 @@ inBrowser('the example', (browser) => {
     await steward.goto(`${url}/proposals?asOf=${await entries(steward)}`);
     const now = await steward.getByLabel('Day and time').inputValue();
     await steward.goto(`${url}/proposals`);
-    await steward.getByRole('link', { name: 'Meetings' }).click();
+    await openTab(steward, 'Meetings');
     await steward.getByRole('link', { name: 'Call a meeting' }).click();
     await steward.getByLabel('All members').check();
     await steward.getByLabel('What is it called?').fill('On the quay');
@@ -419,7 +419,7 @@ inBrowser('the example', (browser) => {
     await page.getByRole('button', { name: 'Show', exact: true }).click();
     // It names the last entry before that moment.
     const position = (await fetch(`${url}/protocols?asOf=2147-09-24T13:00:00Z`)).headers.get('biolithic-position');
-    await page.getByText(/This is how things stood on .* September 2147/).waitFor();
+    await page.getByText(/As things stood on .* September 2147/).waitFor();
     expect(await page.evaluate('document.body.dataset.position')).toBe(position);
   });
 
@@ -460,12 +460,85 @@ inBrowser('the example', (browser) => {
     await page.getByText(words).waitFor();
   });
 
+  test.each([
+    ['en-GB', 'See an earlier moment'],
+    ['de-DE', 'Früheren Stand ansehen'],
+  ])('on a phone in %s, the tabs keep to one row with “%s” in sight', async (locale, name) => {
+    await as('Zara Telos');
+    const page = await as('Zara Telos', PHONE, { locale, scripts: false });
+    const paths = [
+      '/',
+      '/protocols',
+      '/brought',
+      '/refused-requests',
+      '/parties',
+      '/gatherings',
+      '/verify',
+      '/my-page',
+    ];
+    for (const path of paths) {
+      await page.goto(url + path);
+      for (const width of [320, 360]) {
+        await page.setViewportSize({ ...PHONE, width });
+        const row = (await page.locator('nav.tabs').boundingBox())!;
+        const link = (await page.getByRole('link', { name }).boundingBox())!;
+        const seen = { path, width, isOneRow: row.height < 56, isInSight: link.x + link.width <= width };
+        expect(seen).toEqual({ path, width, isOneRow: true, isInSight: true });
+        expect(link.x + link.width).toBeGreaterThan(width - 24);
+      }
+    }
+  });
+
+  test('a phone folds three or more tabs under the name of the current one', async () => {
+    const page = await as('Rosa Quispe');
+    const tabs = page.getByRole('navigation', { name: 'In this section' });
+    expect(await tabs.getByRole('link').allInnerTexts()).toEqual(['For you', 'Dashboard', 'See an earlier moment']);
+    await page.goto(`${url}/protocols`);
+    expect(await tabs.getByRole('link').allInnerTexts()).toEqual(['See an earlier moment']);
+    await tabs.locator('summary', { hasText: 'In force 6 more' }).click();
+    expect(await tabs.getByRole('link').count()).toBe(8);
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test.each([PHONE, DESK])('at $width px, Before is on the left and After on the right, even alone', async (size) => {
+    const page = await as('Rosa Quispe', size);
+    const sidesAt = async (at: string) => {
+      await page.goto(`${url}/dashboard?at=${at}`);
+      const row = (await page.locator('.past-steps').boundingBox())!;
+      const middle = row.x + row.width / 2;
+      const sides: string[] = [];
+      for (const link of await page.locator('.past-steps a').all()) {
+        const { x, width } = (await link.boundingBox())!;
+        const side = x + width <= middle ? 'left' : x >= middle && 'right';
+        sides.push(`${side}: ${(await link.innerText()).replace(/\s+/g, ' ')}`);
+      }
+      return sides;
+    };
+    expect(await sidesAt('2147-03-10T12:00')).toEqual([expect.stringMatching(/^right: After/)]);
+    expect(await sidesAt('2148-01-07T12:00')).toEqual([expect.stringMatching(/^left: Before/)]);
+    expect(await sidesAt('2147-09-12T23:00')).toEqual([
+      expect.stringMatching(/^left: Before · 12 September Adopted: /),
+      'right: After · 13 September Mycelial network barrier',
+    ]);
+    expect(await barriers(page)).toEqual([]);
+    await page.evaluate('scrollTo(0, 900)');
+    expect((await page.locator('.past').boundingBox())!.y).toBe(0);
+    expect((await page.locator('.past-steps').boundingBox())!.y).toBeLessThan(0);
+  });
+
+  test('the Carnival shows a member the refusals and the barrier', async () => {
+    const page = await as('Rosa Quispe');
+    await page.getByRole('link', { name: 'Go back to the Carnival' }).click();
+    expect(page.url()).toBe(`${url}/defence?at=2147-09-16T23:00`);
+    expect(await page.getByRole('main').innerText()).toMatch(/\b50\b.*One barrier/s);
+  });
+
   test('any page can be viewed read-only as of another day', async () => {
     const page = await as('Zara Telos', DESK);
     await page.goto(`${url}/proposals?at=2147-09-24T13:00`);
-    await page.getByText('This is how things stood on Sunday 24 September 2147, 13:00').waitFor();
+    await page.getByText('As things stood on Sunday 24 September 2147, 13:00').waitFor();
     await page.getByRole('link', { name: 'Keep the blockade until we have checked our stock' }).click();
-    await page.getByText('This is how things stood on').waitFor();
+    await page.getByText('As things stood on').waitFor();
     expect(await page.getByRole('button', { name: 'Cast my vote' }).count()).toBe(0);
     await page.getByRole('link', { name: 'Back to now' }).click();
     await page.getByText('It passed.').waitFor();

@@ -72,7 +72,7 @@ inBrowser('the example’s first start', (browser) => {
       for (const [name, shown] of [
         ['Vote, and be refused', /Copper stays here/],
         ['See whether a protocol works', /Waste Sovereignty.*are still here/s],
-        ['Go back to the night of the blockade', /stood on Tuesday 12 September 2147.*Carnival blockade\s.*In force/s],
+        ['Go back to the Carnival', /stood on Tuesday 19 September 2147.*we reclaimed/s],
       ] as const) {
         await page.goto(url);
         await page.getByRole('link', { name }).click();

@@ -30,8 +30,29 @@ export async function turnTo(page: Page, section: string, tab?: string): Promise
   if (!(await more.isVisible())) await home(page);
   await more.click();
   await leadsOn(page, page.locator('#more').getByRole('link', { name: section, exact: true }).click());
+  if (tab !== undefined) await openTab(page, tab);
+}
+
+/** A phone folds three or more tabs away. */
+export async function openTab(page: Page, name: string): Promise<void> {
   const tabs = page.getByRole('navigation', { name: 'In this section' });
-  if (tab !== undefined) await leadsOn(page, tabs.getByRole('link', { name: tab, exact: true }).click());
+  if (await tabs.locator('summary').isVisible()) await tabs.locator('summary').click();
+  await leadsOn(page, tabs.getByRole('link', { name, exact: true }).click());
+}
+
+/** Chooses from "Start something" on Today. */
+export async function start(page: Page, name: string): Promise<void> {
+  await home(page);
+  const starts = main(page).locator('.more', { hasText: 'Start something' });
+  await starts.locator('summary').click();
+  await leadsOn(page, starts.getByRole('link', { name }).click());
+}
+
+/** Meetings have no tab before the first one. The form for calling one leads to their page. */
+export async function enterFirstMeeting(steward: Page): Promise<void> {
+  await start(steward, 'Call a meeting');
+  await leadsOn(steward, main(steward).locator('a.back').click());
+  await follow(steward, 'Enter an earlier meeting');
 }
 
 export async function openProposal(page: Page, title: string, tab?: 'Decided'): Promise<void> {

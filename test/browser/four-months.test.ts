@@ -4,7 +4,20 @@ import type { Page } from 'playwright-core';
 import { after, instantOf, type Duration } from '#kernel';
 import { inBrowser } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { admit, follow, found, home, openProposal, sees, submit, takeIn, turnTo, unfold, vote } from './founders.ts';
+import {
+  admit,
+  follow,
+  found,
+  home,
+  openProposal,
+  sees,
+  start,
+  submit,
+  takeIn,
+  turnTo,
+  unfold,
+  vote,
+} from './founders.ts';
 
 const SCAN = { name: 'papers.txt', mimeType: 'text/plain', buffer: Buffer.from('one paper: yes') };
 
@@ -127,8 +140,7 @@ inBrowser('four months', (browser) => {
     await oren.getByLabel(/why\?/i).fill('The river is rising.');
     await submit(oren, 'See what it would do');
     await propose('To the quay');
-    await turnTo(zara, 'Decisions', 'Meetings');
-    await follow(zara, 'Call a meeting');
+    await start(zara, 'Call a meeting');
     await follow(zara, /emergency meeting/);
     await zara.getByLabel('What is it called?').fill('The flood');
     await zara.getByLabel('Where?').fill('The shed');
@@ -194,8 +206,7 @@ inBrowser('four months', (browser) => {
   }
 
   async function recordARun(): Promise<void> {
-    await turnTo(zara, 'Materials', 'Facilities');
-    await follow(zara, 'Add a facility');
+    await start(zara, 'Add a facility');
     await zara.getByLabel('What is it called?').fill('Glass kiln');
     await submit(zara, 'Add the facility');
     await turnTo(mara, 'Materials', 'Facilities');

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
-import { follow, found, sees, submit, turnTo, unfold } from './founders.ts';
+import { follow, found, sees, start, submit, unfold } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const textOf = (page: Page) => page.getByRole('main').innerText();
@@ -12,8 +12,7 @@ const fill = async (page: Page, fields: Record<string, string>) => {
 };
 
 async function planWithHelper(zara: Page, pim: Page): Promise<string> {
-  await turnTo(zara, 'Stories', 'Gatherings');
-  await follow(zara, 'Plan a gathering');
+  await start(zara, 'Plan a gathering');
   await fill(zara, { title: 'Carnival', where: 'Depot', startsAt: '2147-03-06T10:00', endsAt: '2147-03-06T18:00' });
   await fill(zara, { 'programme.0.title': 'Parade', 'programme.0.startsAt': '2147-03-06T11:00' });
   await fill(zara, { 'programme.1.title': 'Fire show', 'programme.1.startsAt': '2147-03-06T16:00' });
@@ -56,8 +55,7 @@ async function move(zara: Page, pim: Page, address: string): Promise<void> {
 }
 
 async function writeUpAndWithdraw(zara: Page, visitor: Page): Promise<string> {
-  await turnTo(zara, 'Stories');
-  await follow(zara, 'Write a story');
+  await start(zara, 'Write a story');
   await fill(zara, { title: 'Our carnival', text: 'The lanterns are kept in Mill Lane.' });
   await submit(zara, 'Save and preview');
   await follow(zara, 'Publish the story');

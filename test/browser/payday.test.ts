@@ -135,8 +135,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     await ana.goto(`${here.url}/proposals/new?steps=council`);
     await inspect(ana, 'payday-council');
     await ana.goto(`${here.url}/lots`);
-    await ana.getByRole('navigation').getByRole('link', { name: 'Mais' }).click();
-    await ana.locator('#more').getByRole('link', { name: 'Ver um momento anterior' }).click();
+    await ana.getByRole('link', { name: 'Ver um momento anterior' }).click();
     await ana.locator('#core .drill').waitFor();
     const layout = await ana.evaluate(() => {
       const boxOf = (element: Element) => element.getBoundingClientRect();

@@ -1,4 +1,4 @@
-// A tab is offered once it has content, or the reader can start something there.
+// A tab is offered once it has content, or while its page is open.
 import { expect, test } from '@jest/globals';
 import type { Viewer } from '#kernel';
 import { OfferedTabs } from '#site/frame/offered-tabs.ts';
@@ -23,16 +23,17 @@ const viewsWith =
 const tabsOf = async (tabs: OfferedTabs, viewer: Viewer, section: string, path: string) =>
   (await tabs.list(viewer, path)).filter((tab) => TABS[tab].section === section);
 
-test('in a new community, only a steward is offered meetings, and nobody decided proposals', async () => {
+test('in a new community, not even a steward is offered meetings, polls or decided proposals', async () => {
   const tabs = new OfferedTabs(viewsWith([]));
-  expect(await tabsOf(tabs, member, 'decisions', '/proposals')).toEqual(['open', 'rules', 'polls', 'charter']);
-  expect(await tabsOf(tabs, steward, 'decisions', '/proposals')).toEqual([
-    'open',
-    'rules',
-    'meetings',
-    'polls',
-    'charter',
-  ]);
+  for (const viewer of [member, steward])
+    expect(await tabsOf(tabs, viewer, 'decisions', '/proposals')).toEqual(['open', 'rules', 'charter']);
+});
+
+test('the open page has its tab without content, but only for a reader who may open it', async () => {
+  const tabs = new OfferedTabs(viewsWith([]));
+  expect(await tabsOf(tabs, member, 'decisions', '/polls/new')).toEqual(['open', 'rules', 'polls', 'charter']);
+  expect(await tabsOf(tabs, member, 'decisions', '/proposals')).not.toContain('polls');
+  expect(await tabsOf(tabs, VISITOR, 'decisions', '/polls')).not.toContain('polls');
 });
 
 test('the first lot brings handovers and the books', async () => {

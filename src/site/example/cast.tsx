@@ -18,8 +18,8 @@ export function ExampleSignInBar({ visit, cast, skips }: SkipProps & { readonly 
   const who = viewer.person === undefined ? example.parts.visitor : visit.name(viewer.person);
   return (
     <>
-      <form class="cast" method="post" action="/example" aria-label={example.youAre}>
-        {example.youAre}
+      <form class="cast" method="post" action="/example" aria-label={example.title}>
+        {example.title}
         {visit.params['proposal'] && <input type="hidden" name="proposal" value={visit.params['proposal']} />}
         <details>
           <summary>{who}</summary>
@@ -38,7 +38,7 @@ export function ExampleSignInBar({ visit, cast, skips }: SkipProps & { readonly 
         {!visit.isPast && <SkipButton visit={visit} skips={skips} />}
       </form>
       {visit.path === '/sign-in' && (
-        <aside class="cast year" aria-label={example.youAre}>
+        <aside class="cast year" aria-label={example.title}>
           {example.noSignIn}
         </aside>
       )}

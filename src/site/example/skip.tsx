@@ -13,7 +13,7 @@ export interface SkipProps {
 }
 
 const formatWhen = ({ say, now }: Visit, at: Instant): string =>
-  say.day(at) === say.day(now) ? say.time(at) : say.day(at);
+  say.day(at) === say.day(now) ? say.time(at) : say.day(at).replaceAll(' ', '\u00a0');
 
 export function SkipButton({ visit, skips }: SkipProps) {
   const { example } = visit.words;

@@ -1,6 +1,7 @@
 // Three things to try, on the example's front page.
 import type { VNode } from 'preact';
 import { protocolStatusView } from '#governance';
+import { maySee } from '#kernel';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -8,7 +9,7 @@ import type { Visit } from '#web/visit.ts';
 // These are in the story, and the example's test follows each link.
 const COPPER = 'Copper stays here';
 const PROTOCOL = '/protocols/waste-sovereignty';
-const BLOCKADE = '/dashboard?at=2147-09-12T23:00';
+const CARNIVAL = { inside: '/defence?at=2147-09-16T23:00', outside: '/dashboard?at=2147-09-19T12:00' };
 
 export async function renderThingsToTry(visit: Visit): Promise<VNode | null> {
   if (visit.isPast) return null;
@@ -20,7 +21,7 @@ export async function renderThingsToTry(visit: Visit): Promise<VNode | null> {
       <List>
         {copper && <ListItem {...vote} href={`/proposals/${copper.key}`} />}
         <ListItem {...protocol} href={PROTOCOL} />
-        <ListItem {...replay} href={BLOCKADE} />
+        <ListItem {...replay} href={maySee(visit.viewer, ['community']) ? CARNIVAL.inside : CARNIVAL.outside} />
       </List>
     </Section>
   );

@@ -156,12 +156,3 @@ export function CoreAside({ visit, strata, marks }: CoreProps) {
     </aside>
   );
 }
-
-/** The core in small, beside the link that opens it. */
-export const Plug = () => (
-  <svg width="48" height="16" aria-hidden="true">
-    {KINDS.map((kind, i) => (
-      <rect x={i * 12} width="11" height="16" class={`k-${kind}`} />
-    ))}
-  </svg>
-);

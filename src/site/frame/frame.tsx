@@ -1,6 +1,7 @@
 // What is around every page: the document, with its header, tabs and, in the past, the core.
 import type { VNode } from 'preact';
 import { isolate } from '#messages';
+import { MoreFromFrame } from '#web/kit/more.tsx';
 import { Patterns } from '#web/kit/patterns.tsx';
 import { StaleNote } from '#web/kit/stale-note.tsx';
 import type { LinkPreview, Shown, Tab } from '#web/pages.ts';
@@ -9,6 +10,7 @@ import { CoreAside } from './core.tsx';
 import { Header, Tabs } from './navigation.tsx';
 import { PastBar } from './past-bar.tsx';
 import { TAB_NAMES, tabOfPath } from './sections.ts';
+import { renderStartsOfSection } from './starts.tsx';
 import type { Strata } from './strata.ts';
 import { PhoneBar } from '#community/phones/pages/bar.tsx';
 import { PhoneContext } from '#web/kit/author.tsx';
@@ -145,7 +147,9 @@ export function Document({
                 <div class="page">
                   {isPast && <PastBar visit={visit} marks={marks} replay={replay} />}
                   <main id="main" tabindex={-1} data-waiting={shown.isWaiting ? '' : undefined}>
-                    {main}
+                    <MoreFromFrame.Provider value={renderStartsOfSection(visit, current)}>
+                      {main}
+                    </MoreFromFrame.Provider>
                   </main>
                   {replay && (
                     <a class="on-phone to-history" href={replay.path}>

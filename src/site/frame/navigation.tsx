@@ -1,7 +1,6 @@
 // The header with its sections and search, and the row of tabs under it.
 import type { Replay, Tab } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
-import { Plug } from './core.tsx';
 import { pathAt } from './past-bar.tsx';
 import { SECTIONS, TABS } from './sections.ts';
 import { AsOfField } from '#web/kit/as-of-field.tsx';
@@ -96,7 +95,6 @@ export function Header(props: Props) {
             </a>
             <SectionLinks {...props} />
             <OwnLink visit={visit} />
-            <a href={earlierPath(visit)}>{frame.earlier}</a>
           </div>
         </>
       )}
@@ -104,30 +102,49 @@ export function Header(props: Props) {
   );
 }
 
+const Clock = () => (
+  <svg width="18" height="18" viewBox="0 0 24 24" aria-hidden="true">
+    <path d="M3 12a9 9 0 1 0 3-6.7L3 8m0-5v5h5m4-1v5l4 2" />
+  </svg>
+);
+
+/** On a phone, a longer name leaves no room to say how many other tabs there are. */
+const MAX_NAME_WITH_COUNT = 10;
+
+/** A phone folds three or more tabs under the name of the current one, so that the row never wraps. */
 export function Tabs({ visit, offered, current, replay }: Props & { readonly replay: Replay | undefined }) {
   const { frame } = visit.words;
   const section = current && TABS[current].section;
   const tabs = offered.filter((tab) => TABS[tab].section === section);
   const ariaCurrent = (tab: Tab) => (TABS[tab].path.split('?', 1)[0] === visit.path ? 'page' : 'true');
+  const renderTab = (tab: Tab) => (
+    <a href={visit.to(TABS[tab].path)} aria-current={tab === current ? ariaCurrent(tab) : undefined}>
+      {frame.tabs[tab]}
+    </a>
+  );
   return (
     <nav class="tabs" aria-label={frame.inSection}>
-      {tabs.length > 1 &&
-        tabs.map((tab) => (
-          <a href={visit.to(TABS[tab].path)} aria-current={tab === current ? ariaCurrent(tab) : undefined}>
-            {frame.tabs[tab]}
-          </a>
-        ))}
+      {current && tabs.length > 2 && (
+        <details class="on-phone">
+          <summary>
+            {frame.tabs[current]}{' '}
+            {frame.tabs[current].length <= MAX_NAME_WITH_COUNT && (
+              <small>{frame.otherTabs({ count: tabs.filter((tab) => tab !== current).length })}</small>
+            )}
+          </summary>
+          <div>{tabs.map(renderTab)}</div>
+        </details>
+      )}
+      {tabs.map(renderTab)}
       {replay && (
         <a class="aside" href={replay.path}>
           {frame.showHistory}
         </a>
       )}
-      {!visit.isPast && (
-        <a class="aside" href={earlierPath(visit)}>
-          <Plug />
-          {frame.earlier}
-        </a>
-      )}
+      <a class={visit.isPast ? 'aside to-past on-phone' : 'aside to-past'} href={earlierPath(visit)}>
+        <Clock />
+        {visit.isPast ? frame.another : frame.earlier}
+      </a>
     </nav>
   );
 }

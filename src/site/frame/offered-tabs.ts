@@ -1,4 +1,4 @@
-// Works out which tabs a reader is offered: those that have content, or where they can start something.
+// Works out which tabs a reader is offered: those that have content, and that of the open page.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { patience, type Viewer } from '#kernel';
 import type { Tab } from '#web/pages.ts';
@@ -15,12 +15,9 @@ export class OfferedTabs {
 
   async list(viewer: Viewer, path: string): Promise<Tab[]> {
     const allowed = TAB_NAMES.filter((tab) => TABS[tab].isFor?.(viewer) ?? true);
-    const isUsable = (tab: Tab): boolean => {
-      const { content, starters = [] } = TABS[tab];
-      return !content || this.filled.has(tab) || starters.some((role) => viewer.roles.includes(role));
-    };
-    // A section that is not open only needs its first tab, so no view is read for the ones after that.
     const current = tabOfPath(path);
+    const isUsable = (tab: Tab): boolean => tab === current || !TABS[tab].content || this.filled.has(tab);
+    // A section that is not open only needs its first tab, so no view is read for the ones after that.
     const isNeeded = (tab: Tab, i: number): boolean => {
       const isSibling = (other: Tab | undefined) => other && TABS[other].section === TABS[tab].section;
       return isSibling(current) || !allowed.slice(0, i).some((other) => isSibling(other) && isUsable(other));

@@ -19,62 +19,61 @@ export function pathAt(visit: Visit, position?: number): string {
   return query.size === 0 ? visit.path : `${visit.path}?${query.toString()}`;
 }
 
-function Steps({ visit, replay }: { readonly visit: Visit; readonly replay: Replay }) {
-  const { words } = visit;
-  const { latest, previous, next } = replay;
-  return (
-    <>
-      {previous !== undefined && (
-        <a rel="prev" href={pathAt(visit, previous)}>
-          {words.record.previous}
-        </a>
-      )}
-      {next !== undefined && (
-        <a rel="next" href={pathAt(visit, next)}>
-          {words.record.next}
-        </a>
-      )}
-      {latest && <p class="latest">{toPlainText(latest)}</p>}
-    </>
-  );
-}
-
-function Marks({ visit, marks }: { readonly visit: Visit; readonly marks: readonly Mark[] }) {
-  const { words, position } = visit;
-  const inOrder = marks.toSorted((a, b) => a.at - b.at);
-  const before = inOrder.findLast(({ at }) => at < position);
-  const after = inOrder.find(({ at }) => at > position);
-  return (
-    <>
-      {before && <a href={pathAt(visit, before.at)}>{words.frame.before({ title: before.title })}</a>}
-      {after && <a href={pathAt(visit, after.at)}>{words.frame.after({ title: after.title })}</a>}
-    </>
-  );
-}
-
 interface Props {
   readonly visit: Visit;
   readonly marks: readonly Mark[];
   readonly replay: Replay | undefined;
 }
 
+function renderSteps(visit: Visit, { previous, next }: Replay) {
+  const renderStep = (rel: string, at: number | undefined, label: string) =>
+    at !== undefined && (
+      <a rel={rel} href={pathAt(visit, at)}>
+        <span>{label}</span>
+      </a>
+    );
+  const { record } = visit.words;
+  return [renderStep('prev', previous, record.previous), renderStep('next', next, record.next)];
+}
+
+function renderNearestMarks(visit: Visit, marks: readonly Mark[]) {
+  const renderMark = (rel: string, mark: Mark | undefined, label: string) =>
+    mark && (
+      <a rel={rel} href={pathAt(visit, mark.at)}>
+        <small>
+          {label} · {visit.say.day(mark.time)}
+        </small>{' '}
+        {mark.title}
+      </a>
+    );
+  const inOrder = marks.toSorted((a, b) => a.at - b.at);
+  const before = inOrder.findLast(({ at }) => at < visit.position);
+  const after = inOrder.find(({ at }) => at > visit.position);
+  const { frame } = visit.words;
+  return [renderMark('prev', before, frame.before), renderMark('next', after, frame.after)];
+}
+
 export function PastBar({ visit, marks, replay }: Props) {
   const { words, say, now } = visit;
+  const day = say.dayAndYear(now);
+  const weekday = say.full(now).replace(day, '');
+  const steps = replay ? renderSteps(visit, replay) : renderNearestMarks(visit, marks);
   return (
-    <div class="past">
-      <p>
-        {words.frame.reading}{' '}
-        <b>
-          {say.full(now)}, {say.time(now)}
-        </b>
-      </p>
-      {replay ? <Steps visit={visit} replay={replay} /> : <Marks visit={visit} marks={marks} />}
-      <a class="on-phone" href="#core">
-        {words.frame.another}
-      </a>
-      <a class="btn" href={pathAt(visit)}>
-        {words.frame.backToNow}
-      </a>
-    </div>
+    <>
+      <div class="past">
+        <p>
+          {words.frame.reading}{' '}
+          <b>
+            <span class="weekday">{weekday}</span>
+            {day}, {say.time(now)}
+          </b>
+        </p>
+        <a class="btn" href={pathAt(visit)}>
+          {words.frame.backToNow}
+        </a>
+      </div>
+      {replay?.latest && <p class="past-entry">{toPlainText(replay.latest)}</p>}
+      {steps.some(Boolean) && <div class="past-steps">{steps}</div>}
+    </>
   );
 }

@@ -25,10 +25,8 @@ export interface TabSpec {
   readonly covers?: readonly string[];
   /** Who may open it. Everybody, by default. */
   readonly isFor?: (viewer: Viewer) => boolean;
-  /** If given, the tab waits until one of these finds something. */
+  /** If given, the tab waits until one of these finds something. `starts.tsx` leads there before then. */
   readonly content?: readonly HasContent[];
-  /** These roles see it before then, because they can start something there. */
-  readonly starters?: readonly Role[];
 }
 
 const any =
@@ -59,7 +57,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     path: '/dashboard',
     covers: ['access-keys', 'carbon-factors', 'tonnage'],
     content: [lots, protocols],
-    starters: ['steward'],
   },
 
   yard: { section: 'yard', path: '/yard', isFor: holds('keeper') },
@@ -82,21 +79,9 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     path: '/protocols',
     covers: ['rules', 'adoption', 'resolutions'],
   },
-  meetings: {
-    section: 'decisions',
-    path: '/sessions',
-    isFor: readsDecisions,
-    content: [any(sessionsView, 'session')],
-    starters: ['steward'],
-  },
+  meetings: { section: 'decisions', path: '/sessions', isFor: readsDecisions, content: [any(sessionsView, 'session')] },
   council: { section: 'decisions', path: '/council', isFor: isMember, content: [councilDecides] },
-  polls: {
-    section: 'decisions',
-    path: '/polls',
-    isFor: isMember,
-    content: [any(pollsView, 'poll')],
-    starters: ['member'],
-  },
+  polls: { section: 'decisions', path: '/polls', isFor: isMember, content: [any(pollsView, 'poll')] },
   charter: { section: 'decisions', path: '/charter' },
 
   stock: {
@@ -121,7 +106,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['counts'],
     isFor: isMember,
     content: [any(materialCustodyView, 'place')],
-    starters: ['keeper'],
   },
   facilities: {
     section: 'materials',
@@ -129,7 +113,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['runs', 'yields'],
     isFor: isMember,
     content: [any(communityView, 'party', { kind: 'facility' })],
-    starters: ['steward'],
   },
   books: {
     section: 'materials',
@@ -146,7 +129,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['sabotage', 'plans', 'alerts'],
     isFor: isMember,
     content: [any(incidentsView, 'incident'), any(defenceLogView, 'sabotage')],
-    starters: ['steward', 'keeper'],
   },
   attempts: {
     section: 'defence',
@@ -154,7 +136,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['reported-attempts', 'thefts'],
     isFor: isMember,
     content: [any(defenceLogView, 'attempt')],
-    starters: ['member'],
   },
   calls: {
     section: 'defence',
@@ -162,7 +143,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['help', 'pledges'],
     isFor: isMember,
     content: [any(callsView, 'call'), any(mandatesView, 'rally')],
-    starters: ['member'],
   },
   barriers: {
     section: 'defence',
@@ -177,7 +157,6 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     path: '/parties',
     isFor: isMember,
     content: [any(communityView, 'party', { kind: 'external' }), any(communityView, 'party', { kind: 'carrier' })],
-    starters: ['steward', 'keeper'],
   },
   invitations: { section: 'people', path: '/invitations', covers: ['register'], isFor: holds('steward') },
 
@@ -186,26 +165,10 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     path: '/stories',
     covers: ['live', 'media', 'quote'],
     content: [any(storiesView, 'story'), any(liveView, 'page')],
-    starters: ['chronicler', 'steward'],
   },
-  gatherings: {
-    section: 'stories',
-    path: '/gatherings',
-    content: [any(gatheringsView, 'gathering')],
-    starters: ['member'],
-  },
-  reports: {
-    section: 'stories',
-    path: '/documentaries',
-    content: [any(documentariesView, 'documentary')],
-    starters: ['chronicler', 'steward'],
-  },
-  neighbours: {
-    section: 'stories',
-    path: '/neighbours',
-    content: [any(neighboursView, 'neighbour')],
-    starters: ['steward'],
-  },
+  gatherings: { section: 'stories', path: '/gatherings', content: [any(gatheringsView, 'gathering')] },
+  reports: { section: 'stories', path: '/documentaries', content: [any(documentariesView, 'documentary')] },
+  neighbours: { section: 'stories', path: '/neighbours', content: [any(neighboursView, 'neighbour')] },
 
   history: { section: 'record', path: '/record', covers: ['key'] },
   disputes: {

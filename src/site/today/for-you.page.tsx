@@ -6,9 +6,11 @@ import { renderAnnouncedRelinkings, renderOwnRelinking } from '#community/people
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { ConfirmEmailPrompt } from '#web/kit/unconfirmed.tsx';
 import type { Visit } from '#web/visit.ts';
+import { renderStarts } from '../frame/starts.tsx';
 import { renderBackupWarnings, renderLastBackup } from './backup.page.tsx';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
@@ -34,10 +36,10 @@ interface Props {
   readonly backup: BackupStatus | undefined;
 }
 
-const AskButton = ({ visit }: Pick<Props, 'visit'>) => (
-  <ButtonLink variant="secondary" href="/polls/new">
-    {visit.words.polls.ask}
-  </ButtonLink>
+const StartSomething = ({ visit }: Pick<Props, 'visit'>) => (
+  <More visit={visit} label={visit.words.today.start}>
+    {renderStarts(visit)}
+  </More>
 );
 
 /** @param count how many things wait for the reader. If none does, the headline suggests what to do. */
@@ -47,7 +49,7 @@ function renderHeadline(visit: Visit, count: number, hasChecklist: boolean) {
   const sentence = describeFounding(visit) ?? guide;
   const propose = !sentence && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
   return (
-    <Headline actions={visit.viewer.member && count === 0 && [propose, <AskButton visit={visit} />]}>
+    <Headline actions={visit.viewer.member && count === 0 && [propose, <StartSomething visit={visit} />]}>
       {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
     </Headline>
   );
@@ -88,11 +90,7 @@ export function ForYou(props: Props) {
           ownRelinking,
           ...renderToDosAndAllClear(props),
           ...room.announced,
-          visit.viewer.member && count > 0 && (
-            <p class="ask-the-group">
-              <AskButton visit={visit} />
-            </p>
-          ),
+          visit.viewer.member && count > 0 && <StartSomething visit={visit} />,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           ...(backup ? renderBackupWarnings({ visit, ...backup }) : []),

@@ -104,6 +104,7 @@ const runsOut = {
 };
 
 export const today = {
+  start: 'Start something',
   title: 'Today',
   sabotage: 'Sabotage',
   forming: sentence<{ link: Link; accepted: number; founders: number }>(

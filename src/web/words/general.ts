@@ -51,6 +51,7 @@ export const frame = {
     disputes: 'Disputes',
     verify: 'Check a file',
   },
+  otherTabs: message<{ count: number }>('{count} more'),
   more: 'More',
   search: 'Search',
   searchAll: 'Search everything',
@@ -64,9 +65,9 @@ export const frame = {
   moment: 'Day and time',
   show: 'Show',
   close: 'Close',
-  reading: 'This is how things stood on',
-  before: message<{ title: string }>('Before: {title}'),
-  after: message<{ title: string }>('After: {title}'),
+  reading: 'As things stood on',
+  before: 'Before',
+  after: 'After',
   backToNow: 'Back to now',
   showNews: 'Show what’s new',
   layers: 'What was mostly recorded when',
@@ -254,7 +255,7 @@ export const readable = {
 
 /** Texts for the bar above the example community's pages. */
 export const example = {
-  youAre: 'Example. You are',
+  title: 'Example',
   choose: 'Everybody here is made up. Choose a person, and try things out.',
   skip: 'Skip ahead',
   skipTo: message<{ when: string }>('Skip ahead to {when}'),
@@ -280,8 +281,8 @@ export const example = {
       detail: 'Its figures are a projection: they are worked out from the events under Record.',
     },
     replay: {
-      title: 'Go back to the night of the blockade',
-      detail: 'That is replay: the dashboard, from the events up to 12 September 2147.',
+      title: 'Go back to the Carnival',
+      detail: 'That is replay: a page from only the events up to then, in September 2147.',
     },
   },
   trial: 'Simulated clock',

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { after } from '#kernel';
 import { until } from '../../support/until.ts';
 import { insteadOfConnecting, openReceivers } from '../../personal/alerts/receivers.ts';
-import { follow, openProposal, sees, submit, turnTo } from '../founders.ts';
+import { follow, openProposal, sees, start, submit, turnTo } from '../founders.ts';
 import { pushStandIn } from '../push-stand-in.ts';
 import { TRUCK, type Group } from './group.ts';
 
@@ -71,8 +71,7 @@ async function weekAfterVote(page: Page): Promise<string> {
 }
 
 async function shareMeeting({ zara }: Group, day: string): Promise<void> {
-  await turnTo(zara, 'Decisions', 'Meetings');
-  await follow(zara, 'Call a meeting');
+  await start(zara, 'Call a meeting');
   await zara.getByLabel('What is it called?').fill('Yard meeting');
   await zara.getByLabel('When does it begin?').fill(`${day}T18:30`);
   await zara.getByLabel('Where?').fill('The shed');

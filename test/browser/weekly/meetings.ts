@@ -1,14 +1,13 @@
 // Two weekly meetings: an old decision, a poll for the date, an agreement, a move, and the approval of the first one's minutes.
 import { expect } from '@jest/globals';
 import { barriers } from '../../support/browser.ts';
-import { follow, home, sees, submit, turnTo } from '../founders.ts';
+import { enterFirstMeeting, follow, home, sees, start, submit, turnTo } from '../founders.ts';
 import type { Group } from '../week/group.ts';
 
 const MEETING = 'Tuesday meeting';
 
 export async function enterOldDecision({ zara, mara }: Group): Promise<void> {
-  await turnTo(zara, 'Decisions', 'Meetings');
-  await follow(zara, 'Enter an earlier meeting');
+  await enterFirstMeeting(zara);
   await zara.getByLabel('On which day did you meet?').fill('2144-05-12');
   await zara
     .getByLabel('What did you agree?')
@@ -26,9 +25,8 @@ export async function enterOldDecision({ zara, mara }: Group): Promise<void> {
 }
 
 export async function findDate({ zara, oren, mara }: Group): Promise<void> {
-  // Two taps from Today, by a member without a role.
-  await home(mara);
-  await follow(mara, 'Ask the group');
+  // From Today, by a member without a role.
+  await start(mara, 'Ask the group');
   await mara.getByLabel('Your question').fill('Which evening suits you?');
   await mara.getByLabel('Date 1', { exact: true }).fill('2147-03-06T19:00');
   await mara.getByLabel('Date 2', { exact: true }).fill('2147-03-07T19:00');

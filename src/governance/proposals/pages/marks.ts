@@ -23,9 +23,9 @@ export async function loadRuleMarks(visit: Visit, protocol?: string): Promise<Ma
   );
   const rows = [...new Map(newest.map((row) => [row.key, row])).values()];
   return rows.flatMap(({ what, about, title, since, at }) => {
+    if (what === 'barrier-raised') return { at: since, title, time: at };
+    if (what !== 'protocol-enacted') return [];
     const isFirst = milestone.list({ where: { about }, limit: 1 }).rows[0]?.since === since;
-    const kind =
-      what === 'protocol-enacted' ? (isFirst ? 'adopted' : 'changed') : what === 'barrier-raised' && 'barrier';
-    return kind ? { at: since, title: words[kind]({ title }), time: at } : [];
+    return { at: since, title: words[isFirst ? 'adopted' : 'changed']({ title }), time: at };
   });
 }

@@ -13,7 +13,10 @@ let kept = '';
 let proposal = '';
 
 const linkTo = (html: string, text: string): string =>
-  (new RegExp(`<a [^>]*href="([^"]+)"[^>]*>${text}<`).exec(html)?.[1] ?? `no link: ${text}`).replaceAll('&amp;', '&');
+  (new RegExp(`<a [^>]*href="([^"]+)"[^>]*>(?:<span>)?${text}<`).exec(html)?.[1] ?? `no link: ${text}`).replaceAll(
+    '&amp;',
+    '&',
+  );
 
 beforeAll(async () => {
   town = await openTownWithYard({ rules: { delegation: { allowed: true } } });
@@ -48,7 +51,7 @@ describe('a history', () => {
     const accepted = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'See it as it was'));
     expect(accepted.text).not.toContain('Step forward');
     const offered = await mara.open(linkTo(accepted.html, 'Step back'));
-    expect(offered.text).toMatch(/Step forward .* offered 120 kg of slate/);
+    expect(offered.text).toMatch(/offered 120 kg of slate.* Step back Step forward/);
     expect((await mara.open(linkTo(offered.html, 'Step back'))).text).not.toContain('Step back');
     expect((await mara.open(linkTo(offered.html, 'Step forward'))).text).toBe(accepted.text);
   });
