@@ -31,6 +31,10 @@ const FOR_MEMBERS = [
   '/dashboard',
 ];
 
+/** A phone has these sections in its menu, and unfolding their tabs costs one more tap. */
+const FOLDED_TWICE = ['/barriers', '/cases', '/invitations'];
+const mostTapsTo = (kind: string): number => (FOLDED_TWICE.includes(kind) ? 4 : 3);
+
 /** With the pages that each of them needs every day. */
 const READERS: [string, string[]][] = [
   ['Zara Telos', [...FOR_MEMBERS, '/invitations', '/sessions/new']],
@@ -62,7 +66,7 @@ inBrowser('every page', (browser) => {
     });
 
     test.each(READERS)(
-      'is finished for %s, and everyday pages are at most three taps from Today',
+      'is finished for %s, and everyday pages are three or four taps from Today',
       async (name, everyday) => {
         const page = await browser.page(PHONE, { scripts: false });
         await page.goto(url);
@@ -74,7 +78,7 @@ inBrowser('every page', (browser) => {
         }
         const { faults, taps } = await crawler.crawl(page, name);
         expect(faults).toEqual([]);
-        expect(everyday.filter((kind) => (taps.get(kind) ?? Infinity) > 3)).toEqual([]);
+        expect(everyday.filter((kind) => (taps.get(kind) ?? Infinity) > mostTapsTo(kind))).toEqual([]);
       },
       900_000,
     );

@@ -502,8 +502,8 @@ inBrowser('the example', (browser) => {
 
   test.each([PHONE, DESK])('at $width px, Before is on the left and After on the right, even alone', async (size) => {
     const page = await as('Rosa Quispe', size);
-    const sidesAt = async (at: string) => {
-      await page.goto(`${url}/dashboard?at=${at}`);
+    const sidesAt = async (path: string) => {
+      await page.goto(url + path);
       const row = (await page.locator('.past-steps').boundingBox())!;
       const middle = row.x + row.width / 2;
       const sides: string[] = [];
@@ -514,9 +514,9 @@ inBrowser('the example', (browser) => {
       }
       return sides;
     };
-    expect(await sidesAt('2147-03-10T12:00')).toEqual([expect.stringMatching(/^right: After/)]);
-    expect(await sidesAt('2148-01-07T12:00')).toEqual([expect.stringMatching(/^left: Before/)]);
-    expect(await sidesAt('2147-09-12T23:00')).toEqual([
+    expect(await sidesAt('/dashboard?at=2147-03-10T12:00')).toEqual([expect.stringMatching(/^right: After/)]);
+    expect(await sidesAt('/defence?at=2147-09-16T23:00')).toEqual([expect.stringMatching(/^left: Before/)]);
+    expect(await sidesAt('/dashboard?at=2147-09-12T23:00')).toEqual([
       expect.stringMatching(/^left: Before · 12 September Adopted: /),
       'right: After · 13 September Mycelial network barrier',
     ]);

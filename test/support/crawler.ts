@@ -43,10 +43,10 @@ export const linksIn = (html: string): string[] =>
     href.replaceAll('&amp;', '&'),
   );
 
-/** The HTML that a phone shows before any section or the menu is opened. */
+/** The HTML that a phone shows before any section, the tabs or the menu are opened. */
 const unfolded = (html: string): string =>
   html.replace(
-    /<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="(me|in-menu)".*?<\/a>/gs,
+    /<nav class="tabs"[^>]*><details.*?<\/nav>|<details(?![^>]* open).*?<\/details>|<div class="menu".*?<\/div>|<a class="(me|in-menu)".*?<\/a>/gs,
     '',
   );
 
