@@ -516,11 +516,11 @@ inBrowser('the example', (browser) => {
     };
     expect(await sidesAt('/dashboard?at=2147-03-10T12:00')).toEqual([expect.stringMatching(/^right: After/)]);
     expect(await sidesAt('/defence?at=2147-09-16T23:00')).toEqual([expect.stringMatching(/^left: Before/)]);
+    expect(await barriers(page)).toEqual([]);
     expect(await sidesAt('/dashboard?at=2147-09-12T23:00')).toEqual([
       expect.stringMatching(/^left: Before · 12 September Adopted: /),
       'right: After · 13 September Mycelial network barrier',
     ]);
-    expect(await barriers(page)).toEqual([]);
     await page.evaluate('scrollTo(0, 900)');
     expect((await page.locator('.past').boundingBox())!.y).toBe(0);
     expect((await page.locator('.past-steps').boundingBox())!.y).toBeLessThan(0);
