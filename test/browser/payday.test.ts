@@ -6,7 +6,7 @@ import { readCatalogue } from '#messages';
 import { inBrowser, PHONE } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { linesOf, sheetsOf } from '../support/workbook.ts';
-import { follow, sees, submit } from './founders.ts';
+import { follow, sees, submit, unfold } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const RECIFE = { locale: 'pt-BR', timeZone: 'America/Recife' };
@@ -122,6 +122,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     await ana.emulateMedia({ media: 'screen' });
 
     await ana.goto(`${here.url}/dashboard`);
+    await unfold(ana);
     await follow(ana, 'Para a prefeitura');
     await inspect(ana, 'payday-tonnage');
     const sheet = await printedText(ana);
@@ -135,8 +136,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     await ana.goto(`${here.url}/proposals/new?steps=council`);
     await inspect(ana, 'payday-council');
     await ana.goto(`${here.url}/lots`);
-    await ana.getByRole('navigation').getByRole('link', { name: 'Mais' }).click();
-    await ana.locator('#more').getByRole('link', { name: 'Ver um momento anterior' }).click();
+    await ana.getByRole('link', { name: 'Ver um momento anterior' }).click();
     await ana.locator('#core .drill').waitFor();
     const layout = await ana.evaluate(() => {
       const boxOf = (element: Element) => element.getBoundingClientRect();

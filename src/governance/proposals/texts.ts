@@ -236,7 +236,6 @@ export const decisions = {
     closed: 'Vote closed',
     adopted: message<{ title: string }>('Adopted: {title}'),
     changed: message<{ title: string }>('Changed: {title}'),
-    barrier: message<{ title: string }>('Barrier: {title}'),
   },
   proposeAgain: 'Propose it again',
   bringBack: 'Propose to bring it back',

@@ -3,6 +3,7 @@ import type { Page } from '#runtime';
 import type { VNode } from 'preact';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { More } from '#web/kit/more.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -45,6 +46,7 @@ function ReportButtons({ visit }: Props) {
           <a href="/reported-attempts/new">{defence.report.attempt}</a>
         </div>
       </details>
+      <More visit={visit} />
     </>
   );
 }
