@@ -1,4 +1,4 @@
-// What a phone shows of the example's dashboard before anybody scrolls.
+// What a phone shows of the example's dashboard and of its first protocol before anybody scrolls.
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Cookie, Locator, Page } from 'playwright-core';
@@ -14,7 +14,9 @@ async function edgesOf(element: Locator) {
   return { top: box.y, bottom: box.y + box.height };
 }
 
-inBrowser('the example’s dashboard', (browser) => {
+const PROTOCOL = '/protocols/waste-sovereignty';
+
+inBrowser('the example’s first screens', (browser) => {
   const files = temporaryDirectory();
   let running: Running;
   let url = '';
@@ -35,10 +37,10 @@ inBrowser('the example’s dashboard', (browser) => {
     files.remove();
   });
 
-  async function openDashboard(cookies: Cookie[], locale = 'en-GB', viewport = PHONE): Promise<Page> {
+  async function open(path: string, cookies: Cookie[], locale = 'en-GB', viewport = PHONE): Promise<Page> {
     const page = await browser.page(viewport, { locale });
     await page.context().addCookies(cookies);
-    await page.goto(`${url}/dashboard`);
+    await page.goto(url + path);
     await page.evaluate('document.fonts.ready');
     return page;
   }
@@ -48,8 +50,8 @@ inBrowser('the example’s dashboard', (browser) => {
     ['member', 'de-DE', 'Hier behalten'],
     ['visitor', 'en-GB', 'Kept here'],
     ['visitor', 'de-DE', 'Hier behalten'],
-  ])('shows a %s all four tiles above a phone’s bottom bar, in %s', async (reader, locale, label) => {
-    const page = await openDashboard(reader === 'member' ? memberCookies : [], locale);
+  ])('the dashboard shows a %s all four tiles above a phone’s bottom bar, in %s', async (reader, locale, label) => {
+    const page = await open('/dashboard', reader === 'member' ? memberCookies : [], locale);
     const labels = await page.locator('.tiles dt').allInnerTexts();
     expect(labels).toHaveLength(4);
     expect(labels).toContain(label);
@@ -58,13 +60,13 @@ inBrowser('the example’s dashboard', (browser) => {
     expect(tiles.bottom).toBeLessThanOrEqual(bar.top);
   });
 
-  test('tells of an open alarm in one line', async () => {
-    const page = await openDashboard(memberCookies);
+  test('the dashboard tells of an open alarm in one line', async () => {
+    const page = await open('/dashboard', memberCookies);
     expect(await page.locator('.incident-banner').innerText()).toMatch(/^Sabotage at Biovivarium\s+Help$/);
   });
 
-  test('has its buttons last on a phone, where all of More can be reached', async () => {
-    const page = await openDashboard(memberCookies);
+  test('the dashboard has its buttons last on a phone, where all of More can be reached', async () => {
+    const page = await open('/dashboard', memberCookies);
     const download = await edgesOf(page.getByRole('link', { name: 'Download', exact: true }));
     expect(download.top).toBeGreaterThanOrEqual((await edgesOf(page.locator('#method'))).bottom);
     await unfold(page);
@@ -72,9 +74,30 @@ inBrowser('the example’s dashboard', (browser) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('has its buttons beside the headline on a desk', async () => {
-    const page = await openDashboard(memberCookies, 'en-GB', DESK);
+  test('the dashboard has its buttons beside the headline on a desk', async () => {
+    const page = await open('/dashboard', memberCookies, 'en-GB', DESK);
     const download = await edgesOf(page.getByRole('link', { name: 'Download', exact: true }));
     expect(download.top).toBeLessThan((await edgesOf(page.locator('h1'))).bottom);
+  });
+
+  test.each([
+    ['member', 'en-GB', /Still here\s+596\st.*Left against it\s+120\skg/s],
+    ['member', 'de-DE', /Noch hier\s+596\st.*120\skg/s],
+    ['visitor', 'en-GB', /Still here\s+596\st.*Before and after/s],
+  ])('a protocol tells a %s on a phone’s first screen whether it works, in %s', async (reader, locale, figures) => {
+    const page = await open(PROTOCOL, reader === 'member' ? memberCookies : [], locale);
+    expect(await page.locator('.tiles').innerText()).toMatch(figures);
+    const firstRow = await edgesOf(page.locator('.tiles > div').first());
+    expect(firstRow.bottom).toBeLessThanOrEqual((await edgesOf(page.locator('nav.sections'))).top);
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test('a protocol is at most 1,600 px tall on a desk, and opens its folds in print', async () => {
+    const page = await open(PROTOCOL, memberCookies, 'en-GB', DESK);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThanOrEqual(1600);
+    const exact = page.getByText('All that we had').first();
+    expect(await exact.evaluate((cell) => cell.checkVisibility())).toBe(false);
+    await page.emulateMedia({ media: 'print' });
+    expect(await exact.evaluate((cell) => cell.checkVisibility())).toBe(true);
   });
 });

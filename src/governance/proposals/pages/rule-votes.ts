@@ -75,7 +75,7 @@ export const describeCount = ({ words, say }: Visit, { tally }: RuleVote): strin
   tally && words.decisions.ruleVotes.count({ yes: say.number(tally.yes), no: say.number(tally.no) });
 
 /** `Adopted by the members, 14 April 2147, 80 to 21`. It always has the year, because pages are printed. */
-export function describeRuleVote(visit: Visit, vote: RuleVote): string {
+function describeRuleVote(visit: Visit, vote: RuleVote): string {
   const { act, by } = visit.words.decisions.ruleVotes;
   return [`${act[vote.act]} ${by[vote.body]}`, visit.say.dayAndYear(vote.at), describeCount(visit, vote)]
     .filter(Boolean)
