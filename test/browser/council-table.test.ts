@@ -5,19 +5,7 @@ import { inBrowser } from '../support/browser.ts';
 import { Person, type Townsperson } from '../support/person.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import { join } from '../support/town.ts';
-import {
-  admit,
-  enterFirstMeeting,
-  follow,
-  found,
-  home,
-  propose,
-  sees,
-  sellCopper,
-  submit,
-  takeIn,
-  turnTo,
-} from './founders.ts';
+import { admit, follow, found, home, propose, sees, sellCopper, start, submit, takeIn, turnTo } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const TITLE = 'Copper stays here';
@@ -87,7 +75,7 @@ inBrowser('a council at its table', (browser) => {
     await carries(await propose(mara));
     await clock.passes({ days: 2 });
 
-    await enterFirstMeeting(zara);
+    await start(zara, 'Enter an earlier meeting');
     await zara.getByRole('radio', { name: 'The council' }).check();
     await zara.getByLabel('On which day did you meet?').fill(dayIn(-1));
     await inspect(zara, 'table-meeting');

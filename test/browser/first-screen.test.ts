@@ -92,6 +92,15 @@ inBrowser('the example’s first screens', (browser) => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  test('a protocol’s figure opens the fold that has its details', async () => {
+    const page = await open(PROTOCOL, memberCookies);
+    await page.locator('.tiles').getByRole('link', { name: '596' }).click();
+    await page.getByText('All that we had').first().waitFor();
+    await page.goto(`${url}/protocols`);
+    await page.getByRole('link', { name: '13', exact: true }).click();
+    await page.locator('#refusals').getByRole('link', { name: 'siphon attempts' }).waitFor();
+  });
+
   test('a protocol is at most 1,600 px tall on a desk, and opens its folds in print', async () => {
     const page = await open(PROTOCOL, memberCookies, 'en-GB', DESK);
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThanOrEqual(1600);

@@ -48,13 +48,6 @@ export async function start(page: Page, name: string): Promise<void> {
   await leadsOn(page, starts.getByRole('link', { name }).click());
 }
 
-/** Meetings have no tab before the first one. The form for calling one leads to their page. */
-export async function enterFirstMeeting(steward: Page): Promise<void> {
-  await start(steward, 'Call a meeting');
-  await leadsOn(steward, main(steward).locator('a.back').click());
-  await follow(steward, 'Enter an earlier meeting');
-}
-
 export async function openProposal(page: Page, title: string, tab?: 'Decided'): Promise<void> {
   await turnTo(page, 'Decisions', tab);
   await follow(page, title);

@@ -1,6 +1,7 @@
 // An emergency: a blockade at the gate, a barrier within the hour, and the ordinary vote that ratifies it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { roundsChecked } from '../support/case-file.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import { journey } from '../support/journey.ts';
 import { told, type Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
@@ -261,6 +262,8 @@ describe('given a blockade at the gate', () => {
     expect(await shown(`/proposals/${again}`, annulled)).toMatchObject({ state: 'annulled' });
     expect(await roundsChecked(town.iva, again)).toEqual(['ballots, annulled']);
     expect(await shown(`/barriers/${again}`, annulled)).toMatchObject({ state: 'ended' });
+    const page = await (await browserOf(town.service, town.iva.id)).open(`/barriers/${again}`);
+    expect(page.text).toMatch(/Raised by an emergency meeting, .*, 3 to 1 \(annulled\)/);
     expect(
       (await shown('/emergency-decisions', annulled)).rows.map(({ key }: { readonly key: string }) => key),
     ).not.toContain(again);

@@ -68,6 +68,7 @@ test('each role is offered what it may start', async () => {
   ]);
   expect(await labelsOn(as.steward, '/', START_SOMETHING)).toEqual([
     'Call a meeting',
+    'Enter an earlier meeting',
     ...ofMembers,
     'Write a story',
     'Make a report',
@@ -88,7 +89,8 @@ test.each(ROLES)('every start of a %s leads to its form', async (role) => {
 });
 
 test.each([
-  ['steward', ['/sessions/new', '/sessions', '/sessions/past']],
+  ['steward', ['/sessions/new', '/sessions']],
+  ['steward', ['/sessions/past']],
   ['steward', ['/stories/new', '/stories']],
   ['steward', ['/documentaries/new', '/documentaries']],
   ['steward', ['/parties/new-facility', '/facilities']],
@@ -105,7 +107,11 @@ test.each([
 ] as const)('a %s follows links from Today to %j', (role, paths) => walk(as[role], ...paths));
 
 test('a section’s first page offers its starts under More, and no other page does', async () => {
-  expect(await labelsOn(as.steward, '/proposals', MORE)).toEqual(['Call a meeting', 'Ask the group']);
+  expect(await labelsOn(as.steward, '/proposals', MORE)).toEqual([
+    'Call a meeting',
+    'Enter an earlier meeting',
+    'Ask the group',
+  ]);
   expect(await labelsOn(as.member, '/proposals', MORE)).toEqual(['Ask the group']);
   expect(await labelsOn(as.keeper, '/lots', MORE)).toContain('Add a place');
   expect(await labelsOn(as.steward, '/lots', MORE)).toContain('Add a facility');

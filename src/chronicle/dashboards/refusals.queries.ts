@@ -45,6 +45,10 @@ export function countKept(steps: readonly Refusals[]): Kept {
   return { count: siphonAttempts + blockedOffers, siphonAttempts, blockedOffers };
 }
 
+/** How often one protocol or barrier refused outsiders in a period. */
+export const countKeptUnder = (defence: DefenceTables, key: string, period: Period): Kept =>
+  countKept(select(readRefusals(defence, { material: undefined }, [period]), ({ rules }) => rules.includes(key)));
+
 const countKeptBySteps = (steps: readonly Refusals[]): Kept & Counted => ({
   ...countKept(steps),
   bySteps: steps.map((step) => countKept([step]).count),

@@ -162,7 +162,7 @@ const method = {
   usedHere:
     '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
   shortfalls: message<{ amount: string }>('The losses include {amount} short on buyers’ scales.'),
-  kept: '“Refused” counts outsiders’ siphon attempts, and our own offers to them that were blocked.',
+  kept: '“Refused” counts outsiders’ siphon attempts, and our own offers to them that were blocked, unless the material was reported to have left all the same.',
   co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 

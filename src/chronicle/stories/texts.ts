@@ -28,7 +28,7 @@ export const stories = {
     ballots: message<{ ballots: string }>('{ballots} voted'),
     turnout: message<{ ballots: string; roll: string }>('{ballots} of {roll} voted.'),
     chosen: message<{ title: string }>('“{title}” was chosen'),
-    inForceSince: message<{ day: string }>('In force since {day}.'),
+    inForceSince: message<{ day: string }>('This version took effect on {day}.'),
     refusals: message<{ count: number; formatted: string }>(
       '{count, plural, =1 {1 siphon attempt} other {{formatted} siphon attempts}}',
     ),

@@ -39,7 +39,6 @@ export const mandates = {
     annulled: 'Ended early, because its vote was annulled.',
     liftedUntil: message<{ until: string }>('Lifted until {until}.'),
     byGuardian: message<{ name: string; when: string }>('Ordered by {name} as guardian, {when}'),
-    liftingVote: 'The vote that lifted it',
     ifRatified: message<{ until: string }>('If it is ratified in time, it stays in force until {until}.'),
   },
   rallies: {

@@ -242,7 +242,6 @@ export const proposal = {
     repealed: message<{ day: string }>('Repealed on {day}'),
     ended: message<{ day: string }>('Ended on {day}'),
     gone: 'This is no longer in force.',
-    repeal: 'The vote that repealed it',
     says: 'What it says',
     load: message<{ goods: string; party: string }>('{goods} for {party}'),
     vote: 'The vote that adopted it',

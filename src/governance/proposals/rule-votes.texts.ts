@@ -11,11 +11,16 @@ export const ruleVotes = {
     renewed: 'Renewed',
     raised: 'Raised',
     confirmed: 'Confirmed',
+    repealed: 'Repealed',
+    lifted: 'Lifted',
   },
   by: { members: 'by the members', council: 'by the council', emergency: 'by an emergency meeting' },
   founders: message<{ day: string }>('Agreed by the founders, {day}'),
   thisVersion: 'This version:',
-  count: message<{ yes: string; no: string }>('{yes} to {no}'),
+  on: message<{ day: string }>('{day}'),
+  count: message<{ yes: string; no: string; isAnnulled: boolean }>(
+    '{yes} to {no}{isAnnulled, select, true { (annulled)} other {}}',
+  ),
   yesAndNo: message<{ yes: string; no: string }>('{yes} yes, {no} no'),
   /** `changers` is `same` if that body made every later change too. */
   lead: sentence<{

@@ -12,9 +12,11 @@ type Start = readonly [tab: Tab, href: string, label: string, isOffered: boolean
 export function renderStarts(visit: Visit, isWanted: (tab: Tab) => boolean = () => true) {
   const { viewer, community, words } = visit;
   if (visit.isPast || !community?.inForceSince) return [];
+  const calls = sessionKindsCallableBy(viewer, community.rules).length > 0;
   const writes = mayWrite(visit);
   const starts: readonly Start[] = [
-    ['meetings', '/sessions/new', words.sessions.call, sessionKindsCallableBy(viewer, community.rules).length > 0],
+    ['meetings', '/sessions/new', words.sessions.call, calls],
+    ['meetings', '/sessions/past', words.minutes.enter.title, calls && viewer.roles.includes('steward')],
     ['polls', '/polls/new', words.polls.ask, viewer.member],
     ['gatherings', '/gatherings/new', words.gatherings.plan.title, viewer.member],
     ['stories', '/stories/new', words.stories.editing.new, writes],

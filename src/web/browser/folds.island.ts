@@ -1,4 +1,4 @@
-// Reopens a page's folds after a reload, and when the reader comes back to it.
+// Reopens a page's folds after a reload, and when the reader comes back to it. Opens one that a link leads to.
 const listFolds = () => [...document.querySelectorAll<HTMLDetailsElement>('details[id]')];
 const { openFolds = [] } = (history.state ?? {}) as { readonly openFolds?: readonly string[] };
 
@@ -7,6 +7,9 @@ function remember(): void {
 }
 
 for (const fold of listFolds()) fold.open ||= openFolds.includes(fold.id);
+const openTarget = () => document.querySelector('details:target')?.setAttribute('open', '');
+openTarget();
+addEventListener('hashchange', openTarget);
 // Listens on the document, because an update may replace a fold. The event does not bubble, so it is captured.
 document.addEventListener('toggle', remember, { capture: true });
 

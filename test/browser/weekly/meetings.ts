@@ -1,13 +1,13 @@
 // Two weekly meetings: an old decision, a poll for the date, an agreement, a move, and the approval of the first one's minutes.
 import { expect } from '@jest/globals';
 import { barriers } from '../../support/browser.ts';
-import { enterFirstMeeting, follow, home, sees, start, submit, turnTo } from '../founders.ts';
+import { follow, home, sees, start, submit, turnTo } from '../founders.ts';
 import type { Group } from '../week/group.ts';
 
 const MEETING = 'Tuesday meeting';
 
 export async function enterOldDecision({ zara, mara }: Group): Promise<void> {
-  await enterFirstMeeting(zara);
+  await start(zara, 'Enter an earlier meeting');
   await zara.getByLabel('On which day did you meet?').fill('2144-05-12');
   await zara
     .getByLabel('What did you agree?')

@@ -165,7 +165,7 @@ describe('a protocol', () => {
   test('has no Before and after until there is something to compare', async () => {
     await town.enacts('glass-stays', keep(glass));
     start = town.in({}).slice(0, 10);
-    expect(await textOf('/protocols/glass-stays')).not.toContain('Before and after');
+    expect(await textOf('/protocols/glass-stays')).not.toMatch(/days before|days each/);
     await town.passes({ days: 13 });
     expect((await figuresOf('/dashboard')).protocols).toMatchObject([{ beforeAndAfter: null }]);
     await town.passes({ days: 1 });

@@ -1,12 +1,11 @@
 // The public page that shares a protocol with other communities.
 import { Controller } from '@nestjs/common';
-import { describeStart } from '#governance/proposals/pages/start.ts';
 import { buildProtocolFile } from '../index.ts';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { protocolStatusView, textsView, mandatesView, listProtocolPhases } from '#governance';
+import { protocolStatusView, textsView, mandatesView, findTimeInForce, listProtocolPhases } from '#governance';
 import { notFound, PublicUrl, type Html } from '#http';
-import { listProtocolVotes, listVoteLines } from '#governance/proposals/pages/rule-votes.ts';
+import { listProtocolLines } from '#governance/proposals/pages/rule-votes.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -31,13 +30,14 @@ export class SharePages {
     ]);
     const tables = { people: visit.people, governance, texts, custody, defence };
     const file = buildProtocolFile(tables, visit.viewer, protocol, this.site.url) ?? notFound('protocol', protocol);
-    const phases = listProtocolPhases(governance, protocol);
+    const { since } = findTimeInForce(listProtocolPhases(governance, protocol)) ?? notFound('protocol', protocol);
+    const start = visit.say.day(since);
     const sources = { visit, tables: governance, mandates: await visit.read(mandatesView) };
-    const votes = listVoteLines(visit, listProtocolVotes(sources, phases).at(-1) ?? []);
+    const votes = listProtocolLines(sources, protocol);
     return this.pages.show(visit, {
       title: file.title,
       preview: { url: this.site.url + visit.path, description: shortenToExcerpt(file.prose) },
-      main: SharePage({ visit, file, votes, start: describeStart(visit, phases) }),
+      main: SharePage({ visit, file, votes, start }),
     });
   }
 }

@@ -16,7 +16,7 @@ import { AdoptedFromNote } from './origin.tsx';
 interface Props {
   readonly visit: Visit;
   readonly file: SharedProtocol;
-  /** When it came into force, and was last amended. The file has only the day of its text. */
+  /** When it came into force. The file has only the day of its text. */
   readonly start: string;
   readonly votes: readonly VoteLine[];
 }

@@ -6,7 +6,6 @@ import { describeBreach, outcomeOf } from '#custody/breaches/pages/wording.ts';
 import { isPositive } from '#kernel';
 import { describeGoods } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
-import { Folded } from '#web/kit/folded.tsx';
 import type { Visit } from '#web/visit.ts';
 import { findLastDayUncovered, type CoveredGroup, type MaterialAmounts } from '../index.ts';
 import { Linked, linkEntries } from './chart-parts.tsx';
@@ -15,8 +14,6 @@ import { formatAmounts, isInFigures, listKept, sumKept } from './rule-figures.ts
 import { materialFilterOf, type Props } from './since-the-vote.tsx';
 import { formatDay } from './time-axis.tsx';
 import { nameMaterials } from './wording.ts';
-
-const MAX_BREACHES_SHOWN = 5;
 
 interface Caveat {
   readonly label: string;
@@ -27,7 +24,7 @@ interface Caveat {
 }
 
 function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: Props | undefined): Caveat[] {
-  const { labels, earlier } = visit.words.custody.breaches;
+  const { labels } = visit.words.custody.breaches;
   const { since } = visit.words.dashboards;
   function labelOf(breach: Breach): string {
     const outcome = outcomeOf(breach);
@@ -43,14 +40,12 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
   );
   const isBreach = (one: Breach): boolean => outcomeOf(one) === 'breach';
   const sorted = rows.toSorted((a, b) => Number(isBreach(b)) - Number(isBreach(a)));
-  return [...Map.groupBy(sorted, labelOf)].map(([label, own], index) => {
-    const rest = own.slice(MAX_BREACHES_SHOWN);
-    const lines = [
-      ...own.slice(0, MAX_BREACHES_SHOWN).map(renderLine),
-      ...(rest.length > 0 ? [<Folded label={`${earlier} (${rest.length})`}>{rest.map(renderLine)}</Folded>] : []),
-    ];
-    return { label, lines, isBreach: own.some(isBreach), ...(index === 0 && { id: 'breaches' }) };
-  });
+  return [...Map.groupBy(sorted, labelOf)].map(([label, own], index) => ({
+    label,
+    lines: own.map(renderLine),
+    isBreach: own.some(isBreach),
+    ...(index === 0 && { id: 'breaches' }),
+  }));
 }
 
 function renderNotCovered({ visit, shown }: Props) {

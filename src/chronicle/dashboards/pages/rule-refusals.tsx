@@ -11,24 +11,30 @@ import {
   type DefenceTables,
 } from '#defence/defence-log';
 import { RECENT_DAYS, recentPeriod } from '#defence/defence-log/pages/kept.tsx';
-import { maySee, type Instant, type Period } from '#kernel';
+import { maySee, type Day, type Instant, type Period } from '#kernel';
 import { nameInSentence } from '#web/kit/clause.ts';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Linked } from './chart-parts.tsx';
+import { clearanceOf } from '../index.ts';
+import { countKeptUnder } from '../refusals.queries.ts';
+import { Linked, linkEntries } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';
 
 const MAX_LISTED = 5;
 
-/** Those of outsiders are the dashboard's "Refused". The rest were among ourselves, as over a ration. */
+/** Those of outsiders are the dashboard's "Refused". The rest were among ourselves, as over a ration, and are for members. */
 function countRefusals({ viewer }: Visit, defence: DefenceTables, protocol: string, period: Period) {
   const filter = { protocol, period };
-  const siphonAttempts = countRefusedRequests(defence, viewer, { ...filter, outsiders: true });
-  const blockedOffers = countDeniedOffers(defence, viewer, { ...filter, outsiders: true });
-  const outside = siphonAttempts + blockedOffers;
-  const inside = countRefusedRequests(defence, viewer, filter) + countDeniedOffers(defence, viewer, filter) - outside;
-  return { siphonAttempts, blockedOffers, outside, inside };
+  const { count: outside, ...parts } = countKeptUnder(defence, protocol, period);
+  const all = countRefusedRequests(defence, viewer, filter) + countDeniedOffers(defence, viewer, filter);
+  return { ...parts, outside, inside: maySee(viewer, ['community']) ? all - outside : 0 };
+}
+
+/** A rule that was brought back counts from that day. */
+function findRecentDays(visit: Visit, since: Day): Period {
+  const { from, to } = recentPeriod(visit);
+  return { from: from < since ? since : from, to };
 }
 
 type Counts = ReturnType<typeof countRefusals>;
@@ -42,10 +48,10 @@ interface Refusals {
   readonly latest: readonly { readonly at: Instant; readonly href: string; readonly what: string }[];
 }
 
-/** Undefined if the reader may not see the defence log. */
+/** Undefined if the reader may not see the figures. */
 export async function loadRefusals(visit: Visit, protocol: string, days: Period): Promise<Refusals | undefined> {
   const { viewer, words } = visit;
-  if (!maySee(viewer, ['community'])) return undefined;
+  if (!clearanceOf(viewer).totals) return undefined;
   const [defence, custody] = await Promise.all([visit.read(defenceLogView), visit.read(materialCustodyView)]);
   const period = { from: days.from, to: days.to };
   const asked = { period, protocol, limit: MAX_LISTED };
@@ -56,23 +62,21 @@ export async function loadRefusals(visit: Visit, protocol: string, days: Period)
     ...offers.map((row) => ({ ...row, party: row.intendedReceiver, href: `/denied-offers/${row.key}` })),
   ]
     .toSorted((a, b) => b.since - a.since)
-    .slice(0, MAX_LISTED)
+    .slice(0, maySee(viewer, ['community']) ? MAX_LISTED : 0)
     .map(({ at, href, amount, unit, material, party }) => {
       const name = nameInSentence(words, custody.material.get(material)?.name ?? material);
       const goods = describeWeighedAmount(visit, { amount, unit }, name);
       return { at, href, what: words.decisions.protocols.load({ goods, party: visit.name(party) }) };
     });
-  const lately = recentPeriod(visit);
-  const recent = lately.from < period.from ? { ...lately, from: period.from } : lately;
   const count = (span: Period) => countRefusals(visit, defence, protocol, span);
-  return { protocol, period, latest, all: count(period), recent: count(recent) };
+  return { protocol, period, latest, all: count(period), recent: count(findRecentDays(visit, period.from)) };
 }
 
 const listLinks = (visit: Visit, { protocol, period, all }: Refusals) =>
   (['siphonAttempts', 'blockedOffers'] as const)
     .filter((kind) => all[kind] > 0)
     .map((kind) => ({
-      href: visit.to(entryLinks[kind](period, { protocol, outsiders: 'true' })),
+      href: linkEntries({ visit }, entryLinks[kind](period, { protocol, outsiders: 'true' })),
       text: visit.words.dashboards.kept[kind]({ count: all[kind], formatted: visit.say.number(all[kind]) }),
     }));
 
@@ -91,7 +95,7 @@ export function renderRefusalTiles(visit: Visit, refusals: Refusals, showsZero: 
     );
   }
   return [
-    (showsZero || all.outside > 0) && renderTile('outside', kept.title, second ? '#refusals' : only?.href),
+    (showsZero || all.outside > 0) && renderTile('outside', kept.title, second?.href ? '#refusals' : only?.href),
     all.inside > 0 && renderTile('inside', since.refusedInside, '#refusals'),
   ];
 }
@@ -103,13 +107,13 @@ export function renderLatestRefusals(visit: Visit, refusals: Refusals): VNode | 
     <>
       <List>
         {refusals.latest.map(({ at, href, what }) => (
-          <ListItem title={what} href={visit.to(href)} detail={visit.formatDayAndTime(at)} />
+          <ListItem title={what} href={visit.to(href)} detail={visit.say.dayAndTime(at)} />
         ))}
       </List>
       {links.length > 0 && (
         <p class="foot">
           {links.map(({ href, text }) => (
-            <a href={href}>{text}</a>
+            <Linked to={href}>{text}</Linked>
           ))}
         </p>
       )}
@@ -118,10 +122,10 @@ export function renderLatestRefusals(visit: Visit, refusals: Refusals): VNode | 
 }
 
 /** For the rule book: `Refused in 30 days: 13`. Nothing for a zero, or a reader who may not see the defence log. */
-export async function renderRecentRefusals(visit: Visit, protocol: string): Promise<VNode[]> {
+export async function renderRecentRefusals(visit: Visit, protocol: string, start: Day): Promise<VNode[]> {
   if (!maySee(visit.viewer, ['community'])) return [];
   const { since } = visit.words.dashboards;
-  const counts = countRefusals(visit, await visit.read(defenceLogView), protocol, recentPeriod(visit));
+  const counts = countRefusals(visit, await visit.read(defenceLogView), protocol, findRecentDays(visit, start));
   return (['outside', 'inside'] as const)
     .filter((who) => counts[who] > 0)
     .map((who) => (

@@ -4,6 +4,7 @@ import { readBreachAmounts, sumByUnit } from '#custody';
 import { loadBreachesAbout } from '#custody/breaches/pages/lists.tsx';
 import { describeQuotaUse, loadQuotas } from '#custody/limits/pages/quotas.ts';
 import type { CourseRef } from '#governance';
+import type { Day } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, readSinceTheVote, showsLosses, type BeforeAndAfter, type SinceFirstCovered } from '../index.ts';
@@ -65,7 +66,7 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
     </Section>
   );
 
-  const methods = [...listMethods(visit, ref, shown, compared), refusals?.latest[0] && method.kept].filter(Boolean);
+  const methods = [...listMethods(visit, ref, shown, compared), refusals?.all.outside && method.kept].filter(Boolean);
   const folds = [
     { id: 'exact-figures', title: since.exact, content: props && renderExactFigures(props) },
     { id: 'refusals', title: since.latestRefusals, content: refusals && renderLatestRefusals(visit, refusals) },
@@ -95,9 +96,13 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
   };
 }
 
-/** Under any of its texts. Undefined if nothing has, or the reader may not know. */
-export async function describeLeftAgainstSoFar(visit: Visit, protocol: string): Promise<string | undefined> {
+/** Under any of its texts since a day. Undefined if nothing has, or the reader may not know. */
+export async function describeLeftAgainstSoFar(
+  visit: Visit,
+  protocol: string,
+  start: Day,
+): Promise<string | undefined> {
   if (!clearanceOf(visit.viewer).everything) return undefined;
   const breaches = await readBreachAmounts((view) => visit.read(view));
-  return describeLeftAgainst(visit, sumByUnit(breaches.listBooked(protocol)));
+  return describeLeftAgainst(visit, sumByUnit(breaches.listBooked(protocol).filter(({ day }) => day >= start)));
 }

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { findOnlyTally } from '#governance/proposals/pages/vote-lines.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { RollBarWithCounts } from '#web/kit/roll.tsx';
 import { QuoteThisButton } from '#chronicle/stories/pages/quote-this.tsx';
@@ -15,9 +16,8 @@ export function toGrounds({ words, viewer }: Visit, refusal: RefusalExplained): 
   const { title, barriers, hasSeveralCauses, isOnRecord, lacksReport } = refusal;
   function listLinks({ votes, href, title: text }: DecidingRule) {
     const lines = votes.map((line) => ({ text: line.text, ...(line.vote.path && { href: line.vote.path }) }));
-    const path = votes[0]?.vote.path;
-    if (!path) return [...lines, { href, text }];
-    return votes.length > 1 ? lines : [...lines, { href: `${path}/recount`, text: refused.check }];
+    const path = votes.at(-1)?.vote.path;
+    return [...lines, path ? { href: `${path}/recount`, text: refused.check } : { href, text }];
   }
   const rules = refusal.rules.map((rule) => ({ heading: rule.heading, says: rule.says, links: listLinks(rule) }));
   const ways = [
@@ -58,9 +58,8 @@ export function RefusalNotice({ visit, refusal, labels, children }: RefusalProps
         }}
       />
     );
-  const votes = refusal.rules.map(
-    ({ votes: [first] }) => first?.vote.tally && <RollBarWithCounts visit={visit} vote={first.vote.tally} />,
-  );
+  const tallies = refusal.rules.map((rule) => findOnlyTally(rule.votes));
+  const votes = tallies.map((tally) => tally && <RollBarWithCounts visit={visit} vote={tally} />);
   return (
     <div class="wrong barred" role="alert" tabindex={-1} id="mend" autofocus>
       <RefusalGrounds grounds={toGrounds(visit, refusal)} votes={votes}>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { isOurPartyInView } from '#community';
 import { MaterialList, type Materials } from '#custody/enforcement/pages/open-materials.tsx';
 import type { DeniedOfferRow, RefusedRequest } from '../index.ts';
-import { VoteLines } from '#governance/proposals/pages/vote-lines.tsx';
+import { findOnlyTally, VoteLines } from '#governance/proposals/pages/vote-lines.tsx';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -39,7 +39,8 @@ interface RefusalProps extends Props {
 
 function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
   const { defence } = visit.words;
-  const adoption = rule.votes[0]?.vote;
+  const tally = findOnlyTally(rule.votes);
+  const latest = rule.votes.at(-1)?.vote.path;
   return (
     <section>
       <h2>
@@ -51,11 +52,10 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
       {rule.says.map((one) => (
         <p>{one}</p>
       ))}
-      {adoption?.tally && <RollBarWithCounts visit={visit} vote={adoption.tally} />}
+      {tally && <RollBarWithCounts visit={visit} vote={tally} />}
       <p>
         <VoteLines visit={visit} lines={rule.votes} />
-        {rule.votes.length === 1 &&
-          adoption?.path && [' · ', <a href={visit.to(`${adoption.path}/recount`)}>{defence.checkCount}</a>]}
+        {latest && [' · ', <a href={visit.to(`${latest}/recount`)}>{defence.checkCount}</a>]}
       </p>
     </section>
   );

@@ -2,7 +2,7 @@
 import type { RuleResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import type { CustodyTables } from '#custody';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
-import { seesAllDecisions, readsCommunity } from '#kernel';
+import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText, UserTitle } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -67,7 +67,7 @@ export function BarrierPage({
 }) {
   const { visit } = props;
   const { barriers, order } = visit.words.guardians;
-  const { key, title, reasons, liftedBy, until } = barrier;
+  const { key, title, reasons, until } = barrier;
   const ending = { kind: 'lift-barrier', barrier: key };
   const ifRatified =
     visit.now < until && barrier.ifRatified !== null && barrier.ifRatified > until && barrier.ifRatified;
@@ -99,9 +99,6 @@ export function BarrierPage({
           <span>
             <VoteLines visit={visit} lines={votes} />
           </span>
-          {liftedBy !== null && seesAllDecisions(visit.viewer) && (
-            <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>
-          )}
           {isInForce(visit, barrier) && readsCommunity(visit.viewer) && (
             <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
           )}

@@ -11,7 +11,7 @@ import { renderResults } from '#chronicle/dashboards/pages/rule-results.tsx';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { activeBarriers, isOvertaken } from '../mandates.queries.ts';
 import { mandatesView } from '../mandates.view.ts';
-import { listBarrierLines } from '../../proposals/pages/rule-votes.ts';
+import { listBarrierLines, listVoteLines, readRuleVote } from '../../proposals/pages/rule-votes.ts';
 import { BarrierPage, isInForce } from './barriers.page.tsx';
 import { LockedPage, type EmergencyListItem } from './locked.page.tsx';
 import type { MandateRow } from './ratification.tsx';
@@ -74,9 +74,11 @@ export class MandatePages {
     const decisions = [id, barrier.liftedBy ?? '']
       .flatMap((key) => mandates.decision.get(key) ?? [])
       .map((row) => ({ ...row, isOvertaken: isOvertaken(mandates, governance, row, visit.now) }));
-    const votes = listBarrierLines({ visit, tables: governance, mandates }, barrier);
+    const sources = { visit, tables: governance, mandates };
+    const lifting = barrier.liftedBy ? [readRuleVote(sources, 'lifted', barrier.liftedBy, visit.now)] : [];
+    const votes = [...listBarrierLines(sources, barrier), ...listVoteLines(visit, lifting)];
     const main = BarrierPage({ visit, custody, decisions, barrier, votes, results });
-    return this.pages.show(visit, { title: barrier.title, main });
+    return this.pages.show(visit, { title: barrier.title, main, scripts: ['folds'] });
   }
 
   @Page('emergency-decisions')

@@ -5,9 +5,10 @@ import { Section } from '#web/kit/section.tsx';
 import { whatChangedPath } from '#web/kit/two-days.tsx';
 import { UserText, UserTitle } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { describeTableVote } from '../../council-table/pages/witnesses.ts';
 import type { ProtocolTextRow } from '../../deliberation/texts.queries.ts';
 import { describeProtocolEnd } from './protocol-status.ts';
-import { describeWitnesses, listVoteLines, type RuleVote } from './rule-votes.ts';
+import { listVoteLines, type RuleVote } from './rule-votes.ts';
 import { VoteLines } from './vote-lines.tsx';
 
 interface VoteProps {
@@ -31,7 +32,9 @@ function VoteLinks({ visit, vote: { path }, label }: VoteProps & { readonly labe
 }
 
 function VoteNotes({ visit, vote }: VoteProps) {
-  const notes = vote.isAnnulled ? visit.words.disputes.voided : describeWitnesses(visit, vote);
+  const notes = vote.isAnnulled
+    ? visit.words.disputes.voided
+    : vote.table && describeTableVote(visit, vote.table).join(' ');
   const lines = vote.confirmation ? listVoteLines(visit, [vote.confirmation]) : [];
   return notes || lines.length > 0 ? (
     <p class="soft small">
@@ -63,7 +66,7 @@ function Version({ visit, text, vote, title }: VoteProps & ProtocolVersion & { r
   const { say, words } = visit;
   const { protocols, ruleVotes } = words.decisions;
   const { tally } = vote;
-  const day = say.dayAndYear(text.enactedAt);
+  const day = say.dayAndYear(vote.at);
   const state =
     text.endedAt === null ? protocols.inForce : text.ending !== 'replaced' && describeProtocolEnd(visit, text);
   return (

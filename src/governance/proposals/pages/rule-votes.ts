@@ -3,11 +3,10 @@ import { bodyOf, type Body } from '#community';
 import type { Instant } from '#kernel';
 import type { RollTally } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeTableVote } from '../../council-table/pages/witnesses.ts';
 import type { Mandates } from '../../mandates/pages/ratification.tsx';
 import type { TableVote } from '../../proposal-state/table-vote.ts';
 import { findTableVote } from '../../protocol-status/council.queries.ts';
-import { listRunsInForce } from '../../protocol-status/courses.queries.ts';
+import { listProtocolPhases, listRunsInForce } from '../../protocol-status/courses.queries.ts';
 import type { Phase } from '../../protocol-status/courses.rows.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { resultTallyOf } from './sources.ts';
@@ -18,7 +17,15 @@ export interface VoteSources {
   readonly mandates: Mandates;
 }
 
-export type RuleAct = 'adopted' | 'broughtBack' | 'amended' | 'renewed' | 'raised' | 'confirmed';
+export type RuleAct =
+  | 'adopted'
+  | 'broughtBack'
+  | 'amended'
+  | 'renewed'
+  | 'raised'
+  | 'confirmed'
+  | 'repealed'
+  | 'lifted';
 
 export interface RuleVote {
   readonly act: RuleAct;
@@ -71,8 +78,8 @@ export const listProtocolVotes = (sources: VoteSources, phases: readonly Phase[]
   );
 
 /** `80 to 21`, if the reader may know. */
-export const describeCount = ({ words, say }: Visit, { tally }: RuleVote): string | undefined =>
-  tally && words.decisions.ruleVotes.count({ yes: say.number(tally.yes), no: say.number(tally.no) });
+export const describeCount = ({ words, say }: Visit, { tally, isAnnulled }: RuleVote): string | undefined =>
+  tally && words.decisions.ruleVotes.count({ yes: say.number(tally.yes), no: say.number(tally.no), isAnnulled });
 
 /** `Adopted by the members, 14 April 2147, 80 to 21`. It always has the year, because pages are printed. */
 function describeRuleVote(visit: Visit, vote: RuleVote): string {
@@ -95,7 +102,7 @@ export interface VoteLine {
  */
 export function listVoteLines(visit: Visit, votes: readonly RuleVote[], isBrief = false): VoteLine[] {
   const { say } = visit;
-  const { act, by, thisVersion } = visit.words.decisions.ruleVotes;
+  const { act, by, on, thisVersion } = visit.words.decisions.ruleVotes;
   const [first, ...later] = votes;
   if (!first) return [];
   const changes = later.filter(
@@ -103,14 +110,25 @@ export function listVoteLines(visit: Visit, votes: readonly RuleVote[], isBrief 
   );
   function describeChange(vote: RuleVote, adoption: RuleVote): string {
     const day = say.year(vote.at) === say.year(adoption.at) ? say.dayAndMonth(vote.at) : say.dayAndYear(vote.at);
-    const said = vote.body === adoption.body ? day : `${by[vote.body]}, ${day}`;
-    const label = vote.act === 'amended' && !isBrief ? thisVersion : act[vote.act];
+    const isVersion = vote.act === 'amended' && !isBrief;
+    const label = isVersion ? thisVersion : act[vote.act];
+    const said = vote.body === adoption.body ? on({ day }) : `${by[vote.body]}, ${day}`;
     return [`${label} ${said}`, !isBrief && describeCount(visit, vote)].filter(Boolean).join(', ');
   }
   return [first, ...changes].flatMap((vote) => [
     { vote, text: vote === first ? describeRuleVote(visit, vote) : describeChange(vote, first) },
     ...(vote.confirmation ? [{ vote: vote.confirmation, text: describeRuleVote(visit, vote.confirmation) }] : []),
   ]);
+}
+
+/** @param past the tables at an earlier moment, for the version that applied then */
+export function listProtocolLines(
+  sources: VoteSources,
+  code: string,
+  { past = sources.tables, isBrief = false } = {},
+): VoteLine[] {
+  const votes = listProtocolVotes(sources, listProtocolPhases(past, code)).at(-1) ?? [];
+  return listVoteLines(sources.visit, votes, isBrief);
 }
 
 /** Who ordered a barrier, or which vote raised it, and which vote confirmed that. */
@@ -127,7 +145,3 @@ export function listBarrierLines(
   });
   return lines.map((line) => (line.vote.proposal === key ? { ...line, text: order } : line));
 }
-
-/** Who recorded a council's vote at its table, and who vouched for it. Empty for any other vote. */
-export const describeWitnesses = (visit: Visit, { table }: RuleVote): string =>
-  table ? describeTableVote(visit, table).join(' ') : '';

@@ -10,3 +10,6 @@ export const VoteLines = ({ visit, lines }: { readonly visit: Visit; readonly li
     ])}
   </>
 );
+
+/** A rule that rests on several votes gets no bar, which would pass for the one that applies. */
+export const findOnlyTally = ([first, second]: readonly VoteLine[]) => (second ? undefined : first?.vote.tally);

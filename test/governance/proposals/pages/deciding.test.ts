@@ -418,7 +418,7 @@ describe('a protocol', () => {
       /Refused 1 time .*The latest refusals 40 kg of copper for Harbour Metals .* 1 siphon attempt/,
     );
     expect((await browsers.mara.open('/protocols')).text).toContain('Refused in 30 days: 1');
-    expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).not.toContain('Refused');
+    expect((await browsers.mara.open(`/protocols?asOf=${before}`)).text).not.toContain('Harbour Metals');
     const { text } = await visitor.open(PROTOCOL);
     expect(text).toContain('In force since');
     expect(text).not.toContain('Harbour Metals');

@@ -74,11 +74,19 @@ test('a refusal, the form that met it and the page for other towns give both vot
   const both = new RegExp(`Adopted by the council, ${DATE}, 4 to 1 · This version: by the members, ${DAY}, 7 to 2`);
   expect(await h.sees(h.mara, await refusesRequest())).toMatch(both);
   expect(await refusedSale()).toMatch(both);
+  expect(await refusedSale()).toMatch(/to hold\. Adopted by .*7 to 2 · Check the count/);
+  expect(await h.sees(undefined, PAGE)).toContain('Refused 4 times');
+  expect(await h.sees(undefined, PAGE)).not.toContain('Meridian');
   expect(await h.sees(undefined, `${PAGE}/share`)).toMatch(both);
 });
 
 test('an earlier refusal knows nothing of the amendment', async () => {
   expect(await h.sees(h.mara, firstRefusal)).toMatch(/Adopted by the council, [^·]*, 4 to 1 · Check the count/);
+});
+
+test('before its vote, a protocol’s address leads to the rule book of that moment', async () => {
+  const { location } = await (await browserOf(h.service, h.mara.id)).open(`${PAGE}?asOf=40`);
+  expect(location).toBe('/protocols?asOf=40');
 });
 
 test('the API still gives the proposal, day and body of the present text', async () => {
@@ -87,6 +95,7 @@ test('the API still gives the proposal, day and body of the present text', async
 
 test('a protocol that was brought back counts from that vote, and keeps its earlier versions', async () => {
   await decides('members', { kind: 'repeal-protocol', protocol: 'metal' }, 9, 0);
+  expect(await h.sees(undefined, PAGE)).toMatch(new RegExp(`Repealed by the members, ${DATE}, 9 to 0`));
   await decides('members', keeps('metal', tin), 8, 1);
   const page = await h.sees(h.mara, PAGE);
   expect(page).toMatch(/The members brought it back by 8 to 1 ?\. .*The vote that brought it back .* Yes 8 No 1/);
@@ -94,6 +103,7 @@ test('a protocol that was brought back counts from that vote, and keeps its earl
   expect(page).toMatch(/Brought back by the members · in force .* Amended by the members · Repealed on .* 4 yes, 1 no/);
   const line = new RegExp(`Brought back by the members, ${DATE}, 8 to 1`);
   expect(await h.sees(h.mara, '/protocols')).toMatch(line);
+  expect(await h.sees(h.mara, '/protocols')).not.toContain('Refused');
   expect(await h.sees(h.mara, await refusesRequest())).toMatch(line);
 });
 
@@ -107,6 +117,10 @@ test('a barrier names the body that raised it', async () => {
   );
   for (const path of [`/barriers/${barrier}`, '/protocols'])
     expect(await h.sees(h.mara, path)).toMatch(new RegExp(`Raised by the council, ${DATE}, 3 to 2`));
+  await decides('members', { kind: 'lift-barrier', barrier }, 6, 3);
+  expect(await h.sees(h.mara, `/barriers/${barrier}`)).toMatch(
+    new RegExp(`3 to 2 · Lifted by the members, ${DATE}, 6 to 3`),
+  );
 });
 
 test('a reader who may not see the votes learns the body and the day, but no count', async () => {
