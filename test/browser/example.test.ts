@@ -462,7 +462,7 @@ inBrowser('the example', (browser) => {
 
   test.each([
     ['en-GB', 'See an earlier moment'],
-    ['de-DE', 'Früheren Stand ansehen'],
+    ['de-DE', 'Früherer Stand'],
   ])('on a phone in %s, the tabs keep to one row with “%s” in sight', async (locale, name) => {
     await as('Zara Telos');
     const page = await as('Zara Telos', PHONE, { locale, scripts: false });
