@@ -72,7 +72,7 @@ inBrowser('the example’s first start', (browser) => {
       for (const [name, shown] of [
         ['Vote, and be refused', /Copper stays here/],
         ['See whether a protocol works', /Waste Sovereignty.*Is it working.*Still here/s],
-        ['Go back to the Carnival', /stood on Tuesday 19 September 2147.*we reclaimed/s],
+        ['Go back to the Carnival', /stood on\s+19 September 2147.*we reclaimed/s],
       ] as const) {
         await page.goto(url);
         await page.getByRole('link', { name }).click();
