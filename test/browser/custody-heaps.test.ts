@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { openTab } from './founders.ts';
 
 inBrowser('heaps', (browser) => {
   let town: TownWithYard;
@@ -36,7 +37,7 @@ inBrowser('heaps', (browser) => {
   test('a heap is moved to a new place, split and merged, and its old label still leads to it', async () => {
     const heap = await keeperWithHeap();
     await open('/lots');
-    await follow('Places');
+    await openTab(page, 'Places');
     await page.getByText('Add a place').click();
     await page.getByLabel('What is it called?').fill('Bay 7');
     await press('Add it');

@@ -35,6 +35,7 @@ inBrowser('the ledger', (browser) => {
     await follow('Where it came from and went', 'First load: Harbour');
     await follow('2 more: 15 kg', 'out of 10 kg · District 1');
     await open('/lots');
+    await page.locator('.tabs summary').click();
     await follow('Books', 'everything that came in is accounted for.');
     await page.getByText('Glass').click();
     await page.getByText('Accounted for', { exact: true }).waitFor();

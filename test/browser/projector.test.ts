@@ -82,7 +82,8 @@ inBrowser('the room', (browser) => {
     opened.resolve(await a.triesVote(session, soup));
     await member.locator('.ballot').waitFor();
     const asked: string[] = [];
-    member.on('request', (request) => request.resourceType() === 'xhr' && asked.push(request.url()));
+    // A timer fetches the rest of the page after 15 to 30 seconds, whoever votes. An event asks for the ballot alone.
+    member.on('request', (request) => 'biolithic-takes-lead' in request.headers() && asked.push(request.url()));
     for (const [n, voter] of [a.zara, a.iva, a.joao].entries()) {
       await a.town.does(voter, `PUT /proposals/${soup}/ballot`, { choice: 'yes' });
       await sees(steward, new RegExp(`${n + 1} members? ha(s|ve) voted`));

@@ -133,7 +133,7 @@ const PIN = '2468';
     await browser.click('In force');
     await browser.click('Copper stays here');
     await browser.sees('Still here 120 kg');
-    await browser.sees('1 blocked offer');
+    await browser.sees('Refused 1 time');
   }
 
   async function restart(): Promise<void> {

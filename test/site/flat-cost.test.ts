@@ -51,7 +51,7 @@ test('a party’s page reads neither other parties’ handovers nor its own lots
   expect(await countRowsRead('transfer', () => opens(zara, `/parties/${unused}`))).toBe(0);
   expect(await countRowsRead('transfer', () => opens(zara, `/parties/${unused}/retirement`))).toBe(0);
   expect(await countRowsRead('lot', () => opens(rana, `/parties/${meridian}`))).toBe(1);
-  expect(await opens(rana, `/parties/${meridian}`)).toContain('80 kg in 8 lots');
+  expect(await opens(rana, `/parties/${meridian}`)).toContain('Meridian holds 80 kg');
 });
 
 test('the totals count blocked offers without reading them', async () => {

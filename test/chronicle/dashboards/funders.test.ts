@@ -252,7 +252,10 @@ describe('a comparison', () => {
   });
 
   test('stays, with the period and the material, when the reader goes to an earlier moment', async () => {
-    const earlier = await linkOn(`${SPRING}&compare=last-year&material=${glass}`, 'See an earlier moment');
+    const earlier = await linkOn(
+      `${SPRING}&compare=last-year&material=${glass}`,
+      '<svg[^>]*><path[^>]*></path></svg>See an earlier moment',
+    );
     const { html } = await member.open(earlier);
     const form = /<form class="pick".*?<\/form>/s.exec(html)?.[0] ?? '';
     expect(

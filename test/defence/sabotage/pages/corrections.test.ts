@@ -114,7 +114,7 @@ test('a report has its incident’s name, place and state on Defence and on the 
   await town.does(town.kim, 'POST /incidents', { site, kind: 'break-in' });
   const { incident } = await report({ site });
   const name = 'Break-in and sabotage at Gatehouse';
-  expect((await kim.open('/dashboard')).text).toContain(`${name} Since today`);
+  expect((await kim.open('/dashboard')).text).toContain(`${name} Help`);
   expect((await agent.open('/dashboard')).text).not.toContain('Gatehouse');
   await town.does(town.kim, `POST ${incident}/false-alarm`, { reason: 'The wind.' });
   for (const page of ['/defence', '/dashboard']) {
