@@ -7,7 +7,9 @@ function remember(): void {
 }
 
 for (const fold of listFolds()) fold.open ||= openFolds.includes(fold.id);
-const openTarget = () => document.querySelector('details:target')?.setAttribute('open', '');
+function openTarget(): void {
+  for (const fold of listFolds()) fold.open ||= location.hash === `#${fold.id}`;
+}
 openTarget();
 addEventListener('hashchange', openTarget);
 // Listens on the document, because an update may replace a fold. The event does not bubble, so it is captured.
