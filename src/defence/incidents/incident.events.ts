@@ -10,6 +10,9 @@ export const INCIDENT_KINDS = [...ALARM_KINDS, 'sabotage'] as const;
 export type AlarmKind = (typeof ALARM_KINDS)[number];
 export type IncidentKind = (typeof INCIDENT_KINDS)[number];
 
+/** Whom an unanswered alarm goes to next: first keepers and stewards, then all members. */
+export type EscalationStep = 'officers' | 'members';
+
 export const INCIDENT_ENDINGS = ['closed', 'false-alarm'] as const;
 export type IncidentEnding = (typeof INCIDENT_ENDINGS)[number];
 
@@ -50,6 +53,8 @@ export interface Alarm extends Site {
   readonly lockedPhoneOf?: string;
   /** The id of the sabotage report that raised the alarm, if any. */
   readonly sabotage?: string;
+  /** How far the alarm goes if nobody answers. Without it, it goes no further. */
+  readonly escalatesTo?: EscalationStep;
 }
 
 export interface ClosingNote {

@@ -13,6 +13,7 @@ export const responseEvents = {
     IncidentTaskFinished: 'Marked a task as done',
     IncidentTaskGivenBack: 'Gave a task back',
     IncidentTaskOverdue: null,
+    AlarmEscalated: null,
   },
   recordSentences: {
     IncidentTaskCorrected: '{by} corrected a [task](/incidents/{incident}) to read “{title}”.',
@@ -24,6 +25,8 @@ export const responseEvents = {
     IncidentTaskGivenBack: '{by} gave the [task](/incidents/{incident}) “{title}” back.',
     IncidentTaskOverdue:
       'The [task](/incidents/{incident}) “{title}” opened again because {by} did not report in time.',
+    'AlarmEscalated to=members': 'Nobody answered the alarm for {incident}, so it went to all members.',
+    AlarmEscalated: 'Nobody answered the alarm for {incident}, so it went to keepers and stewards.',
     ResponderSetOut: '{by} set out to help with {incident}.',
     'ResponderTurnedBack because': '{by} left the community, and is no longer expected at {incident}.',
     ResponderTurnedBack: '{by} could not come to help with {incident} after all.',

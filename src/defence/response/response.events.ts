@@ -1,6 +1,7 @@
 // The events of an incident's countdown and tasks, and of who is coming. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
+import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 
 /**
  * The stream of an incident's countdown and tasks. It is separate from the incident's own stream, so that task updates
@@ -49,15 +50,44 @@ type CountdownEvent =
 
 type ResponderEvent =
   | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
-  | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string } & MayHaveLeft>;
+  | Event<
+      'ResponderTurnedBack',
+      MayHaveLeft & {
+        readonly incident: string;
+        readonly by: string;
+        /** The incidents, this one and any joined to it, whose alarms go further again unless somebody else answers. */
+        readonly resumes?: readonly string[];
+      }
+    >;
 
-export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | ResponderEvent;
+/** Nobody answered an alarm, so more people are alerted. */
+export type AlarmEscalated = Event<
+  'AlarmEscalated',
+  {
+    readonly incident: string;
+    readonly kind: IncidentKind;
+    /** `officers` are the contacts, keepers and stewards, and whoever raised it. */
+    readonly to: EscalationStep;
+    /** The last step that this alarm can take. */
+    readonly escalatesTo: EscalationStep;
+    /** Who raised the alarm. */
+    readonly by: string;
+    /** The contacts of the incident's site. */
+    readonly contacts: readonly string[];
+    readonly location?: string;
+    /** When the alarm was raised. */
+    readonly raisedAt: Instant;
+  }
+>;
+
+export type ResponseEvent = TaskEvent | TaskCorrected | CountdownEvent | ResponderEvent | AlarmEscalated;
 
 const visibility = 'community';
 
 export const responseEvents = describeEvents<ResponseEvent>({
   ResponderSetOut: { wire: 'incidents.responder-set-out.v1', visibility },
   ResponderTurnedBack: { wire: 'incidents.responder-turned-back.v1', visibility },
+  AlarmEscalated: { wire: 'incidents.alarm-escalated.v1', visibility },
   CountdownSet: { wire: 'incidents.countdown-set.v1', visibility },
   CountdownStopped: { wire: 'incidents.countdown-stopped.v1', visibility },
   IncidentTaskAdded: { wire: 'incidents.task-added.v1', visibility },

@@ -78,6 +78,8 @@ function evolve(state: Response, { type, data }: ResponseEvent): Response {
       const task = before && { ...before, title: data.title, corrections: before.corrections + 1 };
       return task ? { ...state, tasks: { ...state.tasks, [data.task]: task } } : state;
     }
+    case 'AlarmEscalated':
+      return state;
     default:
       return ignoreUnknown(state, type);
   }

@@ -1,13 +1,18 @@
 // The view of who is coming to each incident, and of its countdown, tasks and task reports.
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { oneOf, temporal, view, type RowsOf } from '#runtime';
+import { facts, oneOf, temporal, view, type RowsOf } from '#runtime';
+import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 import { responderKey, type ResponseEvent } from './response.events.ts';
 import type { TASK_STATES } from './response.ts';
 
 const tables = {
   /** The members who are on their way, keyed by `<incident id>/<person id>`. */
   responder: temporal({ incident: 'text', by: 'text', at: 'instant' }, [['incident']]),
+  /** The steps by which unanswered alarms went further. */
+  escalation: facts({ incident: 'text', kind: oneOf<IncidentKind>(), to: oneOf<EscalationStep>(), at: 'instant' }, [
+    ['incident'],
+  ]),
   /** Each incident's countdown, keyed by incident id. */
   countdown: temporal({ loss: 'text', endsAt: 'instant', stoppedAt: 'instant?' }),
   task: temporal(
@@ -44,12 +49,14 @@ const openTaskColumns = (time: number) => ({
 
 export const responseView = view<ResponseEvent>()({
   name: 'incident-response',
-  version: 4,
+  version: 5,
   tables,
   project: {
     ResponderSetOut: ({ data, time }, rows) =>
-      rows.responder.open(responderKey(data.incident, data.by), { ...data, at: instantOf(time) }),
+      rows.responder.put(responderKey(data.incident, data.by), { ...data, at: instantOf(time) }),
     ResponderTurnedBack: ({ data }, rows) => rows.responder.close(responderKey(data.incident, data.by)),
+    AlarmEscalated: ({ data: { incident, kind, to }, time }, rows) =>
+      rows.escalation.add({ incident, kind, to, at: instantOf(time) }),
     CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
       countdown.put(incident, { loss, endsAt, stoppedAt: null });
     },
