@@ -3,7 +3,7 @@ import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
 import type { Alarm, IncidentEvent, IncidentKind, Site } from './incident.events.ts';
-import type { Incident } from './incident.ts';
+import { ESCALATION_LIMIT, type Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 /**
@@ -26,14 +26,26 @@ export function isRepeat(open: Incident, kind: IncidentKind, now: Instant): bool
   return last !== undefined && now < after(last, QUIET_PERIOD);
 }
 
+type Details = Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf'>;
+
+/** Damage can wait, anybody can tap a locked phone, and a report without a date may be about last week. */
+function decideReach(details: Details, occurredAt: Instant | undefined, now: Instant): Pick<Alarm, 'escalatesTo'> {
+  if (now >= after(details.tappedAt ?? occurredAt ?? now, ESCALATION_LIMIT)) return {};
+  const isUndated = details.kind === 'sabotage' && occurredAt === undefined;
+  const sparesMembers = details.kind === 'damage' || details.lockedPhoneOf !== undefined || isUndated;
+  return { escalatesTo: sparesMembers ? 'officers' : 'members' };
+}
+
+/** @param occurredAt when the sabotage happened, if its report says */
 export function toAlarmEvent(
-  details: Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf'>,
+  { occurredAt, ...details }: Details & { readonly occurredAt?: Instant | undefined },
   { site, contacts, open }: Scene,
   { actor, now }: Act,
 ): IncidentEvent {
-  const alarm = { ...details, ...site, by: actor, contacts: contacts.filter((person) => person !== actor) };
-  if (open.status !== 'open') return { type: 'IncidentOpened', data: alarm };
   const repeats = isRepeat(open, details.kind, now);
+  const reach = repeats ? {} : decideReach(details, occurredAt, now);
+  const alarm = { ...details, ...site, ...reach, by: actor, contacts: contacts.filter((person) => person !== actor) };
+  if (open.status !== 'open') return { type: 'IncidentOpened', data: alarm };
   return { type: 'AlarmJoined', data: { ...alarm, incident: open.incident, repeats } };
 }
 

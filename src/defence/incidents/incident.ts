@@ -5,6 +5,7 @@ import {
   INCIDENT_ENDINGS,
   sceneOf,
   type Alarm,
+  type EscalationStep,
   type IncidentEvent,
   type IncidentKind,
   type Site,
@@ -12,6 +13,16 @@ import {
 
 export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
+
+/** Nothing goes further once an alarm is this old. So neither an outage nor a restore wakes anybody for an old one. */
+export const ESCALATION_LIMIT = { hours: 1 };
+
+export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by'> {
+  readonly escalatesTo: EscalationStep;
+  /** When it arrived. `raisedAt` is earlier if a phone sent it late. */
+  readonly at: Instant;
+  readonly raisedAt: Instant;
+}
 
 export interface KnownIncident extends Site {
   readonly status: IncidentState;
@@ -27,6 +38,8 @@ export interface KnownIncident extends Site {
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
+  /** The latest alarm of each kind that goes further if nobody answers. */
+  readonly escalating: readonly EscalatingAlarm[];
   /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
   readonly isPlaceConfirmed: boolean;
   /** Who last said where it is, if anybody did after the alarm. */
@@ -45,6 +58,12 @@ export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...n
 
 type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
 
+function addEscalating(before: readonly EscalatingAlarm[], { kind, by, escalatesTo, tappedAt }: Alarm, time: number) {
+  if (!escalatesTo) return before;
+  const at = instantOf(time);
+  return [...before.filter((one) => one.kind !== kind), { kind, by, escalatesTo, at, raisedAt: tappedAt ?? at }];
+}
+
 function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number): KnownIncident {
   const { by, kind, contacts, location, sabotage, repeats, passedOn } = alarm;
   const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
@@ -55,6 +74,7 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
     raisers: passedOn ? state.raisers : union(state.raisers, [by]),
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
+    escalating: addEscalating(state.escalating, alarm, time),
     isPlaceConfirmed: state.isPlaceConfirmed || confirmsPlace,
   };
 }
@@ -72,7 +92,8 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
     const { incident, kind, by, contacts, place, facility, location, sabotage } = data;
     const site = { ...defined({ place, facility, location }), isPlaceConfirmed: sabotage !== undefined };
     const alarms = { kinds: [kind], lastAlarmAt: instantOf(time), alertedAt: { [kind]: instantOf(time) } };
-    return { status: 'open', incident, kind, ...site, ...alarms, raisers: [by], contacts, joinedBy: [] };
+    const escalating = addEscalating([], data, time);
+    return { status: 'open', incident, kind, ...site, ...alarms, escalating, raisers: [by], contacts, joinedBy: [] };
   }
   if (state.status === 'absent') return state;
   // The stream also has events about the incidents that are part of this one. Their alarms go out again as they join.
@@ -138,6 +159,9 @@ export const sceneFold: Fold<IncidentEvent, OpenAtScene> = {
   },
 };
 
+export const listOfficers = (people: CommunityTables): string[] =>
+  (['keeper', 'steward'] as const).flatMap((role) => listActiveHolders(people, role));
+
 /**
  * The people to alert: the site's contacts, and also all keepers and stewards unless one of the contacts can be reached.
  * The person who raised the alarm is never included.
@@ -148,6 +172,5 @@ export function peopleToAlert(
   canBeReached: (person: string) => boolean,
 ): string[] {
   if (contacts.some(canBeReached)) return [...contacts];
-  const officers = (['keeper', 'steward'] as const).flatMap((role) => listActiveHolders(people, role));
-  return union(contacts, officers).filter((person) => person !== by);
+  return union(contacts, listOfficers(people)).filter((person) => person !== by);
 }

@@ -1,9 +1,11 @@
 import type { Registered } from '#runtime';
 import { holdsView } from '#custody';
+import { escalationProcess } from './escalation.process.ts';
 import { responseEvents } from './response.events.ts';
 import { reopenTasksProcess } from './response.process.ts';
 import { responseView } from './response.view.ts';
 
+export { hasUnansweredAlarm, listNextSteps, loadEscalation, type Escalation } from './escalation.ts';
 export { responseRejections } from './rejections.ts';
 export * from './response.events.ts';
 export * from './response.queries.ts';
@@ -12,5 +14,5 @@ export { responseView } from './response.view.ts';
 export const responseRegistry: Registered = {
   events: [responseEvents],
   views: [responseView, holdsView],
-  processes: [reopenTasksProcess],
+  processes: [reopenTasksProcess, escalationProcess],
 };

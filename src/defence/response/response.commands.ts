@@ -74,6 +74,11 @@ export class GiveBackIncidentTask extends OnTask {}
 
 export class ReopenOverdueTasks extends OnIncident {}
 
+/** The service sends this when one of an incident's timers is due. */
+export class EscalateAlarms extends OnIncident {
+  readonly timer!: string;
+}
+
 /** The service sends this when a member has left the community. */
 export class ReleaseResponder extends OnIncident {
   readonly person!: string;

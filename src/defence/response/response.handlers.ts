@@ -4,10 +4,12 @@ import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { incidentFold, incidentStream } from '../incidents/index.ts';
+import { escalationDecider, loadEscalation } from './escalation.ts';
 import { liftHoldDecider, orderHoldDecider } from './hold.decider.ts';
 import {
   AddIncidentTask,
   CorrectIncidentTask,
+  EscalateAlarms,
   FinishIncidentTask,
   GiveBackIncidentTask,
   LiftHold,
@@ -28,6 +30,7 @@ type OnIncident = { readonly incident: string };
 
 const loadResponseContext = ({ incident }: OnIncident, load: Load, { actor }: Act) => ({
   incident: load(incidentFold, incidentStream(incident)),
+  escalation: loadEscalation(incident, load),
   membership: load(membership, memberStream(actor)),
 });
 
@@ -75,4 +78,7 @@ export class LiftHoldHandler extends DeciderHandler(liftHoldDecider, LiftHold, {
   context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
 }) {}
 
-export const serviceCommands = [handles(responseDecider, [ReopenOverdueTasks, ReleaseResponder], streams)];
+export const serviceCommands = [
+  handles(responseDecider, [ReopenOverdueTasks, ReleaseResponder], streams),
+  handles(escalationDecider, [EscalateAlarms], streams),
+];

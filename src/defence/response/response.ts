@@ -18,6 +18,7 @@ import {
   SYSTEM_ACTOR,
 } from '#kernel';
 import { incidentRejections, type Incident, type KnownIncident } from '../incidents/index.ts';
+import { hasUnansweredAlarm, listStillEscalating, type Escalation } from './escalation.ts';
 import { responseRejections as rejections } from './rejections.ts';
 import type {
   AddIncidentTask,
@@ -93,7 +94,13 @@ const responseFold: Fold<ResponseEvent, Response> = {
 
 export interface ResponseContext extends Act {
   readonly incident: Incident;
+  readonly escalation: Escalation;
   readonly membership: Membership;
+}
+
+function findResumed({ escalation, now }: ResponseContext) {
+  const resumes = listStillEscalating(escalation, now);
+  return resumes.length > 0 ? { resumes } : {};
 }
 
 /** @throws Rejection NoSuchIncident, IncidentOver */
@@ -144,14 +151,14 @@ export const responseDecider = decider<ResponseEvent, Response>()({
   decide: {
     SetOutForIncident(_: SetOutForIncident, { coming }, context: ResponseContext) {
       const data = requireResponder(context);
-      if (coming.includes(data.by)) throw rejections.OnYourWayAlready();
+      if (coming.includes(data.by) && !hasUnansweredAlarm(context.escalation)) throw rejections.OnYourWayAlready();
       return accept({ type: 'ResponderSetOut', data });
     },
 
     TurnBackFromIncident(_: TurnBackFromIncident, { coming }, context: ResponseContext) {
       const data = requireResponder(context);
       if (!coming.includes(data.by)) throw rejections.NotOnYourWay();
-      return accept({ type: 'ResponderTurnedBack', data });
+      return accept({ type: 'ResponderTurnedBack', data: { ...data, ...findResumed(context) } });
     },
 
     SetCountdown(command: SetCountdown, _, context: ResponseContext) {
@@ -206,14 +213,20 @@ export const responseDecider = decider<ResponseEvent, Response>()({
     GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: ResponseContext) =>
       acceptWithNextDue(state, { type: 'IncidentTaskGivenBack', data: requireOwnTask(task, state, context) }),
 
-    ReleaseResponder({ incident, person: by }: ReleaseResponder, state): Decision<ResponseEvent> {
+    ReleaseResponder(
+      { incident, person: by }: ReleaseResponder,
+      state,
+      context: ResponseContext,
+    ): Decision<ResponseEvent> {
       const data = { incident, by, because: 'left' } as const;
       const held = Object.entries(state.tasks).filter(([, task]) => task.state === 'taken' && task.by === by);
       const given = held.map(([task, { title }]): TaskEvent => ({
         type: 'IncidentTaskGivenBack',
         data: { ...data, task, title },
       }));
-      const turned = state.coming.includes(by) ? [{ type: 'ResponderTurnedBack', data } as const] : [];
+      const turned = state.coming.includes(by)
+        ? [{ type: 'ResponderTurnedBack', data: { ...data, ...findResumed(context) } } as const]
+        : [];
       if (given.length + turned.length === 0)
         return refuse(rejections.NotYourTask(), undertakingSettledEvent(responderKey(incident, by)));
       return accept<ResponseEvent>(...withNextDue(state, given), ...turned);

@@ -12,6 +12,11 @@ export const response = {
       '{count, plural, =0 {Nobody is on their way yet} =1 {One person is coming} other {{count} people are coming}}',
     ),
     earlier: 'Who set out earlier',
+    unanswered: 'Nobody has answered the latest alarm',
+    next: message<{ to: 'officers' | 'members'; time: string }>(
+      'If nobody answers, {to, select, members {all members} other {keepers and stewards}} are alerted at {time}.',
+    ),
+    dealWithIt: 'I can deal with it. Alert nobody else',
     since: message<{ name: string; when: string }>('{name} (since {when})'),
     setOut: {
       title: 'Say that you are coming',

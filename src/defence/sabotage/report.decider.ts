@@ -78,7 +78,11 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
         ...scene.registration,
         { type: 'SabotageReported', data: report },
         incident === undefined
-          ? toAlarmEvent({ incident: newId('incident'), kind: 'sabotage', sabotage: newId() }, scene, context)
+          ? toAlarmEvent(
+              { incident: newId('incident'), kind: 'sabotage', sabotage: newId(), occurredAt },
+              scene,
+              context,
+            )
           : { type: 'IncidentReportAdded', data: { incident, sabotage: newId(), by: actor } },
       );
     },

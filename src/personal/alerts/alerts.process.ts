@@ -7,6 +7,7 @@ import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent, ReminderEvent, SessionEvent } from '#governance';
 import type { GatheringEvent } from '#defence/gatherings';
 import type { IncidentEvent } from '#defence/incidents';
+import type { AlarmEscalated } from '#defence/response';
 import { msOf, type Place } from '#kernel';
 import {
   alarmNoticeKeys,
@@ -18,6 +19,7 @@ import {
   scheduleAlarmNotice,
   scheduleCallForHelpNotice,
   scheduleEnding,
+  scheduleEscalationNotice,
   scheduleRelinkingNotice,
   scheduleReminder,
   scheduleSessionNotice,
@@ -38,6 +40,7 @@ function scheduleFirstRound(notice: Scheduled<AlertKind>, { position }: Place): 
 }
 
 export const alertingProcess = process<
+  | AlarmEscalated
   | AlertEvent
   | CallEvent
   | CharterEvent
@@ -55,6 +58,7 @@ export const alertingProcess = process<
   opens: {
     IncidentOpened: (event) => scheduleFirstRound(scheduleAlarmNotice(event), event),
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(scheduleAlarmNotice(event), event)),
+    AlarmEscalated: (event) => scheduleFirstRound(scheduleEscalationNotice(event), event),
     CallForHelpOpened: (event) => scheduleFirstRound(scheduleCallForHelpNotice(event), event),
     IncidentClosed: (event) => scheduleFirstRound(scheduleEnding(event, 'incident-closed', event.data.incident), event),
     GatheringCancelled: (event) =>

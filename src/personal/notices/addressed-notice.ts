@@ -27,6 +27,7 @@ export interface Facts {
     | 'repeatsMembers'
     | 'comesSecond'
     | 'atTable'
+    | 'unanswered'
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */
   readonly mark?: TableMark;
@@ -57,6 +58,8 @@ export interface Callout {
   readonly kind: 'alarm' | 'call-for-help';
   readonly path: string;
   readonly concerns: (person: string) => boolean;
+  /** Set if it was not emailed, so its ending is not either. */
+  readonly isPushOnly?: boolean;
 }
 
 export interface AddressedNotice {

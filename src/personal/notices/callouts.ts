@@ -3,18 +3,21 @@ import type { CommunityTables } from '#community';
 import { callById, findExpectedHelp, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
+  ESCALATION_LIMIT,
   hasNewerOpenIncident,
   INCIDENT_KINDS,
   listIncidentAlarms,
   listIncidentParts,
+  listOfficers,
   peopleToAlert,
+  union,
   wholeIncidentOf,
   withKindsOfParts,
   type IncidentRow,
   type IncidentTables,
   type NamedIncident,
 } from '#defence/incidents';
-import { listResponders, type ResponseTables } from '#defence/response';
+import { listIncidentTasks, listResponders, type ResponseTables } from '#defence/response';
 import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
@@ -32,6 +35,14 @@ export interface CalloutTables extends ReachTables {
 /** An ending is dropped after this long. An upgrade schedules one for everything that ever ended. */
 const ENDING_LIFETIME = { days: 1 };
 
+/** With more addresses, all members are alerted only by push. Mail servers refuse so many emails in a few minutes. */
+const MAX_EMAILS_TO_MEMBERS = 250;
+
+const hasTooManyAddresses = ({ notices }: ReachTables): boolean =>
+  notices.contact.count({ state: 'in-use' }) > MAX_EMAILS_TO_MEMBERS;
+
+export const isEscalated = ({ facts }: PendingNotice): boolean => facts?.['escalatedTo'] !== undefined;
+
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
@@ -41,8 +52,9 @@ export function describeAlarm(
   incident: NamedIncident,
   movedTo: string | undefined,
 ): Facts {
-  const { title = '', alarm, at = since } = facts;
+  const { title = '', alarm, at = since, escalatedTo } = facts;
   return {
+    ...(escalatedTo && { note: 'unanswered' }),
     title: movedTo ?? title,
     incident,
     ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
@@ -55,24 +67,48 @@ export function findAlarmRecipients(
   { since, facts = {} }: PendingNotice,
   tables: ReachTables & Pick<CalloutTables, 'community'>,
 ): Omit<AddressedNotice, 'facts'> {
-  const { by = '', contacts = '' } = facts;
+  const { by = '', contacts = '', escalatedTo } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
+  const concerns = (person: string) => isMember(tables, person);
+  if (escalatedTo === 'members') return { concerns };
+  // The raiser hears of it too, and so notices if the tap was a slip.
+  if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), by]), concerns };
   return {
     persons: peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since)),
-    concerns: (person) => isMember(tables, person),
+    concerns,
   };
 }
 
-export function addressAlarm(owed: PendingNotice, tables: CalloutTables): AddressedNotice | undefined {
+/** Once somebody has answered, or the alarm is too old, a step that is still unsent wakes nobody. */
+function isOvertaken(
+  { since, facts }: PendingNotice,
+  whole: IncidentRow,
+  tables: CalloutTables,
+  now: Instant,
+): boolean {
+  const all = [whole, ...listIncidentParts(tables.incidents, whole)];
+  const setOut = all.flatMap((one) => listResponders(tables.responses, one)).map(({ at }) => at);
+  const taken = all.flatMap((one) => listIncidentTasks(tables.responses, one)).filter(({ by }) => by !== null);
+  const answers = [...setOut, ...taken.map(({ changedAt }) => changedAt)];
+  return answers.some((at) => at >= since) || now >= after(facts?.['at'] ?? since, ESCALATION_LIMIT);
+}
+
+export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
   const incident = tables.incidents.incident.get(owed.subject);
   if (incident?.state !== 'open') return undefined;
   const whole = wholeIncidentOf(tables.incidents, incident);
+  if (isEscalated(owed) && isOvertaken(owed, whole, tables, now)) return undefined;
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
     ...findAlarmRecipients(owed, tables),
     facts: describeAlarm(owed, whole, wasLocated ? (incident.location ?? '') : undefined),
   };
 }
+
+export const addressAlarmByEmail: typeof addressAlarm = (owed, tables, now) =>
+  owed.facts?.['escalatedTo'] === 'members' && hasTooManyAddresses(tables)
+    ? undefined
+    : addressAlarm(owed, tables, now);
 
 const calloutOfCall = ({ key, by }: { readonly key: string; readonly by: string }, tables: CalloutTables): Callout => ({
   kind: 'call-for-help',
@@ -114,19 +150,24 @@ export function addressGatheringMove(
 }
 
 /** Concerns everybody who was alerted to an incident, or said that they were on their way. */
-function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callout {
+function listIncidentCallouts(incident: IncidentRow, tables: CalloutTables): Callout[] {
+  const steps = [...tables.responses.escalation.scan({ incident: incident.key })];
   const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
   const people = new Set([
     ...alarms.flatMap((alarm) =>
       peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, alarm.at)),
     ),
     ...listResponders(tables.responses, incident).map(({ by }) => by),
+    ...(steps.length > 0
+      ? [...listOfficers(tables.community), ...alarms.flatMap(({ by, contacts }) => [by, ...contacts])]
+      : []),
   ]);
-  return {
-    kind: 'alarm',
-    path: `/incidents/${incident.key}`,
-    concerns: (person) => people.has(person) && isMember(tables, person),
-  };
+  const callout = { kind: 'alarm', path: `/incidents/${incident.key}` } as const;
+  const toMembers = { ...callout, concerns: (person: string) => isMember(tables, person) };
+  return [
+    { ...callout, concerns: (person) => people.has(person) && isMember(tables, person) },
+    ...(steps.some(({ to }) => to === 'members') ? [{ ...toMembers, isPushOnly: hasTooManyAddresses(tables) }] : []),
+  ];
 }
 
 const calloutsCutShort = (subject: string, at: Instant, tables: CalloutTables): Callout[] =>
@@ -152,7 +193,7 @@ function describeClosedIncident({ subject, since }: PendingNotice, tables: Callo
       ...(parts.length > 0 && { parts: parts.map(({ key }) => key) }),
     },
     ends: [incident, ...parts].flatMap((one) => [
-      calloutOfIncident(one, tables),
+      ...listIncidentCallouts(one, tables),
       ...calloutsCutShort(one.key, since, tables),
     ]),
   };

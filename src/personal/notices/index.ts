@@ -6,7 +6,14 @@ import { noticesView } from './notices.view.ts';
 export type * from './addressed-notice.ts';
 export * from './addressing.ts';
 export * from './alarm-reach.ts';
-export { addressCallForHelp, addressEnding, describeAlarm, findAlarmRecipients } from './callouts.ts';
+export {
+  addressAlarm,
+  addressCallForHelp,
+  addressEnding,
+  describeAlarm,
+  findAlarmRecipients,
+  isEscalated,
+} from './callouts.ts';
 export * from './letters.ts';
 export { addressLoanReminder, remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
 export * from './mailboxes.ts';

@@ -17,6 +17,7 @@ import type {
 } from '#governance';
 import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
+import type { AlarmEscalated } from '#defence/response';
 import { instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
 import { scheduleTableNotices, scheduleUndecidedNotice } from './council-notices.ts';
@@ -71,7 +72,15 @@ export function scheduleAlarmNotice(
   const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
-/** Whether the notice repeats an alarm because its incident got a place. */
+/** An alarm that nobody answered is passed on to more people. */
+export function scheduleEscalationNotice(
+  event: Happened & AlarmEscalated & { readonly position: number },
+): Scheduled<'alarm'> {
+  const { to, raisedAt, ...alarm } = event.data;
+  const notice = scheduleAlarmNotice({ ...event, data: { ...alarm, tappedAt: raisedAt, passedOn: true } });
+  return { ...notice, data: { ...notice.data, facts: { ...notice.data.facts, escalatedTo: to } } };
+}
+/** Whether the notice repeats an alarm, because its incident got a place or nobody answered. */
 export const isPassedOn = ({ facts }: PendingNotice): boolean => facts?.['passedOn'] !== undefined;
 export const alarmNoticeKeys = ({ data: { incident } }: Naming<'incident'>): string[] =>
   INCIDENT_KINDS.map((kind) => noticeKey('alarm', `${incident}.${kind}`));
@@ -175,6 +184,7 @@ export const noticesProcess = process<
   | DisputeEvent
   | GatheringEvent
   | IncidentEvent
+  | AlarmEscalated
   | LotEvent
   | MarkEvent
   | MembershipEvent
@@ -333,6 +343,7 @@ export const noticesProcess = process<
     SessionCalledOff: (event) => scheduleSessionNotice(event, 'session-off'),
     IncidentOpened: scheduleAlarmNotice,
     AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleAlarmNotice(event)),
+    AlarmEscalated: scheduleEscalationNotice,
     CallForHelpOpened: scheduleCallForHelpNotice,
     IncidentClosed: (event) => scheduleEnding(event, 'incident-closed', event.data.incident),
     GatheringChanged: scheduleGatheringMove,

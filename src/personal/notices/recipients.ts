@@ -27,7 +27,7 @@ export function recipientAddressOf(
   if (kind === 'confirmation') return awaiting === facts?.['contact'] ? (awaitingAddress ?? undefined) : undefined;
   if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
   if (isBindingNotice(kind)) return address;
-  const settings = ends?.filter(({ concerns }) => concerns(person)) ?? [{ kind }];
+  const settings = ends?.filter(({ concerns, isPushOnly }) => !isPushOnly && concerns(person)) ?? [{ kind }];
   const isWanted = settings.some((one) => !off.some((unwanted) => unwanted === one.kind));
   return isWanted && confirmedAt <= since ? address : undefined;
 }

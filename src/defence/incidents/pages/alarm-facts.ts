@@ -15,7 +15,7 @@ import type { LabelledSite } from './alarm.page.tsx';
 
 @Injectable()
 export class AlarmFacts {
-  private readonly load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
+  readonly load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
 
   constructor(private readonly executor: CommandExecutor) {}
 

@@ -11,7 +11,7 @@ import { Pages } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
 import { defenceLogView } from '../../defence-log/index.ts';
-import { responseView } from '../../response/index.ts';
+import { loadEscalation, responseView } from '../../response/index.ts';
 import { renderResponseSections } from '../../response/pages/sections.tsx';
 import { listOutdatedNotes } from '../../sabotage/pages/draft.ts';
 import { listLinksAfterSabotage, ReportSections } from '../../sabotage/pages/report.page.tsx';
@@ -26,6 +26,7 @@ import {
 } from '../index.ts';
 import { IncidentAccount } from './account.tsx';
 import { IncidentActions, loadPermissions } from './actions.tsx';
+import { AlarmFacts } from './alarm-facts.ts';
 import { IncidentPage } from './incident.page.tsx';
 import { loadLosses, LossesSection } from './losses.tsx';
 import { readSites } from './sites.ts';
@@ -34,6 +35,7 @@ import { incidentTitle } from './subject.ts';
 @Injectable()
 export class IncidentScreen {
   constructor(
+    private readonly facts: AlarmFacts,
     private readonly commands: Commands,
     private readonly histories: Histories,
     private readonly pages: Pages,
@@ -63,7 +65,8 @@ export class IncidentScreen {
       visit,
       all.map(({ key }) => key),
     );
-    const response = await renderResponseSections(visit, row, parts, reached);
+    const escalation = visit.isPast ? undefined : loadEscalation(row.key, this.facts.load);
+    const response = await renderResponseSections(visit, row, parts, { reached, escalation });
     const sites = await readSites(visit);
     const [siteId] = alarmPlanLookupIds(row);
     const site = siteId === undefined ? undefined : sites.one(siteId);

@@ -1,7 +1,7 @@
 // Who is on their way to an incident, and the button for saying so.
 import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '../../incidents/index.ts';
-import { listResponders, type ResponseTables } from '../index.ts';
+import { hasUnansweredAlarm, listNextSteps, listResponders, type Escalation, type ResponseTables } from '../index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -18,22 +18,34 @@ interface Props {
   readonly parts: readonly IncidentRow[];
   /** Says how many people the alerts have reached. */
   readonly reached: ComponentChildren;
+  /** Undefined on a page of the past. */
+  readonly escalation: Escalation | undefined;
 }
 
-export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) {
+export function WhoIsComing({ visit, tables, incident, parts, reached, escalation }: Props) {
   if (incident.state !== 'open') return null;
   const { coming: words } = visit.words.response;
   const answers = [incident, ...parts].flatMap((one) => listResponders(tables, one));
   const coming = answers.filter(({ by }, index) => answers.findIndex((one) => one.by === by) === index);
   const isFresh = ({ at }: { readonly at: Instant }): boolean => visit.now < after(at, ON_THE_WAY);
   const stillComing = coming.filter(isFresh).length;
-  const mine = coming.find(({ by }) => by === visit.viewer.person);
+  const needsAnswer = escalation !== undefined && hasUnansweredAlarm(escalation);
+  const [next] = escalation ? listNextSteps(escalation, visit.now) : [];
+  // Somebody who answered this morning's alarm must be able to answer tonight's.
+  const mine = needsAnswer ? undefined : coming.find(({ by }) => by === visit.viewer.person);
+  const isRaiser = next !== undefined && next.alarm.by === visit.viewer.person;
   const mayAnswer = visit.viewer.member && !visit.isPast;
   return (
     <Section
       id="coming"
-      class={coming.length === 0 ? 'coming yours' : 'coming'}
-      title={coming.length > 0 && stillComing === 0 ? words.earlier : words.heading({ count: stillComing })}
+      class={coming.length === 0 || needsAnswer ? 'coming yours' : 'coming'}
+      title={
+        coming.length > 0 && needsAnswer
+          ? words.unanswered
+          : coming.length > 0 && stillComing === 0
+            ? words.earlier
+            : words.heading({ count: stillComing })
+      }
     >
       {coming.length > 0 && (
         <p>
@@ -48,6 +60,7 @@ export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) 
         </p>
       )}
       {reached}
+      {next && <p>{words.next({ to: next.to, time: visit.say.time(next.due) })}</p>}
       {mayAnswer && mine && (
         <ActionButton action={`/incidents/${mine.incident}/turn-back`} variant="link" class="acts">
           {words.turnBack.submit}
@@ -56,11 +69,11 @@ export function WhoIsComing({ visit, tables, incident, parts, reached }: Props) 
       {mayAnswer && !mine && (
         <ActionButton
           action={`/incidents/${incident.key}/on-my-way`}
-          variant={incident.by === visit.viewer.person ? 'secondary' : 'primary'}
+          variant={isRaiser || incident.by === visit.viewer.person ? 'secondary' : 'primary'}
           wide
           class="acts"
         >
-          {words.setOut.submit}
+          {isRaiser ? words.dealWithIt : words.setOut.submit}
         </ActionButton>
       )}
     </Section>

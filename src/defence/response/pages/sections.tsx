@@ -1,7 +1,7 @@
 // The response sections of an incident's page: who is coming, the countdown, the tasks and the hold.
 import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '../../incidents/index.ts';
-import { listIncidentTasks, responseView } from '../index.ts';
+import { listIncidentTasks, responseView, type Escalation } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 import { WhoIsComing } from './coming.tsx';
 import { Countdown } from './countdown.tsx';
@@ -13,7 +13,7 @@ export async function renderResponseSections(
   visit: Visit,
   incident: IncidentRow,
   parts: readonly IncidentRow[],
-  reached: ComponentChildren,
+  about: { readonly reached: ComponentChildren; readonly escalation: Escalation | undefined },
 ) {
   const tables = await visit.read(responseView);
   const hold = await renderHold(visit, incident);
@@ -22,7 +22,7 @@ export async function renderResponseSections(
   const tasks = [incident, ...parts].flatMap((one) => listIncidentTasks(tables, one));
   const addTask = isLive && <AddTaskFold visit={visit} incident={incident} />;
   return {
-    coming: <WhoIsComing visit={visit} tables={tables} incident={incident} parts={parts} reached={reached} />,
+    coming: <WhoIsComing visit={visit} tables={tables} incident={incident} parts={parts} {...about} />,
     countdowns: [incident, ...parts].map((one) => {
       const row = tables.countdown.get(one.key);
       return row && <Countdown visit={visit} incident={one} row={row} />;

@@ -9,12 +9,14 @@ import { protocolStatusView, sessionsView } from '#governance';
 import { msOf, type Instant } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 import {
+  addressAlarm,
   addressCallForHelp,
   addressEnding,
   addressLoanReminder,
   addressSession,
   addressVote,
   describeAlarm,
+  isEscalated,
   noticesView,
   type AddressedNotice,
 } from '../../notices/index.ts';
@@ -84,7 +86,7 @@ export async function addressAlert(
   const isStale = msOf(now) >= alertExpiryOf(owed);
   switch (owed.kind) {
     case 'alarm':
-      return describeOpenAlarm(owed, load);
+      return isEscalated(owed) ? addressAlarm(owed, await readCalloutTables(read), now) : describeOpenAlarm(owed, load);
     case 'call-for-help':
       return addressCallForHelp(owed, await readCalloutTables(read), now);
     case 'vote-closes':

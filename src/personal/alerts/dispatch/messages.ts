@@ -2,7 +2,14 @@
 // because other people can read lock screens and chat rooms.
 import { defined, msOf } from '#kernel';
 import type { Language } from '#messages';
-import { composeNoticeText, isEnding, type AddressedNotice, type Facts, type SiteInfo } from '../../notices/index.ts';
+import {
+  composeNoticeText,
+  isEnding,
+  isEscalated,
+  type AddressedNotice,
+  type Facts,
+  type SiteInfo,
+} from '../../notices/index.ts';
 import { alertExpiryOf, type AlertKind, type AlertOwed } from '../alert.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { buildChatMessage } from './chat.ts';
@@ -32,7 +39,7 @@ export function buildPushMessage(
   now: number,
 ): PushMessage {
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
-  const replaces = owed.kind === 'session-off' ? [facts.path] : ends?.map(({ path }) => path);
+  const replaces = owed.kind === 'session-off' ? [facts.path] : ends && [...new Set(ends.map(({ path }) => path))];
   return {
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
     // An ending must wake a sleeping phone too, although it need not stay on the screen.
@@ -75,7 +82,8 @@ export function buildWebhookPayload(
   const url = place.url + facts.path;
   if (isChat) return buildChatMessage(text, url);
   return {
-    type: WEBHOOK_TYPES[kind],
+    // A type of its own, so that a program which counts alarms stays right.
+    type: isEscalated(owed) ? 'alarm.unanswered' : WEBHOOK_TYPES[kind],
     timestamp: since,
     text: `${text}\n${url}`,
     data: { id: subject, url, urgent: isUrgent(owed), ...webhookDetailsOf(kind, facts) },

@@ -13,7 +13,7 @@ export interface WebhookTarget {
   readonly topics: readonly Topic[];
   /** Off by default, because a siren rings at every request. */
   readonly takesEndings: boolean;
-  /** Whether to leave out an alarm that is repeated only because it got its place, which a siren cannot say. */
+  /** Whether to leave out an alarm that is repeated only because it got its place or nobody answered, which a siren cannot say. */
   readonly ringsOnce: boolean;
   readonly isChat: boolean;
 }
