@@ -6,11 +6,17 @@ import type { EscalationStep, IncidentKind } from '../incidents/index.ts';
 import { responderKey, type ResponseEvent } from './response.events.ts';
 import type { TASK_STATES } from './response.ts';
 
+type AnswerAct = 'setOut' | 'turnedBack' | 'tookTask';
+
 const tables = {
   /** The members who are on their way, keyed by `<incident id>/<person id>`. */
   responder: temporal({ incident: 'text', by: 'text', at: 'instant' }, [['incident']]),
   /** The steps by which unanswered alarms went further. */
   escalation: facts({ incident: 'text', kind: oneOf<IncidentKind>(), to: oneOf<EscalationStep>(), at: 'instant' }, [
+    ['incident'],
+  ]),
+  /** Every answer to an alarm, and every turning back. */
+  answer: facts({ incident: 'text', by: 'text', act: oneOf<AnswerAct>(), task: 'text?', at: 'instant' }, [
     ['incident'],
   ]),
   /** Each incident's countdown, keyed by incident id. */
@@ -39,6 +45,15 @@ function addReport({ data: { task, by, report }, position, time }: Reported, row
   if (report !== undefined) rows.report.open(String(position), { task, by, text: report, at: instantOf(time) });
 }
 
+type Answered = Recorded<
+  Extract<ResponseEvent, { type: 'ResponderSetOut' | 'ResponderTurnedBack' | 'IncidentTaskTaken' }>
+>;
+
+function addAnswer({ data, time }: Answered, act: AnswerAct, { answer }: RowsOf<typeof tables>): void {
+  const task = 'task' in data ? data.task : null;
+  answer.add({ incident: data.incident, by: data.by, act, task, at: instantOf(time) });
+}
+
 const openTaskColumns = (time: number) => ({
   state: 'open' as const,
   by: null,
@@ -52,9 +67,15 @@ export const responseView = view<ResponseEvent>()({
   version: 5,
   tables,
   project: {
-    ResponderSetOut: ({ data, time }, rows) =>
-      rows.responder.put(responderKey(data.incident, data.by), { ...data, at: instantOf(time) }),
-    ResponderTurnedBack: ({ data }, rows) => rows.responder.close(responderKey(data.incident, data.by)),
+    ResponderSetOut(event, rows) {
+      const { incident, by } = event.data;
+      rows.responder.put(responderKey(incident, by), { incident, by, at: instantOf(event.time) });
+      addAnswer(event, 'setOut', rows);
+    },
+    ResponderTurnedBack(event, rows) {
+      rows.responder.close(responderKey(event.data.incident, event.data.by));
+      addAnswer(event, 'turnedBack', rows);
+    },
     AlarmEscalated: ({ data: { incident, kind, to }, time }, rows) =>
       rows.escalation.add({ incident, kind, to, at: instantOf(time) }),
     CountdownSet({ data: { incident, loss, endsAt } }, { countdown }) {
@@ -70,8 +91,11 @@ export const responseView = view<ResponseEvent>()({
       rows.task.change(task, { title });
       rows.wording.add({ ...wordingColumns(task, by, time), title });
     },
-    IncidentTaskTaken: ({ data: { task, by, reportBy }, time }, rows) =>
-      rows.task.change(task, { ...openTaskColumns(time), state: 'taken', by, reportBy }),
+    IncidentTaskTaken(event, rows) {
+      const { task, by, reportBy } = event.data;
+      rows.task.change(task, { ...openTaskColumns(event.time), state: 'taken', by, reportBy });
+      addAnswer(event, 'tookTask', rows);
+    },
     IncidentTaskReported(event, rows) {
       rows.task.change(event.data.task, { reportBy: event.data.reportBy, changedAt: instantOf(event.time) });
       addReport(event, rows);

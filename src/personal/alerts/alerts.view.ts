@@ -1,8 +1,8 @@
-// View of who has alerts switched on, and of each alert's delivery status per receiver.
+// View of who has alerts switched on, of each alert's delivery status per receiver, and of alarms' emails.
 import type { PersonErased, PersonEvent, SharingEvent, SignInEvent } from '#community';
 import { instantOf, type Instant, type Recorded } from '#kernel';
-import { json, nullable, oneOf, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
-import { isEnding } from '../notices/index.ts';
+import { facts, json, nullable, oneOf, temporal, view, type ReaderOf, type RowsOf } from '#runtime';
+import { isEnding, type MailTransport, type NoticeEvent } from '../notices/index.ts';
 import type { AlertEvent, AlertKind, Failure } from './alert.ts';
 import type { Subscription, SubscriptionEvent } from './subscription.ts';
 
@@ -35,6 +35,18 @@ const tables = {
    * alerts there were. Endings do not count.
    */
   reached: temporal({ subject: 'text', isPerson: 'boolean' }, [['subject', 'isPerson']]),
+  /** Each round of an alarm's emails. `emailed` is null where the log has only the count. */
+  mailing: facts(
+    {
+      subject: 'text',
+      notice: 'text',
+      by: oneOf<MailTransport>(),
+      sent: 'integer',
+      emailed: nullable(json<readonly string[]>()),
+      at: 'instant',
+    },
+    [['subject']],
+  ),
 };
 
 export type AlertTables = ReaderOf<typeof tables>;
@@ -68,10 +80,10 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
 }
 
 export const alertsView = view<
-  AlertEvent | PersonErased | PersonEvent | SharingEvent | SignInEvent | SubscriptionEvent
+  AlertEvent | NoticeEvent | PersonErased | PersonEvent | SharingEvent | SignInEvent | SubscriptionEvent
 >()({
   name: 'alerts',
-  version: 3,
+  version: 4,
   tables,
   project: {
     PushSwitchedOn: ({ data: { person, ...device }, time }, rows) =>
@@ -91,5 +103,8 @@ export const alertsView = view<
     },
     PersonErased: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     AlertSent: addDeliveries,
+    NoticesSent({ data: { kind, subject, notice, by, sent, emailed = null }, time }, { mailing }) {
+      if (kind === 'alarm' && sent > 0) mailing.add({ subject, notice, by, sent, emailed, at: instantOf(time) });
+    },
   },
 });

@@ -28,10 +28,19 @@ export const alerts = {
     ),
     missed: 'See who was not reached',
   },
+  record: {
+    push: message<{ names: string }>('Alerted by phone notification: {names}.'),
+    smtp: message<{ names: string }>('Alerted by email: {names}.'),
+    file: message<{ names: string }>('Email only written to a file, because no mail server was set up: {names}.'),
+    nothing: message<{ names: string }>('Not reached by phone notification or email: {names}.'),
+    noPush: message<{ names: string }>('Not reached by phone notification, but perhaps by email: {names}.'),
+    people: message<{ count: number }>('{count, plural, =1 {1 person} other {{count} people}}'),
+  },
   undelivered: {
     title: 'Undelivered alerts',
     how: 'These alerts did not get through. If it is urgent, call the people yourself.',
     none: 'There are no undelivered alerts.',
+    noEmail: 'This list leaves out email. An incident’s page says who was emailed about its alarms.',
     kinds: {
       alarm: 'Alarm',
       'call-for-help': 'Call for help',

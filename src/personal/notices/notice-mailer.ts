@@ -157,7 +157,7 @@ export class NoticeMailer {
       subject: owed.subject,
       by: mail.kind,
       sent: round.sent,
-      served: isRecordedPerPerson(owed.kind) ? round.served : [],
+      served: isRecordedPerPerson(owed.kind) || owed.kind === 'alarm' ? round.served : [],
       failed: round.failed,
       ...(unaddressed === undefined ? {} : { unaddressed }),
       rest: this.buildFollowUps(notice, owed, round),

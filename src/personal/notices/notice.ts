@@ -1,5 +1,5 @@
 // Events and deciders that record the delivery of notices. They normally record only how many people were notified. A
-// person is named only if the notice is binding or did not reach them.
+// person is named only if the notice is binding, is an alarm, or did not reach them.
 import { hash } from 'node:crypto';
 import { BINDING_NOTICES, type Contact, type OptionalNotice } from '#community';
 import {
@@ -92,6 +92,8 @@ export type NoticeEvent =
         readonly sent: number;
         readonly failed: number;
         readonly unaddressed?: number;
+        /** For an alarm, the people who were emailed. Older events have only the count. */
+        readonly emailed?: readonly string[];
         readonly by: MailTransport;
         readonly rest: readonly { readonly notice: string; readonly due?: Instant; readonly owed: PendingNotice }[];
       }
@@ -148,6 +150,7 @@ export const noticeRecordDecider = decider<NoticeEvent, null>()({
             sent,
             failed: failed.length,
             ...(unaddressed === undefined ? {} : { unaddressed }),
+            ...(kind === 'alarm' && { emailed: served.map(({ person }) => person) }),
             by,
             rest,
           },

@@ -6,7 +6,7 @@ import { listWordings } from '#community';
 import { holdsView } from '#custody';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Commands, type Html } from '#http';
-import { loadReachTest, renderAlertReach } from '#personal/alerts/pages/reached.tsx';
+import { loadAlertings, renderAlertReach } from '#personal/alerts/pages/reached.tsx';
 import { Pages } from '#web/pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { renderCallsForHelpSection } from '../../calls-for-help/pages/section.tsx';
@@ -30,6 +30,7 @@ import { IncidentPage } from './incident.page.tsx';
 import { loadLosses, LossesSection } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { incidentTitle } from './subject.ts';
+import { listCallout } from './timeline.ts';
 
 @Injectable()
 export class IncidentScreen {
@@ -50,19 +51,19 @@ export class IncidentScreen {
     );
     const losses = await loadLosses(visit, row);
     const outdatedNotes = reports.flatMap(({ report }) => listOutdatedNotes(entries, report));
-    const known = { ...entries, outdatedNotes, fileOf: (hash: string) => defence.evidence.get(hash) };
+    const ids = all.map(({ key }) => key);
+    const responses = await visit.read(responseView);
+    const callout = listCallout(visit, responses, ids, await loadAlertings(visit, ids));
+    const known = { ...entries, outdatedNotes, callout, fileOf: (hash: string) => defence.evidence.get(hash) };
     const account = IncidentAccount({
       ...losses,
       ...known,
       parts,
       reports: reports.map(({ report }) => report),
-      response: await visit.read(responseView),
+      response: responses,
       holds: await visit.read(holdsView),
     });
-    const reached = await renderAlertReach(
-      visit,
-      all.map(({ key }) => key),
-    );
+    const reached = await renderAlertReach(visit, ids);
     const response = await renderResponseSections(visit, row, parts, reached);
     const sites = await readSites(visit);
     const [siteId] = alarmPlanLookupIds(row);
@@ -84,7 +85,6 @@ export class IncidentScreen {
       number: findEmergencyNumber(tables),
       ...known,
       filesInReports: reports.flatMap(({ report }) => report.evidence),
-      canBeReached: await loadReachTest(visit),
       hasThefts: losses.thefts.length > 0,
       account,
       wordings: listWordings(tables.wording, row.key),

@@ -1,4 +1,5 @@
-// What is known about an incident: its alarms and notes, and the form for adding a note.
+// What is known about an incident: its alarms and notes, who was alerted, and the form for adding a note.
+import type { Instant } from '#kernel';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
@@ -6,6 +7,13 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
+
+export interface Moment {
+  readonly at: Instant;
+  readonly what: string;
+  /** Somebody's own words. */
+  readonly said?: string | null;
+}
 
 export interface KnownProps {
   readonly visit: Visit;
@@ -17,7 +25,8 @@ export interface KnownProps {
   readonly outdatedNotes: readonly string[];
   /** The hashes of the files that the page shows with a report, and so not again with a note. */
   readonly filesInReports: readonly string[];
-  readonly canBeReached: (person: string, alarm: AlarmRow) => boolean;
+  /** Who was alerted and who answered, in order. */
+  readonly callout: readonly Moment[];
 }
 
 /** Who did what, without a full stop. */
@@ -32,19 +41,7 @@ export function describeAlarm(
   return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
 }
 
-function describeAddressees({ visit, canBeReached }: KnownProps, alarm: AlarmRow): string {
-  const { contacts, repeats, sabotage } = alarm;
-  const { known: words } = visit.words.incidents;
-  if (repeats) return sabotage === null ? words.repeats : words.silent;
-  if (contacts.length === 0) return words.forOfficers;
-  const names = visit.say.list(contacts.map((person) => visit.name(person)));
-  return contacts.some((person) => canBeReached(person, alarm))
-    ? words.forContacts({ names })
-    : words.forUnreachable({ names });
-}
-
-function AlarmEntry({ alarm, ...props }: KnownProps & { readonly alarm: AlarmRow }) {
-  const { visit, row, alarms } = props;
+function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmRow }) {
   const { known: words, location: place } = visit.words.incidents;
   const { at, tappedAt, incident } = alarm;
   const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
@@ -53,7 +50,7 @@ function AlarmEntry({ alarm, ...props }: KnownProps & { readonly alarm: AlarmRow
       <b>{describeAlarm(visit, alarm)}</b>
       <span>
         {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
-        {describeAddressees(props, alarm)}{' '}
+        {alarm.repeats && `${alarm.sabotage === null ? words.repeats : words.silent} `}
         {isJoining && row.state === 'open' && !visit.isPast && (
           <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
         )}
@@ -87,6 +84,21 @@ function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: Known
   );
 }
 
+const CalloutFold = ({ visit, callout }: KnownProps) =>
+  callout.length === 0 ? null : (
+    <details>
+      <summary id="alerted">{visit.words.incidents.timeline.callout}</summary>
+      <ul class="news">
+        {callout.map(({ at, what, said }) => (
+          <li>
+            {what} {said && <UserText>{visit.words.people.said({ text: said })}</UserText>}
+            <span>{visit.say.dayAndTime(at)}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+
 /**
  * Stays folded while there are only alarms, which the headline already tells. The first note changes its class, so that
  * it unfolds on a page that updates itself.
@@ -95,14 +107,17 @@ export function KnownFold(props: KnownProps) {
   const { visit, row, alarms, notes } = props;
   const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
   return (
-    <details class={notes.length > 0 ? 'with-notes' : 'alarms-only'} open={notes.length > 0 && row.state === 'open'}>
-      <summary id="known">{visit.words.incidents.known.title}</summary>
-      <ul class="news">
-        {entries.map((one) =>
-          'kind' in one ? <AlarmEntry {...props} alarm={one} /> : <NoteEntry {...props} note={one} />,
-        )}
-      </ul>
-    </details>
+    <>
+      <details class={notes.length > 0 ? 'with-notes' : 'alarms-only'} open={notes.length > 0 && row.state === 'open'}>
+        <summary id="known">{visit.words.incidents.known.title}</summary>
+        <ul class="news">
+          {entries.map((one) =>
+            'kind' in one ? <AlarmEntry {...props} alarm={one} /> : <NoteEntry {...props} note={one} />,
+          )}
+        </ul>
+      </details>
+      <CalloutFold {...props} />
+    </>
   );
 }
 

@@ -1,18 +1,13 @@
-// Everything that happened in an incident, in order, for its printed account.
+// Everything that happened in an incident, in order, for its printed account. Its page and its replay show
+// the part that says who was alerted and who answered.
 import type { HoldTables, Theft } from '#custody';
-import type { Instant, Quantity } from '#kernel';
+import type { Quantity } from '#kernel';
+import type { Visit } from '#web/visit.ts';
 import type { SabotageRow } from '../../defence-log/index.ts';
-import { listIncidentTasks, listResponders, type ResponseTables } from '../../response/index.ts';
+import { listIncidentTasks, type ResponseTables } from '../../response/index.ts';
 import type { IncidentEntries, IncidentRow } from '../index.ts';
-import { describeAlarm } from './known.tsx';
+import { describeAlarm, type Moment } from './known.tsx';
 import { describeGoods, type Losses } from './losses.tsx';
-
-interface Moment {
-  readonly at: Instant;
-  readonly what: string;
-  /** Somebody's own words. */
-  readonly said?: string | null;
-}
 
 export interface TimelineSources extends IncidentEntries, Losses {
   readonly parts: readonly IncidentRow[];
@@ -20,6 +15,28 @@ export interface TimelineSources extends IncidentEntries, Losses {
   readonly outdatedNotes: readonly string[];
   readonly response: ResponseTables;
   readonly holds: HoldTables;
+  readonly callout: readonly Moment[];
+}
+
+/**
+ * Who was alerted to an incident and its parts, when the alarm went further, and who answered or turned back.
+ * @param alertings each with its log position
+ */
+export function listCallout(
+  visit: Visit,
+  { answer, escalation, task: tasks }: ResponseTables,
+  incidents: readonly string[],
+  alertings: readonly (Moment & { readonly since: number })[],
+): Moment[] {
+  const { timeline: words } = visit.words.incidents;
+  const responses = incidents.flatMap((incident) => [
+    ...Array.from(escalation.scan({ incident }), ({ at, since, to }) => ({ at, since, what: words.escalated[to] })),
+    ...Array.from(answer.scan({ incident }), ({ at, since, act, by, task }) => {
+      const said = task && tasks.require(task).title;
+      return { at, since, what: words[act]({ name: visit.capitalisedName(by) }), said };
+    }),
+  ]);
+  return [...alertings, ...responses].toSorted((a, b) => a.since - b.since);
 }
 
 function listSightings({ visit, alarms, notes, reports, outdatedNotes }: TimelineSources): Moment[] {
@@ -37,12 +54,11 @@ function listSightings({ visit, alarms, notes, reports, outdatedNotes }: Timelin
 }
 
 function listResponse({ visit, response, holds }: TimelineSources, incident: IncidentRow): Moment[] {
-  const { setOut, task, hold } = visit.words.incidents.timeline;
+  const { task, hold } = visit.words.incidents.timeline;
   const named = (by: string | null) => ({ name: visit.capitalisedName(by ?? '') });
   const done = listIncidentTasks(response, incident).filter(({ state }) => state === 'done');
   const ordered = [...holds.hold.scan({ incident: incident.key })];
   return [
-    ...listResponders(response, incident).map(({ at, by }) => ({ at, what: setOut(named(by)) })),
     ...done.map(({ changedAt, by, title }) => ({ at: changedAt, what: task(named(by)), said: title })),
     ...ordered.map(({ orderedAt, location }) => ({ at: orderedAt, what: hold({ place: location }) })),
   ];
@@ -65,6 +81,7 @@ export function listTimeline(sources: TimelineSources): Moment[] {
   const { closed } = visit.words.incidents.timeline;
   return [
     ...listSightings(sources),
+    ...sources.callout,
     ...[row, ...parts].flatMap((incident) => listResponse(sources, incident)),
     ...thefts.flatMap((theft) => listBookings(sources, theft)),
     ...(row.closedAt ? [{ at: row.closedAt, what: closed({ name: visit.capitalisedName(row.closedBy ?? '') }) }] : []),

@@ -1,8 +1,12 @@
-// Whom an alarm can reach, and whom the alerts about an open incident have reached. Only confirmed deliveries count.
+// Whom an alarm can reach, and whom the alerts about an incident have reached. Only confirmed deliveries count.
 import type { VNode } from 'preact';
 import { canReachByAlarm, noticesView } from '../../notices/index.ts';
+import { listAlertings } from '../alarm-record.ts';
 import { alertsView, listUndeliveredAlerts, type AlertTables } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
+
+/** More people than this are counted instead of named. */
+const MAX_NAMES = 20;
 
 interface Props {
   readonly visit: Visit;
@@ -39,9 +43,19 @@ function AlertReach(props: Props) {
 export const renderAlertReach = async (visit: Visit, subjects: readonly string[]): Promise<VNode> =>
   AlertReach({ visit, alerts: await visit.read(alertsView), subjects });
 
-/** Returns a test of whether an alarm can reach a person: now, or when an earlier one was raised. */
+/** Says who was alerted to an incident and its parts, and how: one sentence for each time. */
+export async function loadAlertings(visit: Visit, subjects: readonly string[]) {
+  const { record: words } = visit.words.alerts;
+  return listAlertings(await visit.read(alertsView), subjects).map(({ how, at, since, persons, unnamed }) => {
+    const count = persons.length + unnamed;
+    const isCounted = unnamed > 0 || count > MAX_NAMES;
+    const names = isCounted ? words.people({ count }) : visit.say.list(persons.map((person) => visit.name(person)));
+    return { at, since, what: words[how]({ names }) };
+  });
+}
+
+/** Returns a test of whether an alarm can reach a person now. */
 export async function loadReachTest(visit: Visit) {
   const tables = { notices: await visit.read(noticesView), alerts: await visit.read(alertsView) };
-  return (person: string, alarm = { at: visit.now, since: visit.position }): boolean =>
-    canReachByAlarm(tables, person, alarm.at, alarm.since);
+  return (person: string): boolean => canReachByAlarm(tables, person, visit.now, visit.position);
 }

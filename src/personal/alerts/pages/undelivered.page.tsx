@@ -44,7 +44,7 @@ export function UndeliveredAlertsPage({
   const { undelivered: words } = visit.words.alerts;
   return (
     <div class="slim">
-      <Headline detail={rows.length === 0 ? words.none : words.how}>
+      <Headline detail={`${rows.length === 0 ? words.none : words.how} ${words.noEmail}`}>
         <b>{words.title}</b>
       </Headline>
       {[...Map.groupBy(rows, (row) => `${row.kind} ${row.subject}`).values()].map((missed) => {
