@@ -75,7 +75,8 @@ export class IncidentsController {
     'Raise the alarm about an incident',
     'For members. It opens an incident, or joins the newest open one at the same place if that had an alarm in the ' +
       'last 24 hours. Either way, the event in the response names the `incident`. The place’s contacts are alerted. ' +
-      'If none of them has alerts or a confirmed email address, so are all keepers and stewards.',
+      'If none of them has alerts or a confirmed email address, so are all keepers and stewards. Without an ' +
+      'answer, it goes to keepers and stewards after five minutes, and to all members ten minutes later.',
   )
   @Rejects('MayNotRaiseAlarm', 'NoSuchSite')
   raise(@Command(RaiseAlarm) command: RaiseAlarm, @Acting() acting: Acting) {

@@ -17,7 +17,7 @@ import {
   type IncidentTables,
   type NamedIncident,
 } from '#defence/incidents';
-import { listIncidentTasks, listResponders, type ResponseTables } from '#defence/response';
+import { listResponders, type ResponseTables } from '#defence/response';
 import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
@@ -87,10 +87,9 @@ function isOvertaken(
   now: Instant,
 ): boolean {
   const all = [whole, ...listIncidentParts(tables.incidents, whole)];
-  const setOut = all.flatMap((one) => listResponders(tables.responses, one)).map(({ at }) => at);
-  const taken = all.flatMap((one) => listIncidentTasks(tables.responses, one)).filter(({ by }) => by !== null);
-  const answers = [...setOut, ...taken.map(({ changedAt }) => changedAt)];
-  return answers.some((at) => at >= since) || now >= after(facts?.['at'] ?? since, ESCALATION_LIMIT);
+  const answers = all.flatMap(({ key }) => [...tables.responses.answer.scan({ incident: key })]);
+  const isAnswered = answers.some(({ act, at }) => act !== 'turnedBack' && at >= since);
+  return isAnswered || now >= after(facts?.['at'] ?? since, ESCALATION_LIMIT);
 }
 
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {

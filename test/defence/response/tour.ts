@@ -1,4 +1,4 @@
-// A tour of the routes for countdowns and tasks. An overdue task needs the clock: see test/defence/response/pages/response.test.ts.
+// A tour of the routes for countdowns and tasks. An overdue task and an unanswered alarm need the clock: see pages/response.test.ts and escalation.test.ts.
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 
@@ -15,7 +15,7 @@ export const response: YardTour = {
     IncidentTaskGivenBack: MEMBERS,
     IncidentTaskFinished: MEMBERS,
   },
-  checkedElsewhere: ['IncidentTaskOverdue'],
+  checkedElsewhere: ['IncidentTaskOverdue', 'AlarmEscalated'],
   async walk(town) {
     const { community, kim, mara, does, makes, reads, refuses } = town;
     const site = await makes(kim, 'POST /places', { name: 'Cold store', party: community });

@@ -1,0 +1,177 @@
+// Whom an unanswered alarm reaches by email and webhook, and what stops it.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { derivedId, type Event } from '#kernel';
+import { catalogue } from '#registry.ts';
+import { openReceivers, type Receivers } from '../../personal/alerts/receivers.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
+import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+import { until } from '../../support/until.ts';
+import { confirmAddress, listEmailed, mailFlags } from './mail.ts';
+
+const OFFICERS = ['iva', 'kim', 'lee', 'oren', 'zara'];
+
+let town: TownWithYard;
+let mail: SmtpServer;
+let receivers: Receivers;
+let program: ReturnType<Receivers['webhook']>, siren: typeof program;
+
+beforeAll(async () => {
+  [mail, receivers] = [await smtpServer(), await openReceivers()];
+  [program, siren] = [receivers.webhook('program'), receivers.webhook('siren', '&once=yes')];
+  const argv = [...mailFlags(mail), '--webhooks', `${program.option} ${siren.option}`];
+  town = await openTownWithYard({ argv, rules: { token: { days: 365 } } });
+  const { zara, oren, iva, kim, lee, mara } = town;
+  const people = { zara, oren, iva, kim, lee, mara, ned: await town.member('Ned') };
+  for (const [name, person] of Object.entries(people)) await confirmAddress(mail, person, name);
+});
+afterAll(async () => {
+  await town.close();
+  await Promise.all([mail.close(), receivers.close()]);
+});
+
+/** Mara raises an alarm at a new place, whose only contact is Kim. */
+async function raiseAt(name: string, kind = 'leak', more = {}) {
+  const site = await town.makes(town.kim, 'POST /places', { name, party: town.community });
+  await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.kim.id] });
+  await town.passes({ seconds: 1 });
+  const id = await town.makes(town.mara, 'POST /incidents', { kind, site, ...more });
+  await until(() => listEmailed(mail, `Alarm: .*${name}`).length > 0);
+  return { id, site, path: `/incidents/${id}` };
+}
+
+const stepsOf = (incident: string) =>
+  town.service.service.stores.log
+    .readStream(`response-${incident}`)
+    .flatMap(({ type, data }) => (type === 'incidents.alarm-escalated.v1' ? (data as { to: string }).to : []));
+
+async function expectEmails(subject: string, names: readonly string[]): Promise<void> {
+  await until(() => listEmailed(mail, subject).length >= names.length);
+  expect(listEmailed(mail, subject)).toEqual(names.toSorted());
+}
+
+const textOf = async (path: string, who = town.mara) => (await (await browserOf(town.service, who.id)).open(path)).text;
+
+test('an unanswered alarm goes to officers and its raiser, then to all members, who all get the all-clear', async () => {
+  const { id, path } = await raiseAt('Digester');
+  expect(await textOf(path)).toMatch(/keepers and stewards are alerted at \d\d:\d\d\. I can deal with it/);
+  await town.passes({ minutes: 4 });
+  expect(stepsOf(id)).toEqual([]);
+  await town.passes({ minutes: 1 });
+  await expectEmails('Alarm: .*Digester', ['kim', ...OFFICERS, 'mara']);
+  expect(await textOf(path, town.kim)).toMatch(/all members are alerted at \d\d:\d\d\. I’m on my way/);
+  await town.passes({ minutes: 9 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.passes({ minutes: 1 });
+  await expectEmails('Alarm: .*Digester', ['kim', ...OFFICERS, 'mara', ...OFFICERS, 'mara', 'ned']);
+  expect(await textOf(path)).not.toContain('are alerted at');
+
+  const typesAt = (hook: typeof program) =>
+    hook.bodies().flatMap(({ type, data }) => ((data as { id: string }).id === id ? type : []));
+  await until(() => typesAt(program).length === 3);
+  expect(typesAt(program)).toEqual(['alarm.raised', 'alarm.unanswered', 'alarm.unanswered']);
+  expect(typesAt(siren)).toEqual(['alarm.raised']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A valve.' });
+  await expectEmails('All clear: .*Digester', ['iva', 'lee', 'mara', 'ned', 'oren', 'zara']);
+});
+
+test('turning back starts the five minutes again', async () => {
+  const { id, path } = await raiseAt('Weir');
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ minutes: 20 });
+  await town.does(town.kim, `POST ${path}/responders/withdrawal`);
+  await town.passes({ minutes: 4 });
+  expect(stepsOf(id)).toEqual([]);
+  await town.passes({ minutes: 1 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+test('the morning’s answer does not cover the night’s alarm, and the same person can answer again', async () => {
+  const { id, site, path } = await raiseAt('Kiln');
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ hours: 11 });
+  await town.refuses('OnYourWayAlready', town.kim, `POST ${path}/responders`);
+  await town.does(town.mara, 'POST /incidents', { kind: 'hurt', site });
+  await town.passes({ minutes: 5 });
+  expect(await textOf(path, town.kim)).toMatch(/Nobody has answered the latest alarm.*I’m on my way/);
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ minutes: 30 });
+  expect(stepsOf(id)).toEqual(['officers']);
+});
+
+test('a sensor that repeats neither postpones a step nor repeats one', async () => {
+  const { id, site } = await raiseAt('Boiler', 'heat');
+  for (const expected of [['officers'], ...Array.from({ length: 4 }, () => ['officers', 'members'])]) {
+    await town.passes({ minutes: 10 });
+    await town.does(town.mara, 'POST /incidents', { kind: 'heat', site });
+    expect(stepsOf(id)).toEqual(expected);
+  }
+  await town.does(town.kim, `POST /incidents/${id}/closure`, { cause: 'A sensor.' });
+});
+
+test('damage and an undated report stop at the first step, and what is an hour old goes no further', async () => {
+  const report = async (newPlace: string, more = {}) => {
+    const sabotage = await town.makes(town.mara, 'POST /sabotage', { newPlace, statement: 'Cut.', ...more });
+    return (await town.reads<{ incident: string }>(town.mara, `/sabotage/${sabotage}`)).incident;
+  };
+  const incidents = [
+    (await raiseAt('Fence', 'damage')).id,
+    await report('Gate'),
+    await report('Pump', { occurredAt: town.ago(600_000) }),
+    await report('Shed', { occurredAt: town.ago(3_600_000) }),
+    (await raiseAt('Silo', 'leak', { tappedAt: town.ago(3_600_000) })).id,
+  ];
+  await town.passes({ hours: 2 });
+  expect(incidents.map(stepsOf)).toEqual([['officers'], ['officers'], ['officers', 'members'], [], []]);
+});
+
+test('an email that could not be sent is dropped once somebody has answered', async () => {
+  const { path } = await raiseAt('Quay');
+  mail.answers.set('oren@quay.example', '451 4.3.0 try again later');
+  await town.passes({ minutes: 5 });
+  const got = ['kim', 'iva', 'kim', 'lee', 'mara', 'zara'];
+  await expectEmails('Alarm: .*Quay', got);
+  await town.does(town.kim, `POST ${path}/responders`);
+  mail.answers.clear();
+  await town.passes({ minutes: 40 });
+  await raiseAt('Lock', 'damage');
+  expect(listEmailed(mail, 'Alarm: .*Quay')).toEqual(got.toSorted());
+});
+
+test('with over 250 addresses, neither the last step nor its all-clear is emailed to all', async () => {
+  const { log, secrets } = town.service.service.stores;
+  const put = (stream: string, ...events: Event[]) =>
+    log.append({
+      stream,
+      expected: 'none',
+      events: events.map((event) => catalogue.encode(event)),
+      guards: [],
+      commandId: randomUUID(),
+      attempt: 0,
+      metadata: { actor: 'system' },
+    });
+  await Promise.all(
+    Array.from({ length: 250 }, async (_, n) => {
+      const person = derivedId(randomUUID());
+      const own = { person, contact: derivedId(person) };
+      const address = secrets.seal(person, `p${n}@quay.example`);
+      await put(`member-${person}`, { type: 'MemberAdmitted', data: { person, roles: ['member'], as: 'admitted' } });
+      await put(
+        `contact-${person}`,
+        { type: 'ContactEntered', data: { ...own, address, until: town.in({ days: 1 }) } },
+        { type: 'ContactConfirmed', data: own },
+      );
+    }),
+  );
+  const { id, path } = await raiseAt('Harbour');
+  await town.passes({ minutes: 5 });
+  await expectEmails('Alarm: .*Harbour', ['kim', ...OFFICERS, 'mara']);
+  await town.passes({ minutes: 10 });
+  expect(stepsOf(id)).toEqual(['officers', 'members']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A valve.' });
+  await expectEmails('All clear: .*Harbour', ['iva', 'lee', 'mara', 'oren', 'zara']);
+  await raiseAt('Slipway', 'damage');
+  expect(listEmailed(mail, '.*Harbour')).toHaveLength(12);
+});
