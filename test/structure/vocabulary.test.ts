@@ -28,7 +28,14 @@ const VOCABULARY = {
     'random draw': /\bby lot\b/i,
   },
   de: {
-    Abschöpfversuch: /abgewiesene\w* Anfrage|\bSteine?\b/i,
+    'unerlaubte Anfrage': /abschöpf|abgewiesene\w* Anfrage|\bSteine?\b/i,
+    // The police seize things with "sicherstellen". A hold is a "Postensperre", because a "Sperre" is a barrier.
+    'Posten sperren': /sicher(ge|zu)?stell/i,
+    Aufsicht: /wächter/i,
+    Bestätigung: /zeugenaussage/i,
+    zurückbekommen: /rückerhalt/i,
+    // Only a complaint is "abgewiesen", which is also its badge.
+    Ablehnung: /abweisung|verweiger|^(?!.*Beschwerde|Abgewiesen$).*abgewiesen/i,
     '„…“': /”/,
     Protokoll: /Niederschrift/,
     Lagerhalter: /\b(das|ins|vom|aus dem) Lager\b|^im Lager$/i,
