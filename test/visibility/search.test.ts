@@ -242,6 +242,16 @@ describe('somebody who has read nothing', () => {
   test.each([
     ['de', 'Warum wurde der Verkauf abgelehnt?', '/denied-offers'],
     ['de', 'Was ist jetzt gesperrt?', '/barriers'],
+    ['de', 'unerlaubte Anfragen', '/refused-requests'],
+    ['de', 'Postensperre', '/barriers'],
+    // Pages no longer use these words, but people may have learnt them.
+    ['de', 'Abschöpfversuch', '/refused-requests'],
+    ['de', 'Abweisung', '/refused-requests'],
+    ['de', 'Sicherstellung', '/barriers'],
+    ['de', 'sichergestellt', '/barriers'],
+    ['de', 'Wächter', '/members'],
+    ['de', 'Zeugenaussagen', '/incidents'],
+    ['de', 'Rückerhalt', '/incidents'],
     ['pt', 'Porque foi recusada a venda?', '/denied-offers'],
     ['pt', 'O que está trancado agora?', '/barriers'],
     ['pt-BR', 'Por que a venda foi recusada?', '/denied-offers'],

@@ -8,6 +8,7 @@
 // An argument that is a `Link` is used as a tag: `<link>the vote</link>`.
 // Any argument may be typed text, so each is isolated from the pattern's words.
 import { IntlMessageFormat, type Formatters } from 'intl-messageformat';
+import { lookUpDeclined, markDatives } from './dative.ts';
 import { isolate } from './direction/index.ts';
 import { toPlainText, type Link, type Marked, type Part, type Sentence } from './sentence.ts';
 
@@ -47,7 +48,7 @@ function builtIn(name: string, values: Values, { spell }: Grammar) {
 }
 
 function lookUp(name: string, values: Values, grammar: Grammar) {
-  const value = values[name];
+  const value = lookUpDeclined(name, (plain) => values[plain]);
   if (typeof value === 'string') return isolate(value);
   if (typeof value === 'object' && value !== null) return { ...value, text: isolate(value.text) };
   if (typeof value !== 'function') return value ?? builtIn(name, values, grammar);
@@ -57,8 +58,9 @@ function lookUp(name: string, values: Values, grammar: Grammar) {
 /** The pattern is parsed when it is first used. An argument that was left out prints as nothing. */
 export function createFormat(pattern: string | ParsedPattern, grammar: Grammar): Format {
   let parsed: IntlMessageFormat | undefined;
+  const source = () => (typeof pattern === 'string' ? markDatives(pattern) : pattern);
   return (values = {}) => {
-    parsed ??= new IntlMessageFormat(pattern, grammar.locale, undefined, { formatters });
+    parsed ??= new IntlMessageFormat(source(), grammar.locale, undefined, { formatters });
     const scope = new Proxy({}, { has: () => true, get: (_, name: string) => lookUp(name, values, grammar) });
     return parsed.formatToParts<Marked>(scope).map((part) => part.value);
   };

@@ -1,5 +1,6 @@
 // Texts in the reader's language. English is declared beside the code, and translations are ICU catalogues.
 export { readCatalogue, type Catalogue } from './catalogue.ts';
+export { lookUpDeclined, markDatives } from './dative.ts';
 export { directionOf, dropUnpairedMarks, isolate, splitAtMarks, withoutIsolates } from './direction/index.ts';
 export { parsePattern, type ParsedPattern } from './format.ts';
 export {

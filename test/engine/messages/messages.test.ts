@@ -30,6 +30,29 @@ describe('a message', () => {
   });
 });
 
+describe('a German stand-in for a name', () => {
+  const { people, stories, defence, today } = wordsIn('de');
+
+  test.each([
+    [people.member, 'einem Mitglied'],
+    [people.somebody, 'jemandem'],
+    [stories.quote.outsider, 'einem Partner von außen'],
+    [stories.quote.facility, 'einer unserer Anlagen'],
+    [`Ada, ${people.member} und ${people.member}`, 'Ada, einem Mitglied und einem Mitglied'],
+    ['ein Mitgliederverein', 'ein Mitgliederverein'],
+  ])('"%s" is "%s" after "von"', (name, declined) => {
+    expect(defence.reportedBy({ name, when: 'heute' })).toBe(`Gemeldet von ${declined}, heute.`);
+  });
+
+  test('is declined only where the preposition is, in a text that has the name twice', () => {
+    const titles = [true, false].map((isMoved) => today.waits.suspensions.title({ name: people.member, isMoved }));
+    expect(titles).toEqual([
+      'Soll die Mitgliedschaft von einem Mitglied ausgesetzt werden?',
+      'ein Mitglied widerspricht der Aussetzung',
+    ]);
+  });
+});
+
 test('a sentence has links and emphasis', () => {
   const open = sentence<{ link: Link; title: string }>('<link><b>{title}</b></link> is <b>open</b>.');
   expect(open({ link: linkTo('/vote'), title: 'Copper' })).toEqual([

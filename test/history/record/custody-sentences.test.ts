@@ -7,7 +7,7 @@ import { wordsIn } from '#site/words.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
-import { browserOf } from '../../support/plain-browser.ts';
+import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 
 let town: TownWithYard;
@@ -154,6 +154,17 @@ test.each(CASES)('%s %j', (type, given, sentence) => {
   const told = toPlainText(tell({ ...recorded, type, data }));
   const plain = told.replaceAll(/\p{Cf}/gu, '').replaceAll(/\s/g, ' ');
   expect(plain.replaceAll(/(?<=[Ll]ot )[0-9a-f]{4} [0-9a-f]{4}/g, 'L')).toContain(sentence);
+});
+
+test('German declines the word for somebody whom it cannot name', async () => {
+  const begin = jest.spyOn(town.service.service.edge.app.get(Visits), 'begin');
+  const { cookie } = await browserOf(town.service, town.kim.id);
+  await new Browser(town.url, { 'accept-language': 'de', cookie }).open('/record');
+  const tellInGerman = await createEventDescriber((await begin.mock.results.at(-1)?.value) as Visit);
+  begin.mockRestore();
+  const recorded = { position: Infinity, stream: '', revision: 0, time: 0, commandId: '', actor: randomUUID() };
+  const told = tellInGerman({ ...recorded, type: 'NameCorrected', data: { person: randomUUID() } });
+  expect(toPlainText(told)).toBe('Der Name von jemandem wurde berichtigt.');
 });
 
 test.each(['de', 'pt', 'pt-BR'] as const)('variants are tried in the same order in %s', (language) => {

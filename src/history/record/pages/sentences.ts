@@ -15,7 +15,7 @@
 // its proposal's title, and `isNewVersion` one that had been enacted before.
 import { entryCauseOf, loansView, type Booking, type LoanTables, type Price, type ForbiddingRule } from '#custody';
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
-import { toPlainText, type Marked, type Part, type Sentence } from '#messages';
+import { lookUpDeclined, markDatives, toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
@@ -142,14 +142,15 @@ class SentenceBuilder {
   }
 
   private renderTemplate(template: string): (Part | undefined)[] {
-    return template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
+    const pieces = markDatives(template).split(LINK_OR_SLOT);
+    return pieces.map((piece) => this.renderPiece(piece));
   }
 
   /** Returns undefined if the event lacks a property that the piece needs, or the reader may not see what it names. */
   private renderPiece(piece: string): Part | undefined {
     const [, text, path] = LINK.exec(piece) ?? [];
     if (text === undefined || path === undefined)
-      return piece.startsWith('{') ? this.renderPlaceholder(piece.slice(1, -1)) : piece;
+      return piece.startsWith('{') ? lookUpDeclined(piece.slice(1, -1), (name) => this.renderPlaceholder(name)) : piece;
     const parts = this.renderTemplate(text);
     if (!isFilled(parts)) return undefined;
     const to = path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name))));
