@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { election, openAssembly, type Assembly } from '../governance/room/assembly.ts';
 import { inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { browserOf } from '../support/plain-browser.ts';
+import { Browser, browserOf } from '../support/plain-browser.ts';
 import { sees } from './founders.ts';
 
 const PROJECTOR = { width: 1280, height: 720 };
@@ -56,6 +56,25 @@ inBrowser('the room', (browser) => {
     await a.town.passes({ minutes: 15 });
     await sees(screen, 'Ballots counted');
     await expectAllOnScreen(screen, 'elected', '.in-room > :last-child');
+  }, 120_000);
+
+  test('has a screen and a wall that show an alarm without a reload, until it is closed', async () => {
+    const { town } = a;
+    const session = await a.opens(await a.calls(), a.members);
+    await a.triesVote(session, await a.moves(session, SENTENCE.repeat(5)));
+    const path = `/sessions/${session}/screen`;
+    const [screen, wall] = [await open(PROJECTOR, a.dina, path), await open(PROJECTOR, a.dina, '/?wall')];
+    let loads = 0;
+    for (const page of [screen, wall]) page.on('load', () => (loads += 1));
+    const site = await town.makes(a.zara, 'POST /parties', { kind: 'facility', name: 'Digester' });
+    const incident = await town.makes(a.iva, 'POST /incidents', { kind: 'hurt', site });
+    for (const page of [screen, wall]) await sees(page, /Injury at Digester\. Since today, \d\d:\d\d\./);
+    await expectAllOnScreen(screen, 'alarm', '.alarm-line', '.turnout', '.way-in > :last-child');
+    expect((await new Browser(town.url).open(path)).text).not.toContain('Injury');
+    await town.does(a.iva, `POST /incidents/${incident}/false-alarm`, { reason: 'A slip.' });
+    for (const page of [screen, wall]) await page.locator('.alarm-line').waitFor({ state: 'detached' });
+    expect(loads).toBe(0);
+    await town.passes({ minutes: 15 });
   }, 120_000);
 
   test('has a screen that says when it has lost the service, and recovers', async () => {

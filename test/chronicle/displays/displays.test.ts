@@ -23,7 +23,9 @@ describe('the wall', () => {
   test('shows a screen link the year, what is urgent, the votes, what is in force and the stocks', async () => {
     const { text, html } = await visitor.open(screenLink);
     expect(text).toContain('We have reclaimed 42 tonnes so far and kept 75% here.');
-    expect(text).toMatch(/Sabotage at Loom\. .*needed\. Emergency decision\. “Wieder.* unless a vote ratifies it\./);
+    expect(text).toMatch(
+      /[Ss]abotage at Loom\. Since [^.]+\. Emergency decision\. “Wieder.* unless a vote ratifies it\./,
+    );
     expect(text).toMatch(/Open votes A member becomes a steward Closes tomorrow, \d\d:\d\d\. 3 of 6 voted Soup on/);
     expect(text).toMatch(/Soup on Sundays Closes tomorrow, \d\d:\d\d\. 3 yes, 0 no/);
     expect(text).toContain('In force Glass stays Refused in 30 days: 2 siphon attempts 2');
@@ -41,7 +43,7 @@ describe('the wall', () => {
   test('tells a visitor of the votes, but not how they stand, and nothing of sabotage', async () => {
     const { text, html } = await visitor.open('/?wall');
     expect(text).toContain('A member becomes a steward');
-    expect(text).not.toMatch(/3 yes|of \d+ voted|Sabotage|Loom/);
+    expect(text).not.toMatch(/3 yes|of \d+ voted|[Ss]abotage|Loom/);
     expect(html).not.toContain('class="roll"');
   });
 
@@ -56,8 +58,17 @@ describe('the wall', () => {
   test('names no place of sabotage other than a facility', async () => {
     await town.does(town.oren, 'POST /sabotage', { site: town.place, statement: 'The fence is down.', evidence: [] });
     const { text } = await visitor.open(screenLink);
-    expect(text).toMatch(/Sabotage\. .*One more incident is open\./);
+    expect(text).toMatch(/[Ss]abotage\. Since [^.]+\. One more incident is open\./);
     expect(text).not.toContain('East yard');
+  });
+
+  test('shows the newest alarm of any kind until it is closed, but not to a visitor', async () => {
+    const { body } = await town.does(town.iva, 'POST /incidents', { kind: 'hurt' });
+    const line = /Injury\. Since today, \d\d:\d\d\. Two more incidents are open\. Emergency decision/;
+    expect((await visitor.open(screenLink)).text).toMatch(line);
+    expect((await visitor.open('/?wall')).text).not.toContain('Injury');
+    await town.does(town.iva, `POST /incidents/${body['id']}/false-alarm`, { reason: 'A slip.' });
+    expect((await visitor.open(screenLink)).text).not.toContain('Injury');
   });
 
   test('of the first day has the charter and an invitation instead of empty cards', async () => {

@@ -256,11 +256,11 @@ test('a page of the past names the chosen day, keeps it in its links, and says w
   expect(await textOf(`/lots?asOf=${town.in({ days: -6 }).slice(0, 10)}`)).not.toContain('Later entries');
 });
 
-test('the wall stops asking for witnesses after a month, and says since when the incident is open', async () => {
+test('the wall says since when an incident is open, even after a month', async () => {
   const { oren, zara, loom, does } = town;
   await does(oren, 'POST /sabotage', { facility: loom, statement: 'The belt is cut.', evidence: [] });
   const wall = `/?wall&key=${(await does(zara, 'POST /access-keys', { kind: 'screen', name: 'Hall' })).body['secret']}`;
-  expect(await textOf(wall, visitor)).toMatch(/Sabotage at Loom\..*witness/);
+  expect(await textOf(wall, visitor)).toMatch(/[Ss]abotage at Loom\. Since today, \d\d:\d\d\./);
   await town.passes({ days: 31 });
-  expect(await textOf(wall, visitor)).toMatch(/^(?!.*witness).*Sabotage at Loom\. Since \d+ March\./);
+  expect(await textOf(wall, visitor)).toMatch(/^(?!.*witness).*[Ss]abotage at Loom\. Since [^.]*\d+ Mar/);
 });

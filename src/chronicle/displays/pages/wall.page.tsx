@@ -1,5 +1,4 @@
 // The wall: one screen for the hall, with nothing to open. `wall.island.ts` keeps it up to date.
-import { nameIncident } from '#defence/incidents';
 import { assetPath, Html } from '#http';
 import { dayOf, msOf } from '#kernel';
 import type { Sentence } from '#messages';
@@ -27,17 +26,12 @@ function describeYear(visit: Visit, { custody, from, timeZone }: Dashboard): Sen
   });
 }
 
-function renderBand(visit: Visit, { sabotage, emergencies: [emergency] }: WallShown) {
+function renderBand(visit: Visit, { alarm, emergencies: [emergency] }: WallShown) {
   const { displays } = visit.words;
-  if (!sabotage && !emergency) return null;
+  if (!alarm && !emergency) return null;
   return (
     <div class="yours">
-      {sabotage && (
-        <p>
-          <b>{nameIncident(visit.say.language, { kinds: ['sabotage'], location: sabotage.facility })}.</b>{' '}
-          {sabotage.needs.join(' ')} {sabotage.others > 0 && displays.wall.moreSabotage({ count: sabotage.others })}
-        </p>
-      )}
+      {alarm}
       {emergency && (
         <p>
           <Phrase of={displays.wall.emergency({ title: emergency.title, when: visit.formatDeadline(emergency.at) })} />

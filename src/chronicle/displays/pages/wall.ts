@@ -1,8 +1,8 @@
 // What the wall shows. It hangs in a hall, so it names no person and no storage place, whoever has opened it.
+import type { VNode } from 'preact';
 import { PUBLIC } from '#community';
-import { RECENT_DAYS, recentPeriod } from '#defence/defence-log/pages/kept.tsx';
-import { incidentsView, listWholeIncidents } from '#defence/incidents';
-import { describeIncidentNeeds } from '#defence/incidents/pages/open-incidents.tsx';
+import { recentPeriod } from '#defence/defence-log/pages/kept.tsx';
+import { renderAlarmLine } from '#defence/incidents/pages/alarm-line.tsx';
 import {
   delegationsView,
   findTimeInForce,
@@ -24,16 +24,6 @@ import { loadDashboard } from '../../dashboards/pages/load.ts';
 /** No card has room for more rows. */
 export const MAX_ROWS = 10;
 const LAST_DECIDED = 3;
-const MAX_INCIDENTS = 500;
-
-interface OpenSabotage {
-  /** Undefined if it happened anywhere else. */
-  readonly facility: string | undefined;
-  /** Sentences about the tasks and the witnesses that it still needs or, if it is old, since when it is open. */
-  readonly needs: readonly string[];
-  /** How many others are open. */
-  readonly others: number;
-}
 
 interface InForce extends ProtocolShown {
   readonly since: Instant;
@@ -41,8 +31,7 @@ interface InForce extends ProtocolShown {
 
 export interface WallShown {
   readonly year: Dashboard;
-  /** The newest. */
-  readonly sabotage: OpenSabotage | undefined;
+  readonly alarm: VNode | undefined;
   /** What ends unless a vote ratifies it, the soonest first. */
   readonly emergencies: readonly Clock[];
   readonly votes: readonly VoteShown[];
@@ -56,27 +45,6 @@ export interface WallShown {
 
 /** Sees what every member sees, and nothing that is somebody's own. */
 const ANY_MEMBER: Viewer = { ...PUBLIC, member: true };
-
-async function findOpenSabotage(visit: Visit, viewer: Viewer): Promise<OpenSabotage | undefined> {
-  const { rows } = listWholeIncidents(
-    await visit.read(incidentsView),
-    viewer,
-    { state: 'open' },
-    { limit: MAX_INCIDENTS },
-  );
-  const [newest, ...others] = rows.filter(({ kinds }) => kinds.includes('sabotage'));
-  if (!newest) return undefined;
-  const party = visit.people.party.get(newest.facility ?? '');
-  const { words, say } = visit;
-  const isRecent = -say.daysFromNow(newest.openedAt) <= RECENT_DAYS;
-  return {
-    facility: party?.kind === 'facility' ? party.name : undefined,
-    needs: isRecent
-      ? await describeIncidentNeeds(visit, newest)
-      : [words.incidents.list.since({ when: say.day(newest.openedAt) })],
-    others: others.length,
-  };
-}
 
 function listInForce({ protocols }: Dashboard): InForce[] {
   return protocols
@@ -114,7 +82,7 @@ export async function loadWall(visit: Visit, lookups: Lookups): Promise<WallShow
   const waiting = underWay.filter(({ key }) => !votes.some(({ proposal }) => proposal === key));
   return {
     year,
-    sabotage: await findOpenSabotage(visit, viewer),
+    alarm: await renderAlarmLine(visit, viewer),
     emergencies: endings.filter(({ unratified }) => unratified).toSorted((a, b) => a.at.localeCompare(b.at)),
     // Only members may know how a vote stands, or how many have voted.
     votes: everything ? votes : votes.map(({ proposal, title, closesAt }) => ({ proposal, title, closesAt })),

@@ -15,7 +15,7 @@ export interface OpenIncidents {
 }
 
 /** A sentence each for the tasks that nobody has taken and the witnesses who are missing. */
-export async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Promise<string[]> {
+async function describeIncidentNeeds(visit: Visit, row: IncidentRow): Promise<string[]> {
   const tables = await visit.read(incidentsView);
   const response = await visit.read(responseView);
   const { sabotage: reports } = await visit.read(defenceLogView);

@@ -2,6 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { IsBoolean, IsUUID, ValidateIf } from 'class-validator';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
+import { renderAlarmLine } from '#defence/incidents/pages/alarm-line.tsx';
 import { Acting, Command, Commands, ForLinkedPersons, type Html, PublicUrl, SeeOther, toValidatedCommand } from '#http';
 import { derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
@@ -56,7 +57,7 @@ export class RoomPages {
   async screen(@Visiting() visit: Visit): Promise<Html> {
     const room = await loadRoom(visit);
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${room.meeting.key}`;
-    const main = ScreenPage({ ...room, address });
+    const main = ScreenPage({ ...room, address, alarm: await renderAlarmLine(visit) });
     const scripts = visit.isPast ? [] : ['time-left', 'screen'];
     return this.pages.show(visit, { title: room.meeting.title, isBare: true, refreshesItself: true, scripts, main });
   }

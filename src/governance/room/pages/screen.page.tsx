@@ -1,4 +1,5 @@
 // A meeting's page for a projector. It shows no running count, and nothing about whoever is signed in there.
+import type { VNode } from 'preact';
 import { QrCode } from '#web/kit/qr.tsx';
 import { describeMeasureEffects } from '../../proposals/pages/effect.ts';
 import { isVotingOpen } from '../../protocol-status/protocol-status.queries.ts';
@@ -54,8 +55,13 @@ function AgendaOnScreen({ visit, tables, meeting }: RoomProps) {
   );
 }
 
-/** @param address the public URL of the meeting's page, which leads with the ballot */
-export function ScreenPage({ address, ...room }: RoomProps & { readonly address: string }) {
+interface ScreenProps extends RoomProps {
+  /** The public URL of the meeting's page, which leads with the ballot. */
+  readonly address: string;
+  readonly alarm: VNode | undefined;
+}
+
+export function ScreenPage({ address, alarm, ...room }: ScreenProps) {
   const { visit, tables, meeting } = room;
   const { screen } = visit.words.room;
   const row = chooseLeadingVote(room);
@@ -68,7 +74,10 @@ export function ScreenPage({ address, ...room }: RoomProps & { readonly address:
         {screen.lost}
       </p>
       <div class="room-screen" data-live={visit.isPast ? undefined : 'in-place'}>
-        <h1>{meeting.title}</h1>
+        <div class="room-top">
+          <h1>{meeting.title}</h1>
+          {alarm}
+        </div>
         {row ? <VoteOnScreen visit={visit} tables={tables} row={row} /> : <AgendaOnScreen {...room} />}
         <div class="way-in">
           <QrCode text={address} label={caption} isLasting />
