@@ -52,7 +52,7 @@ export class LocateIncident extends OnIncident {
   @IsUUID()
   readonly site?: string;
 
-  @Doc('Instead of `site`: the name of a place to add to the community’s places.')
+  @Doc('Instead of `site`: the name of a place to add, unless an incident is open at a place of that name.')
   @Optional()
   @IsText(200)
   readonly newPlace?: string;

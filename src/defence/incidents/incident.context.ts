@@ -11,12 +11,14 @@ import {
   type LoadNow,
 } from '#community';
 import { facilityFold, facilityStream, placeFold, placeStream, type PlaceEvent } from '#custody';
-import { after, defined, type Act } from '#kernel';
+import { isSameName } from '#engine/kernel/names';
+import { after, defined, Rejection, type Act } from '#kernel';
 import type { Load } from '#runtime';
 import { planFold, planStream, type AlarmPlan } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
 import { incidentStream, sceneOf, sceneStream, type IncidentKind, type Site } from './incident.events.ts';
 import { incidentFold, sceneFold, type Incident, type KnownIncident } from './incident.ts';
+import { incidentsView } from './incidents.view.ts';
 import { alarmPlanLookupIds, resolveSite, type SiteLookup } from './site.ts';
 
 /** After this long without an alarm, the next one is another emergency, even if nobody has closed the last. */
@@ -75,18 +77,34 @@ export interface ChosenScene extends Scene {
   readonly registration: readonly PlaceEvent[];
 }
 
+/** The site of the newest open incident at a place or facility of this name. */
+async function findSiteOfOpenIncident(name: string, load: Load, { now }: Act): Promise<string | undefined> {
+  try {
+    const open = await load.closedSet(incidentsView, load.positionAt(now), ({ incident }) => [
+      ...incident.scan({ state: 'open' }),
+    ]);
+    const found = open.findLast(({ location }) => location !== null && isSameName(location, name));
+    return found?.facility ?? found?.place ?? undefined;
+  } catch (error) {
+    // An alarm must go out while views are rebuilt, even if that adds a second place.
+    if (error instanceof Rejection && error.name === 'ViewLagging') return undefined;
+    throw error;
+  }
+}
+
 /**
  * Loads the scene at a known site or at a new place. Any member may add the place for the community, because they cannot
- * wait for a keeper to do it.
+ * wait for a keeper to do it. A name that has an open incident means that incident's site, and adds no place.
  */
-export function loadChosenScene(
+export async function loadChosenScene(
   { site, newPlace }: { readonly site?: string | undefined; readonly newPlace?: string | undefined },
   load: Load,
   act: Act,
-): ChosenScene {
+): Promise<ChosenScene> {
   const loadSceneAt = (found: Site | undefined) => loadScene(found, 'other', act.newId('incident'), load, act);
-  if (newPlace === undefined)
-    return { ...loadSceneAt(site === undefined ? undefined : loadSite(site, load)), registration: [] };
+  const known = newPlace === undefined ? site : await findSiteOfOpenIncident(newPlace, load, act);
+  if (known !== undefined || newPlace === undefined)
+    return { ...loadSceneAt(known === undefined ? undefined : loadSite(known, load)), registration: [] };
   const place = act.newId('place');
   const name = newPlace.trim();
   const founded = load(charter, CHARTER_STREAM);

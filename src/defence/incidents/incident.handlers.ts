@@ -60,9 +60,9 @@ export class RaiseAlarmFromLockedPhoneHandler extends DeciderHandler(
 @CommandHandler(LocateIncident)
 export class LocateIncidentHandler extends DeciderHandler(locateIncidentDecider, LocateIncident, {
   stream: incidentStreamForCommand,
-  context: (command, load, act, state) => ({
+  context: async (command, load, act, state) => ({
     ...loadIncidentContext(command, load, act, state),
-    scene: loadChosenScene(command, load, act),
+    scene: await loadChosenScene(command, load, act),
   }),
 }) {}
 

@@ -15,7 +15,7 @@ export class ReportSabotage {
   @IsUUID()
   readonly site?: string;
 
-  @Doc('The name of a place to add to the community’s places.')
+  @Doc('The name of a place to add. If an incident is open at a place of that name, that place is used instead.')
   @Optional()
   @IsText(200)
   readonly newPlace?: string;

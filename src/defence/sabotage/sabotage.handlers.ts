@@ -30,13 +30,15 @@ import { addEvidenceDecider, corroborationDecider, sabotageStream } from './sabo
 @CommandHandler(ReportSabotage)
 export class ReportSabotageHandler extends DeciderHandler(reportSabotageDecider, ReportSabotage, {
   stream: (_, act) => sabotageStream(act.newId()),
-  context: ({ facility, site = facility, newPlace, incident, evidence = [] }, load, act) => ({
+  context: async ({ facility, site = facility, newPlace, incident, evidence = [] }, load, act) => ({
     membership: load(membership, memberStream(act.actor)),
     charter: load(charter, CHARTER_STREAM),
     facility: facility === undefined ? undefined : load(party, partyStream(facility)),
     evidence: evidence.map((hash) => load(evidenceDecider, evidenceStream(hash))),
     scene:
-      incident === undefined ? loadChosenScene({ site, newPlace }, load, act) : loadSceneOfIncident(incident, load),
+      incident === undefined
+        ? await loadChosenScene({ site, newPlace }, load, act)
+        : loadSceneOfIncident(incident, load),
   }),
 }) {}
 

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, party, PUBLIC, type CharterEvent } from '#community';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { incidentsView } from '#defence/incidents';
-import { CloseFalseAlarm, CloseIncident } from '#defence/incidents/incident.commands.ts';
+import { CloseFalseAlarm, CloseIncident, LocateIncident, RaiseAlarm } from '#defence/incidents/incident.commands.ts';
 import { reportsToCorroborate, defenceLogView, findSabotageReport, listSabotageReports } from '#defence/defence-log';
 import { corroborationDecider, type SabotageEvent } from '#defence/sabotage';
 import { reportSabotageDecider } from '#defence/sabotage/report.decider.ts';
@@ -78,6 +78,39 @@ describe('a report', () => {
     expect((await refusal(reportAt({ site: idOf('meridian') }))).name).toBe('NoSuchSite');
     for (const where of [{}, { site, facility: works }, { site, newPlace: 'Shed' }])
       expect((await refusal(reportAt(where))).name).toBe('NeedsOnePlace');
+  });
+
+  describe('that names a new place', () => {
+    const reportAt = (newPlace: string, by = 'oren') => town.makes(by, ReportSabotage, { newPlace, statement: SAID });
+    const open = () => [...town.tables(incidentsView).incident.scan({ state: 'open' })];
+
+    test('joins the incident that is open under that name, however it is written', async () => {
+      const first = row(await reportAt('North gate'));
+      expect(row(await reportAt(' north  Gate', 'iva'))).toMatchObject({ place: first?.place, location: 'North gate' });
+      expect(open()).toHaveLength(1);
+      await reportAt('South gate');
+      expect(open()).toHaveLength(2);
+    });
+
+    test('joins the incident at a facility of that name', async () => {
+      await report();
+      expect(row(await reportAt(open()[0]?.location ?? ''))).toMatchObject({ facility: works });
+      expect(open()).toHaveLength(1);
+    });
+
+    test('adds the place again once that incident is closed', async () => {
+      const first = row(await reportAt('North gate'));
+      await town.does('oren', CloseFalseAlarm, { incident: open()[0]?.key ?? '', reason: 'It was the wind.' });
+      expect(row(await reportAt('North gate'))?.place).not.toBe(first?.place);
+    });
+
+    test('is joined by an alarm that is located under the same name', async () => {
+      await reportAt('North gate');
+      await town.does('iva', RaiseAlarm, { kind: 'hurt' });
+      const [whole, part] = open().map(({ key }) => key);
+      await town.does('iva', LocateIncident, { incident: part ?? '', newPlace: 'North gate' });
+      expect(town.tables(incidentsView).incident.get(part ?? '')).toMatchObject({ partOf: whole });
+    });
   });
 
   test('must cite evidence that is on file, and any missing file is named', async () => {
