@@ -16,7 +16,10 @@ export interface ToDo {
 const MAX_UNFOLDED = { urgent: 2, rows: 4, ofOneKind: 2 };
 const MIN_UNFOLDED = 3;
 
-/** Keeps the tasks' order. `reports` has one entry for each task of the kind `sabotage`, in the same order. */
+/**
+ * Keeps the tasks' order. `reports` has one entry for each task of the kind `sabotage`, in the same order. A witness is
+ * asked about only the first of an incident's reports.
+ */
 export function joinTasks(tasks: readonly JoinableTask[], reports: readonly ReportToCorroborate[]): ToDo[] {
   const toDos: ToDo[] = [];
   const lastAbout = new Map<string, number>();
@@ -26,8 +29,9 @@ export function joinTasks(tasks: readonly JoinableTask[], reports: readonly Repo
     const subject = (task.partOf ?? task.href).replace(/[#?].*/, '');
     const index = lastAbout.get(subject) ?? -1;
     const known = toDos[index];
+    if (report && toDos.some((one) => one.report && one.subject === subject)) continue;
     // Tasks of one kind are different things even on one page, such as two applications to join.
-    if (!known || known.task.kind === task.kind || (report && known.report))
+    if (!known || known.task.kind === task.kind)
       lastAbout.set(subject, toDos.push({ subject, task, others: [], report }) - 1);
     else toDos[index] = report ? { ...known, report } : { ...known, others: [...known.others, task] };
   }
