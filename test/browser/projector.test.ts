@@ -61,7 +61,7 @@ inBrowser('the room', (browser) => {
   test('has a screen and a wall that show an alarm without a reload, until it is closed', async () => {
     const { town } = a;
     const session = await a.opens(await a.calls(), a.members);
-    await a.triesVote(session, await a.moves(session, SENTENCE.repeat(5)));
+    await a.triesVote(session, await a.moves(session, SENTENCE.trim()));
     const path = `/sessions/${session}/screen`;
     const [screen, wall] = [await open(PROJECTOR, a.dina, path), await open(PROJECTOR, a.dina, '/?wall')];
     let loads = 0;
