@@ -1,5 +1,5 @@
 // Queries for stock counts and the lots to count. A count is visible to members and to the person who counted.
-import { maySee, type Viewer } from '#kernel';
+import { isNegative, maySee, negated, type Instant, type Viewer } from '#kernel';
 import { toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import type { LastCount } from '../lot-state/late-entry.ts';
@@ -31,6 +31,21 @@ export function withOtherSheets({ count, line }: ReaderOf<Tables>, own: Count): 
     .filter(({ place, countedBy }) => place === own.place && countedBy === own.countedBy)
     .flatMap(({ key }) => [...line.scan({ count: key })]);
   return { ...own, lots: [...new Map([...others, ...own.lots].map((one) => [one.lot, one])).values()] };
+}
+
+/**
+ * What counts at a place found missing in a period, unless it was dismissed, counted again or explained by later
+ * entries. Does no access control.
+ */
+export function* listCountedShortfalls(tables: ReaderOf<Tables>, place: string | null, from: Instant, until: Instant) {
+  for (const count of tables.count.scan()) {
+    if (count.place !== place || count.occurredAt < from || count.occurredAt > until) continue;
+    for (const { outcome, material, unit, booked, difference } of tables.line.scan({ count: count.key })) {
+      const isVoid = outcome === 'dismissed' || outcome === 'superseded';
+      const change = { amount: outcome === 'booked' || outcome === 'agrees' ? booked : difference, unit };
+      if (!isVoid && isNegative(change)) yield { count, outcome, missing: { ...negated(change), material } };
+    }
+  }
 }
 
 /** The lot's latest count that either matched the books or was booked. */

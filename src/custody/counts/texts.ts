@@ -97,5 +97,9 @@ export const counts = {
     '{who} counted {place} and found {count, plural, =1 {a large difference} other {{count} large differences}}.',
   ),
   review: 'Check the count',
+  shortfalls: {
+    title: 'Missing in stock counts',
+    about: 'Counted at this place between the alarm and a week after closing. The cause may be something else.',
+  },
   inDoubt: message<{ amount: string }>('A count of {amount} is waiting to be confirmed.'),
 };

@@ -1,9 +1,10 @@
-// The thefts that belong to an incident: what was stolen, what came back, and what is still missing.
-import { heapsView, materialCustodyView, type CustodyTables, type Theft } from '#custody';
+// An incident's losses: what was stolen, what came back, and what stock counts found missing.
+import { heapsView, listCountedShortfalls, materialCustodyView, stockCountsView } from '#custody';
+import type { CustodyTables, Theft } from '#custody';
 import { changePath } from '#custody/heaps/pages/change.form.ts';
 import { describeMaterialAmount, formatLotName } from '#custody/lots/pages/naming.ts';
 import type { Commands } from '#http';
-import { isPositive, subtract, type Quantity } from '#kernel';
+import { after, isPositive, subtract, type Quantity } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LinkTheft } from '../incident.commands.ts';
@@ -25,11 +26,13 @@ export interface Losses {
   readonly row: IncidentRow;
   readonly custody: CustodyTables;
   readonly thefts: readonly IncidentTheft[];
+  readonly counts: Parameters<typeof listCountedShortfalls>[0];
 }
 
 export async function loadLosses(visit: Visit, row: IncidentRow): Promise<Losses> {
   const thefts = listIncidentThefts(await visit.read(incidentsView), await visit.read(heapsView), row);
-  return { visit, row, custody: await visit.read(materialCustodyView), thefts };
+  const counts = await visit.read(stockCountsView);
+  return { visit, row, custody: await visit.read(materialCustodyView), thefts, counts };
 }
 
 export const describeGoods = (
@@ -80,7 +83,9 @@ function TheftList({ mayEdit, ...losses }: Losses & { readonly mayEdit?: boolean
   );
 }
 
-export function LossesSection(props: Losses & { readonly mayEdit?: boolean; readonly id?: string }) {
+type SectionProps = Losses & { readonly mayEdit?: boolean; readonly id?: string };
+
+function TheftsSection(props: SectionProps) {
   if (props.thefts.length === 0) return null;
   return (
     <Section id={props.id} title={props.visit.words.incidents.losses.title}>
@@ -89,6 +94,38 @@ export function LossesSection(props: Losses & { readonly mayEdit?: boolean; read
     </Section>
   );
 }
+
+/** Nothing links a count to an incident, so counts are chosen by place and time. */
+function ShortfallsSection({ visit, row, custody, counts }: Losses) {
+  const until = after(row.closedAt ?? visit.now, { days: 7 });
+  const shortfalls = [...listCountedShortfalls(counts, row.place, row.openedAt, until)];
+  if (shortfalls.length === 0) return null;
+  const { counts: words } = visit.words.custody;
+  const outcomes = { ...words.outcomes, booked: words.lost, agrees: words.lost };
+  return (
+    <Section title={words.shortfalls.title}>
+      <p class="soft">{words.shortfalls.about}</p>
+      <ul class="news losses">
+        {shortfalls.map(({ count, outcome, missing }) => (
+          <li>
+            <b>{describeMaterialAmount(visit, custody, missing)}</b>
+            <p>{outcomes[outcome]}</p>
+            <a class="small" href={visit.to(`/counts/${count.key}`)}>
+              {words.by({ who: visit.name(count.countedBy), when: visit.say.moment(count.occurredAt) })}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+export const LossesSection = (props: SectionProps) => (
+  <>
+    <TheftsSection {...props} />
+    <ShortfallsSection {...props} />
+  </>
+);
 
 /** For the closing form, so that nobody books them again. */
 export const LossesBeforeClosing = (losses: Losses) =>
