@@ -105,7 +105,7 @@ inBrowser('a bad night', (browser) => {
     await inspect(zara, 'night-dashboard');
     await turnTo(zara, 'Defence');
     await inspect(zara, 'night-defence');
-    await follow(zara, 'Break-in and sabotage at Shed');
+    await follow(zara, 'Break-in and suspected sabotage at Shed');
     await follow(zara, 'Close the incident');
     await sees(zara, 'Still missing: 100 kg of compost');
     await zara.getByLabel('What caused it?').fill('Somebody cut the padlock at night.');
@@ -117,7 +117,7 @@ inBrowser('a bad night', (browser) => {
     const printout = await readPrintout(mia);
     const day = new Date(`${night}Z`).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
     expect(printout).toMatch(
-      /^Rivermouth Account of an incident Break-in and sabotage at Shed Place Shed .* Status Closed/,
+      /^Rivermouth Account of an incident Break-in and suspected sabotage at Shed Place Shed .* Status Closed/,
     );
     expect(printout).toContain('Somebody cut the padlock at night.');
     expect(printout).toContain('Still missing: 100 kg of compost Stolen: 200 kg. Recovered: 100 kg.');

@@ -62,7 +62,7 @@ inBrowser('the example’s first screens', (browser) => {
 
   test('the dashboard tells of an open alarm in one line', async () => {
     const page = await open('/dashboard', memberCookies);
-    expect(await page.locator('.incident-banner').innerText()).toMatch(/^Sabotage at Biovivarium\s+Help$/);
+    expect(await page.locator('.incident-banner').innerText()).toMatch(/^Suspected sabotage at Biovivarium\s+Help$/);
   });
 
   test('the dashboard has its buttons last on a phone, where all of More can be reached', async () => {

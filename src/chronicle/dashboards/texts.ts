@@ -315,7 +315,7 @@ const defence = {
   reported: message<{ count: number; formatted: string }>(
     'Members also reported {count, plural, =1 {1 attempt} other {{formatted} attempts}}',
   ),
-  sabotage: 'Sabotage',
+  sabotage: 'Reports of sabotage',
   allReports: message<{ count: number; formatted: string }>(
     '{count, plural, =1 {1 report} other {{formatted} reports}} in this period',
   ),

@@ -153,7 +153,7 @@ export const defence = {
   seen: 'Members can see that you asked.',
   allOf: message<{ party: string }>('All siphon attempts by {party}'),
 
-  sabotageAt: message<{ facility: string }>('Sabotage at {facility}'),
+  sabotageAt: message<{ facility: string }>('Suspected sabotage at {facility}'),
   endings: {
     confirmed: 'Witnesses have confirmed the damage',
     unconfirmed: 'Not enough witnesses confirmed the damage',
@@ -179,8 +179,10 @@ export const defence = {
   ),
   didYouSee: 'Did you see it too?',
   whatYouKnow: 'What do you know about it?',
-  whatYouKnowHint: 'You can leave this empty. Members see your name and what you write.',
+  whatYouKnowHint:
+    'You can leave this empty. It is sent only if you confirm the damage. Members see your name and what you write.',
   corroborate: 'I can confirm the damage',
   sawNothing: 'I saw nothing',
+  addNoteInstead: 'Add a note without confirming',
   ...defenceEvents,
 };

@@ -5,12 +5,13 @@ import type { IncidentKind } from './incident.events.ts';
 export const incidentNamesIn = translatable('incidentNames', {
   kinds: {
     hurt: 'injury',
-    heat: 'overheating',
-    leak: 'leak',
+    heat: 'fire or heat',
+    leak: 'leak or gas',
     'break-in': 'break-in',
     damage: 'damage',
     other: 'incident',
-    sabotage: 'sabotage',
+    // Witnesses confirm the damage, not its cause, which may turn out to be an accident.
+    sabotage: 'suspected sabotage',
   },
   named: message<{ what: string; place?: string | undefined }>(
     '<capital>{what}</capital>{hasPlace, select, true { at {place}} other {}}',
@@ -28,7 +29,7 @@ export interface NamedIncident {
   readonly location?: string | null | undefined;
 }
 
-/** For example `Injury and leak at East yard`. An alarm of no particular kind is named only if there is no other. */
+/** For example `Injury and break-in at East yard`. An alarm of no particular kind is named only if there is no other. */
 export function nameIncident(language: Language, { kinds, location }: NamedIncident): string {
   const words = incidentNamesIn(language);
   const telling = sortByUrgency(kinds).filter((kind) => kind !== 'other');

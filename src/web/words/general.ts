@@ -189,6 +189,8 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   noPrice: 'Enter its price. If it is worth nothing, enter 0.',
   pin: 'Use 4 to 8 digits.',
   samePin: 'The two PINs were not the same. Type both again.',
+  overAYearBack:
+    'This is over a year before the report. Check the year. If it is right, give the date in your text instead.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
   catalogued: 'The catalogue already has this name. Choose that material, or use another name.',

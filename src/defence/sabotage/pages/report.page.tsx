@@ -82,41 +82,48 @@ export function describeReportStatus({ words: { defence } }: Visit, report: Repo
   return ending ? defence.endings[ending] : defence.missing({ count: report.needed - report.corroborations });
 }
 
-/** @param hasField a page has room for one statement, because a field's id is its name */
-function WitnessForm({ visit, report, part, hasField }: Props & { readonly hasField: boolean }) {
+type WitnessFormProps = Props & { readonly hasField: boolean; readonly takesNotes: boolean };
+
+/**
+ * Declining is private and stores no words, so it comes before the field.
+ * @param hasField a page has room for one statement, because a field's id is its name
+ */
+function WitnessForm({ visit, report, part, hasField, takesNotes }: WitnessFormProps) {
   const { defence } = visit.words;
   const isAsked = part === 'asked';
-  const form = (
-    <PostForm id={`confirm-${report.key}`} action={`/sabotage/${report.key}/corroborations`}>
-      {hasField && (
-        <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={2} />
-      )}
-    </PostForm>
-  );
   return (
     <details id={`witness-${report.key}`} class="witness" open={isAsked || visit.refused?.typed.has('statement')}>
       <summary>{defence.didYouSee}</summary>
-      {form}
       <div class="acts">
-        <button class="btn line" form={`confirm-${report.key}`}>
-          {defence.corroborate}
-        </button>
         {isAsked && (
-          <ActionButton action={`/sabotage/${report.key}/saw-nothing`} variant="link">
+          <ActionButton action={`/sabotage/${report.key}/saw-nothing`} variant="secondary">
             {defence.sawNothing}
           </ActionButton>
         )}
+        {takesNotes && <a href="#note">{defence.addNoteInstead}</a>}
       </div>
+      <PostForm id={`confirm-${report.key}`} action={`/sabotage/${report.key}/corroborations`}>
+        {hasField && (
+          <Field visit={visit} name="statement" label={defence.whatYouKnow} hint={defence.whatYouKnowHint} rows={2} />
+        )}
+        <div class="acts">
+          <button class="btn line">{defence.corroborate}</button>
+        </div>
+      </PostForm>
     </details>
   );
 }
 
 const mayConfirm = ({ part }: ReportSeen): boolean => part === 'asked' || part === 'may-confirm';
 
-export function ReportSections({ visit, reports }: { readonly visit: Visit; readonly reports: readonly ReportSeen[] }) {
+type SectionsProps = { readonly visit: Visit; readonly reports: readonly ReportSeen[]; readonly isAlone?: boolean };
+
+/** @param isAlone set on a report's own page, which has no form for notes */
+export function ReportSections({ visit, reports, isAlone }: SectionsProps) {
   const { defence } = visit.words;
   const sections = reports.map((seen) => {
     const { report, evidence, part } = seen;
+    const form = { hasField: seen === reports.find(mayConfirm), takesNotes: !isAlone && report.outcome === null };
     return (
       <Section id={`report-${report.key}`} class="report" title={describeReportStatus(visit, report)}>
         <p class="soft">{defence.onlyTheDamage}</p>
@@ -124,7 +131,7 @@ export function ReportSections({ visit, reports }: { readonly visit: Visit; read
         <EarlierWordings visit={visit} {...seen} />
         {evidence.length > 0 && <EvidenceList visit={visit} files={evidence} />}
         {part === 'witness' && <WitnessLinks visit={visit} {...seen} />}
-        {mayConfirm(seen) && <WitnessForm visit={visit} {...seen} hasField={seen === reports.find(mayConfirm)} />}
+        {mayConfirm(seen) && <WitnessForm visit={visit} {...seen} {...form} />}
       </Section>
     );
   });
@@ -154,7 +161,7 @@ export function SabotageReportPage({ visit, ...seen }: Props) {
         <b>{defence.sabotageAt({ facility: sabotageSiteName(visit, seen.report) })}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow }} />
-      <ReportSections visit={visit} reports={[seen]} />
+      <ReportSections visit={visit} reports={[seen]} isAlone />
     </div>
   );
 }

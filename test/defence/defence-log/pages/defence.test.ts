@@ -114,7 +114,7 @@ describe('a report of sabotage', () => {
   test('has a page of its own for the facility’s representative, who may not see the incident', async () => {
     const operator = await browserOf(town.service, (await town.representative(press, 'Pia')).id);
     const { text } = await operator.open(report);
-    expect(text).toMatch(/Sabotage at The press .*“Somebody cut the lock.”/);
+    expect(text).toMatch(/Suspected sabotage at The press .*“Somebody cut the lock.”/);
     expect(text).not.toMatch(/Zara|on my way|Did you see/);
     expect((await operator.open(incident)).status).toBe(404);
   });
@@ -147,12 +147,12 @@ describe('a report of sabotage', () => {
       {
         kind: 'sabotage',
         urgency: 'high',
-        title: 'Sabotage at Compost bays',
+        title: 'Suspected sabotage at Compost bays',
         action: 'Did you see it too?',
         href: own.replace(/[?#].*/, ''),
       },
     ]);
-    expect((await as('oren').open(href)).text).toMatch(/Sabotage at Compost bays.*I saw nothing/);
+    expect((await as('oren').open(href)).text).toMatch(/Suspected sabotage at Compost bays.*I saw nothing/);
     await as('oren').send(`${own}/saw-nothing`);
     expect([(await asked(town.oren)).length, (await asked(town.zara)).length]).toEqual([0, 1]);
   });

@@ -19,22 +19,24 @@ test('members get the all-clear for a day and then find it among the news, and o
   await town.passes({ days: 2 });
   expect(await todayOf(town.lee)).not.toContain('All clear');
   await closes(incident);
-  expect((await todayOf(town.lee)).match(/(All clear )?Leak at East yard Closed by Kim/g)).toEqual([
-    'All clear Leak at East yard Closed by Kim',
+  expect((await todayOf(town.lee)).match(/(All clear )?Leak or gas at East yard Closed by Kim/g)).toEqual([
+    'All clear Leak or gas at East yard Closed by Kim',
   ]);
   expect(await todayOf(town.rana)).not.toMatch(/All clear|Leak/);
 
   await town.passes({ days: 1 });
   await town.does(town.kim, `PUT /incidents/${incident}/closure`, { cause: 'A loose lid.' });
   const later = await todayOf(town.lee);
-  expect(later).toMatch(/Since your last visit Leak at East yard Closed by Kim/);
+  expect(later).toMatch(/Since your last visit Leak or gas at East yard Closed by Kim/);
   expect(later).not.toContain('All clear');
 });
 
 test('a false alarm is labelled as such, and is listed below an alarm that is still open', async () => {
   await town.does(town.mara, `POST /incidents/${await raises('hurt')}/false-alarm`, { reason: 'A slip of the thumb.' });
   await raises('leak', town.place);
-  expect(await todayOf(town.lee)).toMatch(/Leak at East yard Help.* All clear Injury Closed as a false alarm by Mara/);
+  expect(await todayOf(town.lee)).toMatch(
+    /Leak or gas at East yard Help.* All clear Injury Closed as a false alarm by Mara/,
+  );
 });
 
 test('joined incidents get one all-clear, which disappears with the next alarm at that place', async () => {
@@ -43,7 +45,7 @@ test('joined incidents get one all-clear, which disappears with the next alarm a
   await town.does(town.mara, `POST /incidents/${part}/location`, { site: town.place });
   await closes(whole);
   const today = await todayOf(town.lee);
-  expect(today).toContain('All clear Overheating and leak at East yard');
+  expect(today).toContain('All clear Fire or heat and leak or gas at East yard');
   expect(today.match(/Closed by/g)).toHaveLength(1);
   await raises('leak', town.place);
   expect(await todayOf(town.lee)).not.toContain('All clear');

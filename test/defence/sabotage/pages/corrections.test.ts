@@ -113,7 +113,7 @@ test('a report has its incident’s name, place and state on Defence and on the 
   const site = await town.makes(town.kim, 'POST /places', { name: 'Gatehouse', party: town.community });
   await town.does(town.kim, 'POST /incidents', { site, kind: 'break-in' });
   const { incident } = await report({ site });
-  const name = 'Break-in and sabotage at Gatehouse';
+  const name = 'Break-in and suspected sabotage at Gatehouse';
   expect((await kim.open('/dashboard')).text).toContain(`${name} Help`);
   expect((await agent.open('/dashboard')).text).not.toContain('Gatehouse');
   await town.does(town.kim, `POST ${incident}/false-alarm`, { reason: 'The wind.' });
@@ -122,4 +122,40 @@ test('a report has its incident’s name, place and state on Defence and on the 
     expect(new RegExp(`Gatehouse.*?</li>`).exec(html)?.[0]).toContain('>False alarm</span>');
     expect((await kim.open(page)).text).toContain(name);
   }
+});
+
+test('the form for a report refuses a date over a year back, and keeps the words', async () => {
+  const filled = (days: number) => ({ place: facility, statement: ACCUSATION, when: town.in({ days }).slice(0, 16) });
+  const refused = await mara.send('/sabotage', filled(-370));
+  expect(refused.text).toContain('This is over a year before the report');
+  expect(refused.html).toContain(ACCUSATION);
+  expect((await mara.send('/sabotage', filled(-360))).location).toMatch(/^\/sabotage\//);
+});
+
+test('a correction refuses a new date over a year back, but can keep one that came through the API', async () => {
+  const { path } = await report({ newPlace: 'Mill', occurredAt: town.in({ days: -800 }) });
+  const form = `${path}/correction`;
+  const correct = async (changes: Record<string, string>) =>
+    mara.send(form, { ...fieldsOn((await mara.open(form)).html, form), ...changes });
+  expect((await correct({ occurredAt: '1927-01-04T03:00' })).text).toContain('This is over a year before the report');
+  await correct({ statement: 'The valve is cut.' });
+  expect(await town.reads(town.kim, path)).toMatchObject({ statement: 'The valve is cut.' });
+});
+
+test('a member can decline or add a note before the field, whose words are sent only with a confirmation', async () => {
+  const { path, incident } = await report({ newPlace: 'Pond' });
+  const { text, html } = await kim.open(incident);
+  expect(text).toMatch(/I saw nothing Add a note without confirming What do you know.*sent only if you confirm/);
+  expect(html).toContain('href="#note"');
+  await kim.send(`${path}/saw-nothing`);
+  expect((await kim.open(incident)).text).toContain('Did you see it too? Add a note without confirming');
+  await town.does(town.kim, `POST ${incident}/closure`, { cause: 'An accident.' });
+  expect((await kim.open(incident)).text).toContain('Did you see it too? What do you know');
+});
+
+test('an incident that turns out to be an accident was only ever suspected sabotage', async () => {
+  const { incident } = await report({ newPlace: 'Ramp' });
+  await town.does(town.kim, `POST ${incident}/closure`, { cause: 'A lorry backed into it.' });
+  expect(await printoutOf(incident)).toContain('<h2>Suspected sabotage at Ramp</h2>');
+  expect((await kim.open('/dashboard')).text).toMatch(/Reports of sabotage Suspected sabotage at Ramp/);
 });
