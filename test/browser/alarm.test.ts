@@ -38,7 +38,7 @@ inBrowser('the alarm', (browser) => {
     const last = await page.getByRole('button', { name: 'Something else' }).boundingBox();
     expect(last && last.y + last.height).toBeLessThan(PHONE.height);
     network.cutAfterNextCommand();
-    await page.getByRole('button', { name: 'Leaking' }).click();
+    await page.getByRole('button', { name: 'Leak or gas' }).click();
     await nobodyTold.waitFor();
     await page.reload();
     await nobodyTold.waitFor();

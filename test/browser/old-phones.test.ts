@@ -83,7 +83,7 @@ inBrowser('an old phone in the yard', (browser) => {
     const page = await open(`/alarm/${town.loom}`, await browser.page(PHONE, { expects: /sent as a plain form/ }));
     await page.evaluate('delete window.AbortController');
     const posts = postsOf(page);
-    await press(page, 'Leaking');
+    await press(page, 'Leak or gas');
     await page.getByRole('heading', { name: 'Leak at Loom' }).waitFor();
     expect(await alarmsOn(page)).toBe(1);
     expect(posts).toEqual([expect.stringContaining('kind=leak')]);

@@ -49,7 +49,11 @@ test.each([
   ['Europe/Lisbon', 'pt-BR', null, 'EUR', '112', '112'],
   ['Asia/Kolkata', 'en', null, 'INR', '112', '112'],
   ['America/Chicago', 'en', null, 'USD', '911', '911'],
-  ['UTC', 'en', null, undefined, '112', '112'],
+  ['Europe/Berlin', 'de', null, 'EUR', '112', '112'],
+  ['America/Toronto', 'en', null, 'CAD', '911', '911'],
+  ['Asia/Tokyo', 'en', null, 'JPY', undefined, undefined],
+  ['Asia/Tokyo', 'en', '119', 'JPY', '119', '119'],
+  ['UTC', 'en', null, undefined, undefined, undefined],
 ])(
   'in %s and %s, with the number %s: %s, %s and for a fire %s',
   (timeZone, language, set, currency, ambulance, fire) => {

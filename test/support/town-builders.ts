@@ -6,6 +6,7 @@ import { TestTown } from './town.ts';
 export interface TownOptions extends SimulatedOptions {
   /** Overrides for the charter's default rules. */
   readonly rules?: object;
+  readonly timeZone?: string;
 }
 
 export const kg = (amount: number | string) => ({ amount: String(amount), unit: 'KGM' as const });
@@ -14,14 +15,15 @@ export async function foundTown(
   simulated: SimulatedService,
   rules: object,
   names?: readonly string[],
+  timeZone?: string,
 ): Promise<TestTown> {
   const { url, token = '' } = await simulated.founder();
-  return TestTown.found({ url, simulated, founderToken: () => Promise.resolve(token) }, rules, names);
+  return TestTown.found({ url, simulated, founderToken: () => Promise.resolve(token) }, rules, names, timeZone);
 }
 
 /** Only the three founders. Close votes have no contest period, because the founders often decide alone. */
-export async function openTown({ rules = {}, ...options }: TownOptions = {}): Promise<TestTown> {
-  return foundTown(await SimulatedService.open(options), { contest: { close: {} }, ...rules });
+export async function openTown({ rules = {}, timeZone, ...options }: TownOptions = {}): Promise<TestTown> {
+  return foundTown(await SimulatedService.open(options), { contest: { close: {} }, ...rules }, undefined, timeZone);
 }
 
 export type TownWithYard = Awaited<ReturnType<typeof openTownWithYard>>;

@@ -63,6 +63,7 @@ export class TestTown {
     host: Host,
     rules: object = QUICK_RULES,
     [founderName, ...names]: readonly string[] = ['Zara', 'Oren', 'Iva'],
+    timeZone = 'Europe/Lisbon',
   ): Promise<TestTown> {
     const { url } = host;
     const token = await host.founderToken();
@@ -70,7 +71,7 @@ export class TestTown {
       token,
       body: {
         name: 'Rivermouth',
-        timeZone: 'Europe/Lisbon',
+        timeZone,
         language: 'en',
         charterText: 'What we reclaim is ours.',
         founderName,

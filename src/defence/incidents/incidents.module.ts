@@ -11,7 +11,7 @@ import { AlarmPages } from './pages/alarm.controller.ts';
 import { closureForm, correctionForms, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
 import { IncidentPages } from './pages/incidents.controller.ts';
 import { LocationPages } from './pages/location.controller.ts';
-import { incidentsTasks } from './pages/tasks.ts';
+import { emergencyNumberTasks, incidentsTasks } from './pages/tasks.ts';
 import { theftLinkForms, TheftPages } from './pages/theft.controller.ts';
 import { IncidentScreen } from './pages/incident-screen.ts';
 
@@ -32,7 +32,12 @@ import { IncidentScreen } from './pages/incident-screen.ts';
       planForm,
       emergencyNumberForm,
     ],
-    providers: [AlarmFacts, IncidentScreen, provideFinder(finder), provideTasks(incidentsTasks)],
+    providers: [
+      AlarmFacts,
+      IncidentScreen,
+      provideFinder(finder),
+      ...[incidentsTasks, emergencyNumberTasks].map(provideTasks),
+    ],
   }),
 )
 export class IncidentsModule {}

@@ -86,6 +86,6 @@ export const planRow = rowOf(incidentsView.tables.plan, {
 export const emergencyNumberShown = objectOf<{ readonly number: string | null }>({
   number: {
     type: ['string', 'null'],
-    description: 'The number; null if none was set. The pages then suggest the country’s own, or 112.',
+    description: 'The number; null if none was set. The pages then suggest the country’s own, if they know it.',
   },
 });

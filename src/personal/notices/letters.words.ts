@@ -211,8 +211,8 @@ export const letterWordsIn = translatable('letters', {
   ),
   alarms: {
     hurt: 'Somebody is hurt',
-    heat: 'Too hot',
-    leak: 'Leak',
+    heat: 'Fire or heat',
+    leak: 'Leak or gas',
     'break-in': 'Break-in',
     damage: 'Damage',
     other: 'Something is wrong',

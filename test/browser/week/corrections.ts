@@ -25,7 +25,7 @@ async function readsHistory(page: Page, corrector: string, author: string, earli
 async function correctTaskAndClosingNote({ zara, mara }: Group): Promise<void> {
   await home(mara);
   await mara.getByRole('link', { name: 'Alarm', exact: true }).click();
-  await submit(mara, 'Leaking');
+  await submit(mara, 'Leak or gas');
   await mara.getByText('Add a task').click();
   await mara.getByLabel('What needs doing?').fill('Shut the blue valve');
   await submit(mara, 'Add task');

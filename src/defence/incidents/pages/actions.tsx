@@ -60,8 +60,15 @@ export function IncidentActions({ visit, row: { key, kinds, state }, site, may, 
   const mayAddTheft = may.report || (may.linkThefts && state === 'closed');
   const print = !visit.isPast && <PrintButton text={words.account.print} />;
   const isTheftLikely = kinds.includes('break-in') || kinds.includes('sabotage');
+  const isSabotageLikely = kinds.includes('break-in') || kinds.includes('damage');
+  const reportPath = `/sabotage/new?incident=${key}`;
   return (
     <div class="acts no-print">
+      {may.report && isSabotageLikely && (
+        <ButtonLink variant="secondary" href={reportPath}>
+          {defence.telling.title}
+        </ButtonLink>
+      )}
       {mayAddTheft && isTheftLikely && (
         <ButtonLink variant="secondary" href={theftPath(key)}>
           {words.theft.title}
@@ -80,7 +87,7 @@ export function IncidentActions({ visit, row: { key, kinds, state }, site, may, 
       )}
       {state !== 'open' && print}
       <More visit={visit}>
-        {may.report && <a href={`/sabotage/new?incident=${key}`}>{defence.telling.title}</a>}
+        {may.report && !isSabotageLikely && <a href={reportPath}>{defence.telling.title}</a>}
         {mayAddTheft && !isTheftLikely && <a href={theftPath(key)}>{words.theft.title}</a>}
         {links}
         {state === 'open' && print}

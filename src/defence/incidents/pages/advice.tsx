@@ -2,7 +2,7 @@
 import { readPhoneNumbers, sortByUrgency, type IncidentKind, type PlanRow } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { COMMON_NUMBER, findEmergencyNumbers } from './emergency-numbers.ts';
+import { findEmergencyNumbers } from './emergency-numbers.ts';
 
 interface CallProps {
   readonly variant?: 'primary' | 'secondary';
@@ -32,13 +32,10 @@ interface EmergencyProps {
 
 export function EmergencyCallButton({ visit, number }: EmergencyProps) {
   const { advice } = visit.words.incidents;
-  const { ambulance } = findEmergencyNumbers(visit, number);
+  const { ambulance = advice.yourNumber } = findEmergencyNumbers(visit, number);
   return (
     <div class="emergency">
       <CallButtons phone={ambulance} label={(one) => advice.emergency({ number: one })} />
-      {number === null && ambulance === COMMON_NUMBER && (
-        <p class="small">{advice.usualNumber({ number: ambulance })}</p>
-      )}
     </div>
   );
 }
@@ -48,7 +45,7 @@ type Step = keyof Visit['words']['incidents']['advice']['steps'];
 const STEPS: Readonly<Record<IncidentKind, readonly Step[]>> = {
   hurt: ['stay'],
   heat: ['keepAway', 'fire'],
-  leak: ['keepAway', 'doNotTouch'],
+  leak: ['gas', 'keepAway', 'doNotTouch'],
   'break-in': ['notAlone', 'leaveAsItIs'],
   sabotage: ['keepAway', 'leaveAsItIs'],
   damage: ['doNotUse'],
@@ -60,12 +57,17 @@ export function SafetyAdvice({ visit, kinds, number }: EmergencyProps & { readon
   const { advice } = visit.words.incidents;
   const { fire, ambulance } = findEmergencyNumbers(visit, number);
   const steps = new Set(sortByUrgency(kinds).flatMap((kind) => STEPS[kind]));
+  const needsFireBrigade = steps.has('fire') || steps.has('gas');
   return (
     <>
       <p class="step">{[...steps].map((step) => advice.steps[step]).join(' ')}</p>
       {/* For an injury, the ambulance's number is at the top already. */}
-      {kinds.includes('heat') && !(kinds.includes('hurt') && fire === ambulance) && (
-        <CallButtons variant="secondary" phone={fire} label={(one) => advice.fire({ number: one })} />
+      {needsFireBrigade && !(kinds.includes('hurt') && fire === ambulance) && (
+        <CallButtons
+          variant="secondary"
+          phone={fire ?? advice.yourNumber}
+          label={(one) => advice.fire({ number: one })}
+        />
       )}
     </>
   );

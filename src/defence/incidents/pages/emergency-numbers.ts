@@ -2,14 +2,14 @@
 import { findCountry } from '#web/kit/country.ts';
 import type { Visit } from '#web/visit.ts';
 
-/** Mobile phones connect this to the emergency services in most countries. */
-export const COMMON_NUMBER = '112';
-
 /**
  * Countries, their number for an ambulance, and that for a fire if it differs. From the Android Open Source Project's
- * list of emergency numbers: packages/services/Telephony, ecc/input/eccdata.txt, revision 3.
+ * list of emergency numbers: packages/services/Telephony, ecc/input/eccdata.txt, revision 3. The countries where it
+ * gives 112 for both are from revision 2.
  */
 const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: string])[] = [
+  ['AT BE BG CH CY CZ DE DK EE ES FI FO FR GL GR HR HU IE IS IT LI LT LU LV MC MT NL PL PT RO SE SI SK', '112'],
+  ['AZ BI GE IN IO JM KP KW LB RU TZ ZA', '112'],
   ['AR CA CR DO EC MX PH PY US UY VE', '911'],
   ['BD GB MY UG', '999'],
   ['AO', '112', '115'],
@@ -25,9 +25,12 @@ const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: 
   ['NZ', '111'],
 ];
 
-/** @param set The community's own number. It also serves for a fire, unless the country has another for that. */
+/**
+ * Both are undefined if no number is set and the country is not listed, since a wrong number is worse than none.
+ * @param set The community's own number. It also serves for a fire, unless the country has another for that.
+ */
 export function findEmergencyNumbers(visit: Visit, set: string | null) {
   const country = findCountry(visit) ?? '';
-  const [, usual = COMMON_NUMBER, fire = usual] = NUMBERS.find(([all]) => all.split(' ').includes(country)) ?? [];
+  const [, usual, fire = usual] = NUMBERS.find(([all]) => all.split(' ').includes(country)) ?? [];
   return { ambulance: set ?? usual, fire: fire === usual ? (set ?? usual) : fire };
 }

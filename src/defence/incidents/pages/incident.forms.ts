@@ -91,10 +91,10 @@ export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
   path: 'incidents/emergency-number',
   async subject(visit) {
     assertMembersOnly(visit.viewer);
-    const { ambulance: number } = findEmergencyNumbers(visit, findEmergencyNumber(await visit.read(incidentsView)));
-    return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number };
+    const { ambulance } = findEmergencyNumbers(visit, findEmergencyNumber(await visit.read(incidentsView)));
+    return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number: ambulance ?? '' };
   },
   text: (words) => words.incidents.emergency,
   initial: ({ number }) => ({ number }),
-  sample: ({ number }) => ({ number }),
+  sample: () => ({ number: '112' }),
 });

@@ -21,7 +21,7 @@ interface Props {
 const mayEditPlans = (visit: Visit): boolean => visit.actsAs(...ALARM_PLAN_ROLES);
 
 function PrintableAlarmLabel({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
-  const { label } = visit.words.incidents;
+  const { label, advice } = visit.words.incidents;
   return (
     <div class="alarm-label">
       <h2>{label.heading}</h2>
@@ -29,7 +29,7 @@ function PrintableAlarmLabel({ visit, number, name, path }: Props & { readonly n
       <p>
         <b>{name}</b>
       </p>
-      <p>{label.emergency({ number: findEmergencyNumbers(visit, number).ambulance })}</p>
+      <p>{label.emergency({ number: findEmergencyNumbers(visit, number).ambulance ?? advice.yourNumber })}</p>
     </div>
   );
 }
@@ -73,11 +73,11 @@ function AlarmPlanSummary({
 export function AlarmPlansPage(props: Props) {
   const { visit, sites, isOne, number } = props;
   const { plans: words, emergency } = visit.words.incidents;
+  const usual = findEmergencyNumbers(visit, null).ambulance;
+  const unset = usual === undefined ? words.unknownNumber : words.noNumber({ usual });
   const detail = (
     <>
-      {number === null
-        ? words.noNumber({ usual: findEmergencyNumbers(visit, null).ambulance })
-        : words.number({ number })}{' '}
+      {number === null ? unset : words.number({ number })}{' '}
       {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
     </>
   );

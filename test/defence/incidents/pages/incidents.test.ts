@@ -55,7 +55,7 @@ test('the most urgent advice comes first, and none comes twice', async () => {
   const { text } = await mara.open(incident);
   expect(text).toContain('Overheating, leak, break-in and sabotage at Barn');
   expect(text).toContain(
-    'Keep everybody away. If there is smoke or fire, get out and call the fire brigade. Do not touch what is leaking. Do not go in alone. Leave everything as it is. Get to safety. Smoke or fire?',
+    'Keep everybody away. If there is smoke or fire, get out and call the fire brigade. Gas? Get out. No flames, no switches. Do not touch what is leaking. Do not go in alone. Leave everything as it is. Get to safety. Fire or gas?',
   );
   await kim.send(`${incident}/false-alarm`, { reason: 'A drill.' });
 });
@@ -81,7 +81,7 @@ test('a plan says what to do and whom to call, and the incident stays at the top
   expect(text).toMatch(
     /Leak at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*to Lee, whom no alert/,
   );
-  expect(html.match(/tel:[^"]*/g)).toEqual(['tel:+442079460123', 'tel:07700900123']);
+  expect(html.match(/tel:[^"]*/g)).toEqual(['tel:112', 'tel:+442079460123', 'tel:07700900123']);
   await taps(kim, label, 'break-in');
   expect((await mara.open(path)).text).toMatch(/what is leaking.*Do not go in alone.*Close the <red> valve/);
   const { tasks } = await town.reads<{ tasks: object[] }>(town.kim, '/my-page');
@@ -197,7 +197,7 @@ test('outsiders who scan a label get the emergency number, and learn nothing els
   const kiln = await town.makes(town.kim, 'POST /places', { name: 'Kiln', party: town.community });
   const path = await taps(mara, `/alarm/${kiln}`, 'heat');
   const passerBy = new Browser(town.service.url);
-  expect((await mara.open(path)).html).toContain('href="tel:999">Smoke or fire? Call 999');
+  expect((await mara.open(path)).html).toContain('href="tel:999">Fire or gas? Call 999');
   for (const outsider of [passerBy, rana]) {
     const { text, html } = await outsider.open(`/alarm/${town.place}`);
     expect(text).toMatch(/Call 999 now.*Only members can raise the alarm/);
