@@ -44,7 +44,7 @@ inBrowser('the alarm', (browser) => {
     await nobodyTold.waitFor();
     network.restore();
     await wake(page, 'online');
-    await page.getByRole('heading', { name: 'Leak at East yard' }).waitFor();
+    await page.getByRole('heading', { name: 'Leak or gas at East yard' }).waitFor();
     const onMyWay = await page.getByRole('button', { name: 'I’m on my way' }).boundingBox();
     expect(onMyWay && onMyWay.y + onMyWay.height).toBeLessThan(PHONE.height);
     expect(await alarmsAt('East yard')).toEqual([1]);

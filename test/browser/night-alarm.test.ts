@@ -46,8 +46,8 @@ inBrowser('an alarm at night', (browser) => {
     await follow(zara, 'Take in a load');
     await takeIn(zara, 'Food scraps', 40, 'Digester');
     await start(zara, 'Alarm labels and plans');
-    await zara.getByRole('main').getByText('Digester').first().click();
-    await follow(zara, /plan/);
+    await follow(zara, 'Digester');
+    await follow(zara, 'Edit the plan');
     await zara.getByRole('checkbox', { name: 'Kai' }).check();
     await submit(zara, /Save/);
 
@@ -85,7 +85,7 @@ inBrowser('an alarm at night', (browser) => {
     await oren.emulateMedia({ media: 'print' });
     const account = (await oren.locator('body').innerText()).replaceAll(/[\u2066-\u2069]/g, '').replaceAll(/\s+/g, ' ');
     expect(account).toMatch(
-      /03:00 Lea raised the alarm.*03:00 [^.]*(Kai[^.]*email|[Ee]mail[^.]*Kai).*03:05 Nobody answered, so the alarm went to keepers and stewards\. .*03:05 [^.]*Oren.*03:07 Oren set out/,
+      /03:00 Lea raised the alarm.*03:00 Alerted by email: Kai\..*03:05 Nobody answered, so the alarm went to keepers and stewards\. .*03:05 Alerted by email: Iva, Kai, Lea, Oren and Zara.*03:07 Oren set out/,
     );
     expect(account).not.toMatch(/all members|Neighbour/);
   }, 300_000);

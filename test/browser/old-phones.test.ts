@@ -84,7 +84,7 @@ inBrowser('an old phone in the yard', (browser) => {
     await page.evaluate('delete window.AbortController');
     const posts = postsOf(page);
     await press(page, 'Leak or gas');
-    await page.getByRole('heading', { name: 'Leak at Loom' }).waitFor();
+    await page.getByRole('heading', { name: 'Leak or gas at Loom' }).waitFor();
     expect(await alarmsOn(page)).toBe(1);
     expect(posts).toEqual([expect.stringContaining('kind=leak')]);
     expect(await page.evaluate('Object.keys(localStorage).filter((key) => key.startsWith("alarm:"))')).toEqual([]);

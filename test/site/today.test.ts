@@ -32,7 +32,7 @@ describe('the task list', () => {
     expect(tasks.map(({ kind, title, href }) => [kind, title, href])).toEqual([
       ['ballots', 'Soon', '/proposals/Soon'],
       ['ballots', 'Later', '/proposals/Later'],
-      ['sabotage', 'Sabotage at a member', '/sabotage/s'],
+      ['sabotage', 'Suspected sabotage at a member', '/sabotage/s'],
       ['proposals', '“Bicycles” is waiting to be admitted', '/proposals/p'],
     ]);
   });

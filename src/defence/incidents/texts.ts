@@ -10,8 +10,8 @@ export const incidents = {
   /** The labels of the alarm buttons. */
   kinds: {
     hurt: 'Somebody is hurt',
-    heat: 'Too hot',
-    leak: 'Leaking',
+    heat: 'Fire or heat',
+    leak: 'Leak or gas',
     'break-in': 'Broken into',
     damage: 'Something is damaged',
     other: 'Something else',
@@ -52,14 +52,14 @@ export const incidents = {
   advice: {
     title: 'First thing to do',
     emergency: message<{ number: string }>('Call {number} now'),
-    fire: message<{ number: string }>('Smoke or fire? Call {number}'),
-    usualNumber: message<{ number: string }>(
-      '{number} works from mobile phones in most countries. If you know the local emergency number, call that.',
-    ),
+    fire: message<{ number: string }>('Fire or gas? Call {number}'),
+    /** Stands for `{number}` after “Call”, here and on the label, when no number is known. */
+    yourNumber: 'your emergency number',
     steps: {
       stay: 'Stay with the injured person, if it is safe.',
       keepAway: 'Keep everybody away.',
       fire: 'If there is smoke or fire, get out and call the fire brigade.',
+      gas: 'Gas? Get out. No flames, no switches.',
       doNotTouch: 'Do not touch what is leaking.',
       notAlone: 'Do not go in alone.',
       leaveAsItIs: 'Leave everything as it is.',
@@ -230,6 +230,7 @@ export const incidents = {
     printOne: 'Print the label',
     number: message<{ number: string }>('The emergency number is {number}.'),
     noNumber: message<{ usual: string }>('No emergency number has been set, so labels and alarms show {usual}.'),
+    unknownNumber: 'No emergency number has been set, so labels and alarms cannot show one.',
     whoCan: 'Keepers and stewards can change the number and the plans.',
     officers: 'All keepers and stewards',
     unreachable: message<{ name: string }>('{name} (cannot be reached)'),

@@ -1,7 +1,7 @@
 // Alarms, answers, turning back, closing, joining and restarts in any order. The laws are checked against the log alone.
 import { afterAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { after, msOf } from '#kernel';
+import { after, msOf, SimulatedClock } from '#kernel';
 import { SEED } from '../../support/seed.ts';
 import { startTestService } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
@@ -39,7 +39,8 @@ const data = temporaryDirectory();
 afterAll(() => data.remove());
 
 async function play() {
-  const open = () => startTestService({ data: data.path, argv: ['--clock', 'simulated'] });
+  const clock = new SimulatedClock('2147-02-28T00:00:00.000Z');
+  const open = () => startTestService({ data: data.path, clock });
   let service = await open();
   const start = '2147-03-01T00:00:00.000Z';
   await service.passTime(start);
@@ -54,7 +55,6 @@ async function play() {
     if (minute % 47 === 46) {
       await service.close();
       service = await open();
-      await service.passTime(after(start, { minutes: minute }));
       town = town.at(service.url);
     }
     for (const { site, who, kind, act } of script.filter((one) => one.minute === minute)) {

@@ -55,12 +55,12 @@ const textOf = async (path: string, who = town.mara) => (await (await browserOf(
 
 test('an unanswered alarm goes to officers and its raiser, then to all members, who all get the all-clear', async () => {
   const { id, path } = await raiseAt('Digester');
-  expect(await textOf(path)).toMatch(/keepers and stewards are alerted at \d\d:\d\d\. I can deal with it/);
+  expect(await textOf(path)).toMatch(/I can deal with it.* keepers and stewards are alerted at \d\d:\d\d\./);
   await town.passes({ minutes: 4 });
   expect(stepsOf(id)).toEqual([]);
   await town.passes({ minutes: 1 });
   await expectEmails('Alarm: .*Digester', ['kim', ...OFFICERS, 'mara']);
-  expect(await textOf(path, town.kim)).toMatch(/all members are alerted at \d\d:\d\d\. I’m on my way/);
+  expect(await textOf(path, town.kim)).toMatch(/I’m on my way.* all members are alerted at \d\d:\d\d\./);
   await town.passes({ minutes: 9 });
   expect(stepsOf(id)).toEqual(['officers']);
   await town.passes({ minutes: 1 });
@@ -113,8 +113,8 @@ test('a sensor that repeats neither postpones a step nor repeats one', async () 
 
 test('damage and an undated report stop at the first step, and what is an hour old goes no further', async () => {
   const report = async (newPlace: string, more = {}) => {
-    const sabotage = await town.makes(town.mara, 'POST /sabotage', { newPlace, statement: 'Cut.', ...more });
-    return (await town.reads<{ incident: string }>(town.mara, `/sabotage/${sabotage}`)).incident;
+    const { body } = await town.does(town.mara, 'POST /sabotage', { newPlace, statement: 'Cut.', ...more });
+    return (body['events'] as { data: { incident: string } }[]).at(-1)!.data.incident;
   };
   const incidents = [
     (await raiseAt('Fence', 'damage')).id,

@@ -110,8 +110,8 @@ describe('an alarm', () => {
     const incident = await raise(await newPlace('Digester'));
     expect(await town.reads(town.mara, `/alerts/reach/${incident}`)).toMatchObject({ people: 2, webhooks: 2 });
     const path = `/incidents/${incident}`;
-    expect(kims.shown()).toMatchObject([{ title: 'Alarm: Overheating at Digester', path, isUrgent: true }]);
-    expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Überhitzung (Digester)' }]);
+    expect(kims.shown()).toMatchObject([{ title: 'Alarm: Fire or heat at Digester', path, isUrgent: true }]);
+    expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Feuer oder Hitze (Digester)' }]);
     expect(maras.shown()).toEqual([]);
     const data = { id: incident, url: `https://commons.example${path}`, kind: 'heat', location: 'Digester' };
     for (const hook of [chat, siren]) expect(hook.verified()).toMatchObject([{ type: 'alarm.raised', data }]);
@@ -160,7 +160,7 @@ describe('an alarm', () => {
     await passes({ minutes: 1 });
     const lees = await town.makes(town.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
     await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
-    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Loft', 'All clear: Overheating at Loft']);
+    expect(titlesOn(kims)).toEqual(['Alarm: Fire or heat at Loft', 'All clear: Fire or heat at Loft']);
     await does(town.lee, `DELETE /my-page/push/${lees}`);
   });
 
@@ -172,7 +172,7 @@ describe('an alarm', () => {
     receivers.forget();
     const lees = await town.makes(town.lee, 'POST /my-page/push', receivers.phone('late').subscription);
     await passes({ minutes: 1 });
-    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Hayloft']);
+    expect(titlesOn(kims)).toEqual(['Alarm: Fire or heat at Hayloft']);
     await does(town.lee, `DELETE /my-page/push/${lees}`);
   });
 
@@ -183,7 +183,7 @@ describe('an alarm', () => {
     await passes({});
     await passes({ minutes: 1 });
     await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
-    expect(titlesOn(kims)).toEqual(['Alarm: Overheating at Stable', 'All clear: Overheating at Stable']);
+    expect(titlesOn(kims)).toEqual(['Alarm: Fire or heat at Stable', 'All clear: Fire or heat at Stable']);
   });
 
   test('is not raised by a report that is made from its incident', async () => {
@@ -204,8 +204,8 @@ describe('an alarm', () => {
     for (const incident of [old, newest])
       await does(town.zara, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
     expect(titlesOn(kims)).toEqual([
-      'Closed, but another is open: Overheating at Silo',
-      'All clear: Overheating at Silo',
+      'Closed, but another is open: Fire or heat at Silo',
+      'All clear: Fire or heat at Silo',
     ]);
   });
 
@@ -234,7 +234,7 @@ describe('an alarm that gets its place afterwards', () => {
     await passes({ minutes: 1 });
     await does(town.lee, `POST /incidents/${incident}/closure`, { cause: 'A loose hose' });
     for (const phone of [maras, kims])
-      expect(titlesOn(phone)).toEqual(['Alarm: Leak at Cistern', 'All clear: Leak at Cistern']);
+      expect(titlesOn(phone)).toEqual(['Alarm: Leak or gas at Cistern', 'All clear: Leak or gas at Cistern']);
   });
 
   test('tells webhooks the place, but does not ring a siren that asked to ring once', async () => {
@@ -273,9 +273,9 @@ describe('an alarm that gets its place afterwards', () => {
     await does(town.lee, `POST /incidents/${whole}/closure`, { cause: 'A stuck fan' });
     // Zara was alerted only to the part. Mara was never alerted, but is on her way.
     expect([kims, zaras, maras].map(titlesOn)).toEqual([
-      ['All clear: Overheating at Forge'],
-      ['Entwarnung: Überhitzung (Forge)'],
-      ['All clear: Overheating at Forge'],
+      ['All clear: Fire or heat at Forge'],
+      ['Entwarnung: Feuer oder Hitze (Forge)'],
+      ['All clear: Fire or heat at Forge'],
     ]);
   });
 
@@ -435,7 +435,7 @@ describe('an ending', () => {
     await does(town.zara, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
     const path = `/incidents/${incident}`;
     expect(kims.shown()).toMatchObject([
-      { title: 'False alarm: Overheating at Attic', path, replaces: [path], isUrgent: false },
+      { title: 'False alarm: Fire or heat at Attic', path, replaces: [path], isUrgent: false },
     ]);
     expect([zaras.shown(), maras.shown(), siren.ids(), chat.ids(), log.ids()].flat()).toEqual([]);
   });
@@ -445,7 +445,7 @@ describe('an ending', () => {
     const call = await callForIce(incident);
     await later();
     await does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck fan' });
-    expect(maras.shown()).toMatchObject([{ title: 'All clear: Overheating at Mill' }]);
+    expect(maras.shown()).toMatchObject([{ title: 'All clear: Fire or heat at Mill' }]);
     expect(zaras.shown()).toMatchObject([{ replaces: [`/incidents/${incident}`, `/calls-for-help/${call}`] }]);
     const data = { id: incident, kind: 'heat', location: 'Mill', falseAlarm: false, urgent: false };
     expect(log.verified()).toMatchObject([{ type: 'incident.closed', data }]);
@@ -663,7 +663,7 @@ describe('on My page', () => {
     const renewal = await town.does(town.lee, 'PUT /my-page/push', { ...phone.subscription, signIn });
     await alarmAt('Roof', [town.lee]);
     await passes({});
-    expect(titlesOn(phone)).toEqual(['Alarm: Überhitzung (Roof)']);
+    expect(titlesOn(phone)).toEqual(['Alarm: Feuer oder Hitze (Roof)']);
     const stored = town.service.service.stores.log.readAll(Number(renewal.body['position']) - 1);
     expect(JSON.stringify(stored)).not.toContain(phone.subscription.auth);
   });

@@ -127,7 +127,7 @@ export function NoteFold({ visit, row }: KnownProps) {
   if (visit.isPast || !visit.viewer.member || (row.state !== 'open' && !wasRefused)) return null;
   return (
     <details open={wasRefused}>
-      <summary>{words.addNote}</summary>
+      <summary id="note">{words.addNote}</summary>
       <PostForm action={`/incidents/${row.key}/notes`}>
         <Field visit={visit} name="text" label={words.text} hint={words.noSuspect} rows={3} />
         <EvidenceUploadField visit={visit} label={words.photo} />

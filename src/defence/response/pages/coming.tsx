@@ -60,7 +60,6 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
         </p>
       )}
       {reached}
-      {next && <p>{words.next({ to: next.to, time: visit.say.time(next.due) })}</p>}
       {mayAnswer && mine && (
         <ActionButton action={`/incidents/${mine.incident}/turn-back`} variant="link" class="acts">
           {words.turnBack.submit}
@@ -76,6 +75,7 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
           {isRaiser ? words.dealWithIt : words.setOut.submit}
         </ActionButton>
       )}
+      {next && <p class="quote">{words.next({ to: next.to, time: visit.say.time(next.due) })}</p>}
     </Section>
   );
 }

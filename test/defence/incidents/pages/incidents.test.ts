@@ -29,7 +29,7 @@ test('without an emergency plan, an injury alarm shows 112 first, and can be tak
   expect((await mara.open('/')).html).toContain('href="/alarm"');
   const path = await taps(mara, '/alarm', 'hurt');
   const { text, html } = await mara.open(path);
-  expect(text).toMatch(/Call 112 now.*Injury.*Stay with the injured person.*to all keepers and stewards/);
+  expect(text).toMatch(/Call 112 now.*Injury.*Stay with the injured person.*email: Iva, Kim, Lee, Oren and Zara/);
   expect(html).not.toContain(`${path}/closure`);
   expect((await mara.open('/defence')).text).toMatch(/One incident is open.*Injury Since today/);
   expect((await mara.open('/incidents/plans')).text).toContain('No phone can open this yet');
@@ -53,7 +53,7 @@ test('the most urgent advice comes first, and none comes twice', async () => {
   const incident = await taps(mara, `/alarm/${site}`, 'other');
   await town.does(town.mara, 'POST /sabotage', { site, statement: 'The lock is cut.' });
   const { text } = await mara.open(incident);
-  expect(text).toContain('Overheating, leak, break-in and sabotage at Barn');
+  expect(text).toContain('Fire or heat, leak or gas, break-in and suspected sabotage at Barn');
   expect(text).toContain(
     'Keep everybody away. If there is smoke or fire, get out and call the fire brigade. Gas? Get out. No flames, no switches. Do not touch what is leaking. Do not go in alone. Leave everything as it is. Get to safety. Fire or gas?',
   );
@@ -79,7 +79,7 @@ test('a plan says what to do and whom to call, and the incident stays at the top
   const opened = await town.head();
   const { text, html } = await mara.open(path);
   expect(text).toMatch(
-    /Leak at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*to Lee, whom no alert/,
+    /Leak or gas at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*or email: [^.]*Lee/,
   );
   expect(html.match(/tel:[^"]*/g)).toEqual(['tel:112', 'tel:+442079460123', 'tel:07700900123']);
   await taps(kim, label, 'break-in');
@@ -88,14 +88,14 @@ test('a plan says what to do and whom to call, and the incident stays at the top
   expect(tasks[0]).toMatchObject({
     kind: 'incidents',
     urgency: 'alarm',
-    title: 'Leak and break-in at East yard',
+    title: 'Leak or gas and break-in at East yard',
     href: path,
   });
 
   await mara.send(`${path}/notes`, { text: 'It smells of diesel.', 'evidence[]': '' });
   await kim.send(`${path}/closure`, { cause: 'A rusty drum.', lost: '40 litres', change: 'Check the drums.' });
   expect((await mara.open(path)).text).toMatch(/A rusty drum.*40 litres.*Check the drums.*It smells of diesel/);
-  expect((await kim.open('/')).text).toMatch(/All clear.*Leak and break-in at East yard Closed by Kim/);
+  expect((await kim.open('/')).text).toMatch(/All clear.*Leak or gas and break-in at East yard Closed by Kim/);
   const then = await mara.open(`${path}?asOf=${opened}`);
   expect(then.text).toContain('Close the <red> valve');
   expect(then.text).not.toMatch(/diesel|rusty|Add to the incident/);
@@ -154,8 +154,10 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   await mara.send(`${path}/place`, { place: ':new', newPlace: 'east yard' });
   expect((await mara.open(path)).location).toBe(there);
   const { text, html } = await kim.open(there);
-  expect(text).toMatch(/Call 112 now.*Injury and leak at East yard.*Close the <red> valve/);
-  expect(text).toMatch(/One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*to Lee/);
+  expect(text).toMatch(/Call 112 now.*Injury and leak or gas at East yard.*Close the <red> valve/);
+  expect(text).toMatch(
+    /One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*email: [^.]*Lee/,
+  );
   expect(html).toContain(`href="${path}/place"`);
   expect((await kim.open('/defence')).text).toContain('One incident is open');
 
