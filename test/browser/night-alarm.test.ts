@@ -67,9 +67,10 @@ inBrowser('an alarm at night', (browser) => {
     await until(() => woken().length >= 6);
     await sees(lea, 'If nobody answers, all members are alerted at 03:15.');
     await clock.passes({ minutes: 2 });
-    const email = mail.taken.findLast(({ to }) => to.startsWith('oren'))!.message.replaceAll('=\r\n', '');
+    const email = mail.taken.findLast(({ to }) => to.startsWith('oren'))!.message.replaceAll(/=\r?\n/g, '');
     expect(email.replaceAll(/\s+/g, ' ')).toContain('Nobody has answered yet.');
     await oren.goto(/http:\S+\/incidents\/[\w-]+/.exec(email)![0]);
+    expect(await oren.getByRole('main').innerText()).toContain('Nobody is on their way yet');
     await submit(oren, 'I’m on my way');
     await sees(lea, 'One person is coming');
     await clock.passes({ hours: 1 });

@@ -113,8 +113,9 @@ test('a sensor that repeats neither postpones a step nor repeats one', async () 
 
 test('damage and an undated report stop at the first step, and what is an hour old goes no further', async () => {
   const report = async (newPlace: string, more = {}) => {
-    const { body } = await town.does(town.mara, 'POST /sabotage', { newPlace, statement: 'Cut.', ...more });
-    return (body['events'] as { data: { incident: string } }[]).at(-1)!.data.incident;
+    await town.does(town.mara, 'POST /sabotage', { newPlace, statement: 'Cut.', ...more });
+    const { rows } = await town.reads<{ rows: { key: string; location: string }[] }>(town.mara, '/incidents');
+    return rows.find(({ location }) => location === newPlace)!.key;
   };
   const incidents = [
     (await raiseAt('Fence', 'damage')).id,
