@@ -152,7 +152,9 @@ describe('an alarm', () => {
     await passes({});
     expect(await missed(incident)).toContainEqual(expect.objectContaining({ person: town.lee.id, cause: 'NoDevice' }));
     const kim = await browserOf(town.service, town.kim.id);
-    expect((await kim.open(`/incidents/${incident}`)).text).toContain('Lee, whom no alert or email could reach.');
+    const { text } = await kim.open(`/incidents/${incident}`);
+    expect(text).toMatch(/Not reached by phone notification or email: [^.]*Lee/);
+    expect(text).toMatch(/Alerted by phone notification: [^.]*Zara/);
     const { place } = await town.reads<{ place: string }>(town.kim, `/incidents/${incident}`);
     expect((await kim.open(`/incidents/plans/${place}`)).text).toContain('Kim Lee (cannot be reached) Mara');
 

@@ -46,10 +46,12 @@ export const renderAlertReach = async (visit: Visit, subjects: readonly string[]
 /** Says who was alerted to an incident and its parts, and how: one sentence for each time. */
 export async function loadAlertings(visit: Visit, subjects: readonly string[]) {
   const { record: words } = visit.words.alerts;
+  const listNames = (persons: readonly string[]) =>
+    visit.say.list(persons.map((person) => visit.name(person)).toSorted((a, b) => a.localeCompare(b)));
   return listAlertings(await visit.read(alertsView), subjects).map(({ how, at, since, persons, unnamed }) => {
     const count = persons.length + unnamed;
     const isCounted = unnamed > 0 || count > MAX_NAMES;
-    const names = isCounted ? words.people({ count }) : visit.say.list(persons.map((person) => visit.name(person)));
+    const names = isCounted ? words.people({ count }) : listNames(persons);
     return { at, since, what: words[how]({ names }) };
   });
 }
