@@ -78,6 +78,13 @@ async function alarmAt(name: string, contacts: readonly Somebody[] = [town.kim, 
   return raise(site);
 }
 
+/** Zara answers at once, so the alarm goes no further, and only its own deliveries are counted. */
+async function answeredAt(name: string): Promise<string> {
+  const incident = await alarmAt(name);
+  await town.does(town.zara, `POST /incidents/${incident}/responders`);
+  return incident;
+}
+
 const callForIce = (subject: string, more: object = {}) =>
   town.makes(town.kim, 'POST /calls-for-help', {
     occasion: 'incident',
@@ -296,8 +303,8 @@ describe('a receiver', () => {
   test('that is slow does not delay the other receivers, the delivery count or the next alarm', async () => {
     const { promise: late, resolve: answer } = Promise.withResolvers<number>();
     receivers.manners.set('chat', late).set('kim', late);
-    const first = await alarmAt('Kiln');
-    await alarmAt('Press');
+    const first = await answeredAt('Kiln');
+    await answeredAt('Press');
     await until(() => zaras.shown().length === 2 && siren.ids().length === 2);
     const reach = async () => (await town.does(town.mara, `GET /alerts/reach/${first}`)).body;
     while ((await reach())['people'] === 0) await sleep(20);
@@ -310,7 +317,7 @@ describe('a receiver', () => {
 
   test('that fails or disappears is listed, and is the only one retried, under the same id', async () => {
     receivers.manners.set('siren', 'vanishes').set('kim', 503);
-    const incident = await alarmAt('Boiler');
+    const incident = await answeredAt('Boiler');
     expect(await missed(incident)).toEqual(
       expect.arrayContaining([
         expect.objectContaining({ webhook: 2, cause: 'Unavailable', status: null }),
@@ -326,7 +333,7 @@ describe('a receiver', () => {
 
   test('that stays down is no longer retried once the alarm is stale', async () => {
     receivers.manners.set('siren', 500);
-    const incident = await alarmAt('Tank');
+    const incident = await answeredAt('Tank');
     await passes({ minutes: 15 });
     expect(siren.ids()).toHaveLength(7);
     receivers.manners.clear();
@@ -338,7 +345,7 @@ describe('a receiver', () => {
   test('that asks to wait is tried again when the wait is over, and not before', async () => {
     receivers.manners.set('siren', 429).set('kim', 503);
     receivers.waits.set('siren', '120').set('kim', new Date(Date.now() + 400_000).toUTCString());
-    const incident = await alarmAt('Kiln');
+    const incident = await answeredAt('Kiln');
     await passes({});
     receivers.manners.clear();
     const tries = () => [siren.ids().length, kims.shown().length];
@@ -366,7 +373,7 @@ describe('a receiver', () => {
   test('that asks to wait beyond the alarm’s life gets no more of it, and delays neither others nor the next alarm', async () => {
     receivers.manners.set('siren', 429).set('chat', 500);
     receivers.waits.set('siren', '9'.repeat(400)).set('chat', 'soon');
-    const incident = await alarmAt('Hopper');
+    const incident = await answeredAt('Hopper');
     await passes({ hours: 1 });
     expect([siren.ids().length, chat.ids().length]).toEqual([1, 7]);
     expect(await missed(incident)).toContainEqual(expect.objectContaining({ webhook: 2, status: 429 }));
@@ -388,7 +395,7 @@ describe('a receiver', () => {
 
   test('that refuses or redirects a push message gets no second one, and the redirect is not followed', async () => {
     receivers.manners.set('kim', 403).set('zara', 307);
-    const incident = await alarmAt('Ramp');
+    const incident = await answeredAt('Ramp');
     await passes({ minutes: 10 });
     expect(await missed(incident)).toMatchObject([{ cause: 'Refused' }, { cause: 'Refused' }]);
     expect(['kim', 'zara', 'elsewhere'].map((name) => receivers.at(name).length)).toEqual([1, 1, 0]);
@@ -455,7 +462,7 @@ describe('an ending', () => {
   });
 
   test('of a call for help is sent once, and not after the call has run out', async () => {
-    const incident = await alarmAt('Barn');
+    const incident = await answeredAt('Barn');
     const call = await callForIce(incident);
     await callForIce(incident, { title: 'Bring sand', until: town.in({ minutes: 30 }) });
     await later();

@@ -162,7 +162,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect((await kim.open('/defence')).text).toContain('One incident is open');
 
   await kim.send(`${path}/turn-back`);
-  expect((await kim.open(there)).text).toMatch(/Nobody is on their way yet.*I’m on my way/);
+  expect((await kim.open(there)).text).toMatch(/Nobody is on their way yet.*I can deal with it/);
   await kim.send(`${there}/closure`, { cause: 'Oil on the floor.' });
   expect((await kim.open('/incidents')).text).toContain('No incident is open');
 });
