@@ -3,7 +3,7 @@ import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
 import type { Alarm, IncidentEvent, IncidentKind, Site } from './incident.events.ts';
-import { ESCALATION_LIMIT, type Incident } from './incident.ts';
+import { ESCALATION_LIMIT, type EscalatingAlarm, type Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
 /**
@@ -43,8 +43,18 @@ export function toAlarmEvent(
   { actor, now }: Act,
 ): IncidentEvent {
   const repeats = isRepeat(open, details.kind, now);
-  const reach = repeats ? {} : decideReach(details, occurredAt, now);
-  const alarm = { ...details, ...site, ...reach, by: actor, contacts: contacts.filter((person) => person !== actor) };
+  const reach = decideReach(details, occurredAt, now);
+  // A repeat alerts nobody now. It still goes further if the alarm that it repeats does not go as far.
+  const goesAsFar = ({ kind, escalatesTo, at }: EscalatingAlarm): boolean =>
+    kind === details.kind && now < after(at, QUIET_PERIOD) && [reach.escalatesTo, 'members'].includes(escalatesTo);
+  const isCovered = repeats && open.status === 'open' && open.escalating.some(goesAsFar);
+  const alarm = {
+    ...details,
+    ...site,
+    ...(!isCovered && reach),
+    by: actor,
+    contacts: contacts.filter((person) => person !== actor),
+  };
   if (open.status !== 'open') return { type: 'IncidentOpened', data: alarm };
   return { type: 'AlarmJoined', data: { ...alarm, incident: open.incident, repeats } };
 }

@@ -38,7 +38,7 @@ export interface KnownIncident extends Site {
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
-  /** The latest alarm of each kind that goes further if nobody answers. */
+  /** The alarms that go further if nobody answers: of each kind, the latest with each reach. */
   readonly escalating: readonly EscalatingAlarm[];
   /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
   readonly isPlaceConfirmed: boolean;
@@ -58,10 +58,12 @@ export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...n
 
 type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
 
-function addEscalating(before: readonly EscalatingAlarm[], { kind, by, escalatesTo, tappedAt }: Alarm, time: number) {
+function addEscalating(before: readonly EscalatingAlarm[], alarm: Alarm, time: number) {
+  const { kind, by, lockedPhoneOf, escalatesTo, tappedAt } = alarm;
   if (!escalatesTo) return before;
   const at = instantOf(time);
-  return [...before.filter((one) => one.kind !== kind), { kind, by, escalatesTo, at, raisedAt: tappedAt ?? at }];
+  const others = before.filter((one) => one.kind !== kind || one.escalatesTo !== escalatesTo);
+  return [...others, { kind, by: lockedPhoneOf ?? by, escalatesTo, at, raisedAt: tappedAt ?? at }];
 }
 
 function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number): KnownIncident {

@@ -7,15 +7,20 @@ import { WAIT_BEFORE } from './escalation.ts';
 import type { EscalateAlarms } from './response.commands.ts';
 import type { ResponseEvent } from './response.events.ts';
 
-/** A timer replaces one with the same key, so each kind of alarm and each step has its own. */
-const setTimer = (incident: string, name: string, time: number, wait: Duration) => ({
-  key: `alarm.${incident}.${name}`,
+type Happened<D> = { readonly data: D; readonly time: number; readonly position: number };
+
+/** A timer would replace one with the same key, and so postpone it. Each event therefore has its own. */
+const setTimer = (incident: string, { time, position }: Happened<unknown>, wait: Duration) => ({
+  key: `alarm.${incident}.${position}`,
   due: after(instantOf(time), wait),
   data: { incident },
 });
 
-const awaitAnswer = ({ data, time }: { readonly data: Alarm; readonly time: number }) =>
-  data.escalatesTo && setTimer(data.incident, `${data.kind}.officers`, time, WAIT_BEFORE.officers);
+const awaitAnswer = (event: Happened<Alarm>) =>
+  event.data.escalatesTo && setTimer(event.data.incident, event, WAIT_BEFORE.officers);
+
+const awaitAnother = (event: Happened<{ readonly resumes?: readonly string[] }>) =>
+  event.data.resumes?.map((incident) => setTimer(incident, event, WAIT_BEFORE.officers));
 
 export const escalationProcess = process<
   IncidentEvent | ResponseEvent | UndertakingEvent,
@@ -26,10 +31,10 @@ export const escalationProcess = process<
   opens: {
     IncidentOpened: awaitAnswer,
     AlarmJoined: awaitAnswer,
-    AlarmEscalated: ({ data: { incident, kind, to, escalatesTo }, time }) =>
-      to === escalatesTo ? undefined : setTimer(incident, `${kind}.members`, time, WAIT_BEFORE.members),
-    ResponderTurnedBack: ({ data: { resumes = [] }, time }) =>
-      resumes.map((incident) => setTimer(incident, 'resumed', time, WAIT_BEFORE.officers)),
+    AlarmEscalated: (event) =>
+      event.data.to === event.data.escalatesTo ? undefined : setTimer(event.data.incident, event, WAIT_BEFORE.members),
+    ResponderTurnedBack: awaitAnother,
+    IncidentTaskGivenBack: awaitAnother,
   },
   discharges: { UndertakingSettled: undertakingKeyOf },
   run: ({ key, data }) => commandToRun<EscalateAlarms>('EscalateAlarms', { ...data, timer: key }),

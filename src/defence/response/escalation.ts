@@ -23,23 +23,26 @@ const COVER = { hours: 1 };
 type Step = Pick<AlarmEscalated['data'], 'kind' | 'to' | 'escalatesTo'> & { readonly at: Instant };
 
 interface Answers {
-  /** When each person set out, unless they have turned back. */
-  readonly setOutAt: Readonly<Record<string, Instant>>;
-  readonly taskTakenAt?: Instant;
-  readonly turnedBackAt?: Instant;
+  /** When each answer that still stands was given, by the person who set out, or the task that was taken. */
+  readonly answeredAt: Readonly<Record<string, Instant>>;
+  /** When an answer was last taken back, by the incident whose five minutes then started again. */
+  readonly resumedAt: Readonly<Record<string, Instant>>;
   readonly steps: readonly Step[];
 }
 
+const answerKeyOf = ({ by, task = by }: { readonly by: string; readonly task?: string }): string => task;
+
 const answersFold: Fold<ResponseEvent, Answers> = {
   name: 'answers',
-  initial: { setOutAt: {}, steps: [] },
+  initial: { answeredAt: {}, resumedAt: {}, steps: [] },
   evolve(state, { type, data, time }) {
     const at = instantOf(time);
-    if (type === 'ResponderSetOut') return { ...state, setOutAt: { ...state.setOutAt, [data.by]: at } };
-    if (type === 'IncidentTaskTaken') return { ...state, taskTakenAt: at };
-    if (type === 'ResponderTurnedBack') {
-      const { [data.by]: _gone, ...setOutAt } = state.setOutAt;
-      return { ...state, setOutAt, turnedBackAt: at };
+    if (type === 'ResponderSetOut' || type === 'IncidentTaskTaken')
+      return { ...state, answeredAt: { ...state.answeredAt, [answerKeyOf(data)]: at } };
+    if (type === 'ResponderTurnedBack' || type === 'IncidentTaskGivenBack') {
+      const { [answerKeyOf(data)]: _gone, ...answeredAt } = state.answeredAt;
+      const resumed = Object.fromEntries((data.resumes ?? []).map((incident) => [incident, at]));
+      return { ...state, answeredAt, resumedAt: { ...state.resumedAt, ...resumed } };
     }
     if (type === 'AlarmEscalated') {
       const { kind, to, escalatesTo } = data;
@@ -62,13 +65,10 @@ export function loadEscalation(id: string, load: LoadNow): Escalation {
   return { incidents, answers: incidents.map(({ incident }) => load(answersFold, responseStream(incident))) };
 }
 
-const covers = (at: Instant | undefined, alarm: EscalatingAlarm): boolean =>
-  at !== undefined && alarm.at < after(at, COVER);
+const covers = (at: Instant, alarm: EscalatingAlarm): boolean => alarm.at < after(at, COVER);
 
 const isAnswered = ({ answers }: Escalation, alarm: EscalatingAlarm): boolean =>
-  answers.some(({ setOutAt, taskTakenAt }) =>
-    [...Object.values(setOutAt), taskTakenAt].some((at) => covers(at, alarm)),
-  );
+  answers.some(({ answeredAt }) => Object.values(answeredAt).some((at) => covers(at, alarm)));
 
 /** If so, even somebody who set out earlier may answer again. */
 export const hasUnansweredAlarm = (escalation: Escalation): boolean =>
@@ -87,18 +87,22 @@ export interface NextStep {
   readonly due: Instant;
 }
 
-function findNextStep({ answers }: Escalation, alarm: EscalatingAlarm): Pick<NextStep, 'to' | 'due'> | undefined {
+function findNextStep({ answers }: Escalation, incident: string, alarm: EscalatingAlarm) {
   const steps = answers.flatMap((one) => one.steps);
-  const goesAsFar = ({ escalatesTo }: Step) => escalatesTo === 'members' || alarm.escalatesTo === 'officers';
+  const isLastStep = alarm.escalatesTo === 'officers' || steps.some(({ to }) => to === 'members');
+  // All members are woken only for an alarm that the officers' step could still have been about.
+  const leadsOn = ({ escalatesTo, at }: Step) =>
+    escalatesTo === 'members' && alarm.at <= after(at, WAIT_BEFORE.members);
   const taken = steps.findLast(
-    (step) => step.to === 'officers' && step.kind === alarm.kind && covers(step.at, alarm) && goesAsFar(step),
+    (step) =>
+      step.to === 'officers' && step.kind === alarm.kind && (isLastStep ? covers(step.at, alarm) : leadsOn(step)),
   );
-  if (taken && (taken.escalatesTo === 'officers' || steps.some(({ to }) => to === 'members'))) return undefined;
-  const to = taken ? 'members' : 'officers';
+  if (taken && isLastStep) return undefined;
+  const to: EscalationStep = taken ? 'members' : 'officers';
   const usual = after(taken?.at ?? alarm.at, WAIT_BEFORE[to]);
-  const resumed = answers.flatMap(({ turnedBackAt }) =>
-    turnedBackAt ? after(turnedBackAt, WAIT_BEFORE.officers) : [],
-  );
+  const resumed = answers
+    .flatMap(({ resumedAt }) => resumedAt[incident] ?? [])
+    .map((at) => after(at, WAIT_BEFORE.officers));
   return { to, due: resumed.reduce((latest, one) => (one > latest ? one : latest), usual) };
 }
 
@@ -107,7 +111,7 @@ export const listNextSteps = (escalation: Escalation, now: Instant): NextStep[] 
   escalation.incidents
     .flatMap((incident) =>
       incident.escalating.flatMap((alarm) => {
-        const next = isAnswered(escalation, alarm) ? undefined : findNextStep(escalation, alarm);
+        const next = isAnswered(escalation, alarm) ? undefined : findNextStep(escalation, incident.incident, alarm);
         const tooLate = after(alarm.raisedAt, ESCALATION_LIMIT);
         return next && next.due < tooLate && now < tooLate ? { incident, alarm, ...next } : [];
       }),
@@ -125,17 +129,12 @@ export const escalationDecider = decider<AlarmEscalated | UndertakingEvent, null
   initial: null,
   evolve: () => null,
   decide: {
-    /** A timer only says when to look. One message to all members is enough, whatever alarms are due. */
-    EscalateAlarms(
-      { incident, timer }: EscalateAlarms,
-      _: null,
-      { escalation, now }: Act & { readonly escalation: Escalation },
-    ) {
-      const due = listNextSteps(escalation, now).filter(
-        (step) => step.incident.incident === incident && step.due <= now,
+    /** A timer only says when to look. Alarms that are due together share a message: one for each kind, or to all members. */
+    EscalateAlarms({ timer }: EscalateAlarms, _: null, { escalation, now }: Act & { readonly escalation: Escalation }) {
+      const due = listNextSteps(escalation, now).filter((step) => step.due <= now);
+      const taken = [...Map.groupBy(due, ({ to, alarm }) => (to === 'members' ? to : alarm.kind)).values()].flatMap(
+        (alike) => alike.find(({ alarm }) => alarm.escalatesTo === 'members') ?? alike.slice(0, 1),
       );
-      const toMembers = due.find(({ to }) => to === 'members');
-      const taken = due.filter((step) => step.to === 'officers' || step === toMembers);
       return accept<AlarmEscalated | UndertakingEvent>(undertakingSettledEvent(timer), ...taken.map(toEscalatedEvent));
     },
   },

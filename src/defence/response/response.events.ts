@@ -25,7 +25,9 @@ export interface OfTask {
   readonly nextDue?: Instant;
 }
 
-interface MayHaveLeft {
+interface AnswerWithdrawn {
+  /** The incidents, this one and any joined to it, whose alarms go further again unless somebody else answers. */
+  readonly resumes?: readonly string[];
   /** Set if the service did this because `by` left. */
   readonly because?: 'left';
 }
@@ -35,7 +37,7 @@ export type TaskEvent =
   | Event<'IncidentTaskTaken', OfTask & { readonly reportBy: Instant }>
   | Event<'IncidentTaskReported', OfTask & { readonly report: Encrypted; readonly reportBy: Instant }>
   | Event<'IncidentTaskFinished', OfTask & { readonly report?: Encrypted }>
-  | Event<'IncidentTaskGivenBack', OfTask & MayHaveLeft>
+  | Event<'IncidentTaskGivenBack', OfTask & AnswerWithdrawn>
   | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
 
 /** Not a `TaskEvent`, because it leaves the task's state and deadline as they are. */
@@ -50,15 +52,7 @@ type CountdownEvent =
 
 type ResponderEvent =
   | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
-  | Event<
-      'ResponderTurnedBack',
-      MayHaveLeft & {
-        readonly incident: string;
-        readonly by: string;
-        /** The incidents, this one and any joined to it, whose alarms go further again unless somebody else answers. */
-        readonly resumes?: readonly string[];
-      }
-    >;
+  | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string } & AnswerWithdrawn>;
 
 /** Nobody answered an alarm, so more people are alerted. */
 export type AlarmEscalated = Event<
@@ -70,7 +64,7 @@ export type AlarmEscalated = Event<
     readonly to: EscalationStep;
     /** The last step that this alarm can take. */
     readonly escalatesTo: EscalationStep;
-    /** Who raised the alarm. */
+    /** Who raised the alarm. For a locked phone, its owner. */
     readonly by: string;
     /** The contacts of the incident's site. */
     readonly contacts: readonly string[];

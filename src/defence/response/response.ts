@@ -211,22 +211,23 @@ export const responseDecider = decider<ResponseEvent, Response>()({
     },
 
     GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: ResponseContext) =>
-      acceptWithNextDue(state, { type: 'IncidentTaskGivenBack', data: requireOwnTask(task, state, context) }),
+      acceptWithNextDue(state, {
+        type: 'IncidentTaskGivenBack',
+        data: { ...requireOwnTask(task, state, context), ...findResumed(context) },
+      }),
 
     ReleaseResponder(
       { incident, person: by }: ReleaseResponder,
       state,
       context: ResponseContext,
     ): Decision<ResponseEvent> {
-      const data = { incident, by, because: 'left' } as const;
+      const data = { incident, by, because: 'left', ...findResumed(context) } as const;
       const held = Object.entries(state.tasks).filter(([, task]) => task.state === 'taken' && task.by === by);
       const given = held.map(([task, { title }]): TaskEvent => ({
         type: 'IncidentTaskGivenBack',
         data: { ...data, task, title },
       }));
-      const turned = state.coming.includes(by)
-        ? [{ type: 'ResponderTurnedBack', data: { ...data, ...findResumed(context) } } as const]
-        : [];
+      const turned = state.coming.includes(by) ? [{ type: 'ResponderTurnedBack', data } as const] : [];
       if (given.length + turned.length === 0)
         return refuse(rejections.NotYourTask(), undertakingSettledEvent(responderKey(incident, by)));
       return accept<ResponseEvent>(...withNextDue(state, given), ...turned);

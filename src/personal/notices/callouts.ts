@@ -17,7 +17,7 @@ import {
   type IncidentTables,
   type NamedIncident,
 } from '#defence/incidents';
-import { listResponders, type ResponseTables } from '#defence/response';
+import { listIncidentTasks, listResponders, type ResponseTables } from '#defence/response';
 import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
@@ -70,7 +70,9 @@ export function findAlarmRecipients(
   const { by = '', contacts = '', escalatedTo } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   const concerns = (person: string) => isMember(tables, person);
-  if (escalatedTo === 'members') return { concerns };
+  // They are listed, so that the record has those whom nothing reached.
+  if (escalatedTo === 'members')
+    return { persons: Array.from(tables.community.member.scan(), ({ key }) => key), concerns };
   // The raiser hears of it too, and so notices if the tap was a slip.
   if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), by]), concerns };
   return {
@@ -87,8 +89,9 @@ function isOvertaken(
   now: Instant,
 ): boolean {
   const all = [whole, ...listIncidentParts(tables.incidents, whole)];
-  const answers = all.flatMap(({ key }) => [...tables.responses.answer.scan({ incident: key })]);
-  const isAnswered = answers.some(({ act, at }) => act !== 'turnedBack' && at >= since);
+  const setOut = all.flatMap((one) => listResponders(tables.responses, one)).map(({ at }) => at);
+  const taken = all.flatMap((one) => listIncidentTasks(tables.responses, one)).filter(({ state }) => state !== 'open');
+  const isAnswered = [...setOut, ...taken.map(({ changedAt }) => changedAt)].some((at) => at >= since);
   return isAnswered || now >= after(facts?.['at'] ?? since, ESCALATION_LIMIT);
 }
 

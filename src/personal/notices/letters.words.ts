@@ -217,7 +217,7 @@ export const letterWordsIn = translatable('letters', {
     'break-in': 'Break-in',
     damage: 'Damage',
     other: 'Something is wrong',
-    sabotage: 'Sabotage',
+    sabotage: 'Suspected sabotage',
   } satisfies Record<IncidentKind, string>,
   more: 'Details:',
   /** The next four are footers, which say why the reader got the email and how to stop getting more. */

@@ -89,6 +89,7 @@ async function play() {
       partOf?: string;
       repeats?: boolean;
       passedOn?: true;
+      resumes?: string[];
     }),
     type: type.split('.')[1],
     time,
@@ -116,7 +117,12 @@ test('no step is taken twice or while an answer covers it, and an unanswered ala
     expect([step, standing.filter(({ time }) => msOf(step.raisedAt) < time + HOUR)]).toEqual([step, []]);
     expect([step, before('incident-closed')]).toEqual([step, []]);
     expect(step.time - msOf(step.raisedAt)).toBeLessThan(HOUR);
-    for (const { time } of turnedBack) expect(step.time - time).toBeGreaterThanOrEqual(5 * MINUTE);
+    const resumed = turnedBack.filter(({ resumes }) => resumes?.includes(step.incident)).map(({ time }) => time);
+    const first = before('alarm-escalated').findLast(({ kind, to }) => kind === step.kind && to === 'officers');
+    const waitsFrom = step.to === 'members' ? (first?.time ?? Infinity) + 5 * MINUTE : msOf(step.raisedAt);
+    expect(step.time).toBeGreaterThanOrEqual(Math.max(waitsFrom, ...resumed) + 5 * MINUTE);
+    // A step stands for the alarms that follow it closely, as a sensor's do.
+    if (first && step.to === 'officers') expect(msOf(step.raisedAt) - first.time).toBeGreaterThan(10 * MINUTE);
     if (step.to === 'members') {
       expect(step.kind).not.toBe('damage');
       expect(before('alarm-escalated').filter(({ to }) => to === 'members')).toEqual([]);

@@ -88,6 +88,25 @@ test('turning back starts the five minutes again', async () => {
   await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
 });
 
+test('so does giving back a task', async () => {
+  const { id, path } = await raiseAt('Sluice');
+  const task = `${path}/tasks/${await town.makes(town.kim, `POST ${path}/tasks`, { title: 'Shut it' })}`;
+  await town.does(town.kim, `POST ${task}/taking`, { minutes: 60 });
+  await town.passes({ minutes: 20 });
+  expect(stepsOf(id)).toEqual([]);
+  await town.does(town.kim, `POST ${task}/return`);
+  await town.passes({ minutes: 15 });
+  expect(stepsOf(id)).toEqual(['officers', 'members']);
+});
+
+test('a fresh alarm goes further although it repeats a tap that came an hour late', async () => {
+  const { id, site } = await raiseAt('Mill', 'hurt', { tappedAt: town.ago(3_600_000) });
+  await town.passes({ minutes: 3 });
+  await town.does(town.lee, 'POST /incidents', { kind: 'hurt', site });
+  await town.passes({ minutes: 15 });
+  expect(stepsOf(id)).toEqual(['officers', 'members']);
+});
+
 test('the morning’s answer does not cover the night’s alarm, and the same person can answer again', async () => {
   const { id, site, path } = await raiseAt('Kiln');
   await town.does(town.kim, `POST ${path}/responders`);
