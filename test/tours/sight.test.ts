@@ -526,6 +526,7 @@ const EXAMPLES: readonly (
     },
   },
   { type: 'HearingsListed', data: { person: 'person', vacatedAt: 1, hearings: [{ proposal, dispute: 'd' }] } },
+  { type: 'AlarmEscalated', data: { incident: proposal, kind: 'leak', to: 'officers' } },
   { type: 'UndertakingSettled', data: { undertaking: proposal } },
   { type: 'BallotCast', data: { proposal, round: 1, voter: 'voter', choice: 'yes', replaces: 0 } },
   { type: 'BallotWithdrawn', data: { proposal, round: 1, voter: 'voter', choice: 'yes' } },

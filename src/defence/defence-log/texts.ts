@@ -33,7 +33,7 @@ export const defence = {
       'The report stays, with its witnesses and photos, and says that you withdrew your words. Members can still look them up, but printouts and outsiders do not get them. You can write new words later.',
     submit: 'Withdraw my words',
   },
-  sabotage: 'Sabotage',
+  sabotage: 'Reports of sabotage',
   sabotageList: {
     about: 'Each report is dated by the day on which it happened. False alarms are listed too.',
     counted: sentence<{ count: number; times: string; when?: string | undefined }>(

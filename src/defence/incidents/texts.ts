@@ -268,7 +268,10 @@ export const incidents = {
   emergency: {
     title: 'Set the emergency number',
     fields: {
-      number: { label: 'Public emergency number', hint: 'The number for an ambulance, such as 112, 999 or 911.' },
+      number: {
+        label: 'Public emergency number',
+        hint: 'One number for ambulance and fire, such as 112, 999 or 911. If there is none, the ambulance’s.',
+      },
     },
     consequence:
       'It is shown first when somebody is hurt. It is also on the labels, so print those again if you change it.',

@@ -16,6 +16,7 @@ export const response = {
     next: message<{ to: 'officers' | 'members'; time: string }>(
       'If nobody answers, {to, select, members {all members} other {keepers and stewards}} are alerted at {time}.',
     ),
+    noFurther: 'Nobody else will be alerted to this alarm.',
     dealWithIt: 'I can deal with it. Alert nobody else',
     since: message<{ name: string; when: string }>('{name} (since {when})'),
     setOut: {

@@ -66,6 +66,7 @@ test('an unanswered alarm goes to officers and its raiser, then to all members, 
   await town.passes({ minutes: 1 });
   await expectEmails('Alarm: .*Digester', ['kim', ...OFFICERS, 'mara', ...OFFICERS, 'mara', 'ned']);
   expect(await textOf(path)).not.toContain('are alerted at');
+  expect(await textOf(path)).toContain('Nobody else will be alerted to this alarm.');
 
   const typesAt = (hook: typeof program) =>
     hook.bodies().flatMap(({ type, data }) => ((data as { id: string }).id === id ? type : []));

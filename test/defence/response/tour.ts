@@ -4,6 +4,7 @@ import type { YardTour } from '../../tours/tour.ts';
 
 export const response: YardTour = {
   sight: {
+    AlarmEscalated: MEMBERS,
     ResponderSetOut: MEMBERS,
     ResponderTurnedBack: MEMBERS,
     CountdownSet: MEMBERS,
@@ -15,7 +16,8 @@ export const response: YardTour = {
     IncidentTaskGivenBack: MEMBERS,
     IncidentTaskFinished: MEMBERS,
   },
-  checkedElsewhere: ['IncidentTaskOverdue', 'AlarmEscalated'],
+  notCaused: ['AlarmEscalated'],
+  checkedElsewhere: ['IncidentTaskOverdue'],
   async walk(town) {
     const { community, kim, mara, does, makes, reads, refuses } = town;
     const site = await makes(kim, 'POST /places', { name: 'Cold store', party: community });

@@ -64,7 +64,7 @@ function SabotageSection({ visit, reports, incidentTables }: Props) {
   const { defence, siphoning } = visit.words;
   return (
     <Section id="sabotage" title={defence.sabotage}>
-      <SabotageList visit={visit} incidentTables={incidentTables} page={reports} />
+      <SabotageList visit={visit} incidentTables={incidentTables} page={reports} isBrief />
       <p class="foot">
         <a href={visit.to('/sabotage')}>{siphoning.reports.all}</a>
       </p>

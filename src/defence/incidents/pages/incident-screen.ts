@@ -104,7 +104,7 @@ export class IncidentScreen {
     return this.pages.show(visit, {
       title: incidentTitle(visit, row),
       tab: 'incidents',
-      scripts: ['countdown'],
+      scripts: ['countdown', 'folds'],
       replay,
       main,
     });

@@ -126,8 +126,8 @@ export function NoteFold({ visit, row }: KnownProps) {
   const wasRefused = visit.refused?.typed.has('text') === true;
   if (visit.isPast || !visit.viewer.member || (row.state !== 'open' && !wasRefused)) return null;
   return (
-    <details open={wasRefused}>
-      <summary id="note">{words.addNote}</summary>
+    <details id="note" open={wasRefused}>
+      <summary>{words.addNote}</summary>
       <PostForm action={`/incidents/${row.key}/notes`}>
         <Field visit={visit} name="text" label={words.text} hint={words.noSuspect} rows={3} />
         <EvidenceUploadField visit={visit} label={words.photo} />

@@ -31,6 +31,7 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
   const stillComing = coming.filter(isFresh).length;
   const needsAnswer = escalation !== undefined && hasUnansweredAlarm(escalation);
   const [next] = escalation ? listNextSteps(escalation, visit.now) : [];
+  const hasStopped = !next && escalation?.incidents.some(({ escalating }) => escalating.length > 0);
   // Somebody who answered this morning's alarm must be able to answer tonight's.
   const mine = needsAnswer ? undefined : coming.find(({ by }) => by === visit.viewer.person);
   const isRaiser = next !== undefined && next.alarm.by === visit.viewer.person;
@@ -76,6 +77,7 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
         </ActionButton>
       )}
       {next && <p class="quote">{words.next({ to: next.to, time: visit.say.time(next.due) })}</p>}
+      {hasStopped && <p class="quote">{words.noFurther}</p>}
     </Section>
   );
 }

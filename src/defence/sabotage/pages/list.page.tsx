@@ -25,13 +25,15 @@ interface Props {
 export const IncidentBadge = ({ visit, state }: { readonly visit: Visit; readonly state: IncidentState | undefined }) =>
   state ? <Badge tone={state === 'open' ? 'alarm' : undefined}>{visit.words.incidents.states[state]}</Badge> : null;
 
-export function SabotageList({ visit, incidentTables, page }: Props) {
+/** @param isBrief quotes a report only until its incident is closed */
+export function SabotageList({ visit, incidentTables, page, isBrief }: Props & { readonly isBrief?: boolean }) {
   const { defence, people } = visit.words;
   return (
     <List>
       {page.rows.map((report) => {
         const { title, state } = describeIncidentOfReport(visit, incidentTables, report);
-        const said = report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
+        const isQuoted = !isBrief || state !== 'closed';
+        const said = isQuoted && report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
         const day = visit.say.day(report.occurredAt ?? report.reportedAt);
         const witnessed = state !== 'false-alarm' && defence.witnessed[report.state];
         const words = report.isWithdrawn ? defence.withdrawn : said;

@@ -46,6 +46,20 @@ test('stewards are not asked for an emergency number where the country’s is kn
   expect(JSON.stringify(await town.reads(town.zara, '/my-page'))).not.toContain('emergency-number');
 });
 
+test('an ambulance’s own number does not replace the country’s number for a fire', async () => {
+  const austrian = await openTownWithYard({ timeZone: 'Europe/Vienna' });
+  try {
+    const zara = await browserOf(austrian.service, austrian.zara.id);
+    await zara.send('/incidents/emergency-number', { number: '144' });
+    await zara.send(`/alarm/${austrian.place}`, { kind: 'heat' });
+    const { html } = await zara.open((await zara.send(`/alarm/${austrian.place}`, { kind: 'hurt' })).location ?? '');
+    expect(html).toContain('href="tel:144">Call 144 now');
+    expect(html).toContain('href="tel:112">Fire or gas? Call 112');
+  } finally {
+    await austrian.close();
+  }
+});
+
 test('where no emergency number is known, pages and labels show none, and stewards are asked to set it', async () => {
   const abroad = await openTownWithYard({ timeZone: 'Asia/Tokyo' });
   try {
