@@ -27,6 +27,7 @@ import type {
   RequestEvent,
   YieldEvent,
 } from '#custody';
+import type { AlarmEscalated } from '#defence/response';
 import type { SabotageEvent } from '#defence/sabotage';
 import type { AvailabilityEvent } from '#governance/counting/availability.ts';
 import type { DelegationEvent } from '#governance/delegation/delegation.ts';
@@ -162,6 +163,7 @@ const EXAMPLES: readonly (
   | ContributionEvent
   | AttemptEvent
   | EvidenceEvent
+  | AlarmEscalated
   | SabotageEvent
   | ContactEvent
   | SignInEvent
@@ -526,7 +528,18 @@ const EXAMPLES: readonly (
     },
   },
   { type: 'HearingsListed', data: { person: 'person', vacatedAt: 1, hearings: [{ proposal, dispute: 'd' }] } },
-  { type: 'AlarmEscalated', data: { incident: proposal, kind: 'leak', to: 'officers' } },
+  {
+    type: 'AlarmEscalated',
+    data: {
+      incident: 'i',
+      kind: 'leak',
+      to: 'officers',
+      escalatesTo: 'members',
+      by: 'raiser',
+      contacts: [],
+      raisedAt: NOON,
+    },
+  },
   { type: 'UndertakingSettled', data: { undertaking: proposal } },
   { type: 'BallotCast', data: { proposal, round: 1, voter: 'voter', choice: 'yes', replaces: 0 } },
   { type: 'BallotWithdrawn', data: { proposal, round: 1, voter: 'voter', choice: 'yes' } },

@@ -27,12 +27,13 @@ const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: 
 
 /**
  * Both are undefined if no number is set and the country is not listed, since a wrong number is worse than none.
- * @param set The community's own number. It may be an ambulance's only, such as Austria's 144, so it replaces the
- *   country's number for a fire only if it is one that serves for both, such as 999.
+ * @param set The community's own number. It also serves for a fire, unless the country has another for that, or it
+ *   is a short number that the list does not give for both, such as Austria's 144 for an ambulance.
  */
 export function findEmergencyNumbers(visit: Visit, set: string | null) {
   const country = findCountry(visit) ?? '';
   const [, usual, fire = usual] = NUMBERS.find(([all]) => all.split(' ').includes(country)) ?? [];
-  const servesBoth = fire === usual && NUMBERS.some(([, number, other]) => number === set && other === undefined);
-  return { ambulance: set ?? usual, fire: (servesBoth ? set : (fire ?? set)) ?? undefined };
+  const ambulance = set ?? usual;
+  const isAmbulanceOnly = /^\d{2,3}$/.test(set ?? '') && !NUMBERS.some(([, one, other]) => one === set && !other);
+  return { ambulance, fire: fire !== usual || isAmbulanceOnly ? (fire ?? ambulance) : ambulance };
 }
