@@ -45,8 +45,8 @@ inBrowser('the alarm', (browser) => {
     network.restore();
     await wake(page, 'online');
     await page.getByRole('heading', { name: 'Leak or gas at East yard' }).waitFor();
-    const onMyWay = await page.getByRole('button', { name: 'I’m on my way' }).boundingBox();
-    expect(onMyWay && onMyWay.y + onMyWay.height).toBeLessThan(PHONE.height);
+    const answer = await page.getByRole('button', { name: 'I can deal with it' }).boundingBox();
+    expect(answer && answer.y + answer.height).toBeLessThan(PHONE.height);
     expect(await alarmsAt('East yard')).toEqual([1]);
 
     // A label that this phone has never scanned opens without a network, with its plan.
