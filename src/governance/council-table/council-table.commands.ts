@@ -1,6 +1,6 @@
 // Commands for a vote that the council took at a table.
 import { IsIn, IsUUID } from 'class-validator';
-import { Doc, ListOf } from '#validation';
+import { Doc, ListOf, Optional } from '#validation';
 import { OnProposal, OnText } from '../proposal-state/on-proposal.commands.ts';
 import { TABLE_MARKS, type TableMark } from '../proposal-state/table-vote.ts';
 
@@ -21,6 +21,11 @@ export class RecordCouncilVote extends OnText {
   @Doc('Id of the council’s session that took the vote.')
   @IsUUID()
   readonly session!: string;
+
+  @Doc('Id of the item on that session’s agenda. The minutes print the vote under it.')
+  @Optional()
+  @IsUUID()
+  readonly item?: string;
 
   @Doc('One for each councillor in office.')
   @ListOf(() => StatedVote, MAX_COUNCILLORS)

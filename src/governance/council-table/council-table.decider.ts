@@ -30,6 +30,7 @@ import {
 } from '../proposals/freezing.ts';
 import { checkBody } from '../room/notice.ts';
 import { mayWrite } from '../sessions/minutes/minutes.ts';
+import { sessionRejections } from '../sessions/rejections.ts';
 import type { BallotEvent } from '../voting/ballot.events.ts';
 import { ballotRejections } from '../voting/rejections.ts';
 import {
@@ -144,7 +145,7 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
   ...(proposalFold as Fold<TableEvent, Proposal>),
   decide: {
     RecordCouncilVote(command: RecordCouncilVote, state, context: Context): Decision<TableEvent> {
-      const { proposal, session } = command;
+      const { proposal, session, item } = command;
       const { meeting, councillors = [], actor: by, newId } = context;
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       const { status: phase, textRevision, round } = state;
@@ -154,6 +155,7 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
       if (command.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
       const freeze = freezeAtTable(state, session, context);
       if (!freeze.accepted) return freeze;
+      if (item !== undefined && !meeting?.items.includes(item)) return refuse(sessionRejections.NoSuchItem());
       const votes = command.votes
         .map(({ person, vote }) => ({ person, vote }))
         .toSorted((a, b) => (a.person < b.person ? -1 : 1));
@@ -163,7 +165,7 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
       if (denial) return refuse(tableRejections.YesWasDisowned({ person: denial.person }));
       const [heldAt] = listTimesHeld((meeting as TableMeeting).session);
       const data = { proposal, round: round + 1, by, record: newId(), session, heldAt, textRevision, votes };
-      return accept({ type: 'CouncilVoteRecorded', data });
+      return accept({ type: 'CouncilVoteRecorded', data: { ...data, ...defined({ item }) } });
     },
 
     ConfirmCouncilVote({ record }: ConfirmCouncilVote, state, context: Context): Decision<TableEvent> {

@@ -15,11 +15,14 @@ export interface TableMeeting {
   readonly session: SessionRow;
   /** Undefined until the meeting is opened, or entered afterwards. */
   readonly minutes: MinutesRow | undefined;
+  /** The ids of its agenda's items, and of those taken off it. */
+  readonly items: readonly string[];
 }
 
 export function readTableMeeting(tables: SessionTables, id: string): TableMeeting | undefined {
   const session = tables.session.get(id);
-  return session && { session, minutes: tables.minutes.get(id) };
+  const items = tables.text.get(id)?.text.items.map((item) => item.id) ?? [];
+  return session && { session, minutes: tables.minutes.get(id), items };
 }
 
 const heldFrom = ({ openedAt, beginsAt }: SessionRow): Instant => openedAt ?? beginsAt;

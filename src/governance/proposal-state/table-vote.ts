@@ -31,6 +31,8 @@ export type TableVoteEvent =
         /** The record’s id. */
         readonly record: string;
         readonly session: string;
+        /** Id of the agenda item that the vote was taken under. */
+        readonly item?: string;
         /** When that meeting began. */
         readonly heldAt: Instant;
         readonly textRevision: number;
@@ -69,6 +71,7 @@ export interface TableVote {
   readonly round: number;
   readonly record: string;
   readonly session: string;
+  readonly item: string | null;
   readonly heldAt: Instant;
   readonly textRevision: number;
   readonly state: TableVoteState;
@@ -103,8 +106,9 @@ export function survivesDisowning({ votes, disownedBy }: TableVote, person: stri
 
 export function evolveTableVote(table: TableVote | undefined, event: TableVoteEvent): TableVote | undefined {
   if (event.type === 'CouncilVoteRecorded') {
-    const { by, ...record } = event.data;
-    return { ...record, state: 'waiting', recordedBy: by, witnesses: tookPart(record, by) ? [by] : [], disownedBy: [] };
+    const { by, item = null, ...record } = event.data;
+    const witnesses = tookPart(record, by) ? [by] : [];
+    return { ...record, item, state: 'waiting', recordedBy: by, witnesses, disownedBy: [] };
   }
   if (!table) return table;
   switch (event.type) {

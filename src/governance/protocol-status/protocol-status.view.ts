@@ -158,7 +158,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 39,
+  version: 40,
   tables,
   parts: [
     charterProjection,

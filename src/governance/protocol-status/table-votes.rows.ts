@@ -16,6 +16,7 @@ export const tableVoteTables = {
       round: 'integer',
       record: 'text',
       session: 'text',
+      item: 'text?',
       heldAt: 'instant',
       textRevision: 'integer',
       state: oneOf<TableVoteState>(),
