@@ -6,10 +6,8 @@ import { councilTableEvents } from './event.texts.ts';
 export const councilTable = {
   ...councilTableEvents,
   heading: 'The vote at the table',
-  ofMeeting: 'The council’s votes',
-  hint: 'If the council voted by raising hands, record it here. An agreement or a note in the minutes decides nothing.',
+  hint: 'Record each vote under its item. A task or a note decides nothing.',
   offer: message<{ title: string; day: string }>('Did the council vote on this at “{title}” on {day}?'),
-  byHandsOnly: 'This meeting was called or moved too late to vote on phones. Raise hands, and record the vote.',
   votesComeNext: 'Leave out what the council voted on: you record its votes in the next step.',
   voted: 'The council voted on this at its table.',
   unconfirmed: 'Recorded, but not confirmed',
@@ -33,12 +31,13 @@ export const councilTable = {
     TakenBack: 'This record does not count, because it was taken back.',
   },
   yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
-  task: message<{ title: string; mark: string }>('The council’s vote on “{title}”. You are recorded as: {mark}'),
+  task: message<{ day: string; marks: string }>('The council voted on {day}. You are recorded as: {marks}'),
   voidedTask: message<{ title: string }>('Your record of the vote on “{title}” was disowned, and does not count'),
   check: 'Check the record',
   again: 'Correct the record',
   record: {
     title: 'Record the council’s vote',
+    item: 'Under which item?',
     question: 'What did the council vote on?',
     newQuestion: 'Another question',
     replacesRecord: 'A record of this waits already. Yours replaces it.',
@@ -53,16 +52,28 @@ export const councilTable = {
     otherKinds: sentence<{ link: Link }>(
       'For any other protocol, or a barrier, <link>write the proposal</link> first. Its page leads back here.',
     ),
+    ifCarried: 'It is noted only if the vote carried.',
+    onlyCouncillors: 'For anybody but a councillor, give the task afterwards, under the item.',
+    present: message<{ names: string }>('Ticked as present: {names}.'),
+    allSaidYes: 'All present said yes',
+    othersSaidYes: 'All others present said yes',
     marks: 'How did each councillor vote?',
     consequence:
       'Each councillor is told how they are recorded. It counts once two who took part vouch for it, and you are the first if you did. It then waits at least three days.',
     submit: 'Record the vote',
   },
+  giveTask: {
+    title: 'Give somebody a task',
+    text: 'What is to be done?',
+    submit: 'Record the task',
+  },
   confirm: {
-    title: 'Confirm the record',
-    fields: {},
-    consequence: 'You vouch that the council voted on this text, and that every mark is right.',
+    consequence: message<{ count: number }>(
+      'You vouch that the council voted on {count, plural, =1 {the text that waits for you} other {the {count} texts that wait for you}}, and that every mark is right.',
+    ),
     submit: 'Yes, that is how we voted',
+    nothingLeft: 'Nothing here waits for you to vouch for it.',
+    refused: message<{ titles: string }>('You could not vouch for {titles}.'),
   },
   disown: {
     title: 'That was not my vote',
@@ -77,7 +88,7 @@ export const councilTable = {
   takeBack: {
     title: 'Take back the record',
     fields: {},
-    consequence: 'It no longer counts. You can then record the vote again.',
+    consequence: 'It no longer counts. You can then record the vote again. A task that you gave with it stays until you strike it out.',
     submit: 'Yes, take it back',
   },
   page: {

@@ -105,7 +105,7 @@ export const room = {
     submit: 'Admit it in the item’s place',
   },
   onPhones: 'On their phones',
-  byHands: 'By a show of hands',
+  byHands: 'By a show of hands. Two tellers must sign in to count, and usually two other stewards to name them.',
   minutesHint:
     'From 2 to 60. A vote on phones closes sooner once everybody present has voted. It also waits for anybody who was unticked.',
   privacy: { open: 'Members can see each ballot that is cast on a phone.', secret: 'The ballot is secret.' },

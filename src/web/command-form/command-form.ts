@@ -74,6 +74,7 @@ interface FormSpec<C, P extends string, S, H> {
   /** The form's texts. Every property that is not hidden or in the path needs a label, or the form does not compile. */
   readonly text: (
     words: Words,
+    subject?: NoInfer<S>,
   ) => FormText<{ readonly [K in Exclude<keyof C, PathParams<P> | keyof H>]: TextFor<NonNullable<C[K]>> }>;
   /** Option lists for id fields, and for choices that depend on the subject. */
   readonly pickers?: { readonly [K in keyof C]?: Picker<S> };
@@ -170,7 +171,7 @@ export function commandForm<
       // Skip the dry run for a rejected form. It must be shown again, so that the user's input is not lost.
       const tried = sample && !visit.refused && Object.assign(new command(), sample, hidden, visit.params);
       const obstacle = tried ? await this.commands.previewRejection(sends(tried, subject), person) : undefined;
-      const text = spec.text(visit.words) as FormText;
+      const text = spec.text(visit.words, subject) as FormText;
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
       const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject);

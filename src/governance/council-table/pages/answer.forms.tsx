@@ -1,4 +1,4 @@
-// The forms on which a councillor vouches for a record or disowns it, and on which its recorder takes it back.
+// The forms on which a councillor disowns a record, and on which its recorder takes it back.
 import { readsCommunity } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
@@ -7,7 +7,7 @@ import { CouncillorVotes } from '../../proposals/pages/council.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { findLatestTableVote, listTableLines } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { ConfirmCouncilVote, DisownCouncilVote, TakeBackCouncilVote } from '../council-table.commands.ts';
+import { DisownCouncilVote, TakeBackCouncilVote } from '../council-table.commands.ts';
 
 /** Stands for the record of a proposal that has none, so that the form is refused. */
 const NO_RECORD = '00000000-0000-0000-0000-000000000000';
@@ -42,12 +42,6 @@ async function loadForDisowning(visit: Visit): Promise<RecordSubject> {
 }
 
 export const answerForms = [
-  commandForm(ConfirmCouncilVote, {
-    path: 'proposals/:proposal/council-vote/confirmation',
-    subject: loadRecord,
-    hidden,
-    text: (words) => words.councilTable.confirm,
-  }),
   commandForm(DisownCouncilVote, {
     path: 'proposals/:proposal/council-vote/disowning',
     subject: loadForDisowning,

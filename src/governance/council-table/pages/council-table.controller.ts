@@ -2,60 +2,31 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly, listCouncillors } from '#community';
 import { Acting, Command, Commands, ForLinkedPersons, type Html, SeeOther, toValidatedCommand } from '#http';
-import { derivedId } from '#kernel';
+import { dayOf, defined, derivedId, msOf } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { checkCouncilSize } from '../../proposal-state/council.ts';
-import { loadProposalChoices } from '../../proposals/pages/proposing/fields/choices.ts';
+import { isCarried } from '../../proposal-state/table-vote.ts';
 import { deriveProtocolCode } from '../../proposals/pages/proposing/protocol-code.ts';
 import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
 import { listRecordedAt } from '../../protocol-status/council.queries.ts';
-import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
-import { readRoomTables } from '../../room/pages/room.ts';
-import { listAgendaProposals } from '../../room/room.queries.ts';
-import { requireSession } from '../../sessions/pages/subject.ts';
+import { minutesRejections } from '../../sessions/minutes/rejections.ts';
 import { RecordCouncilVote } from '../council-table.commands.ts';
-import { checkMarks } from '../meeting.ts';
-import { tableRejections } from '../rejections.ts';
+import { checkMarks, whyCouncilTakesNoRecord } from '../meeting.ts';
 import { CouncilPage } from './council.page.tsx';
 import {
   FilledCouncilVote,
   NEW_QUESTION,
   readMarks,
   toQuestionText,
+  toTaskCommand,
   isSameQuestion,
   questionValueOf,
 } from './recording.form.ts';
-import { RecordingPage, type Recording } from './recording.page.tsx';
-import { findMeetingObstacle, isRecordable, mayRecordAt, checkCouncilOf } from './table-vote.ts';
-
-const MAX_PROPOSALS = 30;
-
-async function loadRecording(visit: Visit): Promise<Recording> {
-  const tables = await readRoomTables(visit);
-  const meeting = requireSession(visit, tables.sessions);
-  const { governance } = tables;
-  const councillors = listCouncillors(visit.people, visit.now);
-  const obstacle =
-    findMeetingObstacle(visit, tables, meeting.key) ??
-    (mayRecordAt(visit, tables, meeting) ? undefined : tableRejections.MayNotRecordVote()) ??
-    checkCouncilSize(meeting, councillors) ??
-    (await checkCouncilOf(visit, meeting));
-  const newest = (['submitted', 'deliberation'] as const).flatMap(
-    (state) =>
-      governance.proposal.find({ where: { state, decidedBy: 'council' }, order: 'newest', limit: MAX_PROPOSALS }).rows,
-  );
-  const asked = governance.proposal.get(visit.query['proposal'] ?? '');
-  const all = [...listAgendaProposals(governance, meeting), ...(asked ? [asked] : []), ...newest];
-  const proposals = [...new Map(all.map((row) => [row.key, row])).values()].filter((row) =>
-    isRecordable(visit, governance, row),
-  );
-  const { materials } = await loadProposalChoices(visit, new Map());
-  return { visit, tables, meeting, councillors, proposals, materials, obstacle };
-}
+import { RecordingPage } from './recording.page.tsx';
+import { loadRecording, type Recording } from './recording.ts';
 
 @Controller()
 export class CouncilTablePages {
@@ -96,34 +67,34 @@ export class CouncilTablePages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { session, question } = filled;
-    const { tables, meeting, councillors, obstacle } = await loadRecording(visit);
+    const { session, item, question, due } = filled;
+    const recording = await loadRecording(visit);
+    const { tables, meeting, met, obstacle } = recording;
     // Check first, so that a refused record leaves no proposal behind.
     if (obstacle) throw obstacle;
-    const votes = readMarks(filled, councillors);
-    const fault = checkMarks(votes, councillors);
+    const votes = readMarks(filled, met.councillors);
+    const fault = checkMarks(votes, met.councillors, listCouncillors(visit.people, visit.now));
     if (fault) throw fault;
-    const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, tables.governance, acting) : question;
-    const [proposal, revision] = chosen.split('/');
-    const command = await toValidatedCommand(RecordCouncilVote, {
-      proposal,
-      textRevision: Number(revision),
-      session,
-      votes,
-    });
-    const page = meeting.enteredAt === null ? `/sessions/${session}` : `/sessions/${session}/minutes`;
-    return this.forms.carryOut(
-      command,
-      { ...acting, commandId: derivedId(acting.commandId, 'records it') },
-      `${page}#council-votes`,
-    );
+    if (due && due < dayOf(msOf(meeting.beginsAt), visit.say.timeZone)) throw minutesRejections.DueBeforeSession();
+    const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, recording, acting) : question;
+    const [proposal = '', revision] = chosen.split('/');
+    const stated = { proposal, textRevision: Number(revision), session, votes, ...defined({ item }) };
+    const command = await toValidatedCommand(RecordCouncilVote, stated);
+    const page = `/sessions/${session}${meeting.enteredAt === null ? `#item-${item ?? 'other'}` : '/minutes'}`;
+    const step = (name: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, name) });
+    const next = await this.forms.carryOut(command, step('records it'), page);
+    const task = isCarried({ votes }) && toTaskCommand(filled, tables, proposal);
+    return task ? this.forms.carryOut(task, step('gives the task'), page) : next;
   }
 
   /** The proposal for a typed question, as `questionValueOf` gives it. */
-  private async findOrSubmit(filled: FilledCouncilVote, governance: GovernanceTables, acting: Acting): Promise<string> {
+  private async findOrSubmit(filled: FilledCouncilVote, { visit, tables, met }: Recording, acting: Acting): Promise<string> {
+    const { governance } = tables;
     const known = listRecordedAt(governance, filled.session).find((row) => isSameQuestion(filled, row));
     if (known) return questionValueOf(known);
     const text = toQuestionText(filled, (title) => deriveProtocolCode(governance, title, acting.commandId));
+    const fault = whyCouncilTakesNoRecord(met, listCouncillors(visit.people, visit.now), text.measure.kind);
+    if (fault) throw fault;
     const { id: proposal } = await this.commands.run(await toValidatedCommand(DraftProposal, text), acting);
     const commandId = derivedId(acting.commandId, 'submits it');
     await this.commands.run(Object.assign(new SubmitProposal(), { proposal }), { ...acting, commandId });

@@ -1,58 +1,69 @@
-// What a council's meeting and its minutes say about the votes at its table, and the way to record one.
+// What a council's meeting says about the votes at its table, and the ways to record and to check them.
 import { isForCouncil } from '#community';
 import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { List, ListItem } from '#web/kit/list.tsx';
-import { Section } from '#web/kit/section.tsx';
-import type { TableVote } from '../../proposal-state/table-vote.ts';
+import { UserText } from '#web/kit/written.tsx';
+import { isCarried } from '../../proposal-state/table-vote.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
-import { findVisibleProposal, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { RoomProps } from '../../room/pages/room.ts';
-import { describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
+import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
+import { wordsOfDecision } from './recording.form.ts';
+import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
+import { assessRecord, describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
 import { describeTableVote } from './witnesses.ts';
 
-function describeStatus({ visit, tables }: RoomProps, row: ProposalRow, table: TableVote): string {
+function describeVerdict({ visit, tables, row, table }: RoomProps & RecordedVote): string | false {
+  const { carried, notCarried } = visit.words.room.result;
+  if (assessRecord(visit, tables, row, table).isWaiting) return `${isCarried(table) ? carried : notCarried}.`;
   const isCurrent = table.state === 'counted' && row.round === table.round && row.frozenAt !== null;
-  return [
-    isCurrent && describeProposalStatus(visit, row, tables.governance),
-    describeRecordState(visit, tables, row, table),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  return isCurrent && describeProposalStatus(visit, row, tables.governance);
 }
 
-/** Each proposal once, with the last record that this meeting made of it. */
-export function TableVotesSection(room: RoomProps) {
-  const { visit, tables, meeting } = room;
-  if (!isForCouncil(meeting)) return null;
-  const { councilTable: words } = visit.words;
-  const all = [...tables.governance.tableVote.scan({ session: meeting.key })].toSorted((a, b) => a.round - b.round);
-  const records = [...new Map(all.map((table) => [table.proposal, table])).values()].flatMap((table) => {
-    const row = findVisibleProposal(tables.governance, visit.viewer, table.proposal);
-    return row && (readsCommunity(visit.viewer) || table.state === 'counted') ? { row, table } : [];
-  });
-  const mayRecord = mayRecordAt(visit, tables, meeting);
-  if (records.length === 0 && !mayRecord) return null;
+function ItemVote(props: RoomProps & RecordedVote) {
+  const { visit, tables, meeting, row, table } = props;
+  const mayCorrect = assessRecord(visit, tables, row, table).isWaiting && mayRecordAt(visit, tables, meeting);
   return (
-    <Section class="no-print" title={words.ofMeeting} id="council-votes">
-      {records.length === 0 ? (
-        <p>{words.hint}</p>
-      ) : (
-        <List>
-          {records.map(({ row, table }) => (
-            <ListItem
-              title={row.title}
-              href={visit.to(`/proposals/${row.key}`)}
-              detail={`${describeStatus(room, row, table)} ${describeTableVote(visit, table).join(' ')}`}
-            />
-          ))}
-        </List>
-      )}
-      {mayRecord && (
-        <div class="acts">
-          <ButtonLink href={recordingPath(meeting.key)}>{words.record.title}</ButtonLink>
-        </div>
-      )}
-    </Section>
+    <div class="noted is-vote">
+      <a href={visit.to(`/proposals/${row.key}`)}>
+        <UserText as="span">{wordsOfDecision(row)}</UserText>
+      </a>
+      <p>
+        <b>{describeVerdict(props)}</b> {readsCommunity(visit.viewer) && describeMarks(visit, table)}
+      </p>
+      <small>
+        {describeTableVote(visit, table).join(' ')} {describeRecordState(visit, tables, row, table)}{' '}
+        {mayCorrect && (
+          <a class="no-print" href={recordingPath(meeting.key, { proposal: row.key })}>
+            {visit.words.councilTable.again}
+          </a>
+        )}
+      </small>
+    </div>
   );
+}
+
+export const ItemVotes = ({ votes, ...room }: RoomProps & { readonly votes: readonly RecordedVote[] }) => (
+  <>
+    {votes.map((vote) => (
+      <ItemVote {...room} {...vote} />
+    ))}
+  </>
+);
+
+export function RecordVoteLink({ item, ...room }: RoomProps & { readonly item?: AgendaItemOnPage | undefined }) {
+  const { visit, tables, meeting } = room;
+  if (!mayRecordAt(visit, tables, meeting)) return null;
+  return (
+    <ButtonLink variant="secondary" class="no-print" href={recordingPath(meeting.key, item && { item: item.id })}>
+      {visit.words.councilTable.record.submit}
+      {item && <span class="unseen">: {item.title}</span>}
+    </ButtonLink>
+  );
+}
+
+export function CheckRecordsLink(room: RoomProps) {
+  const { visit, tables, meeting } = room;
+  const mayConfirm = ({ row, table }: RecordedVote) => assessRecord(visit, tables, row, table).may.confirm;
+  if (!isForCouncil(meeting) || !listRecordedVotes(visit, tables.governance, meeting.key).some(mayConfirm)) return null;
+  return <ButtonLink href={vouchingPath(meeting.key)}>{visit.words.councilTable.check}</ButtonLink>;
 }

@@ -2,7 +2,6 @@
 import { type TableParts } from '../../proposals/pages/proposal.ts';
 import { isForCouncil } from '#community';
 import { readsCommunity } from '#kernel';
-import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -22,6 +21,7 @@ import {
   recordingPath,
   checkCouncilOf,
 } from './table-vote.ts';
+import { vouchingPath } from './records.ts';
 import { describeTableVote } from './witnesses.ts';
 
 const MAX_MEETINGS = 30;
@@ -42,11 +42,7 @@ function OwnAnswer({ visit, table, standing: { may } }: Props & { readonly stand
     <>
       <p class="big">{words.yourMark({ mark: council.votes[mark] })}</p>
       <div class="acts no-print">
-        {may.confirm && (
-          <ActionButton action={`${at}/confirmation`} values={{ 'hidden.record:string': table.record }}>
-            {words.confirm.submit}
-          </ActionButton>
-        )}
+        {may.confirm && <ButtonLink href={vouchingPath(table.session)}>{words.check}</ButtonLink>}
         <ButtonLink variant="secondary" href={`${at}/disowning`}>
           {words.disown.title}
         </ButtonLink>
@@ -83,7 +79,7 @@ function RecordSection(props: Props) {
       <OwnAnswer {...props} standing={standing} />
       <p class="foot no-print">
         {standing.isWaiting && mayRecordAt(visit, tables, meeting) && (
-          <a href={recordingPath(meeting.key, row.key)}>{words.again}</a>
+          <a href={recordingPath(meeting.key, { proposal: row.key })}>{words.again}</a>
         )}
         {standing.may.takeBack && <a href={`/proposals/${row.key}/council-vote/withdrawal`}>{words.takeBack.title}</a>}
       </p>
@@ -103,7 +99,7 @@ async function renderRecordingOffer({ visit, tables, row }: Omit<Props, 'table'>
     <section class="no-print">
       <p>{offer({ title: meeting.title, day: visit.say.day(meeting.beginsAt) })}</p>
       <div class="acts">
-        <ButtonLink variant="secondary" href={recordingPath(meeting.key, row.key)}>
+        <ButtonLink variant="secondary" href={recordingPath(meeting.key, { proposal: row.key })}>
           {record.title}
         </ButtonLink>
       </div>

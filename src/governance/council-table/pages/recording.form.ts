@@ -1,11 +1,15 @@
-// Reads the form that records a council's vote: the question, and a mark for each councillor.
-import { IsIn, IsObject, IsUUID, Matches, ValidateIf } from 'class-validator';
+// Reads the form that records a council's vote: the question, a mark for each councillor, and who does it.
+import { IsIn, IsObject, IsString, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { edgeRejections } from '#http';
 import { defined } from '#kernel';
-import { IsText, Optional } from '#validation';
+import { IsDay, IsText, Optional } from '#validation';
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { TABLE_MARKS, type CouncillorVote } from '../../proposal-state/table-vote.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { titleOfMotion } from '../../room/pages/room.ts';
+import type { RoomTables } from '../../room/room.queries.ts';
+import { CorrectAgreement, MAX_AGREEMENT_LENGTH, RecordAgreement } from '../../sessions/minutes/minutes.commands.ts';
+import { textOf } from '../../sessions/minutes/minutes.queries.ts';
 
 /** The value of `question` for one that is typed. Otherwise it is a proposal's id and the revision that was shown. */
 export const NEW_QUESTION = 'new';
@@ -18,6 +22,10 @@ export const markField = (person: string): string => `votes.${person}`;
 export class FilledCouncilVote {
   @IsUUID()
   readonly session!: string;
+
+  @Optional()
+  @IsUUID()
+  readonly item?: string;
 
   @Matches(/^(new|[0-9a-f-]{36}\/\d{1,9})$/)
   readonly question!: string;
@@ -43,11 +51,28 @@ export class FilledCouncilVote {
   @Optional()
   @IsObject()
   readonly votes?: Readonly<Record<string, unknown>>;
+
+  /** Sent by "All present said yes": the ids of the councillors whom it named, joined by commas. */
+  @Optional()
+  @IsString()
+  readonly present?: string;
+
+  @Optional()
+  @IsUUID()
+  readonly who?: string;
+
+  @Optional()
+  @IsDay()
+  readonly due?: string;
 }
 
-/** @throws Rejection that names each councillor without a mark */
-export function readMarks({ votes = {} }: FilledCouncilVote, councillors: readonly string[]): CouncillorVote[] {
-  const marked = Object.entries(votes).flatMap(([person, value]) => {
+/**
+ * Marks that were set by hand win over "All present said yes".
+ * @throws Rejection that names each councillor without a mark
+ */
+export function readMarks({ votes, present }: FilledCouncilVote, councillors: readonly string[]): CouncillorVote[] {
+  const unanimous = present === undefined ? [] : councillors.map((one) => [one, present.includes(one) ? 'yes' : 'absent']);
+  const marked = Object.entries({ ...Object.fromEntries(unanimous), ...votes }).flatMap(([person, value]) => {
     const vote = TABLE_MARKS.find((mark) => mark === value);
     return vote ? { person, vote } : [];
   });
@@ -60,6 +85,10 @@ const missingFields = (names: readonly string[]) =>
   edgeRejections.MalformedRequest({
     problems: names.map((property) => ({ property, code: 'missing', faults: ['is missing'] })),
   });
+
+/** The title of a typed question is only the start of its words. */
+export const wordsOfDecision = ({ title, prose }: Pick<ProposalRow, 'title' | 'prose'>): string =>
+  title === titleOfMotion(prose) ? prose : title;
 
 /** Whether the proposal is the one that this typed question would make, as when it is entered a second time. */
 export function isSameQuestion(
@@ -88,4 +117,20 @@ export function toQuestionText(
   if (kept.length === 0) throw missingFields(['materials']);
   const clause = { kind: 'untouchable', id: 'kept-here', materials: kept, parties: 'all-external', exceptions: [] };
   return { ...wording, measure: { kind: 'adopt-protocol', protocol: codeFor(title), clauses: [clause] } };
+}
+
+/** The agreement that says who does it. A vote that is recorded again corrects its task, and adds none. */
+export function toTaskCommand(
+  { session, item, text: typed = '', who, due }: FilledCouncilVote,
+  { governance, sessions }: RoomTables,
+  proposal: string,
+): object | undefined {
+  if (who === undefined && due === undefined) return undefined;
+  const row = governance.proposal.get(proposal);
+  const text = shortenToExcerpt(row ? wordsOfDecision(row) : typed.trim(), MAX_AGREEMENT_LENGTH - 1);
+  const terms = { session, text, ...defined({ who, due }) };
+  const before = textOf(sessions, session).agreements.find((one) => !one.isStruck && one.terms.text === text);
+  if (!before) return Object.assign(new RecordAgreement(), terms, defined({ itemId: item }));
+  const isSame = before.terms.who === who && before.terms.due === due;
+  return isSame ? undefined : Object.assign(new CorrectAgreement(), terms, { agreement: before.agreement });
 }

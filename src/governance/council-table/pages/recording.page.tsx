@@ -1,10 +1,9 @@
 // The one form on which a steward or the secretary records how the council voted.
 import { councilMajorityOf, isForCouncil } from '#community';
-import type { Rejection } from '#kernel';
+import { dayOf, msOf } from '#kernel';
 import { Checkbox, ErrorSummary, Field, FieldGroup, PostForm, Radios, Select } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
-import type { Named } from '#web/kit/members.ts';
-import { sortByName } from '#web/kit/order.ts';
+import { areManyMembers, formatNames } from '#web/kit/members.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { refusalText } from '#web/refused.tsx';
 import { isHandedToCouncil } from '../../proposal-state/council.ts';
@@ -16,18 +15,10 @@ import { findWaitingTableVote, listRecordedAt } from '../../protocol-status/coun
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { findRepeatedDecision } from '../../protocol-status/repeats.queries.ts';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
-import type { RoomProps } from '../../room/pages/room.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
+import { presenceKey } from '../../voting/presence.rows.ts';
 import { markField, NEW_QUESTION, questionValueOf } from './recording.form.ts';
-
-export interface Recording extends RoomProps {
-  readonly councillors: readonly string[];
-  /** The proposals that the council could have voted on. */
-  readonly proposals: readonly ProposalRow[];
-  readonly materials: readonly Named[];
-  /** Why no vote of this meeting can be recorded. */
-  readonly obstacle: Rejection | undefined;
-}
+import type { Recording } from './recording.ts';
 
 function NewQuestionFields({ visit, tables, materials }: Recording) {
   const { record: words } = visit.words.councilTable;
@@ -77,10 +68,9 @@ function NewQuestionFields({ visit, tables, materials }: Recording) {
 }
 
 function QuestionFields(props: Recording) {
-  const { visit, tables, meeting, proposals } = props;
+  const { visit, tables, meeting, proposals, asked, revisions } = props;
   const { record: words } = visit.words.councilTable;
-  const asked = proposals.find(({ key }) => key === visit.query['proposal']);
-  const chosen = visit.refused?.typed.get('question') ?? (asked && questionValueOf(asked));
+  const chosen = visit.refused?.typed.get('question') ?? (asked ? questionValueOf(asked) : NEW_QUESTION);
   const besides = [
     ...listAgendaProposals(tables.governance, meeting),
     ...listRecordedAt(tables.governance, meeting.key),
@@ -102,13 +92,16 @@ function QuestionFields(props: Recording) {
         <input type="hidden" name="question" value={NEW_QUESTION} />
       ) : (
         <FieldGroup visit={visit} name="question" label={words.question}>
-          {proposals.map((row) => (
+          {proposals.map((row, index) => (
+            <>
             <RadioOption
               name="question"
               option={[questionValueOf(row), row.title, noteOn(row)]}
               checked={questionValueOf(row) === chosen}
               required
             />
+            {revisions[index]}
+            </>
           ))}
           <RadioOption
             name="question"
@@ -124,20 +117,17 @@ function QuestionFields(props: Recording) {
 }
 
 /** Nothing is preselected, unless a record is being corrected. */
-function MarkFields({ visit, tables, councillors, proposals }: Recording) {
-  const asked = proposals.find(({ key }) => key === visit.query['proposal']);
-  const before = asked && findWaitingTableVote(tables.governance, asked);
+function MarkFields({ visit, councillors, corrected }: Recording) {
   const options = TABLE_MARKS.map((mark) => [mark, visit.words.council.votes[mark]] as const);
-  const named = sortByName(councillors.map((id) => ({ id, name: visit.capitalisedName(id) })));
   return (
     <div class="marks">
       <h2>{visit.words.councilTable.record.marks}</h2>
-      {named.map(({ id, name }) => (
+      {councillors.map(({ id, name }) => (
         <Radios
           visit={visit}
           name={markField(id)}
           label={name}
-          value={before && markOf(before, id)}
+          value={corrected && markOf(corrected, id)}
           options={options}
           required
         />
@@ -146,8 +136,46 @@ function MarkFields({ visit, tables, councillors, proposals }: Recording) {
   );
 }
 
+function TaskFields({ visit, meeting, doers }: Recording) {
+  const { councilTable, minutes, form } = visit.words;
+  const { who, due } = minutes.record.fields;
+  const options = doers.map(({ id, name }) => [id, name] as const);
+  return (
+    <details class="reply" open={Boolean(visit.submittedField('who') || visit.submittedField('due'))}>
+      <summary>{councilTable.giveTask.title}</summary>
+      <p class="hint">
+        {councilTable.record.ifCarried} {areManyMembers(visit) && councilTable.record.onlyCouncillors}
+      </p>
+      <Select visit={visit} name="who" label={who.label} options={[['', form.none], ...options]} />
+      <Field visit={visit} name="due" label={due.label} type="date" min={dayOf(msOf(meeting.beginsAt), visit.say.timeZone)} />
+    </details>
+  );
+}
+
+/** Enter presses a form's first button, so that is never "All present said yes". */
+function SubmitButtons({ visit, tables, meeting, councillors, corrected }: Recording) {
+  const { record: words } = visit.words.councilTable;
+  const present = councillors.map(({ id }) => id).filter((one) => tables.sessions.attendee.get(presenceKey(meeting.key, one))?.isListed);
+  const isQuick = !corrected && present.length >= councilMajorityOf(councillors.length).floor.n;
+  return (
+    <>
+      {isQuick && <p class="present">{words.present({ names: formatNames(visit, present) })}</p>}
+      <div class="acts">
+        <button class={isQuick ? 'btn line' : 'btn'}>{words.submit}</button>
+        {isQuick && (
+          <button class="btn" name="present" value={present.join()} formNoValidate>
+            <span class="if-unmarked">{words.allSaidYes}</span>
+            <span class="if-marked">{words.othersSaidYes}</span>
+          </button>
+        )}
+        <a href={`/sessions/${meeting.key}`}>{visit.words.form.cancel}</a>
+      </div>
+    </>
+  );
+}
+
 export function RecordingPage(props: Recording) {
-  const { visit, meeting, councillors, obstacle } = props;
+  const { visit, meeting, councillors, items, item, obstacle } = props;
   const { record: words } = visit.words.councilTable;
   const at = `/sessions/${meeting.key}`;
   const labels = {
@@ -155,7 +183,8 @@ export function RecordingPage(props: Recording) {
     text: words.text,
     effect: words.effect,
     materials: words.materials,
-    ...Object.fromEntries(councillors.map((id) => [markField(id), visit.capitalisedName(id)])),
+    due: visit.words.minutes.record.fields.due.label,
+    ...Object.fromEntries(councillors.map(({ id, name }) => [markField(id), name])),
   };
   const size = councillors.length;
   return (
@@ -170,15 +199,16 @@ export function RecordingPage(props: Recording) {
       {(!obstacle || visit.refused) && (
         <PostForm action={`${at}/council-votes`}>
           <ErrorSummary visit={visit} labels={labels} />
+          {items.length > 0 && (
+<Select visit={visit} name="item" label={words.item} value={item ?? ''} options={[...items, ['', visit.words.minutes.other]]} />
+)}
           <QuestionFields {...props} />
+          <TaskFields {...props} />
           <MarkFields {...props} />
           <p class="consequence">
             {visit.words.council.needs({ needed: councilMajorityOf(size).floor.n, size })} {words.consequence}
           </p>
-          <div class="acts">
-            <button class="btn">{words.submit}</button>
-            <a href={at}>{visit.words.form.cancel}</a>
-          </div>
+          <SubmitButtons {...props} />
         </PostForm>
       )}
     </div>

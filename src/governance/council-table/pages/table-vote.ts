@@ -87,8 +87,8 @@ export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow,
   };
 }
 
-export const recordingPath = (session: string, proposal?: string): string =>
-  `/sessions/${session}/council-votes${proposal === undefined ? '' : `?proposal=${proposal}`}`;
+export const recordingPath = (session: string, query?: { readonly proposal: string } | { readonly item: string }) =>
+  `/sessions/${session}/council-votes${query ? `?${String(new URLSearchParams(query))}` : ''}`;
 
 /** The state of a record, and what follows from it. */
 export function describeRecordState(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): string {

@@ -6,7 +6,6 @@ import { expectedPrivacyOf } from '../../proposal-state/privacy.ts';
 import { describeNextStewards, listNextStewards } from '../../proposals/pages/admitters.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import { RivalsNote } from '../../proposals/pages/rivals.tsx';
-import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
 import { isAhead } from '../../sessions/sessions.queries.ts';
@@ -17,7 +16,7 @@ import { describeMajorityOfAll, isSitting, titleOfMotion, type RoomProps } from 
 import { RunoffOffer } from './runoff.tsx';
 import { describeConsequence } from './vote.tsx';
 import { WithdrawalOffer } from './withdrawal.tsx';
-import { bodyOf, hasCouncil } from '#community';
+import { hasCouncil } from '#community';
 import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
 
 type Props = RoomProps & { readonly row: ProposalRow };
@@ -76,7 +75,7 @@ function PlainItem({ visit, tables, meeting, item }: RoomProps & Pick<ItemProps,
     kind: 'resolution',
     title: titleOfMotion(item.words ?? ''),
     forItem: item.id,
-    ...(hasCouncil(tables.rules) && { decidedBy: bodyOf(meeting) }),
+    ...(hasCouncil(tables.rules) && { decidedBy: 'members' }),
   });
   const link = linkTo(visit.viewer.member && !visit.isPast ? `/proposals/new?${String(query)}` : undefined);
   return (
@@ -95,7 +94,8 @@ interface ItemProps extends RoomProps {
 export function ItemInRoom({ item, leading, ...room }: ItemProps) {
   const row = item.proposal;
   const { visit, tables, meeting } = room;
-  const canVote = !whyMeetingCannotVote(meeting, tables.rules, visit.now);
+  // A council records its votes under the items. A vote on phones starts from the proposal's page.
+  const canVote = !meeting.council && !whyMeetingCannotVote(meeting, tables.rules, visit.now);
   if (!row) return canVote ? <PlainItem {...room} item={item} /> : null;
   const vote = findRoomVote(tables.governance, row);
   const consequence = vote?.room === meeting.key && describeConsequence(visit, tables.governance, vote);
@@ -122,8 +122,9 @@ export function ItemInRoom({ item, leading, ...room }: ItemProps) {
           besides={listAgendaProposals(tables.governance, meeting)}
         />
       )}
-      {canVote && awaitsVote(row) && !findWaitingTableVote(tables.governance, row) && (
-        <VoteNowOffer {...room} row={row} />
+      {canVote && awaitsVote(row) && <VoteNowOffer {...room} row={row} />}
+      {meeting.council && awaitsVote(row) && checkBody(row, meeting) && (
+        <p class="soft">{visit.words.council.meeting.forDiscussion.members}</p>
       )}
       {row.room === meeting.key && row.key !== leading?.key && <RunoffOffer visit={visit} tables={tables} row={row} />}
       {/* After moving it, the proposer's phone shows this item, and not the top of the page. */}

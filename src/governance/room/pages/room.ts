@@ -22,7 +22,7 @@ import { protocolStatusView } from '../../protocol-status/protocol-status.view.t
 import { countMembers } from '../../sessions/minutes/minutes.queries.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
 import { sessionsView } from '../../sessions/sessions.view.ts';
-import { wasAtSession } from '../../voting/presence.rows.ts';
+import { presenceKey, wasAtSession } from '../../voting/presence.rows.ts';
 import { whyMeetingCannotVote, whyMeetingCannotVoteNow } from '../notice.ts';
 import { countRepresented, listProxyHolders } from '../proxy.queries.ts';
 import { listVotingMeetings, type RoomTables } from '../room.queries.ts';
@@ -90,7 +90,8 @@ function describeCouncilAttendance({ visit, tables, meeting }: RoomProps): strin
   const councillors = listCouncillors(visit.people, visit.now);
   const size = councillors.length;
   if (size < MIN_COUNCILLORS) return visit.words.refusals('CouncilTooSmall') ?? '';
-  const count = countCouncillorsPresent(visit, tables, meeting.key, councillors);
+  const unticked = councillors.filter((one) => !tables.sessions.attendee.get(presenceKey(meeting.key, one))?.isListed);
+  const count = size - unticked.length + countCouncillorsPresent(visit, tables, meeting.key, unticked);
   const needed = councilMajorityOf(size).floor.n;
   return visit.words.council.meeting.present({ count, size, needed, isEnough: count >= needed });
 }

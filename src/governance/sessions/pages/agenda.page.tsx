@@ -8,6 +8,9 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { ItemVotes, RecordVoteLink } from '../../council-table/pages/on-meeting.tsx';
+import { listRecordedVotes } from '../../council-table/pages/records.ts';
+import { itemOf } from '../../proposal-state/table-vote.ts';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { ItemInRoom } from '../../room/pages/item.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
@@ -46,22 +49,19 @@ export interface SessionProps {
 
 type ItemProps = SessionProps & { readonly item: AgendaItemOnPage };
 
-const AgreeLink = ({
-  visit,
-  href,
-  about,
-}: {
-  readonly visit: Visit;
-  readonly href: string;
-  readonly about: string;
-}) => (
-  <p class="no-print">
-    <ButtonLink variant="secondary" href={href}>
-      {visit.words.minutes.record.title}
-      <span class="unseen">: {about}</span>
-    </ButtonLink>
-  </p>
-);
+/** Without `item`: for what came up outside the agenda. */
+function OutcomeLinks({ visit, seen: { row, room }, item }: SessionProps & { readonly item?: AgendaItemOnPage }) {
+  const { councilTable, minutes } = visit.words;
+  return (
+    <p class="outcome-links no-print">
+      <RecordVoteLink {...room} item={item} />
+      <ButtonLink variant="secondary" href={`/sessions/${row.key}/agreements${item ? `?item=${item.id}` : ''}`}>
+        {row.council ? councilTable.giveTask.title : minutes.record.title}
+        <span class="unseen">: {item ? item.title : minutes.other}</span>
+      </ButtonLink>
+    </p>
+  );
+}
 
 /** The form on which the session's chair notes an item's outcome until the minutes are approved. */
 function NoteForm({ visit, seen: { row }, item: { id: itemId, note, proposal } }: ItemProps) {
@@ -126,7 +126,11 @@ function ItemShowOfHandsStatus({ visit, seen: { row, possible }, item }: ItemPro
   );
 }
 
-function ItemTitle({ visit, seen, item: { title, proposal, words, line } }: ItemProps) {
+/** Whether the item's own proposal has a record, which then says where it stands. */
+const isRecorded = ({ id, votes }: AgendaItemOnPage): boolean => votes.some(({ row }) => row.key === id);
+
+function ItemTitle({ visit, seen, item }: ItemProps) {
+  const { title, proposal, words, line } = item;
   const { sessions } = visit.words;
   if (!proposal) return <b>{words ?? sessions.unseen}</b>;
   return (
@@ -134,7 +138,7 @@ function ItemTitle({ visit, seen, item: { title, proposal, words, line } }: Item
       <a href={visit.to(`/proposals/${proposal.key}`)}>{title ?? sessions.unseen}</a>
       {isRenewal(seen.governance, proposal) && <span>{visit.words.decisions.renewal}</span>}
       {title !== proposal.title && <span>{sessions.item.retitled({ title: proposal.title })}</span>}
-      <span>{line}</span>
+      {!isRecorded(item) && <span>{line}</span>}
     </>
   );
 }
@@ -152,7 +156,7 @@ function RatifyLink({ visit, item }: ItemProps) {
 function ItemActions({ visit, seen, item }: ItemProps) {
   const { sessions, decisions } = visit.words;
   const { row, possible } = seen;
-  const { id, title, proposal, words, isAwaited, by } = item;
+  const { proposal, words, isAwaited, by } = item;
   const at = `/sessions/${row.key}`;
   const isOwnItem = words !== undefined && by !== undefined && by === visit.viewer.person;
   return (
@@ -168,7 +172,7 @@ function ItemActions({ visit, seen, item }: ItemProps) {
           <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
         </>
       )}
-      {possible.note && <AgreeLink visit={visit} href={`${at}/agreements?item=${id}`} about={title ?? ''} />}
+      {possible.note && <OutcomeLinks visit={visit} seen={seen} item={item} />}
       {possible.note && <NoteForm visit={visit} seen={seen} item={item} />}
       {isOwnItem && row.state === 'convened' && (
         <ActionButton action={`${at}/items/withdrawal`} values={{ words }} variant="link" class="no-print">
@@ -196,7 +200,8 @@ function AgendaListItem(props: ItemProps) {
         </div>
       )}
       <ItemShowOfHandsStatus {...props} />
-      {isReadable && !item.isTakenOff && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
+      {isReadable && !item.isTakenOff && !isRecorded(item) && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
+      <ItemVotes {...seen.room} votes={item.votes} />
       <Lines visit={visit} session={seen.row.key} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>
@@ -219,10 +224,11 @@ export function AgendaSection({ visit, seen }: SessionProps) {
   const { row, tables, items, possible } = seen;
   const others = describeOutcome(voiceOf(visit), writtenOf(tables, row.key));
   const mayNote = possible.note && !isPast;
-  const hasOther = mayNote || others.length > 0;
+  const otherVotes = listRecordedVotes(visit, seen.governance, row.key).filter((vote) => !items.some(({ id }) => id === itemOf(vote.table)));
+  const hasOther = mayNote || others.length + otherVotes.length > 0;
   return (
     <Section title={sessions.agenda} id="agenda">
-      {mayNote && <p class="hint no-print">{minutes.orNote}</p>}
+      {mayNote && <p class="hint no-print">{row.council ? visit.words.councilTable.hint : minutes.orNote}</p>}
       {items.length === 0 && !hasOther ? (
         <p class="soft">{sessions.empty}</p>
       ) : (
@@ -233,8 +239,9 @@ export function AgendaSection({ visit, seen }: SessionProps) {
           {hasOther && (
             <li id="item-other" class="unnumbered">
               <b>{minutes.other}</b>
+              <ItemVotes {...seen.room} votes={otherVotes} />
               <Lines visit={visit} session={row.key} lines={others} />
-              {mayNote && <AgreeLink visit={visit} href={`/sessions/${row.key}/agreements`} about={minutes.other} />}
+              {mayNote && <OutcomeLinks visit={visit} seen={seen} />}
             </li>
           )}
         </ol>

@@ -2,6 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
+import { listRecordedVotes, type RecordedVote } from '../../council-table/pages/records.ts';
+import { itemOf } from '../../proposal-state/table-vote.ts';
 import { renderNewVoters } from '../../proposals/pages/new-voters.tsx';
 import { awaitsBallot } from '../../protocol-status/awaiting.queries.ts';
 import {
@@ -12,7 +14,7 @@ import {
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
 import { whyMeetingCannotVote } from '../../room/notice.ts';
-import { findItemTitle, writtenOf } from '../minutes/minutes.queries.ts';
+import { findItemTitle, listItemsVotedOn, writtenOf } from '../minutes/minutes.queries.ts';
 import { hasOutcome, itemsInMinutes } from '../minutes/text.ts';
 import type { Line } from '../paper/line.ts';
 import { describeOutcome } from '../paper/outcomes.ts';
@@ -40,6 +42,8 @@ export interface AgendaItemOnPage {
   readonly by?: string;
   /** Its note and agreements, with their changes and objections. */
   readonly lines: readonly Line[];
+  /** The council's votes that were recorded under it. */
+  readonly votes: readonly RecordedVote[];
   readonly hasOutcome: boolean;
   /** The item's proposal. Undefined for a discussion item, or if the reader may not see the proposal yet. */
   readonly proposal?: ProposalRow;
@@ -116,6 +120,8 @@ export function loadAgendaItems(
   const { person } = viewer;
   const voice = voiceOf(visit);
   const written = writtenOf(sessions, row.key);
+  const recorded = listRecordedVotes(visit, governance, row.key);
+  const votedOn = listItemsVotedOn(governance, row.key);
   const items = itemsInMinutes(written.text).map(async (item): Promise<AgendaItemOnPage> => {
     const common = {
       id: item.id,
@@ -123,7 +129,8 @@ export function loadAgendaItems(
       title: findItemTitle(governance, viewer, written.text, item),
       note: item.note?.text,
       lines: describeOutcome(voice, written, item),
-      hasOutcome: hasOutcome(written.text, item),
+      votes: recorded.filter(({ table }) => itemOf(table) === item.id),
+      hasOutcome: hasOutcome(written.text, item) || votedOn.has(item.id),
     };
     if ('words' in item) return { ...common, ...defined({ words: item.words, by: item.by }) };
     const proposal = findVisibleProposal(governance, viewer, item.proposal);

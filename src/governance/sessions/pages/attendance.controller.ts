@@ -20,6 +20,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
+import { listCouncilToTick } from '../../council-table/pages/attendance.ts';
 import { readOwnCheckIn } from '../../voting/presence.ts';
 import { wasMemberAt } from '../minutes/attendee.ts';
 import { textOf } from '../minutes/minutes.queries.ts';
@@ -110,7 +111,9 @@ export class AttendancePages {
       row.kind === 'emergency' &&
       present.has(person) &&
       readOwnCheckIn(this.log, row.key, person, visit.position);
-    const members = (isPossible ? await findMembers() : []).map((one) => ({ ...one, isFixed: isFixed(one.id) }));
+    const council = row.council && !query['search'] ? await listCouncilToTick(visit, { sessions, governance }, row) : [];
+    const others = (isPossible ? await findMembers() : []).filter(({ id }) => !council.some((one) => one.id === id));
+    const members = [...council, ...others].map((one) => ({ ...one, isFixed: isFixed(one.id) }));
     const seen = { row, isPossible, inMinutes, present, members };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,

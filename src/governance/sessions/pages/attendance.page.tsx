@@ -12,7 +12,7 @@ interface Props {
     /** Whether the ticks change only the list in the minutes. */
     readonly inMinutes: boolean;
     /** `isFixed` marks a member's own check-in at an emergency meeting, which no steward can take back. */
-    readonly members: readonly (Named & { readonly isFixed: boolean })[];
+    readonly members: readonly (Named & { readonly isFixed: boolean; readonly isExpected?: boolean })[];
     readonly present: ReadonlySet<string>;
   };
 }
@@ -24,8 +24,8 @@ function AttendanceForm({ visit, seen: { row, members, present, inMinutes } }: P
   const { attendance } = visit.words.sessions;
   const usual = row.kind === 'emergency' ? attendance.emergencyHint : attendance.hint;
   const checkedIn = members.flatMap(({ name, isFixed }) => (isFixed ? name : []));
-  const isTicked = (id: string): boolean =>
-    present.has(id) || visit.refused?.typed.has(`present.${id}:boolean`) === true;
+  const isTicked = (id: string, isExpected = false): boolean =>
+    present.has(id) || (visit.refused?.typed.has(`present.${id}:boolean`) ?? isExpected);
   return (
     <PostForm action={`/sessions/${row.key}/attendance`}>
       {inMinutes && <input type="hidden" name="inMinutes:boolean" value="true" />}
@@ -34,9 +34,9 @@ function AttendanceForm({ visit, seen: { row, members, present, inMinutes } }: P
         <p class="hint">{inMinutes ? visit.words.minutes.attendance.hint : usual}</p>
         {members
           .filter(({ isFixed }) => !isFixed)
-          .map(({ id, name }) => (
+          .map(({ id, name, isExpected }) => (
             <label class="tick-box option">
-              <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id)} />
+              <input type="checkbox" name={`present.${id}:boolean`} value="true" checked={isTicked(id, isExpected)} />
               {name}
               {present.has(id) && <input type="hidden" name={`before.${id}:boolean`} value="true" />}
             </label>

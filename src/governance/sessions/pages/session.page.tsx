@@ -8,7 +8,7 @@ import { UserText, UserTitle } from '#web/kit/written.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
-import { TableVotesSection } from '../../council-table/pages/on-meeting.tsx';
+import { CheckRecordsLink } from '../../council-table/pages/on-meeting.tsx';
 import { listPresentAtTable } from '../../protocol-status/council.queries.ts';
 import { MotionOffer, RoomStatus } from '../../room/pages/floor.tsx';
 import { Proxies, ProxyOffer } from '../../room/pages/proxy.tsx';
@@ -41,7 +41,7 @@ function describeStateAndAttendance(
   const { key: session, state, beginsAt } = row;
   const shown = say.number(present);
   // The room's own line says how many are present.
-  if (state === 'open' && isSitting(room)) return `${describeRunningSince(visit, row)}.`;
+  if (state === 'open' && (row.council || isSitting(room))) return `${describeRunningSince(visit, row)}.`;
   if (state === 'open')
     return `${describeRunningSince(visit, row)}. ${sessions.there({ count: present, formatted: shown })}`;
   if (state === 'closed') {
@@ -120,6 +120,7 @@ function HeaderButtons({ visit, seen }: Props) {
   const at = `/sessions/${key}`;
   return (
     <>
+      <CheckRecordsLink {...seen.room} />
       {(state === 'open' || state === 'closed') && (
         <ButtonLink variant={state === 'closed' ? 'primary' : 'secondary'} href={visit.to(`${at}/minutes`)}>
           {sessions.minutes.read}
@@ -216,7 +217,8 @@ function SessionActions({ visit, seen }: Props) {
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;
   const { checkIn } = sessions;
-  const isOnlyTicked = possible.checkOut && row.kind === 'ordinary' && !ownAttendance(visit, seen)?.hasCheckedIn;
+  const mayLeave = possible.checkOut && !row.council;
+  const isOnlyTicked = mayLeave && row.kind === 'ordinary' && !ownAttendance(visit, seen)?.hasCheckedIn;
   return (
     <>
       {(possible.checkIn || isOnlyTicked) && (
@@ -236,7 +238,7 @@ function SessionActions({ visit, seen }: Props) {
           </div>
         </PostForm>
       )}
-      <MotionOffer {...seen.room} />
+      {!row.council && <MotionOffer {...seen.room} />}
       {(possible.attendance || possible.note) && (
         <section class="no-print">
           {row.state !== 'closed' && <p>{sessions.attendance.why}</p>}
@@ -247,7 +249,7 @@ function SessionActions({ visit, seen }: Props) {
           </div>
         </section>
       )}
-      {possible.checkOut && (
+      {mayLeave && (
         <section class="no-print">
           <PostForm action={`${at}/departure`}>
             {!isOnlyTicked && <p>{sessions.checkedIn}</p>}
@@ -324,7 +326,6 @@ export function SessionPage({ visit, seen }: Props) {
             {isAhead && row.kind === 'ordinary' && (
               <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
             )}
-            <TableVotesSection {...seen.room} />
             <AgendaSection visit={visit} seen={seen} />
             <NotReached visit={visit} {...seen} />
             {possible.close && !isPast && (

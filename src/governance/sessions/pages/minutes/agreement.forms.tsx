@@ -98,7 +98,11 @@ const agreementForm = commandForm(FilledNewAgreement, {
   path: 'sessions/:session/agreements',
   subject: loadItem,
   hidden: ({ itemId }) => defined({ itemId }),
-  text: (words) => words.minutes.record,
+  text({ minutes: { record }, councilTable }, subject) {
+    if (!subject?.row.council) return record;
+    const { title, text: label, submit } = councilTable.giveTask;
+    return { ...record, title, fields: { ...record.fields, text: { label } }, submit };
+  },
   pickers,
   lists: { text: focusedText, due: dayKind },
   sample: () => ({ text: '…' }),
