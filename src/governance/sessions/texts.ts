@@ -280,7 +280,7 @@ export const sessions = {
       title: 'Decide it by a show of hands',
       fields: { session: { label: 'At which meeting?' } },
       consequence:
-        'This fixes the text and who may vote. There will be no online vote. If no hands are counted, the proposal goes back to discussion.',
+        'This fixes the text and who may vote. There will be no online vote. Two tellers must sign in to count, and usually two other stewards to name them. If no hands are counted, the proposal goes back to discussion.',
       submit: 'Call the show of hands',
     },
     name: {

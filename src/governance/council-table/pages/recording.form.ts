@@ -3,7 +3,6 @@ import { IsIn, IsObject, IsString, IsUUID, Matches, ValidateIf } from 'class-val
 import { edgeRejections } from '#http';
 import { defined } from '#kernel';
 import { IsDay, IsText, Optional } from '#validation';
-import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { TABLE_MARKS, type CouncillorVote } from '../../proposal-state/table-vote.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { titleOfMotion } from '../../room/pages/room.ts';
@@ -127,7 +126,8 @@ export function toTaskCommand(
 ): object | undefined {
   if (who === undefined && due === undefined) return undefined;
   const row = governance.proposal.get(proposal);
-  const text = shortenToExcerpt(row ? wordsOfDecision(row) : typed.trim(), MAX_AGREEMENT_LENGTH - 1);
+  const words = row ? wordsOfDecision(row) : typed.trim();
+  const text = words.length > MAX_AGREEMENT_LENGTH ? titleOfMotion(words) : words;
   const terms = { session, text, ...defined({ who, due }) };
   const before = textOf(sessions, session).agreements.find((one) => !one.isStruck && one.terms.text === text);
   if (!before) return Object.assign(new RecordAgreement(), terms, defined({ itemId: item }));
