@@ -232,6 +232,7 @@ export {
 } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
 export { listCouncilVotes, type CouncilVote } from './council-table/council-votes.queries.ts';
+export { TIME_TO_TELL, whyRecordLapsed, type RecordTables } from './council-table/standing.ts';
 export { councilTableRegistry } from './council-table/index.ts';
 export {
   evolveTableVote,
@@ -261,6 +262,7 @@ export type { MarkEvent } from './voting/paper-mark.ts';
 export { presenceKey } from './voting/presence.rows.ts';
 export type { ReminderEvent } from './voting/reminder.ts';
 export { toCertificateCounts } from './voting/result.ts';
+export { voteKey } from './voting/vote-key.ts';
 export { readRoll } from './voting/roll.ts';
 export { FRACTION, parseRuleParts, THRESHOLD } from './voting/rule-asked.ts';
 export { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from './voting/sealing.ts';

@@ -53,6 +53,7 @@ import { clauses, decisions } from '#governance/proposals/texts.ts';
 import { council } from '#governance/proposals/council.texts.ts';
 import { roll, turning } from '#governance/proposals/tally.texts.ts';
 import { sharing } from '#governance/proposals/sharing.texts.ts';
+import { tableRecord } from '#governance/council-table/record.texts.ts';
 import { councilTable } from '#governance/council-table/texts.ts';
 import { room } from '#governance/room/texts.ts';
 import { minutes } from '#governance/sessions/minutes/texts.ts';
@@ -110,6 +111,7 @@ const textsIn = translatable('', {
   sessions,
   room,
   councilTable,
+  tableRecord,
   minutes,
   materials,
   custody: {

@@ -27,7 +27,7 @@ export class RecordCouncilVote extends OnText {
   @IsUUID()
   readonly item?: string;
 
-  @Doc('One for each councillor in office.')
+  @Doc('One for each councillor who was in office when the session began.')
   @ListOf(() => StatedVote, MAX_COUNCILLORS)
   readonly votes!: readonly StatedVote[];
 }

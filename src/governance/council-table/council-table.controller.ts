@@ -63,6 +63,7 @@ const tableVoteRow = rowOf(protocolStatusView.tables.tableVote, {
     }),
     'One for each councillor.',
   ),
+  inOffice: councillorIds('The councillors who were in office when it was made.'),
   witnesses: councillorIds('The councillors who vouch for it.'),
   disownedBy: councillorIds('The councillors who said that it is wrong about them.'),
 });
@@ -101,8 +102,7 @@ const OF_THE_VOTE = [
   'NoCouncil',
   'MinutesAreApproved',
   'MeetingTooLongAgo',
-  'CouncilHasChanged',
-  'CouncilTooSmall',
+  'NoPowersThen',
   ...BEYOND_THE_COUNCIL,
   'NeedsRebase',
   'ResolutionNotInForce',
@@ -123,6 +123,7 @@ export class CouncilTableController {
   @Describes(
     'Record a vote that the council took at a table',
     'For stewards and the session’s secretary, within 30 days of a council’s session, until its minutes are approved. ' +
+      'If the council has changed, those marked yes must be a majority of today’s, and at least two. ' +
       'The response’s `id` is the record’s. It replaces a record that still waits. If you took part, you are its first witness.',
   )
   @Creates()
@@ -136,6 +137,8 @@ export class CouncilTableController {
     'SessionNotOpen',
     'ForTheOtherBody',
     'MayNotRecordVote',
+    'CouncilTooSmall',
+    'CouncilHasChanged',
     'NotEveryCouncillor',
     'TooFewTookPart',
     'YesWasDisowned',
@@ -148,9 +151,10 @@ export class CouncilTableController {
   @ForLinkedPersons()
   @Describes(
     'Vouch for the record of a council’s vote',
-    'For a councillor who voted or abstained. With the second witness, the vote is counted, and its result waits at least three days.',
+    'For a member who voted or abstained. One of the two witnesses must have been in office when the record was made. ' +
+      'With the second witness, the vote is counted, and its result waits at least three days.',
   )
-  @Rejects(...OF_A_RECORD, ...OF_THE_VOTE, 'TookNoPart', 'RecordAnsweredAlready')
+  @Rejects(...OF_A_RECORD, ...OF_THE_VOTE, 'MembersOnly', 'TookNoPart', 'SittingWitnessNeeded', 'RecordAnsweredAlready')
   confirm(@Command(ConfirmCouncilVote) command: ConfirmCouncilVote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -1,6 +1,6 @@
 // Decides on the record of a vote at the council's table. Once two councillors vouch for it, it becomes an ordinary
 // vote that is already over. During the wait that follows, a councillor can still disown it.
-import { communityRejections, isInForce } from '#community';
+import { communityRejections, isInForce, isMember } from '#community';
 import { type Act, type Decision, type Fold, type Instant, accept, after, decider, defined, refuse } from '#kernel';
 import { enactmentDelaysFor } from '../counting/enactment-delays.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
@@ -18,7 +18,6 @@ import {
   listStandingVotes,
   markOf,
   survivesDisowning,
-  tookPart,
   type TableVotes,
 } from '../proposal-state/table-vote.ts';
 import {
@@ -39,8 +38,17 @@ import {
   RecordCouncilVote,
   TakeBackCouncilVote,
 } from './council-table.commands.ts';
-import { checkMarks, checkSameCouncil, type TableMeeting, whyMeetingTakesNoRecord, listTimesHeld } from './meeting.ts';
+import {
+  areSamePeople,
+  checkMarks,
+  checkPowersThen,
+  type Council,
+  type TableMeeting,
+  whyMeetingTakesNoRecord,
+  listTimesHeld,
+} from './meeting.ts';
 import { tableRejections } from './rejections.ts';
+import { checkWitness } from './standing.ts';
 
 /** A meeting on paper cannot prove any notice, so councillors get at least this long to check its record. */
 const SHORTEST_WAIT = { days: 3 };
@@ -49,11 +57,11 @@ type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent | DisputeEvent;
 
 interface Context extends FreezeContext, TableVotes, Act {
   readonly meeting: TableMeeting | undefined;
-  /** The council at each of `listTimesHeld`. */
-  readonly councilsThen: readonly (readonly string[])[];
+  /** The council that met. `councillors` is today's. */
+  readonly met: Council;
   readonly disputes: Disputes;
-  /** The seal of the next round's roll, if that is today's council. */
-  readonly sealRoll: () => RollSummary;
+  /** The seal of the next round's roll, if that is these people. */
+  readonly sealRoll: (roll: readonly string[]) => RollSummary;
 }
 
 function tableTerms({ present, rules }: TermsInput, session: string, now: Instant): VotingTerms {
@@ -71,13 +79,14 @@ function tableTerms({ present, rules }: TermsInput, session: string, now: Instan
 
 /** The freeze that a record would lead to, or why the council cannot decide this at that meeting. */
 function freezeAtTable(present: ExistingProposal, session: string, context: Context): Decision<ProposalEvent> {
-  const { charter, meeting, councilsThen, councillors = [], now } = context;
+  const { charter, meeting, met, now } = context;
   if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
   const fault =
     whyMeetingTakesNoRecord(meeting, charter.rules, now) ??
     checkBody(present.text, { decidedBy: 'council' }) ??
-    checkSameCouncil(councilsThen, councillors);
-  return fault ? refuse(fault) : fixTerms(present, context, (asked) => tableTerms(asked, session, now));
+    checkPowersThen(met, present.text.measure.kind);
+  if (fault) return refuse(fault);
+  return fixTerms(present, { ...context, councillors: met.councillors }, (asked) => tableTerms(asked, session, now));
 }
 
 function countAtTable(
@@ -88,7 +97,8 @@ function countAtTable(
 ): Decision<TableEvent> {
   const { proposal, round, session } = table;
   const { sealRoll, now } = context;
-  const freeze = freezeAtTable(present, session, context);
+  const roll = table.votes.map(({ person }) => person);
+  const freeze = freezeAtTable(present, session, { ...context, met: { ...context.met, councillors: roll } });
   if (!freeze.accepted) return freeze;
   // Nobody admits their own proposal, and at most one of the two wrote it.
   const admitter = enteredBy[1] === present.proposer ? enteredBy[0] : enteredBy[1];
@@ -101,7 +111,7 @@ function countAtTable(
   return accept<TableEvent>(
     ...admission,
     ...freeze.events,
-    { type: 'RollSealed', data: { proposal, ...sealRoll(), opensAt: now } },
+    { type: 'RollSealed', data: { proposal, ...sealRoll(roll), opensAt: now } },
     { type: 'VotingOpened', data: { proposal, closesAt: after(now, { minutes: 1 }), inRoom: true } },
     ...ballots,
     { type: 'PollsClosed', data: { proposal, early: true, atTable: true } },
@@ -146,7 +156,7 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
   decide: {
     RecordCouncilVote(command: RecordCouncilVote, state, context: Context): Decision<TableEvent> {
       const { proposal, session, item } = command;
-      const { meeting, councillors = [], actor: by, newId } = context;
+      const { meeting, met, councillors = [], actor: by, newId } = context;
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       const { status: phase, textRevision, round } = state;
       if (!RECORDABLE_STATES.includes(phase))
@@ -159,25 +169,25 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
       const votes = command.votes
         .map(({ person, vote }) => ({ person, vote }))
         .toSorted((a, b) => (a.person < b.person ? -1 : 1));
-      const fault = checkMarks(votes, councillors);
+      const fault = checkMarks(votes, met.councillors, councillors);
       if (fault) return refuse(fault);
       const denial = context.denials.find((one) => one.session === session && markOf({ votes }, one.person) === 'yes');
       if (denial) return refuse(tableRejections.YesWasDisowned({ person: denial.person }));
       const [heldAt] = listTimesHeld((meeting as TableMeeting).session);
       const data = { proposal, round: round + 1, by, record: newId(), session, heldAt, textRevision, votes };
-      return accept({ type: 'CouncilVoteRecorded', data: { ...data, ...defined({ item }) } });
+      const inOffice = areSamePeople(met.councillors, councillors) ? undefined : councillors;
+      return accept({ type: 'CouncilVoteRecorded', data: { ...data, ...defined({ item, inOffice }) } });
     },
 
     ConfirmCouncilVote({ record }: ConfirmCouncilVote, state, context: Context): Decision<TableEvent> {
-      const { councillors = [], actor } = context;
+      const { membership, actor } = context;
       return withOpenRecord(record, state, context, (table, present) => {
-        const { witnesses, disownedBy, votes } = table;
-        if (!tookPart(table, actor)) return refuse(tableRejections.TookNoPart());
-        if ([...witnesses, ...disownedBy].includes(actor)) return refuse(tableRejections.RecordAnsweredAlready());
+        const fault = checkWitness(table, actor);
+        if (fault) return refuse(fault);
+        if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
         const confirmed: TableEvent = { type: 'CouncilVoteConfirmed', data: signedBy(table, actor) };
         if (table.state === 'counted') return accept(confirmed);
-        if (checkMarks(votes, councillors)) return refuse(tableRejections.CouncilHasChanged());
-        const [first] = witnesses;
+        const [first] = table.witnesses;
         const count = countAtTable(present, table, [first ?? actor, actor], context);
         if (!count.accepted) return count;
         return first === undefined ? accept(confirmed) : accept(confirmed, ...count.events);

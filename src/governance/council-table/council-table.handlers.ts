@@ -1,12 +1,11 @@
 // Command handlers for a vote at the council's table.
 import { CommandHandler } from '@nestjs/cqrs';
-import { communityView, listCouncillors } from '#community';
+import { communityView, isInForce } from '#community';
 import { DeciderHandler } from '#http';
 import type { Instant } from '#kernel';
 import type { Load, StreamsOf } from '#runtime';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import { disputes } from '../disputes/dispute.ts';
-import { loadCouncillors } from '../proposal-state/council.context.ts';
 import { proposalStream } from '../proposal-state/proposal.ts';
 import { tableVoteFold } from '../proposal-state/table-vote.ts';
 import { loadFreezeContext } from '../proposals/proposal.context.ts';
@@ -23,18 +22,13 @@ import {
   TakeBackCouncilVote,
 } from './council-table.commands.ts';
 import { councilTableDecider } from './council-table.decider.ts';
-import { listTimesHeld, readTableMeeting, type TableMeeting } from './meeting.ts';
+import { loadCouncilThatMet, readCouncil, readTableMeeting, type TableMeeting } from './meeting.ts';
 
 /** The fold of sessions forgets those that have ended, so this reads the view as of their last change. */
 function loadTableMeeting(session: string, load: Load): Promise<TableMeeting | undefined> {
   const position = Math.max(load(lastPosition, SESSIONS_STREAM), load(lastPosition, minutesStream(session)));
   return load.closedSet(sessionsView, position, (tables) => readTableMeeting(tables, session));
 }
-
-const loadCouncilAt = async (time: Instant, load: Load, now: Instant): Promise<readonly string[]> =>
-  time < now
-    ? load.closedSet(communityView, load.positionAt(time), (people) => listCouncillors(people, time))
-    : loadCouncillors(load, now);
 
 const tableStreams: StreamsOf<typeof councilTableDecider> = {
   stream: ({ proposal }) => proposalStream(proposal),
@@ -43,16 +37,21 @@ const tableStreams: StreamsOf<typeof councilTableDecider> = {
     const { table, denials } = load(tableVoteFold, proposalStream(proposal));
     const session = command instanceof RecordCouncilVote ? command.session : table?.session;
     const meeting = session === undefined ? undefined : await loadTableMeeting(session, load);
-    const times = meeting ? listTimesHeld(meeting.session) : [];
     const freezing = loadFreezeContext(proposal, load, act, state);
+    const { charter, councillors } = freezing;
+    const today = { councillors, rules: isInForce(charter) ? charter.rules : undefined };
+    const councilAt = async (time: Instant) =>
+      time < act.now
+        ? load.closedSet(communityView, load.positionAt(time), (people) => readCouncil(people, time))
+        : today;
     return {
       ...freezing,
       table,
       denials,
       meeting,
-      councilsThen: await Promise.all(times.map((time) => loadCouncilAt(time, load, act.now))),
+      met: meeting ? await loadCouncilThatMet(meeting.session, councilAt) : today,
       disputes: load(disputes, disputesStream(proposal)),
-      sealRoll: () => computeRollSeal(load.key('roll'), voteKey(proposal, table?.round ?? 1), freezing.councillors),
+      sealRoll: (roll) => computeRollSeal(load.key('roll'), voteKey(proposal, table?.round ?? 1), roll),
     };
   },
 };

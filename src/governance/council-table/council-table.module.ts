@@ -5,6 +5,7 @@ import { CouncilTableController } from './council-table.controller.ts';
 import { councilTableRegistry } from './index.ts';
 import { answerForms } from './pages/answer.forms.tsx';
 import { CouncilTablePages } from './pages/council-table.controller.ts';
+import { recorderTasks } from './pages/recorder-tasks.ts';
 import { tableVoteTasks } from './pages/tasks.ts';
 import * as handlers from './council-table.handlers.ts';
 
@@ -14,7 +15,7 @@ import * as handlers from './council-table.handlers.ts';
     handlers: [handlers],
     controllers: [CouncilTableController],
     pages: [CouncilTablePages, ...answerForms],
-    providers: [provideTasks(tableVoteTasks)],
+    providers: [provideTasks(tableVoteTasks), provideTasks(recorderTasks)],
   }),
 )
 export class CouncilTableModule {}

@@ -1,8 +1,8 @@
 // Which meetings' votes can be recorded and confirmed. Decisions and pages both ask here.
-import { hasCouncil, isForCouncil, type Rules } from '#community';
+import { hasCouncil, isForCouncil, listCouncillors, readCommunity, type CommunityTables, type Rules } from '#community';
 import { after, type Instant, type Rejection } from '#kernel';
-import { councilRejections } from '../proposal-state/council.ts';
-import { tookPart, WITNESSES_NEEDED, type CouncillorVote } from '../proposal-state/table-vote.ts';
+import { checkCouncilSize, councilRejections, isHandedToCouncil } from '../proposal-state/council.ts';
+import { carry, listYes, tookPart, WITNESSES_NEEDED, type CouncillorVote } from '../proposal-state/table-vote.ts';
 import type { MinutesRow } from '../sessions/minutes/minutes.queries.ts';
 import { minutesRejections } from '../sessions/minutes/rejections.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
@@ -47,24 +47,56 @@ export function whyMeetingTakesNoRecord(
   return now < after(listTimesHeld(session)[1], TIME_TO_RECORD) ? undefined : tableRejections.MeetingTooLongAgo();
 }
 
-const areSamePeople = (some: readonly string[], others: readonly string[]): boolean =>
-  some.toSorted().join() === others.toSorted().join();
-
-/**
- * Otherwise two resignations would turn two of five into a majority.
- * @param then the council at each of `listTimesHeld`
- */
-export function checkSameCouncil(
-  [earliest = [], latest = earliest]: readonly (readonly string[])[],
-  councillors: readonly string[],
-): Rejection | undefined {
-  const isSame = earliest.every((one) => councillors.includes(one)) && areSamePeople(latest, councillors);
-  return isSame ? undefined : tableRejections.CouncilHasChanged();
+/** Who sat on the council at some time, and the rules that gave it its powers. */
+export interface Council {
+  readonly councillors: readonly string[];
+  /** Undefined before the community was founded here. */
+  readonly rules: Rules | undefined;
 }
 
-export function checkMarks(votes: readonly CouncillorVote[], councillors: readonly string[]): Rejection | undefined {
+export const readCouncil = (people: CommunityTables, time: Instant): Council => ({
+  councillors: listCouncillors(people, time).toSorted(),
+  rules: readCommunity(people)?.rules,
+});
+
+/** For a meeting that was entered afterwards, that is the day's last council, or its first if people only left. */
+export async function loadCouncilThatMet(
+  session: SessionRow,
+  councilAt: (time: Instant) => Promise<Council>,
+): Promise<Council> {
+  const [earliest, latest] = listTimesHeld(session);
+  const [{ councillors }, last] = await Promise.all([councilAt(earliest), councilAt(latest)]);
+  return last.councillors.every((one) => councillors.includes(one)) ? { ...last, councillors } : last;
+}
+
+/** @param kind the measure's kind. Without it, any powers will do. */
+export function checkPowersThen({ rules }: Council, kind?: string): Rejection | undefined {
+  const hadPowers = rules && (kind === undefined ? hasCouncil(rules) : isHandedToCouncil(kind, rules));
+  return hadPowers ? undefined : tableRejections.NoPowersThen();
+}
+
+export const areSamePeople = (some: readonly string[], others: readonly string[]): boolean =>
+  some.toSorted().join() === others.toSorted().join();
+
+/** A changed council's Yes voters must be able to carry the vote today too, so inventing a meeting gains nothing. */
+const checkOffices = (yes: readonly string[], met: readonly string[], today: readonly string[]) =>
+  areSamePeople(met, today) || carry(yes, today) ? undefined : tableRejections.CouncilHasChanged();
+
+/** Why no vote of the council that met can be recorded today, whatever its marks. */
+export const whyCouncilTakesNoRecord = (met: Council, today: readonly string[], kind?: string): Rejection | undefined =>
+  checkPowersThen(met, kind) ??
+  checkCouncilSize({ decidedBy: 'council' }, met.councillors) ??
+  checkOffices(met.councillors, met.councillors, today);
+
+/** Asked only when a record is made. Otherwise somebody who was outvoted could void it by resigning. */
+export function checkMarks(
+  votes: readonly CouncillorVote[],
+  met: readonly string[],
+  today: readonly string[],
+): Rejection | undefined {
   const marked = votes.map(({ person }) => person);
-  if (!areSamePeople(marked, councillors)) return tableRejections.NotEveryCouncillor({ councillors });
+  if (!areSamePeople(marked, met)) return tableRejections.NotEveryCouncillor({ councillors: met });
   const takingPart = marked.filter((person) => tookPart({ votes }, person));
-  return takingPart.length < WITNESSES_NEEDED ? tableRejections.TooFewTookPart() : undefined;
+  if (takingPart.length < WITNESSES_NEEDED) return tableRejections.TooFewTookPart();
+  return checkOffices(listYes(votes), met, today);
 }

@@ -10,10 +10,19 @@ export const tableRejections = defineRejections({
   ],
   CouncilHasChanged: [
     409,
-    'the council is no longer the one that met',
-    'Somebody has joined or left it since, or the community had not been founded here yet. Let today’s council vote again.',
+    'the council has changed since this meeting, and too few who said yes are still on it',
+    'They must be more than half of today’s council, and at least two. Check the marks. If they are right, let today’s council vote again.',
   ],
-  NotEveryCouncillor: [422, 'each councillor must be marked once, and nobody else', 'Check who sits on the council.'],
+  NoPowersThen: [
+    409,
+    'when this meeting was held, the charter did not let the council decide this',
+    'Check the day of the meeting. If it is right, let the council vote again.',
+  ],
+  NotEveryCouncillor: [
+    422,
+    'each councillor must be marked once, and nobody else',
+    'Check who sat on the council when it met.',
+  ],
   TooFewTookPart: [
     422,
     'fewer than two councillors took part, so nobody could confirm this vote',
@@ -34,6 +43,12 @@ export const tableRejections = defineRejections({
     'only a councillor who took part in this vote can confirm it',
     'Ask one who voted yes or no, or who abstained.',
   ],
+  SittingWitnessNeeded: [
+    403,
+    'one of the two who vouch must have been in office when the record was made',
+    'Ask a councillor who was, and who took part in the vote.',
+  ],
+  NobodyLeftToVouch: [409, 'too few of those who could vouch for this record are left', 'Let the council vote again.'],
   NotAtTheTable: [403, 'this record says nothing about you', 'If you think that it is wrong, dispute the vote.'],
   RecordAnsweredAlready: [409, 'you have already answered this record', 'You do not need to do anything else.'],
   NotTheRecorder: [403, 'only the person who recorded this vote can take it back', 'Get in touch with them.'],

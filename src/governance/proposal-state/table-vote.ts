@@ -36,8 +36,10 @@ export type TableVoteEvent =
         /** When that meeting began. */
         readonly heldAt: Instant;
         readonly textRevision: number;
-        /** One for each councillor in office, sorted by id. */
+        /** One for each councillor who was in office when the meeting began, sorted by id. */
         readonly votes: readonly CouncillorVote[];
+        /** The council when this record was made, if it was no longer the one that met. */
+        readonly inOffice?: readonly string[];
       }
     >
   /** A councillor who took part vouched for the record. With the second, the vote is counted. */
@@ -77,6 +79,8 @@ export interface TableVote {
   readonly state: TableVoteState;
   readonly recordedBy: string;
   readonly votes: readonly CouncillorVote[];
+  /** The council when the record was made. */
+  readonly inOffice: readonly string[];
   /** The councillors who vouch for it, in the order in which they did. */
   readonly witnesses: readonly string[];
   readonly disownedBy: readonly string[];
@@ -98,17 +102,24 @@ export const listPresent = ({ votes }: Pick<TableVote, 'votes'>): string[] =>
 export const listStandingVotes = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): CouncillorVote[] =>
   votes.filter(({ person, vote }) => isChoice(vote) && !(vote === 'yes' && disownedBy.includes(person)));
 
-/** Whether more than half of the council would still stand recorded as saying yes. */
-export function survivesDisowning({ votes, disownedBy }: TableVote, person: string): boolean {
-  const left = listStandingVotes({ votes, disownedBy: [...disownedBy, person] });
-  return left.filter(({ vote }) => vote === 'yes').length >= councilMajorityOf(votes.length).floor.n;
+export const listYes = (votes: readonly CouncillorVote[]): string[] =>
+  votes.flatMap(({ person, vote }) => (vote === 'yes' ? person : []));
+
+/** Whether these people are more than half of that council, and at least two. */
+export const carry = (people: readonly string[], council: readonly string[]): boolean =>
+  people.filter((one) => council.includes(one)).length >= Math.max(2, councilMajorityOf(council.length).floor.n);
+
+/** Whether the Yes that is left would carry both the council that met, and the one when the record was made. */
+export function survivesDisowning({ votes, disownedBy, inOffice }: TableVote, person: string): boolean {
+  const yes = listYes(listStandingVotes({ votes, disownedBy: [...disownedBy, person] }));
+  return yes.length >= councilMajorityOf(votes.length).floor.n && carry(yes, inOffice);
 }
 
 export function evolveTableVote(table: TableVote | undefined, event: TableVoteEvent): TableVote | undefined {
   if (event.type === 'CouncilVoteRecorded') {
-    const { by, item = null, ...record } = event.data;
+    const { by, item = null, inOffice = event.data.votes.map(({ person }) => person), ...record } = event.data;
     const witnesses = tookPart(record, by) ? [by] : [];
-    return { ...record, item, state: 'waiting', recordedBy: by, witnesses, disownedBy: [] };
+    return { ...record, item, inOffice, state: 'waiting', recordedBy: by, witnesses, disownedBy: [] };
   }
   if (!table) return table;
   switch (event.type) {

@@ -22,6 +22,7 @@ export const tableVoteTables = {
       state: oneOf<TableVoteState>(),
       recordedBy: 'text',
       votes: json<readonly CouncillorVote[]>(),
+      inOffice: json<readonly string[]>(),
       witnesses: json<readonly string[]>(),
       disownedBy: json<readonly string[]>(),
     },

@@ -34,9 +34,12 @@ export function readRoll(
     emergency,
     council,
     councillors = [],
+    atTable,
   }: NonNullable<ExistingProposal['frozen']>,
   log: WholeLog,
 ): readonly string[] {
+  // The council that met. Some of it may have left the community before the record was confirmed.
+  if (atTable) return councillors;
   const admissions = new Map<string, readonly Admission[]>();
   for (const event of log.events<MembershipEvent | Extract<RegisterEvent, { type: 'MembersEntered' }>>(
     [...ROLL_EVENTS, 'MembersEntered'],

@@ -31,6 +31,8 @@ export interface Facts {
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */
   readonly mark?: TableMark;
+  /** What became of the recipient's own record of such a vote. */
+  readonly ownRecord?: 'lapsed' | 'disowned';
   /** Set if a council's vote went back to discussion after its count. */
   readonly isUndecided?: true;
   /** Set for a veto that no vote can override. */
@@ -72,6 +74,8 @@ export interface AddressedNotice {
   readonly facts: Facts;
   /** The id of what it is about, if that was not known when it was scheduled. */
   readonly subject?: string;
+  /** Set if there is nothing to tell yet: when to look again. */
+  readonly again?: Instant;
   /** Set for an ending. It has no setting of its own, and goes wherever one of these call-outs goes. */
   readonly ends?: readonly Callout[];
 }

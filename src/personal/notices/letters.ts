@@ -53,6 +53,7 @@ export function composeNoticeText(
   const wording =
     (byHands && phrases.showOfHands) ??
     (isFinal && phrases.finalVeto) ??
+    (alarm.ownRecord && phrases.ownRecord[alarm.ownRecord]) ??
     (alarm.isUndecided && phrases.undecided) ??
     (alarm.isAnotherOpen && phrases.anotherOpen) ??
     (alarm.isFalseAlarm && phrases.falseAlarm) ??

@@ -181,6 +181,17 @@ export const letterWordsIn = translatable('letters', {
     'Your proposal was vetoed: {title}',
     'Guardians have vetoed “{title}”. The council cannot override that, but you can propose it to the members.',
   ),
+  /** Replace `council-vote` for whoever recorded the vote. */
+  ownRecord: {
+    lapsed: pair<{ title: string }>(
+      'Your record has lapsed: {title}',
+      'Your record of the council’s vote on “{title}” can no longer be confirmed, so it does not count. See where the proposal stands. The vote may have to be recorded or held again.',
+    ),
+    disowned: pair<{ title: string }>(
+      'Your record was disowned: {title}',
+      'A councillor says that your record of the vote on “{title}” is wrong about them. Its page says who, and whether the record still stands.',
+    ),
+  },
   undecided: pair<{ title: string }>(
     'Not decided after all: {title}',
     'The council’s vote on “{title}” does not count, and the proposal is back in discussion. Its page says why.',

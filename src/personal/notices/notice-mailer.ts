@@ -78,6 +78,7 @@ const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
   'delegate-gone',
   'session-off',
   'objection',
+  'council-vote',
   'alarm',
   'loan-due',
   'gathering-moved',
@@ -139,6 +140,7 @@ export class NoticeMailer {
     const round: Round = about
       ? await this.sendRound(owed, about, tables)
       : { sent: 0, served: [], failed: [], deferred: [] };
+    if (about?.again) round.left = { owed, due: about.again };
     const isResumed = owed.after !== undefined || owed.tries !== undefined;
     // The summons to an emergency session is recorded even if it reaches nobody, along with how many members have no
     // address.

@@ -20,7 +20,12 @@ import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/inciden
 import type { AlarmEscalated } from '#defence/response';
 import { instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
-import { scheduleTableNotices, scheduleUndecidedNotice } from './council-notices.ts';
+import {
+  lapseNoticeKey,
+  scheduleDisownedNotice,
+  scheduleTableNotices,
+  scheduleUndecidedNotice,
+} from './council-notices.ts';
 import { remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
 import {
   type Ending,
@@ -200,7 +205,7 @@ export const noticesProcess = process<
   PendingNotice
 >()({
   name: 'telling',
-  version: 15,
+  version: 16,
   opens: {
     ContactEntered: (event) =>
       scheduleNotice(event, 'confirmation', event.data.person, {
@@ -218,6 +223,7 @@ export const noticesProcess = process<
       return room ? undefined : scheduleNotice(event, meeting ? 'vote-opens' : 'freeze', proposal);
     },
     CouncilVoteRecorded: scheduleTableNotices,
+    CouncilVoteDisowned: scheduleDisownedNotice,
     VotingOpened: (event) => (event.data.inRoom ? undefined : scheduleVoteNotices(event)),
     ProposalAdmitted: (event) => scheduleAnnouncement(event, event.data.proposal, { announces: event.data.proposal }),
     AgendaRevised(event) {
@@ -356,7 +362,7 @@ export const noticesProcess = process<
   discharges: {
     NoticesSent: ({ data }) => data.notice,
     ContactWithdrawn: confirmationNoticeKey,
-    ProposalFrozen: announcementKey,
+    ProposalFrozen: (event) => [announcementKey(event), ...(event.data.atTable ? [lapseNoticeKey(event)] : [])],
     VotingOpened: freezeNoticeKey,
     ProposalAdmitted: ({ data: { proposal } }) => noticeKey('inadmissible', proposal),
     ProposalWithdrawn: (event) => [

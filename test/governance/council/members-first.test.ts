@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { THOROUGH } from '../../support/thorough.ts';
 import { kg } from '../../support/town-builders.ts';
 import { EVERYTHING, handsOver, keeps, OBSTRUCTIONS, openHall, RESOLUTION, type Hall } from './hall.ts';
+import { evening, FORGERIES, playEvenings } from './who-sat.ts';
 
 const CODES = ['a', 'b', 'c'];
 const KINDS = [
@@ -275,4 +276,16 @@ test('what the members forbid stays forbidden, what they allow stays allowed, an
   expect([...seen]).toEqual(expect.arrayContaining([...sales, ...decisions, 'MembersComeFirst', 'NotForCouncil']));
   const yielded = Object.keys(OBSTRUCTIONS).map((kind) => `past ${kind}`);
   expect([...seen]).toEqual(expect.arrayContaining([...yielded, 'by table', 'by ballot', 'disowned', 'resigned']));
+}, 400_000);
+
+test('a record counts only if it met the rules when it was made, and never by those who had left alone', async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(fc.array(evening, { minLength: 12, maxLength: 12 }), (evenings) => playEvenings(evenings, seen)),
+    { numRuns: THOROUGH ? 8 : 3, examples: [[FORGERIES]], endOnFailure: true },
+  );
+  const refused = ['CouncilHasChanged', 'NoPowersThen', 'vouching SittingWitnessNeeded', 'vouching NotForCouncil'];
+  expect([...seen]).toEqual(
+    expect.arrayContaining([...refused, 'vouching MembersOnly', 'enacted', 'a leaver vouched']),
+  );
 }, 400_000);

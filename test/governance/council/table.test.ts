@@ -189,6 +189,7 @@ describe('a vote at the table', () => {
     const { session, refuses } = await recorded('yes yes yes yes yes');
     await approvesMinutes(session, { council: true }, h.councillors);
     await refuses('MinutesAreApproved', h.oren, 'confirmation');
+    expect(await h.sees(h.zara, '/')).toContain('has lapsed, and does not count');
   });
 
   test('gives way to what the members decide during its wait', async () => {
@@ -228,10 +229,46 @@ describe('a record that waits', () => {
   afterEach(() => h.close());
 
   test('cannot turn two of five into a majority after two resignations', async () => {
-    const { session, at, refuses } = await recorded('yes yes no no no');
+    const { proposal, session, at, answers } = await recorded('yes yes no no no');
     for (const one of [h.noor, h.paz]) await h.resigns(one);
-    await refuses('CouncilHasChanged', h.oren, 'confirmation');
-    await h.refuses('CouncilHasChanged', h.zara, `POST ${at}`, h.marked(session, 'yes yes no'));
+    await h.refuses('NotEveryCouncillor', h.zara, `POST ${at}`, h.marked(session, 'yes yes no'));
+    await h.refuses('CouncilHasChanged', h.zara, `POST ${at}`, h.marked(session, 'yes no no yes yes'));
+    await answers(h.oren, 'confirmation');
+    await h.passes({ days: 3 });
+    expect(await h.shown(proposal)).toMatchObject({ state: 'failed', certificate: { roll: 5, yes: 2, no: 3 } });
+  });
+
+  test('counts although the council has shrunk to two, and a councillor who resigned vouches for it', async () => {
+    const { proposal, answers } = await recorded('yes yes yes no no');
+    for (const one of [h.iva, h.noor, h.paz]) await h.resigns(one);
+    expect(await h.sees(h.paz, `/proposals/${proposal}`)).toContain('Yes, that is how we voted');
+    await answers(h.paz, 'confirmation');
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).toBe('enacted');
+  });
+
+  test('falls if a councillor disowns the Yes that let a changed council record it', async () => {
+    for (const one of [h.noor, h.paz]) await h.resigns(one);
+    const { proposal, answers } = await recorded('yes yes no yes yes');
+    await answers(h.noor, 'confirmation');
+    await h.passes({});
+    await answers(h.iva, 'disowning');
+    expect(await stateOf(proposal)).toBe('contestable');
+    await answers(h.oren, 'disowning');
+    expect(await stateOf(proposal)).toBe('deliberation');
+  });
+
+  test('verifies offline although one of its councillors has left the community', async () => {
+    const { proposal, answers, refuses } = await recorded('yes yes yes no no');
+    await h.does(h.iva, 'POST /membership/resignation');
+    await refuses('MembersOnly', h.iva, 'confirmation');
+    await answers(h.oren, 'confirmation');
+    await h.passes({ days: 3 });
+    expect(await h.shown(proposal)).toMatchObject({ state: 'enacted', certificate: { roll: 5, yes: 3, no: 2 } });
+    expect(await roundsInFile(proposal)).toMatchObject([{ agrees: true, checked: 'ballots' }]);
+    expect(await roundsChecked({ url: h.url, token: h.rui.token }, proposal)).toEqual(['ballots']);
+    expect(await h.sees(h.rui, `/proposals/${proposal}/recount`)).toMatch(/at the table.*Zara and Oren/);
+    expect(await differingViews(h.service.data)).toEqual([]);
   });
 
   test('lapses when the council loses its powers, and the members approve its last minutes', async () => {

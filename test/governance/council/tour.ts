@@ -15,7 +15,7 @@ export const council: CastTour = {
   rules: { council: { ...USUAL_COUNCIL, reading: { seconds: 0 }, voting: { days: 1 } } },
 
   async walk(town) {
-    const { zara, oren, iva, mira, founders, does, makes, readsAll } = town;
+    const { zara, oren, iva, mira, founders, does, makes, refuses, readsAll } = town;
     async function forCouncil(title: string, measure: object) {
       const text = { title, prose: 'As told.', measure, writtenAgainst: await charterNow(town.url) };
       const proposal = await makes(mira, 'POST /proposals', { ...text, decidedBy: 'council' });
@@ -50,6 +50,9 @@ export const council: CastTour = {
     const onPaper = { title: 'Council', heldOn: town.in({ days: -1 }).slice(0, 10), council: true };
     const table = await makes(zara, 'POST /sessions/past', onPaper);
     const atTable = `/proposals/${hours}/council-vote`;
+    const early = await makes(zara, 'POST /sessions/past', { ...onPaper, heldOn: town.in({ days: -25 }).slice(0, 10) });
+    const allYes = founders.map(({ id }) => ({ person: id, vote: 'yes' }));
+    await refuses('NoPowersThen', zara, `POST ${atTable}`, { session: early, textRevision: 1, votes: allYes });
     async function records(against = iva) {
       const votes = [zara, oren, iva].map((one) => ({ person: one.id, vote: one === against ? 'no' : 'yes' }));
       const record = await makes(zara, `POST ${atTable}`, { session: table, textRevision: 1, votes });

@@ -106,7 +106,14 @@ const barrierReasonsOf = (measure: Measure): string =>
     .flatMap((way) => (way.kind === 'raise-barrier' ? way.reasons : []))
     .join('\n');
 
-function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPageProps) {
+interface TextChangesProps extends Pick<AmendmentPageProps, 'visit' | 'tables' | 'before'> {
+  readonly title: string;
+  readonly after: AmendmentShown | RevisionRow;
+  readonly children?: ComponentChildren;
+}
+
+/** How an amendment, or a later revision, differs from a revision. */
+export function TextChanges({ visit, tables, title, before, after, children }: TextChangesProps) {
   const {
     words: {
       decisions: { amendments: words, proposing },
@@ -117,18 +124,19 @@ function AmendmentChanges({ visit, tables, amendment, before }: AmendmentPagePro
   const describePrivacy = (privacy: string | null): string =>
     Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
   const parts = [
-    [proposing.title, before.title, amendment.title],
-    [proposing.why, before.prose, amendment.prose],
-    [words.does, describeEffects(before.measure), describeEffects(amendment.measure)],
-    [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(amendment.measure)],
-    [words.topic, before.topic ?? '', amendment.topic ?? ''],
-    [visit.words.charter.rules.privacy, describePrivacy(before.privacy), describePrivacy(amendment.privacy)],
-    [council.who, council.bodies[before.decidedBy][0], council.bodies[amendment.decidedBy][0]],
+    [proposing.title, before.title, after.title],
+    [proposing.why, before.prose, after.prose],
+    [words.does, describeEffects(before.measure), describeEffects(after.measure)],
+    [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(after.measure)],
+    [words.topic, before.topic ?? '', after.topic ?? ''],
+    [visit.words.charter.rules.privacy, describePrivacy(before.privacy), describePrivacy(after.privacy)],
+    [council.who, council.bodies[before.decidedBy][0], council.bodies[after.decidedBy][0]],
   ] as const;
   const shown = parts.filter(([, from, to]) => from !== to);
-  const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(amendment));
+  const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(after));
   return (
-    <Section class="amended" title={words.changes}>
+    <Section class="amended" title={title}>
+      {children}
       {shown.map(([label, from, to]) => (
         <>
           <h3 class="soft">{label}</h3>
@@ -211,7 +219,7 @@ export function AmendmentPage(seen: AmendmentPageProps) {
           <AmendmentActions {...seen} />
         </div>
         <div>
-          <AmendmentChanges {...seen} />
+          <TextChanges {...seen} title={visit.words.decisions.amendments.changes} after={amendment} />
         </div>
       </div>
     </>

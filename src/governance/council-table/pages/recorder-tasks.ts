@@ -1,0 +1,38 @@
+// Tells whoever recorded a vote of the council, on Today, that the record was disowned or has lapsed.
+import { after } from '#kernel';
+import type { Task } from '#web/task.ts';
+import type { Visit } from '#web/visit.ts';
+import { canStillBeDisowned } from '../../proposal-state/table-vote.ts';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { sessionsView } from '../../sessions/sessions.view.ts';
+import { voteKey } from '../../voting/vote-key.ts';
+import { TIME_TO_TELL, whyRecordLapsed } from '../standing.ts';
+
+/** Only the newest records are looked at, so that Today stays cheap. */
+const MAX_RECORDS = 100;
+
+export async function recorderTasks(visit: Visit): Promise<Task[]> {
+  const { now, words } = visit;
+  const governance = await visit.read(protocolStatusView);
+  const own = governance.tableVote
+    .list({ order: 'newest', limit: MAX_RECORDS })
+    .rows.filter(({ recordedBy, heldAt }) => recordedBy === visit.viewer.person && now < after(heldAt, TIME_TO_TELL));
+  if (own.length === 0) return [];
+  const tables = { governance, sessions: await visit.read(sessionsView), community: visit.people };
+  return own.flatMap((table) => {
+    const { proposal, round, state, disownedBy } = table;
+    const row = governance.proposal.require(proposal);
+    const isSettled = row.certificate !== null && !canStillBeDisowned(row.state, row.contestableUntil, now);
+    if (state === 'taken-back' || isSettled || governance.tableVote.get(voteKey(proposal, round + 1))) return [];
+    const hasLapsed = state === 'waiting' && whyRecordLapsed(tables, table, now);
+    if (!hasLapsed && disownedBy.length === 0) return [];
+    const fate = hasLapsed ? 'lapsed' : state === 'disowned' ? 'overturned' : 'disowned';
+    return {
+      kind: 'councilVotes',
+      urgency: fate === 'disowned' || row.state === 'withdrawn' ? 'low' : 'normal',
+      title: words.tableRecord[fate]({ title: row.title }),
+      action: words.councilTable.check,
+      href: `/proposals/${proposal}#council-vote`,
+    };
+  });
+}

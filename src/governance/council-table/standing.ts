@@ -1,0 +1,55 @@
+// Who may vouch for a record, and whether one that waits can still count. Pages and notices ask here.
+import type { CommunityTables } from '#community';
+import type { Instant, Rejection } from '#kernel';
+import { whyCouncilCannotDecide } from '../proposal-state/council.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { awaitsWitnesses, WITNESSES_NEEDED, type TableVote, tookPart } from '../proposal-state/table-vote.ts';
+import { isBasedOnOutdatedCharter } from '../protocol-status/charter-changes.rows.ts';
+import { readCouncilRecord } from '../protocol-status/council.queries.ts';
+import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
+import type { SessionTables } from '../sessions/sessions.queries.ts';
+import { readTableMeeting, whyMeetingTakesNoRecord } from './meeting.ts';
+import { tableRejections } from './rejections.ts';
+
+export interface RecordTables {
+  readonly governance: GovernanceTables;
+  readonly sessions: SessionTables;
+  readonly community: CommunityTables;
+}
+
+/** Why a member cannot vouch for a record that is still open. */
+export function checkWitness(table: TableVote, person: string): Rejection | undefined {
+  const { witnesses, disownedBy, inOffice } = table;
+  if (!tookPart(table, person)) return tableRejections.TookNoPart();
+  if ([...witnesses, ...disownedBy].includes(person)) return tableRejections.RecordAnsweredAlready();
+  // Otherwise two recalled councillors could forge the others' Yes.
+  const haveAllLeft = witnesses.length > 0 && ![...witnesses, person].some((one) => inOffice.includes(one));
+  return haveAllLeft ? tableRejections.SittingWitnessNeeded() : undefined;
+}
+
+export const mayVouch = (community: CommunityTables, table: TableVote, person: string): boolean =>
+  community.member.get(person)?.status === 'member' && !checkWitness(table, person);
+
+function canFindWitnesses(community: CommunityTables, table: TableVote): boolean {
+  const able = table.votes.map(({ person }) => person).filter((one) => mayVouch(community, table, one));
+  const all = [...table.witnesses, ...able];
+  return all.length >= WITNESSES_NEEDED && all.some((one) => table.inOffice.includes(one));
+}
+
+/** For a record that nobody has overturned or taken back, and that has not been counted. */
+export function whyRecordLapsed(tables: RecordTables, table: TableVote, now: Instant): Rejection | undefined {
+  const { governance, sessions, community } = tables;
+  const row = governance.proposal.require(table.proposal);
+  if (!awaitsWitnesses(table, row.state, row)) return tableRejections.RecordChanged();
+  const record = readCouncilRecord(governance);
+  const isExternal = (party: string): boolean => (community.party.get(party)?.kind ?? 'facility') !== 'facility';
+  return (
+    whyMeetingTakesNoRecord(readTableMeeting(sessions, table.session), record.rules, now) ??
+    whyCouncilCannotDecide(row, record, { now, isExternal }) ??
+    (isBasedOnOutdatedCharter(governance, row) ? proposalRejections.NeedsRebase() : undefined) ??
+    (canFindWitnesses(community, table) ? undefined : tableRejections.NobodyLeftToVouch())
+  );
+}
+
+/** Its recorder is told of a record's fate for this long after the meeting: ten days beyond the time to confirm it. */
+export const TIME_TO_TELL = { days: 41 };
