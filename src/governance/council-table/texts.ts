@@ -34,7 +34,6 @@ export const councilTable = {
   },
   yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
   task: message<{ title: string; mark: string }>('The council’s vote on “{title}”. You are recorded as: {mark}'),
-  voidedTask: message<{ title: string }>('Your record of the vote on “{title}” was disowned, and does not count'),
   check: 'Check the record',
   again: 'Correct the record',
   record: {

@@ -8,6 +8,7 @@ import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { findLatestTableVote, listTableLines } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { ConfirmCouncilVote, DisownCouncilVote, TakeBackCouncilVote } from '../council-table.commands.ts';
+import { renderRevisedSince } from './revised-since.tsx';
 
 /** Stands for the record of a proposal that has none, so that the form is refused. */
 const NO_RECORD = '00000000-0000-0000-0000-000000000000';
@@ -17,7 +18,12 @@ async function loadRecord(visit: Visit) {
   const table = readsCommunity(visit.viewer)
     ? findLatestTableVote(await visit.read(protocolStatusView), subject.row)
     : undefined;
-  const details = table && <CouncillorVotes visit={visit} lines={listTableLines(table)} />;
+  const details = table && (
+    <>
+      {await renderRevisedSince(visit, subject.row, table.heldAt)}
+      <CouncillorVotes visit={visit} lines={listTableLines(table)} />
+    </>
+  );
   return { ...subject, table, details };
 }
 

@@ -7,7 +7,6 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { checkCouncilSize } from '../../proposal-state/council.ts';
 import { loadProposalChoices } from '../../proposals/pages/proposing/fields/choices.ts';
 import { deriveProtocolCode } from '../../proposals/pages/proposing/protocol-code.ts';
 import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
@@ -18,7 +17,7 @@ import { readRoomTables } from '../../room/pages/room.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
 import { requireSession } from '../../sessions/pages/subject.ts';
 import { RecordCouncilVote } from '../council-table.commands.ts';
-import { checkMarks } from '../meeting.ts';
+import { checkMarks, listTimesHeld } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
 import { CouncilPage } from './council.page.tsx';
 import {
@@ -30,7 +29,8 @@ import {
   questionValueOf,
 } from './recording.form.ts';
 import { RecordingPage, type Recording } from './recording.page.tsx';
-import { findMeetingObstacle, isRecordable, mayRecordAt, checkCouncilOf } from './table-vote.ts';
+import { renderRevisedSince } from './revised-since.tsx';
+import { findMeetingObstacle, isRecordable, mayRecordAt, checkCouncilOf, loadCouncilOf } from './table-vote.ts';
 
 const MAX_PROPOSALS = 30;
 
@@ -38,11 +38,10 @@ async function loadRecording(visit: Visit): Promise<Recording> {
   const tables = await readRoomTables(visit);
   const meeting = requireSession(visit, tables.sessions);
   const { governance } = tables;
-  const councillors = listCouncillors(visit.people, visit.now);
+  const { councillors } = await loadCouncilOf(visit, meeting);
   const obstacle =
     findMeetingObstacle(visit, tables, meeting.key) ??
     (mayRecordAt(visit, tables, meeting) ? undefined : tableRejections.MayNotRecordVote()) ??
-    checkCouncilSize(meeting, councillors) ??
     (await checkCouncilOf(visit, meeting));
   const newest = (['submitted', 'deliberation'] as const).flatMap(
     (state) =>
@@ -54,7 +53,9 @@ async function loadRecording(visit: Visit): Promise<Recording> {
     isRecordable(visit, governance, row),
   );
   const { materials } = await loadProposalChoices(visit, new Map());
-  return { visit, tables, meeting, councillors, proposals, materials, obstacle };
+  const [heldAt] = listTimesHeld(meeting);
+  const revised = await Promise.all(proposals.map((row) => renderRevisedSince(visit, row, heldAt)));
+  return { visit, tables, meeting, councillors, proposals, materials, obstacle, revised };
 }
 
 @Controller()
@@ -101,7 +102,7 @@ export class CouncilTablePages {
     // Check first, so that a refused record leaves no proposal behind.
     if (obstacle) throw obstacle;
     const votes = readMarks(filled, councillors);
-    const fault = checkMarks(votes, councillors);
+    const fault = checkMarks(votes, councillors, listCouncillors(visit.people, visit.now));
     if (fault) throw fault;
     const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, tables.governance, acting) : question;
     const [proposal, revision] = chosen.split('/');

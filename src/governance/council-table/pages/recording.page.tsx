@@ -1,4 +1,5 @@
 // The one form on which a steward or the secretary records how the council voted.
+import type { ComponentChildren } from 'preact';
 import { councilMajorityOf, isForCouncil } from '#community';
 import type { Rejection } from '#kernel';
 import { Checkbox, ErrorSummary, Field, FieldGroup, PostForm, Radios, Select } from '#web/kit/form.tsx';
@@ -25,6 +26,7 @@ export interface Recording extends RoomProps {
   /** The proposals that the council could have voted on. */
   readonly proposals: readonly ProposalRow[];
   readonly materials: readonly Named[];
+  readonly revised: ComponentChildren;
   /** Why no vote of this meeting can be recorded. */
   readonly obstacle: Rejection | undefined;
 }
@@ -171,6 +173,7 @@ export function RecordingPage(props: Recording) {
         <PostForm action={`${at}/council-votes`}>
           <ErrorSummary visit={visit} labels={labels} />
           <QuestionFields {...props} />
+          {props.revised}
           <MarkFields {...props} />
           <p class="consequence">
             {visit.words.council.needs({ needed: councilMajorityOf(size).floor.n, size })} {words.consequence}

@@ -1,8 +1,7 @@
 // Where the record of a vote at the council's table stands, and what the reader can do about it.
 import { communityView, isForCouncil, listCouncillors } from '#community';
-import { msOf, type Instant, type Rejection } from '#kernel';
+import { msOf, type Rejection } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { proposalRejections } from '../../proposal-state/rejections.ts';
 import {
   awaitsWitnesses,
   WITNESSES_NEEDED,
@@ -10,7 +9,6 @@ import {
   canStillBeDisowned,
   listStandingVotes,
   markOf,
-  tookPart,
 } from '../../proposal-state/table-vote.ts';
 import { findCouncilObstacle } from '../../proposals/pages/council.tsx';
 import { isBasedOnOutdatedCharter } from '../../protocol-status/charter-changes.rows.ts';
@@ -19,22 +17,30 @@ import { describeConsequence } from '../../room/pages/vote.tsx';
 import { awaitsVote, type RoomTables } from '../../room/room.queries.ts';
 import { mayWriteMinutes } from '../../sessions/possible.ts';
 import type { SessionRow } from '../../sessions/sessions.queries.ts';
-import { checkMarks, readTableMeeting, whyMeetingTakesNoRecord, checkSameCouncil, listTimesHeld } from '../meeting.ts';
-import { tableRejections } from '../rejections.ts';
+import {
+  type Council,
+  loadCouncilThatMet,
+  readCouncil,
+  readTableMeeting,
+  whyCouncilTakesNoRecord,
+  whyMeetingTakesNoRecord,
+} from '../meeting.ts';
+import { mayVouch, whyRecordLapsed } from '../standing.ts';
 
 /** Why the votes of this meeting cannot be recorded or confirmed now. */
 export const findMeetingObstacle = (visit: Visit, { sessions, rules }: RoomTables, session: string) =>
   whyMeetingTakesNoRecord(readTableMeeting(sessions, session), rules, visit.now);
 
-/** Refuses a meeting whose council is not today's. */
-export async function checkCouncilOf(visit: Visit, meeting: SessionRow): Promise<Rejection | undefined> {
-  const today = listCouncillors(visit.people, visit.now);
-  const councilAt = async (time: Instant) =>
+export const loadCouncilOf = (visit: Visit, meeting: SessionRow): Promise<Council> =>
+  loadCouncilThatMet(meeting, async (time) =>
     time < visit.now
-      ? listCouncillors(await visit.atPosition(visit.positionBefore(msOf(time) + 1)).read(communityView), time)
-      : today;
-  return checkSameCouncil(await Promise.all(listTimesHeld(meeting).map(councilAt)), today);
-}
+      ? readCouncil(await visit.atPosition(visit.positionBefore(msOf(time) + 1)).read(communityView), time)
+      : readCouncil(visit.people, visit.now),
+  );
+
+/** Why no vote of the council that met can be recorded today. */
+export const checkCouncilOf = async (visit: Visit, meeting: SessionRow): Promise<Rejection | undefined> =>
+  whyCouncilTakesNoRecord(await loadCouncilOf(visit, meeting), listCouncillors(visit.people, visit.now));
 
 export const mayRecordAt = (visit: Visit, tables: RoomTables, meeting: SessionRow): boolean =>
   !visit.isPast &&
@@ -46,7 +52,7 @@ export const isRecordable = (visit: Visit, tables: GovernanceTables, row: Propos
   isForCouncil(row) &&
   awaitsVote(row) &&
   !isBasedOnOutdatedCharter(tables, row) &&
-  !findCouncilObstacle(visit, tables, row);
+  [undefined, 'CouncilTooSmall'].includes(findCouncilObstacle(visit, tables, row)?.name);
 
 export interface RecordStanding {
   /** Whether it waits for witnesses, and can still get them. */
@@ -57,20 +63,12 @@ export interface RecordStanding {
   readonly may: Readonly<Record<'confirm' | 'disown' | 'takeBack', boolean>>;
 }
 
-function whyCannotBeConfirmed(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote) {
-  const { governance } = tables;
-  return (
-    findMeetingObstacle(visit, tables, table.session) ??
-    (checkMarks(table.votes, listCouncillors(visit.people, visit.now)) && tableRejections.CouncilHasChanged()) ??
-    findCouncilObstacle(visit, governance, row) ??
-    (isBasedOnOutdatedCharter(governance, row) ? proposalRejections.NeedsRebase() : undefined)
-  );
-}
-
 export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): RecordStanding {
   const { person = '' } = visit.viewer;
   const isUnconfirmed = awaitsWitnesses(table, row.state, row);
-  const obstacle = isUnconfirmed ? whyCannotBeConfirmed(visit, tables, row, table) : undefined;
+  const obstacle = isUnconfirmed
+    ? whyRecordLapsed({ ...tables, community: visit.people }, table, visit.now)
+    : undefined;
   const isWaiting = isUnconfirmed && !obstacle;
   const isCurrent = table.state === 'counted' && table.round === row.round;
   const isOpen =
@@ -80,7 +78,7 @@ export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow,
     isWaiting,
     obstacle,
     may: {
-      confirm: mayAnswer && tookPart(table, person) && !table.witnesses.includes(person),
+      confirm: isOpen && mayVouch(visit.people, table, person),
       disown: mayAnswer && table.recordedBy !== person,
       takeBack: (isOpen || (isUnconfirmed && !visit.isPast)) && table.recordedBy === person,
     },

@@ -1,13 +1,10 @@
-// Tells each councillor on Today how they are recorded, for as long as they can confirm or disown that. Tells
-// a recorder whose record was disowned.
+// Tells each councillor on Today how they are recorded, for as long as they can confirm or disown that.
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { markOf } from '../../proposal-state/table-vote.ts';
-import { findLatestTableVote } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { readRoomTables } from '../../room/pages/room.ts';
-import { awaitsVote } from '../../room/room.queries.ts';
-import { assessRecord, findMeetingObstacle } from './table-vote.ts';
+import { assessRecord } from './table-vote.ts';
 
 /** Only the newest records are looked at, so that Today stays cheap. */
 const MAX_RECORDS = 50;
@@ -18,20 +15,12 @@ export async function tableVoteTasks(visit: Visit): Promise<Task[]> {
   const own = (['waiting', 'counted'] as const)
     .flatMap((state) => tableVote.list({ where: { state }, order: 'newest', limit: MAX_RECORDS }).rows)
     .filter((table) => markOf(table, person) && !table.witnesses.includes(person));
-  const disowned = tableVote
-    .list({ where: { state: 'disowned' }, order: 'newest', limit: MAX_RECORDS })
-    .rows.filter(({ recordedBy }) => recordedBy === person);
-  if (own.length + disowned.length === 0) return [];
+  if (own.length === 0) return [];
   const tables = await readRoomTables(visit);
   const { councilTable: words, council } = visit.words;
-  return [...own, ...disowned].flatMap((table): Task[] => {
+  return own.flatMap((table): Task[] => {
     const row = proposal.require(table.proposal);
     const task = { kind: 'councilVotes', action: words.check, href: `/proposals/${row.key}#council-vote` } as const;
-    if (table.state === 'disowned') {
-      const isLatest = findLatestTableVote(tables.governance, row)?.record === table.record;
-      const isOpen = isLatest && awaitsVote(row) && !findMeetingObstacle(visit, tables, table.session);
-      return isOpen ? [{ ...task, urgency: 'normal', title: words.voidedTask({ title: row.title }) }] : [];
-    }
     const { may, isWaiting } = assessRecord(visit, tables, row, table);
     const mark = markOf(table, person);
     if (!mark || !may.disown) return [];
