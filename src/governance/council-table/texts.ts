@@ -32,7 +32,6 @@ export const councilTable = {
   },
   yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
   task: message<{ day: string; marks: string }>('The council voted on {day}. You are recorded as: {marks}'),
-  voidedTask: message<{ title: string }>('Your record of the vote on “{title}” was disowned, and does not count'),
   check: 'Check the record',
   again: 'Correct the record',
   record: {
