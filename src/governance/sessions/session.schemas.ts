@@ -89,7 +89,7 @@ const approval = {
     type: 'array',
     items: { enum: SHORTFALLS },
     description:
-      'Where the approval falls short of what pages ask: it was on the `same-day`, or `too-few` (under two) had checked in themselves.',
+      'Where the approval falls short of what pages ask: it was on the `same-day`, or `too-few` (under two) had checked in themselves. At a council’s meeting, being ticked as present counts too.',
   },
 };
 

@@ -41,8 +41,11 @@ export const sessionTables = {
     [['state'], ['kind'], ['state', 'kind']],
     { ordered: ['beginsAt'], text: ['title', 'place'] },
   ),
-  /** Keyed by SessionId, apart from the large session row. `checkedIn` counts those who checked in themselves. */
-  attendance: temporal({ present: 'integer', checkedIn: 'integer' }),
+  /**
+   * Keyed by SessionId, apart from the large session row. `checkedIn` counts those who checked in themselves, and
+   * `listed` those whom the minutes list as present.
+   */
+  attendance: temporal({ present: 'integer', checkedIn: 'integer', listed: 'integer' }),
   /** Keyed by `presenceKey`. */
   attendee: temporal(
     { session: 'text', person: 'text', isListed: 'boolean', hasCheckedIn: 'boolean', apologisedFor: 'text?' },

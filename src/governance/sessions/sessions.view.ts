@@ -35,9 +35,12 @@ const projectAttendee =
     const attendee = evolveAttendee(before, event, rows.session.cell(session, 'openedAt') !== null);
     rows.attendee.put(key, { ...attendee, session, person });
     const checkIns = Number(attendee.hasCheckedIn) - Number(before.hasCheckedIn);
-    if (arrivals === 0 && checkIns === 0) return;
-    const { present, checkedIn } = rows.attendance.require(session);
-    rows.attendance.change(session, { present: present + arrivals, checkedIn: checkedIn + checkIns });
+    const listings = Number(attendee.isListed) - Number(before.isListed);
+    // A session that was entered afterwards has no such row.
+    const counts = rows.attendance.current(session);
+    if (!counts || (arrivals === 0 && checkIns === 0 && listings === 0)) return;
+    const { present, checkedIn, listed } = counts;
+    rows.attendance.change(session, { present: present + arrivals, checkedIn: checkedIn + checkIns, listed: listed + listings });
   };
 
 const NOTHING_YET = {
@@ -79,7 +82,7 @@ export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | C
         endsAt,
         agenda,
       });
-      rows.attendance.open(session, { present: 0, checkedIn: 0 });
+      rows.attendance.open(session, { present: 0, checkedIn: 0, listed: 0 });
       if (follows !== undefined) rows.session.change(follows, { followedBy: session });
     },
     PastSessionEntered: ({ data: { session, by, title, place = '', beginsAt, council = false }, time }, rows) =>

@@ -43,7 +43,7 @@ const ticked = (by: string, done = true): MinutesEvent => ({
 });
 const approved = (session = 's'): MinutesEvent => ({
   type: 'MinutesApproved',
-  data: { session, by: ZARA, approvedIn: 'later', edition: 3 },
+  data: { session, by: ZARA, approvedIn: 'later', edition: 4 },
 });
 const revised = (...agenda: AgendaItem[]): SessionEvent => ({
   type: 'AgendaRevised',

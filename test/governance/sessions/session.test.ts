@@ -612,6 +612,7 @@ describe('a session’s papers', () => {
       proxies: [],
       approvedHere: [],
       votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, span: [5], entries, later: [] }],
+      uncounted: [],
       objections: [],
       agreementOutcomes: [],
       turns: [],

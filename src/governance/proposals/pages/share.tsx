@@ -70,7 +70,7 @@ export function composeMinutesMessage(
 ): ChatMessage | undefined {
   if (!mayShare(visit)) return undefined;
   const { sessions, sharing } = visit.words;
-  const isOutcome = ({ kind }: Line): boolean => kind === 'result' || kind === 'agreement' || kind === 'struck';
+  const isOutcome = ({ kind }: Line): boolean => ['result', 'decision', 'agreement', 'struck'].includes(kind);
   const isShared = (line: Line): boolean => isOutcome(line) || (line.kind === 'change' && line.of !== 'note');
   const blocks = parts.flatMap(({ kind, passages }) =>
     passages.map(({ title: item, isForMembers, lines }) => {

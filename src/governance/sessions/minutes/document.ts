@@ -13,6 +13,7 @@ import {
   type AttendeeEvent,
 } from './attendee.ts';
 import type { MinutesEvent } from './minutes.events.ts';
+import { listUncountedRecords, type UncountedRecord } from './records.ts';
 import { approvingOf, type Approving } from './shortfall.ts';
 import {
   isOfDispute,
@@ -25,6 +26,7 @@ import {
 } from './since.ts';
 import {
   evolveText,
+  isEarlierEdition,
   itemsInMinutes,
   NO_TEXT,
   titlePositionOf,
@@ -73,6 +75,7 @@ export interface Minutes {
   readonly approvedHere: readonly Approval[];
   readonly approval?: Approval & Signed;
   readonly votes: readonly MinutedVote[];
+  readonly uncounted: readonly UncountedRecord[];
   readonly objections: readonly Objection[];
   readonly agreementOutcomes: readonly AgreementOutcome[];
   /** Late arrivals and early departures. */
@@ -117,7 +120,8 @@ function listProxies(events: readonly SourceEvent[], session: string, present: r
 
 function describeApproving(events: readonly SourceEvent[], earlier: MinutesText, later: MinutesText): Approving {
   const attendees = listAttendees(events, later, earlier.approved?.position);
-  return approvingOf(earlier, later, attendees.filter(({ hasCheckedIn }) => hasCheckedIn).length);
+  const checkedIn = attendees.filter(({ hasCheckedIn }) => hasCheckedIn).length;
+  return approvingOf(earlier, later, { checkedIn, listed: attendees.filter(({ isListed }) => isListed).length });
 }
 
 const eventsOfType = <T extends MinutesEvent['type']>(events: readonly SourceEvent[], type: T) =>
@@ -169,7 +173,7 @@ function listAgreementOutcomes(events: readonly SourceEvent[], text: MinutesText
   });
 }
 
-function describeProposals(events: readonly SourceEvent[], text: MinutesText): Pick<Minutes, 'titles' | 'votes'> {
+function describeProposals(events: readonly SourceEvent[], text: MinutesText) {
   const ofProposals = events.filter(
     (event): event is Recorded<ProposalEvent | TableVoteEvent> => 'proposal' in event.data && !isOfDispute(event),
   );
@@ -187,7 +191,8 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText): P
   });
   const onAgenda = new Set(items.map(({ proposal }) => proposal));
   const votes = [...histories].flatMap(([id, history]) => listVotes(text, id, history, onAgenda.has(id)));
-  return { titles: Object.fromEntries(titles), votes };
+  const uncounted = isEarlierEdition(text) ? [] : [...histories.values()].flatMap((one) => listUncountedRecords(text, one));
+  return { titles: Object.fromEntries(titles), votes, uncounted };
 }
 
 /**
@@ -203,9 +208,11 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     .map(({ data }) => foldText(events, data.session))
     .map((earlier) => ({ title: earlier.title, ...describeApproving(events, earlier, text) }));
   const later = text.approved && foldText(events, text.approved.approvedIn);
-  const { titles, votes } = describeProposals(events, text);
+  const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
-  const atTable = votes.flatMap(({ table }) => (table?.state === 'counted' ? listPresent(table) : []));
+  const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
+  const disowning = isEarlierEdition(text) ? [] : tables.flatMap(({ disownedBy }) => disownedBy);
+  const atTable = tables.flatMap((table) => (table.state === 'counted' ? listPresent(table) : [])).filter((person) => !disowning.includes(person));
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {
@@ -220,6 +227,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
     ...(later && { approval: { ...text.approved, title: later.title, ...describeApproving(events, text, later) } }),
     titles,
     votes,
+    uncounted,
     objections: listObjections(eventsOfSession(events, session)),
     agreementOutcomes: listAgreementOutcomes(events, text),
     turns: turns.filter(({ person }) => present.includes(person)),
@@ -229,7 +237,8 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
 }
 
 /** The people whose names the minutes show to a member. */
-export function listPeopleNamed({ text, present, excused, proxies, titles, votes, objections }: Minutes): Set<string> {
+export function listPeopleNamed(minutes: Minutes): Set<string> {
+  const { text, present, excused, proxies, titles, votes, uncounted, objections } = minutes;
   const { called, opened, closed, entered, approved, writers, agreements, changes } = text;
   const signed = [called, opened, closed, entered, approved, ...objections.filter(({ withdrawn }) => !withdrawn)];
   const terms = [...agreements.map((one) => one.terms), ...changes.flatMap(({ before, after }) => [before, after])];
@@ -244,6 +253,6 @@ export function listPeopleNamed({ text, present, excused, proxies, titles, votes
     ...changes.flatMap(({ of, subject }) => (of === 'attendance' ? subject : [])),
     ...wordings.flatMap(({ measure }) => personsConcernedBy(measure)),
     ...votes.flatMap(listResults).flatMap(({ certificate }) => certificate.hands?.tellers ?? []),
-    ...votes.flatMap(({ table }) => (table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [])),
+    ...[...votes, ...uncounted].flatMap(({ table }) => (table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [])),
   ]);
 }

@@ -9,13 +9,13 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { presenceKey } from '../../voting/presence.rows.ts';
 import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
-import { findActiveSession, sessions, SESSIONS_STREAM } from '../session.events.ts';
+import { SESSIONS_STREAM } from '../session.events.ts';
 import { sessionsView } from '../sessions.view.ts';
 import { wasMemberAt } from './attendee.ts';
 import type { EarlierAgreement } from './minutes.commands.ts';
 import { minutesStream } from './minutes.events.ts';
+import { canApproveAt, isListedAt } from './minutes.queries.ts';
 import { lastPosition, type MinutesContext } from './minutes.ts';
 
 interface Asked {
@@ -37,9 +37,14 @@ const loadAdmissions = (person: string, load: Load) =>
     admissionsOf(tables, person),
   );
 
-function loadLaterSession(id: string, person: string, load: Load): MinutesContext['later'] {
-  const session = findActiveSession(load(sessions, SESSIONS_STREAM), id);
-  return session && { ...session, isPresent: isPresent(load(presence, presenceStream(id, person))) };
+async function loadLaterSession(id: string, person: string, load: Load): Promise<MinutesContext['later']> {
+  const isThere = isPresent(load(presence, presenceStream(id, person)));
+  const position = lastPositionOf(load, SESSIONS_STREAM, minutesStream(id), presenceStream(id, person));
+  return load.closedSet(sessionsView, position, (tables) => {
+    const row = tables.session.get(id);
+    const hasAttended = row?.council === true && isListedAt(tables, id, person);
+    return row && { ...row, open: canApproveAt(tables, row), isPresent: isThere || hasAttended };
+  });
 }
 
 /**
@@ -68,7 +73,7 @@ export async function loadMinutesContext(
       text: tables.text.get(session)?.text,
       minutes: tables.minutes.get(session),
       ownObjections: [...tables.objection.scan({ session, by: act.actor })],
-      isListed: person !== undefined && tables.attendee.get(presenceKey(session, person))?.isListed === true,
+      isListed: person !== undefined && isListedAt(tables, session, person),
       agreement: findAgreement(session, agreement),
       replaced: replaces && findAgreement(replaces.session, replaces.agreement),
     };
@@ -80,6 +85,6 @@ export async function loadMinutesContext(
     isMemberNamed: who !== undefined && isEligibleForNewRolls(await loadAdmissions(who, load)),
     attendee:
       person && text ? { isListed, wasMember: wasMemberAt(text, await loadAdmissions(person, load)) } : undefined,
-    later: approvedIn === undefined ? undefined : loadLaterSession(approvedIn, act.actor, load),
+    later: approvedIn === undefined ? undefined : await loadLaterSession(approvedIn, act.actor, load),
   };
 }

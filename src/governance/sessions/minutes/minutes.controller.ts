@@ -176,7 +176,8 @@ export class MinutesController {
     'Confirm that a later session approved the minutes',
     'For a member who is present at the later session, and who wrote none of the notes and agreements. ' +
       'The minutes cannot be corrected afterwards. Every copy marks an approval on the same day, or before two members ' +
-      'had checked in themselves.',
+      'had checked in themselves. At a council’s meeting, being ticked as present counts too, and a councillor who ' +
+      'attended can confirm after its close. Approval ends any record of a vote that still waits for witnesses.',
   )
   @Rejects(
     'NoSuchSession',

@@ -12,7 +12,7 @@ import { APOLOGY_EVENTS, PRESENCE_EVENTS, type AttendeeEvent } from './attendee.
 import { buildMinutes, foldText, listPeopleNamed, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
 import { isOfDispute, NAME_EVENTS, type NameEvent } from './since.ts';
-import { spanOf, type MinutesText, type TextEvent } from './text.ts';
+import { isEarlierEdition, spanOf, type MinutesText, type TextEvent } from './text.ts';
 import { concernsMinutes } from './votes.ts';
 
 /** What says when and under which title another session was held, and whether its minutes are approved. */
@@ -62,17 +62,20 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     return changes.filter(({ data }) => data.scope === proxyScope(session));
   }
 
-  function readApproving({ approved }: MinutesText): SourceEvent[] {
+  function readApproving(text: MinutesText): SourceEvent[] {
+    const { approved } = text;
     if (!approved) return [];
     const later = readOwn(approved.approvedIn).filter(({ position }) => position < approved.position);
     return [
       ...outlineOf(later),
+      ...later.filter(({ type }) => type === 'AttendanceCorrected' && isForCouncil(text) && !isEarlierEdition(text)),
       ...readAttendance(PRESENCE_EVENTS, foldText(later, approved.approvedIn), approved.position),
     ];
   }
 
+  /** A councillor can confirm an approval after the close. */
   const readApprovedHere = (text: MinutesText): SourceEvent[] =>
-    between<MinutesEvent>(['MinutesApproved'], ...spanOf(text)).flatMap(({ data }) =>
+    between<MinutesEvent>(['MinutesApproved'], spanOf(text)[0], isForCouncil(text) ? (text.approved?.position ?? Infinity) : spanOf(text)[1]).flatMap(({ data }) =>
       'approvedIn' in data && data.approvedIn === text.session ? outlineOf(readOwn(data.session)) : [],
     );
 

@@ -10,7 +10,9 @@ import {
 } from '#community';
 import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
 import type { Read } from '#runtime';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
+import { presenceKey } from '../../voting/presence.rows.ts';
 import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
@@ -91,10 +93,23 @@ export function withStanding(tables: SessionTables, row: AgreementRow) {
 }
 
 /**
- * The items of the last meeting that got neither a note nor an agreement, unless this one has them already. The last
+ * The ids of a meeting's items on which a vote at the table is counted, or waits for witnesses.
+ * @param canStillCount false once the meeting's records can no longer be confirmed
+ */
+export function listItemsVotedOn(governance: GovernanceTables, session: string, canStillCount = true): Set<string> {
+  const standing = [...governance.tableVote.scan({ session })].filter(
+    ({ state, proposal, record }) =>
+      state === 'counted' ||
+      (canStillCount && findWaitingTableVote(governance, governance.proposal.require(proposal))?.record === record),
+  );
+  return new Set(standing.map(({ item, proposal }) => item ?? proposal));
+}
+
+/**
+ * The items of the last meeting that got no note, agreement or vote at the table, unless this one has them already. The last
  * meeting is the latest of the same title, or else the latest that does not repeat.
  */
-export function listItemsNotReached(tables: SessionTables, row: SessionRow): MinutesItem[] {
+export function listItemsNotReached(tables: SessionTables, row: SessionRow, listVotedOn: (session: string) => Set<string>): MinutesItem[] {
   const held = tables.session
     .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
     .rows.filter(
@@ -106,7 +121,8 @@ export function listItemsNotReached(tables: SessionTables, row: SessionRow): Min
   const text = textOf(tables, last.key);
   const subjectOf = (item: AgendaItem): string => ('words' in item ? item.words : item.proposal);
   const listed = new Set(row.agenda.map(subjectOf));
-  return text.items.filter((item) => !item.isTakenOff && !hasOutcome(text, item) && !listed.has(subjectOf(item)));
+  const votedOn = listVotedOn(last.key);
+  return text.items.filter((item) => !item.isTakenOff && !hasOutcome(text, item) && !votedOn.has(item.id) && !listed.has(subjectOf(item)));
 }
 
 export interface EarlierMinutes {
@@ -117,6 +133,13 @@ export interface EarlierMinutes {
 /** Each body approves its own minutes. A council without powers cannot meet again, so the members approve its last. */
 export const approvesMinutesOf = (later: Decided, earlier: Decided, rules: Rules | undefined): boolean =>
   bodyOf(later) === bodyOf(earlier) || (isForCouncil(earlier) && !hasCouncil(rules));
+
+/** A councillor can still confirm an approval after the close, until that meeting's own minutes are fixed. */
+export const canApproveAt = ({ minutes }: SessionTables, { key, state, council, openedAt }: SessionRow): boolean =>
+  state === 'open' || (council && openedAt !== null && minutes.get(key)?.state === 'unapproved');
+
+export const isListedAt = ({ attendee }: SessionTables, session: string, person: string): boolean =>
+  attendee.get(presenceKey(session, person))?.isListed === true;
 
 /** The earlier minutes that a session has approved or still could: the latest first, and emergencies last. */
 export function minutesBefore(

@@ -121,8 +121,8 @@ const enterAfterwards = ({ data }: { readonly data: { readonly session: string }
   rows.minutes.open(data.session, { ...BLANK, state: 'unapproved', enteredAfterwards: true });
 
 function listApprovalLacks(rows: Rows, session: string, approvedIn: string): Shortfall[] {
-  const { checkedIn } = rows.attendance.require(approvedIn);
-  const approving = approvingOf(rows.text.require(session).text, rows.text.require(approvedIn).text, checkedIn);
+  const attendance = rows.attendance.require(approvedIn);
+  const approving = approvingOf(rows.text.require(session).text, rows.text.require(approvedIn).text, attendance);
   return listShortfalls(approving, rows.community.cell('self', 'timeZone') ?? 'UTC');
 }
 

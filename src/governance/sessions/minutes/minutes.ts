@@ -30,7 +30,6 @@ import {
 } from '#community';
 import { councilRejections } from '../../proposal-state/council.ts';
 import { sessionRejections } from '../rejections.ts';
-import type { Session } from '../session.events.ts';
 import { isRejection, isSecretaryOf, mayChair } from '../session.ts';
 import type { SessionRow } from '../sessions.queries.ts';
 import type {
@@ -71,9 +70,9 @@ export interface MinutesContext extends Act {
   readonly attendee?: { readonly isListed: boolean; readonly wasMember: boolean } | undefined;
   /** The actor's objections to these minutes that still stand. */
   readonly ownObjections?: readonly { readonly key: string; readonly agreement: string | null }[];
-  /** The upcoming or open session that would approve the minutes, and whether the actor is present there. */
+  /** The session that would approve the minutes. For a council's, `open` and `isPresent` still hold after its close. */
   readonly later?:
-    | (Pick<Session, 'kind' | 'beginsAt' | 'open' | 'council'> & { readonly isPresent: boolean })
+    | (Pick<SessionRow, 'kind' | 'beginsAt' | 'council'> & { readonly open: boolean; readonly isPresent: boolean })
     | undefined;
 }
 
@@ -238,7 +237,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',
-        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 3 },
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 4 },
       });
     },
   },

@@ -41,5 +41,10 @@ export const minutesRejections = defineRejections({
   ],
   NotAtSession: [403, 'only a member who is at the meeting can confirm this', 'Check in first.'],
   WroteTheMinutes: [403, 'you wrote part of these minutes', 'Ask another member who is at the meeting to confirm.'],
+  VoteStillWaits: [
+    409,
+    'a vote of that meeting still waits for a councillor to vouch for it',
+    'Approve the minutes after that, or the vote would never count.',
+  ],
   MinutesChanged: [409, 'the minutes were corrected after you opened them', 'Read them again before you confirm.'],
 });

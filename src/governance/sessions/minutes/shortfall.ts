@@ -1,6 +1,6 @@
 // What pages ask of a meeting before they offer it an approval. The API asks for less, so copies say what was missing.
 import { dayOf } from '#kernel';
-import { heldAtOf, type Held } from './text.ts';
+import { heldAtOf, isEarlierEdition, type MinutesText } from './text.ts';
 
 export const SHORTFALLS = ['same-day', 'too-few'] as const;
 export type Shortfall = (typeof SHORTFALLS)[number];
@@ -12,7 +12,7 @@ export interface Approving {
   readonly heldAt: number;
   /** When the approving session was held. */
   readonly laterAt: number;
-  /** How many members had checked themselves in there. */
+  /** How many members had checked themselves in there. At a council's meeting, being ticked counts too. */
   readonly checkedIn: number;
 }
 
@@ -21,8 +21,11 @@ export const listShortfalls = ({ heldAt, laterAt, checkedIn }: Approving, timeZo
   ...(checkedIn >= MIN_CHECKED_IN ? [] : (['too-few'] as const)),
 ];
 
-export const approvingOf = (earlier: Held, later: Held, checkedIn: number): Approving => ({
+type Text = Omit<MinutesText, 'changes'>;
+
+/** @param attendance at the later session. `listed` are those whom its minutes list as present. */
+export const approvingOf = (earlier: Text, later: Text, attendance: Record<'checkedIn' | 'listed', number>): Approving => ({
   heldAt: heldAtOf(earlier),
   laterAt: heldAtOf(later),
-  checkedIn,
+  checkedIn: Math.max(attendance.checkedIn, later.council && !isEarlierEdition(earlier) ? attendance.listed : 0),
 });

@@ -70,6 +70,8 @@ export interface MinutesText extends ByCouncil {
   readonly isFirstEdition?: true;
   /** Likewise, if they were approved with 1.4. */
   readonly isSecondEdition?: true;
+  /** Likewise, with 1.5. */
+  readonly isThirdEdition?: true;
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
@@ -108,7 +110,7 @@ type Written = Stamp & { readonly data: { readonly by: string } };
 
 const signed = ({ position, time, data: { by } }: Written): Signed => ({ position, time, by });
 
-export type Held = Pick<MinutesText, 'opened' | 'beginsAt'>;
+type Held = Pick<MinutesText, 'opened' | 'beginsAt'>;
 
 export const heldAtOf = ({ opened, beginsAt }: Held): number => opened?.time ?? msOf(beginsAt);
 
@@ -121,6 +123,10 @@ export const spanOf = ({
   began,
   opened ? (closed?.position ?? Infinity) : began,
 ];
+
+/** Whether they were approved before 1.6. */
+export const isEarlierEdition = (text: Omit<MinutesText, 'changes'>): boolean =>
+  Boolean(text.isFirstEdition ?? text.isSecondEdition ?? text.isThirdEdition);
 
 export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesItem): boolean =>
   note !== undefined || agreements.some(({ item, isStruck }) => item === id && !isStruck);
@@ -266,6 +272,7 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
         approved: { ...signed(event), approvedIn: event.data.approvedIn },
         ...(event.data.edition === undefined && { isFirstEdition: true }),
         ...(event.data.edition === 2 && { isSecondEdition: true }),
+        ...(event.data.edition === 3 && { isThirdEdition: true }),
       };
     case 'SessionCalledOff':
     case 'RepeatingStopped':

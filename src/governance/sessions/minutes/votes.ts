@@ -60,7 +60,7 @@ export interface MinutedVote {
 }
 
 type Happened = Recorded<ProposalEvent | TableVoteEvent>;
-type History = readonly Happened[];
+export type History = readonly Happened[];
 
 /** Other withdrawals are left out, because minutes have been approved without them. */
 const isMinuted = (event: Happened): event is Recorded<MinutedEvent> =>
@@ -69,9 +69,9 @@ const isMinuted = (event: Happened): event is Recorded<MinutedEvent> =>
 const isWording = (event: Happened) =>
   event.type === 'ProposalDrafted' || event.type === 'ProposalRevised' || event.type === 'ProposalRebased';
 
-/** Whether the functions here read this event. */
+/** Whether minutes are built from this event. */
 export const concernsMinutes = (event: Happened): boolean =>
-  isMinuted(event) || isTableVoteEvent(event) || isWording(event) || event.type === 'ProposalAdmitted';
+  ['ProposalAdmitted', ...MINUTED_EVENTS].includes(event.type) || isTableVoteEvent(event) || isWording(event);
 
 export function wordingAt(history: History, position: number): Wording | undefined {
   const wordings = history.filter(isWording).filter((event) => event.position <= position);

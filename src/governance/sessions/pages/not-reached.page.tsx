@@ -4,8 +4,10 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { findMeetingObstacle } from '../../council-table/pages/table-vote.ts';
+import type { RoomProps } from '../../room/pages/room.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
-import { listItemsNotReached } from '../minutes/minutes.queries.ts';
+import { listItemsNotReached, listItemsVotedOn } from '../minutes/minutes.queries.ts';
 import type { AllowedSessionActions } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 
@@ -14,16 +16,18 @@ interface Props {
   readonly row: SessionRow;
   readonly tables: SessionTables;
   readonly governance: GovernanceTables;
+  readonly room: RoomProps;
   readonly possible: AllowedSessionActions;
 }
 
 /** Any member takes over a subject. A proposal is offered to stewards, while it is still being discussed. */
-export function NotReached({ visit, row, tables, governance, possible }: Props) {
+export function NotReached({ visit, row, tables, governance, room, possible }: Props) {
   if (!possible.addItem || visit.isPast) return null;
   const { item: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
   const label = (title: string) => [words.add, <span class="unseen">: {title}</span>];
-  const offers = listItemsNotReached(tables, row).flatMap((item) => {
+  const listVotedOn = (last: string) => listItemsVotedOn(governance, last, !findMeetingObstacle(visit, room.tables, last));
+  const offers = listItemsNotReached(tables, row, listVotedOn).flatMap((item) => {
     if ('words' in item)
       return (
         <ListItem title={item.words}>

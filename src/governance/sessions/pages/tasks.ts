@@ -6,6 +6,7 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
+import { approvalTasks } from './minutes/approvable.ts';
 import { handsTasks } from '../../show-of-hands/pages/hands.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
 import { mayWriteMinutes } from '../possible.ts';
@@ -70,6 +71,7 @@ export const sessionsTasks: ReadTasks = async (visit, waiting) => {
     ...upcomingSessionTasks(visit, tables, waiting),
     ...minutesTasks(visit, tables, waiting),
     ...agreementTasks(visit, tables),
+    ...(await approvalTasks(visit)),
     ...(await earlyCloseTasks(visit)),
     ...(await handsTasks(visit)),
   ];

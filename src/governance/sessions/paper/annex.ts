@@ -4,6 +4,7 @@ import type { Certificate } from '../../proposal-state/certificate.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Election } from '../../voting/election.ts';
 import type { Minutes } from '../minutes/document.ts';
+import { isEarlierEdition } from '../minutes/text.ts';
 import { listResults, type MinutedVote } from '../minutes/votes.ts';
 import { datedFact, fact, type Line, type Passage, type Voice } from './line.ts';
 import { describeVoteResult, minutedLabelLookup, withNames } from './results.ts';
@@ -63,17 +64,22 @@ function describeProcedure(
   return fact(sentences.filter(Boolean).join(' '));
 }
 
-function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfVotes): Passage[] {
+function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfVotes, { text }: Minutes): Passage[] {
   const { title, measure } = withNames(voice, vote.wording);
   const labelOf = minutedLabelLookup(voice, measure);
   // A record that was disowned or taken back decided nothing.
   if (vote.table && vote.table.state !== 'counted') return [];
+  // Its item has the count already, and a resolution's whole text.
+  const isUnderItem = vote.table !== undefined && !isEarlierEdition(text);
+  if (isUnderItem && measure.kind === 'resolution') return [];
   return listResults(vote).map(({ position, time, certificate }) => {
     const terms = termsOfVotes[position];
     // The title of a proposal about a person is already its effect.
-    const effects = terms?.effects.filter((text) => text !== `${title}.`) ?? [];
+    const effects = terms?.effects.filter((one) => one !== `${title}.`) ?? [];
+    const quotes = effects.map((one): Line => ({ kind: 'quote', text: one }));
+    if (isUnderItem && certificate.atTable && !certificate.override) return { title, lines: quotes };
     const lines = [
-      ...effects.map((text): Line => ({ kind: 'quote', text })),
+      ...quotes,
       describeProcedure(voice, vote, certificate, terms),
       ...('election' in certificate ? describeElection(voice, certificate.election, labelOf) : []),
       datedFact(voice, { position, time }, `${describeVoteResult(voice.language, certificate, labelOf)}.`),
@@ -97,6 +103,6 @@ function describeTurns(voice: Voice, { turns }: Minutes): Line[] {
 export const describeAnnex = (voice: Voice, minutes: Minutes, terms: TermsOfVotes = {}): Passage[] => [
   ...minutes.votes
     .toSorted((a, b) => (listResults(a)[0]?.position ?? 0) - (listResults(b)[0]?.position ?? 0))
-    .flatMap((vote) => describeResults(voice, vote, terms)),
+    .flatMap((vote) => describeResults(voice, vote, terms, minutes)),
   { title: voice.words.annex.turns, lines: voice.isMember ? describeTurns(voice, minutes) : [] },
 ];

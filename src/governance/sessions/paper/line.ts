@@ -6,8 +6,11 @@ import type { Change, Stamp } from '../minutes/text.ts';
 import { paperWordsIn } from './paper.words.ts';
 
 export interface Line {
-  /** A `fact` is the service's sentence, a `quote` is a text that was voted on, and a `struck` agreement is void. */
-  readonly kind: 'fact' | 'note' | 'agreement' | 'struck' | 'quote' | 'result' | 'change' | 'objection';
+  /**
+   * A `fact` is the service's sentence, a `quote` is a text that was voted on, and a `struck` agreement is void. A
+   * `decision` is the text of a counted vote at the council's table.
+   */
+  readonly kind: 'fact' | 'note' | 'agreement' | 'struck' | 'quote' | 'decision' | 'result' | 'change' | 'objection';
   /** Stands before the text. */
   readonly label?: string;
   readonly text: string;

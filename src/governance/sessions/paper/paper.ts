@@ -6,7 +6,7 @@ import { localTimeOf, msOf } from '#kernel';
 import { runoffOf } from '../../proposal-state/measure.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
-import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import { heldAtOf, isEarlierEdition, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
 import type { MinutedVote, Wording } from '../minutes/votes.ts';
 import { describeAnnex, type TermsOfVotes } from './annex.ts';
 import { createVoice, fact, type Line, type Passage, type Voice } from './line.ts';
@@ -20,6 +20,7 @@ import {
 } from './outcomes.ts';
 import { describeVote, withNames } from './results.ts';
 import { describeSequels } from './sequels.ts';
+import { describeVoteAtTable, findTaskOf, isHiddenFrom, listVotesAtTable, type VoteAtTable } from './table.ts';
 
 export interface Part {
   /** `objections`, `since` and `annex` are no part of the approved text. */
@@ -174,23 +175,45 @@ function itemIdOfVote(text: MinutesText, { proposal, wording }: MinutedVote): st
 const noteIfRenewal = ({ words }: Voice, text: MinutesText, wording?: Pick<Wording, 'isRenewal'>): Line[] =>
   wording?.isRenewal && !text.isFirstEdition && !text.isSecondEdition ? [fact(words.renewal)] : [];
 
+/** Also has the subjects that were taken off the agenda after a vote at the table. */
+function listItems(text: MinutesText, atTable: readonly VoteAtTable[]): MinutesItem[] {
+  const written = itemsInMinutes(text);
+  const isVotedOn = ({ id }: MinutesItem) => atTable.some(({ table }) => table.item === id);
+  return text.items.filter((item) => written.includes(item) || ('words' in item && isVotedOn(item)));
+}
+
 function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
-  const { text, votes } = minutes;
+  const { text } = minutes;
+  const atTable = listVotesAtTable(minutes);
+  const items = listItems(text, atTable);
+  const atTableByItem = Map.groupBy(atTable, ({ table, proposal }) => items.find(({ id }) => id === (table.item ?? proposal)));
+  const votes = minutes.votes.filter(({ table }) => !table || isEarlierEdition(text));
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
-  const listed = itemsInMinutes(text).map((item, index): Passage => {
+  // A decision's task is told with its vote.
+  const tasks = new Set(atTable.map((vote) => findTaskOf(voice, minutes, vote)));
+  const written = { ...minutes, text: { ...text, agreements: text.agreements.filter((one) => !tasks.has(one)) } };
+  const listed = items.map((item, index): Passage => {
     const titled = titleOfItem(voice, minutes, item);
     const setting = { began: text.began ?? 0, heading: titled.title };
     const lines = [
-      ...describeOutcome(voice, minutes, item),
+      ...describeOutcome(voice, written, item),
       ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVote(voice, vote, setting)),
+      ...(atTableByItem.get(item) ?? []).flatMap((vote) => describeVoteAtTable(voice, minutes, vote, titled.title)),
     ];
     if (lines.length === 0 && text.closed) lines.push(fact(voice.words.noOutcome));
     lines.unshift(...noteIfRenewal(voice, text, minutes.titles[item.id]));
     return { ...titled, ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
+  const unlisted = (atTableByItem.get(undefined) ?? []).map((vote): Passage => {
+    const { title } = withNames(voice, vote.wording);
+    const lines = describeVoteAtTable(voice, minutes, vote, title);
+    if (isHiddenFrom(voice, vote)) return { title: voice.words.unseen, lines };
+    const isForMembers = !('span' in vote);
+    return { title, proposal: vote.proposal, isForMembers, lines: [...noteIfRenewal(voice, text, vote.wording), ...lines] };
+  });
   const other = describeOutcome(voice, minutes);
-  const atTable = (votesByItem.get(undefined) ?? []).filter(({ table }) => table);
-  const all = [...listed, ...describeUnlistedVotes(voice, text, atTable)];
+  const ofEarlierEdition = (votesByItem.get(undefined) ?? []).filter(({ table }) => table);
+  const all = [...listed, ...unlisted, ...describeUnlistedVotes(voice, text, ofEarlierEdition)];
   if (other.length === 0) return all.length > 0 ? all : [{ lines: [fact(voice.words.emptyMinutes)] }];
   return [...all, { ...(all.length > 0 && { title: voice.words.other }), lines: other }];
 }

@@ -78,6 +78,17 @@ export const paperWordsIn = translatable('papers', {
     vouched: message<{ name: string; names: string }>(
       'The vote was taken at the table, and recorded by {name}. These councillors vouched for it: {names}.',
     ),
+    decided: message<{ outcome: 'carried' | 'lost' | 'void'; title: string | undefined }>(
+      '{outcome, select, carried {Decided} lost {Rejected} other {Put to the vote}}{hasTitle, select, true { (“{title}”)} other {}}:',
+    ),
+    result: message<{ day: string; counts: string }>('The council voted on {day}: {counts}.'),
+    needed: message<{ needed: number; roll: number }>('{needed} of its {roll} councillors had to say yes.'),
+    waits: message<{ name: string | undefined }>(
+      'Not confirmed yet. This vote at the table{hasName, select, true {, recorded by {name},} other {}} counts only if two councillors vouch for it within 30 days.',
+    ),
+    lapsed: message<{ name: string | undefined }>(
+      'This vote at the table{hasName, select, true {, recorded by {name},} other {}} was never confirmed, and does not count.',
+    ),
     unnamed: 'The vote was taken at the table. Two councillors vouched for its record.',
     disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
   },

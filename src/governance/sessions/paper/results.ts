@@ -84,19 +84,23 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
 const describeCouncilMajority = ({ words }: Voice, { rule, roll }: Certificate): Line =>
   fact(words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }));
 
-/** Only members read the names. */
-function describeTableVote({ words, names, name, isMember }: Voice, table: TableVote): Line[] {
-  const { votes, recordedBy, witnesses, disownedBy } = table;
-  if (!isMember) return [fact(words.table.unnamed)];
+export function describeMarks({ words, names }: Voice, { votes }: TableVote): Line {
   const marked = TABLE_MARKS.flatMap((mark) => {
     const people = votes.filter(({ vote }) => vote === mark).map(({ person }) => person);
     return people.length > 0 ? `${words.table.marks[mark]}: ${names(people)}.` : [];
   });
-  return [
-    fact(marked.join(' ')),
-    fact(words.table.vouched({ name: name(recordedBy), names: names(witnesses) })),
-    ...disownedBy.map((person): Line => ({ kind: 'change', text: words.table.disowned({ name: name(person) }) })),
-  ];
+  return fact(marked.join(' '));
+}
+
+export const describeDisownings = ({ words, name }: Voice, { disownedBy }: TableVote): Line[] =>
+  disownedBy.map((person) => ({ kind: 'change', text: words.table.disowned({ name: name(person) }) }));
+
+/** Only members read the names. */
+export function describeTableVote(voice: Voice, table: TableVote): Line[] {
+  const { words, names, name, isMember } = voice;
+  if (!isMember) return [fact(words.table.unnamed)];
+  const vouched = words.table.vouched({ name: name(table.recordedBy), names: names(table.witnesses) });
+  return [describeMarks(voice, table), fact(vouched), ...describeDisownings(voice, table)];
 }
 
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {

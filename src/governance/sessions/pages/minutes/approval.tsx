@@ -1,5 +1,5 @@
 // What a session starts with: the earlier minutes, their approval, the objections to them, and what is still to do.
-import { hasLeft, isForCouncil } from '#community';
+import { hasLeft } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -15,12 +15,12 @@ import {
   type ObjectionRow,
 } from '../../minutes/minutes.queries.ts';
 import { termsOf } from '../../minutes/minutes.rows.ts';
-import { approvingOf, listShortfalls } from '../../minutes/shortfall.ts';
 import { heldAtOf } from '../../minutes/text.ts';
 import { describeObjections } from '../../paper/outcomes.ts';
 import { describeShortfalls } from '../../paper/paper.ts';
 import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { describeTask } from './agreed.tsx';
+import { approvalPath, assessApproval, type Approver } from './approvable.ts';
 import { Lines, voiceOf } from './lines.tsx';
 
 const MAX_TO_DO = 30;
@@ -48,28 +48,16 @@ export function ApprovalStatus({ visit, tables, session }: Props & { readonly se
   );
 }
 
-interface LastTimeProps extends Props {
-  readonly row: SessionRow;
-  /** Whether the reader is recorded as present. */
-  readonly isPresent: boolean;
-}
+type LastTimeProps = Props & Approver;
 
 /** The link to the form that confirms the approval, or why the reader cannot. */
-function Approval({ visit, tables, row, isPresent, minutes }: LastTimeProps & Pick<EarlierMinutes, 'minutes'>) {
-  const { key, state, writers } = minutes;
-  const { viewer, isPast, say } = visit;
-  const words = visit.words.minutes.approval;
-  if (state !== 'unapproved' || row.state !== 'open' || !viewer.member || isPast) return null;
-  if (isForCouncil(row) && !viewer.roles.includes('steward')) return null;
-  const hint = (text: string) => <p class="soft no-print">{text}</p>;
-  const { checkedIn } = tables.attendance.require(row.key);
-  const lacks = listShortfalls(approvingOf(textOf(tables, key), textOf(tables, row.key), checkedIn), say.timeZone);
-  if (lacks.includes('same-day')) return hint(words.laterDay);
-  if (lacks.includes('too-few')) return hint(words.twoCheckIns);
-  if (writers.includes(viewer.person ?? '')) return hint(words.byAnother);
-  if (!isPresent) return hint(words.checkInFirst);
+function Approval({ minutes, ...approver }: Approver & Pick<EarlierMinutes, 'minutes'>) {
+  const { refusals, minutes: { approval: words } } = approver.visit.words;
+  const offer = assessApproval(approver, minutes);
+  if (!offer) return null;
+  if (offer !== 'offered') return <p class="soft no-print">{offer === 'VoteStillWaits' ? refusals(offer) : words[offer]}</p>;
   return (
-    <ButtonLink variant="secondary" class="no-print" href={`/sessions/${key}/approval?in=${row.key}`}>
+    <ButtonLink variant="secondary" class="no-print" href={approvalPath(minutes.key, approver.row.key)}>
       {words.act}
     </ButtonLink>
   );
@@ -144,6 +132,18 @@ function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list:
         </li>
       ))}
     </ul>
+  );
+}
+
+/** The last minutes, on a closed meeting's own, while a councillor can still confirm that it approved them. */
+export function LeftToApprove(props: LastTimeProps) {
+  const { visit, tables, row } = props;
+  const [last] = row.state === 'closed' ? minutesBefore(tables, row, visit.community?.rules) : [];
+  if (!last || !assessApproval(props, last.minutes)) return null;
+  return (
+    <Section class="no-print" title={visit.words.minutes.lastTime.title}>
+      <EarlierMinutesList {...props} list={[last]} />
+    </Section>
   );
 }
 

@@ -64,12 +64,13 @@ export class MinutesPages {
     const paper = minutes && composePaper(voiceOf(visit), { ...minutes, terms });
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}/minutes`;
     const publicKey = formatPublicKey(this.proofs.publicKey());
-    const tableVotes = TableVotesSection({ visit, tables: await readRoomTables(visit), meeting: row });
+    const room = await readRoomTables(visit);
+    const tableVotes = TableVotesSection({ visit, tables: room, meeting: row });
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
       marks: timelineMarksOf(visit, row, this.log),
       scripts: SHARE_SCRIPTS,
-      main: MinutesPage({ visit, row, tables, paper, address, publicKey, tableVotes }),
+      main: MinutesPage({ visit, row, tables, room, paper, address, publicKey, tableVotes }),
     });
   }
 

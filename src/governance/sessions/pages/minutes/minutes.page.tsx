@@ -8,12 +8,14 @@ import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { composeMinutesMessage, ShareSection } from '../../../proposals/pages/share.tsx';
+import type { RoomTables } from '../../../room/room.queries.ts';
 import type { Passage } from '../../paper/line.ts';
 import type { Paper, Part } from '../../paper/paper.ts';
 import { mayWriteMinutes } from '../../possible.ts';
 import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { PaperFoot, PaperHead } from '../paper.tsx';
 import { WhatFollows } from '../series.page.tsx';
+import { LeftToApprove } from './approval.tsx';
 import { Lines } from './lines.tsx';
 import { readsCommunity } from '#kernel';
 import { UserTitle } from '#web/kit/written.tsx';
@@ -22,6 +24,7 @@ interface Props {
   readonly visit: Visit;
   readonly row: SessionRow;
   readonly tables: SessionTables;
+  readonly room: RoomTables;
   /** Undefined if the session has no minutes. */
   readonly paper: Paper | undefined;
   /** This page's public URL. */
@@ -127,6 +130,7 @@ export function MinutesPage(props: Props) {
         {paper?.place}
       </p>
       {props.tableVotes}
+      <LeftToApprove {...props} />
       {paper?.parts.map((part) => (
         <PartOfMinutes {...props} part={part} />
       ))}

@@ -1,0 +1,78 @@
+// Puts a vote at the council's table into words: what was decided, who does it, and how each councillor voted.
+import { councilMajorityOf } from '#community';
+import { msOf } from '#kernel';
+import { listStandingVotes, type TableMark, type TableVote } from '../../proposal-state/table-vote.ts';
+import type { Minutes } from '../minutes/document.ts';
+import type { UncountedRecord } from '../minutes/records.ts';
+import { isEarlierEdition, type Agreed } from '../minutes/text.ts';
+import { listResults, type MinutedVote } from '../minutes/votes.ts';
+import { fact, type Line, type Voice } from './line.ts';
+import { describeAgreement } from './outcomes.ts';
+import { describeDisownings, describeEntry, describeMarks, describeTableVote, withNames } from './results.ts';
+
+export type VoteAtTable = UncountedRecord | (MinutedVote & { readonly table: TableVote });
+
+const positionOf = (vote: VoteAtTable): number => ('span' in vote ? vote.span[0] : vote.position);
+
+/** A record that was taken back before it counted was only a mistake. Earlier editions tell these like other votes. */
+export function listVotesAtTable({ text, votes, uncounted }: Minutes): VoteAtTable[] {
+  if (isEarlierEdition(text)) return [];
+  const counted = votes.flatMap(({ table, ...vote }) => (table ? { ...vote, table } : []));
+  const all = [...counted, ...uncounted.filter(({ table }) => table.state !== 'taken-back')];
+  return all.toSorted((a, b) => positionOf(a) - positionOf(b));
+}
+
+/** Only members may read a record before it counts. */
+export const isHiddenFrom = ({ isMember }: Voice, vote: VoteAtTable): boolean => !isMember && !('span' in vote);
+
+function tally(vote: VoteAtTable) {
+  const count = (mark: TableMark) => listStandingVotes(vote.table).filter((one) => one.vote === mark).length;
+  const [result] = 'span' in vote ? listResults(vote) : [];
+  const marked = { yes: count('yes'), no: count('no'), abstain: count('abstain') };
+  const { yes, no, abstain } = result && 'yes' in result.certificate ? result.certificate : marked;
+  const roll = vote.table.votes.length;
+  const needed = councilMajorityOf(roll).floor.n;
+  const stands = 'span' in vote ? vote.entries.every(({ what }) => what.type !== 'ProposalReturned') : vote.isWaiting;
+  const outcome = stands ? (yes >= needed ? 'carried' : 'lost') : 'void';
+  return { yes, no, abstain, roll, needed, outcome, position: result?.position ?? positionOf(vote) } as const;
+}
+
+/** The agreement that says who carries out a decision. It has the same item and the same words. */
+export const findTaskOf = (voice: Voice, { text }: Minutes, vote: VoteAtTable): Agreed | undefined =>
+  tally(vote).outcome === 'carried' && !isHiddenFrom(voice, vote)
+    ? text.agreements.find(
+        ({ item, terms, isStruck }) =>
+          item === (vote.table.item ?? vote.proposal) && !isStruck && terms.text.trim() === vote.wording.prose.trim(),
+      )
+    : undefined;
+
+function describeStanding(voice: Voice, vote: VoteAtTable): Line[] {
+  const { table } = vote;
+  if ('span' in vote) {
+    const [result] = listResults(vote);
+    const later = vote.entries.filter(({ position }) => position > (result?.position ?? Infinity));
+    return [...describeTableVote(voice, table), ...later.map((entry) => describeEntry(voice, vote, entry))];
+  }
+  const text = voice.words.table[vote.isWaiting ? 'waits' : 'lapsed']({ name: voice.mention(table.recordedBy) });
+  const named = voice.isMember ? [describeMarks(voice, table), ...describeDisownings(voice, table)] : [];
+  return [...named, { kind: 'change', text }];
+}
+
+/** @param heading the title under which the vote is told */
+export function describeVoteAtTable(voice: Voice, minutes: Minutes, vote: VoteAtTable, heading: string): Line[] {
+  if (isHiddenFrom(voice, vote)) return describeStanding(voice, vote);
+  const { words, day } = voice;
+  const { title, prose } = withNames(voice, vote.wording);
+  const { outcome, position, ...counts } = tally(vote);
+  const isTitleSaid = title === heading || prose.startsWith(title.replace(/…$/, ''));
+  const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
+  const quote: Line = { kind: 'span' in vote && outcome !== 'void' ? 'decision' : 'quote', label, text: prose };
+  const task = findTaskOf(voice, minutes, vote);
+  const text = words.table.result({ day: day(msOf(vote.table.heldAt)), counts: words.counts.plain(counts) });
+  return [
+    ...(task ? describeAgreement(voice, minutes, task, label) : [quote]),
+    { kind: outcome === 'void' ? 'fact' : 'result', text, position },
+    ...(outcome === 'lost' ? [fact(words.table.needed(counts))] : []),
+    ...describeStanding(voice, vote),
+  ];
+}
