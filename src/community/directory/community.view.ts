@@ -324,7 +324,7 @@ export const communityView = view<
       for (const role of officesAmongRoles(event.data)) rows.role.change(officeKey(role, person), { resting: false });
     },
     RoleGranted: grantRole,
-    RoleRecalled: removeRole,
+    RoleRecalled: (event, rows) => (event.data.notHeld ? undefined : removeRole(event, rows)),
     RoleEnded: removeRole,
     RoleLaidDown: removeRole,
 

@@ -61,7 +61,22 @@ export type MembershipEvent =
       'RoleGranted',
       { readonly person: PersonId; readonly role: Office; readonly until?: Instant; readonly proposal: string }
     >
-  | Event<'RoleRecalled', { readonly person: PersonId; readonly role: Office; readonly proposal: string }>
+  /**
+   * A vote has taken a role away. `wonIn` has the ids of the votes in which the person had won a term that had not
+   * begun, and now never will. `notHeld` means that they had only such a term.
+   */
+  | Event<
+      'RoleRecalled',
+      {
+        readonly person: PersonId;
+        readonly role: Office;
+        readonly proposal: string;
+        readonly wonIn?: readonly string[];
+        readonly notHeld?: true;
+      }
+    >
+  /** A winner will not begin the term that the votes in `wonIn` gave them. A term that they are serving goes on. */
+  | Event<'RoleDeclined', { readonly person: PersonId; readonly role: Office; readonly wonIn: readonly string[] }>
   /** The term has expired. */
   | Event<'RoleEnded', { readonly person: PersonId; readonly role: Office; readonly until: Instant }>
   | Event<'RoleLaidDown', { readonly person: PersonId; readonly role: Office }>;
@@ -90,6 +105,7 @@ export const membershipEvents = describeEvents<MembershipEvent>({
   },
   RoleGranted: { wire: 'community.role-granted.v1', visibility: 'community' },
   RoleRecalled: { wire: 'community.role-recalled.v1', visibility: 'community' },
+  RoleDeclined: { wire: 'community.role-declined.v1', visibility: 'community' },
   RoleEnded: { wire: 'community.role-ended.v1', visibility: 'community' },
   RoleLaidDown: { wire: 'community.role-laid-down.v1', visibility: 'community' },
 });
@@ -107,6 +123,8 @@ export interface Membership extends SuspensionState {
    * Ids of the proposals about this person (to grant or recall a role, or to expel them) that have been carried out.
    */
   readonly carriedOut?: readonly string[];
+  /** Ids of the votes whose term the person declined, or lost by a recall, before it began. */
+  readonly forgone?: readonly string[];
   /** The periods of membership, which decide which rolls the person is on. */
   readonly admissions?: readonly Admission[];
   /** Refusals of the latest application: the stewards who refused, in order, and the time of the last refusal in ms. */
@@ -255,6 +273,9 @@ const markCarriedOut = (state: Membership, proposal: string): Membership => ({
   carriedOut: [...(state.carriedOut ?? []), proposal],
 });
 
+const forgoTerms = (state: Membership, wonIn?: readonly string[]): Membership =>
+  wonIn ? { ...state, forgone: [...(state.forgone ?? []), ...wonIn] } : state;
+
 /** Ends the membership, and clears the person's roles, terms of office and any pending striking off. */
 const endMembership = (state: Membership, status: 'left' | 'expelled', time: number): Membership => {
   const { terms: _, striking: __, ...rest } = state;
@@ -306,7 +327,9 @@ function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent
       );
     }
     case 'RoleRecalled':
-      return markCarriedOut(removeRole(state, event.data.role), event.data.proposal);
+      return markCarriedOut(forgoTerms(removeRole(state, event.data.role), event.data.wonIn), event.data.proposal);
+    case 'RoleDeclined':
+      return forgoTerms(state, event.data.wonIn);
     case 'RoleEnded':
     case 'RoleLaidDown':
       return removeRole(state, event.data.role);

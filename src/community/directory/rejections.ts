@@ -183,6 +183,8 @@ export const communityRejections = defineRejections({
     'Choose another person, role or end date.',
   ],
   RoleNotHeld: [422, 'this person does not currently hold that role', 'Check the roles in the list of members.'],
+  NoTermWon: [422, 'you have no coming term in this role', 'If it has begun, you can step down on My page.'],
+  TermForgone: [409, 'the winner declined the term, or was recalled before it began', 'Hold another election.'],
   TermNotOver: [409, 'this term of office is not over yet', 'It will end automatically on its end date.'],
   RoleMinimum: [
     409,

@@ -29,7 +29,7 @@ export const officeKeepingProcess = process<MembershipEvent | OfficeEvent, KeepO
   opens: {
     MemberAdmitted: officeUpdatesForAllRoles,
     RoleGranted: toOfficeUpdate,
-    RoleRecalled: toOfficeUpdate,
+    RoleRecalled: (event) => (event.data.notHeld ? undefined : toOfficeUpdate(event)),
     RoleEnded: toOfficeUpdate,
     RoleLaidDown: toOfficeUpdate,
     MemberSuspended: officeUpdatesForAllRoles,

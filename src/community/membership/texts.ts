@@ -13,9 +13,17 @@ export const membership = {
   stepDown: {
     title: 'Step down',
     which: message<{ role: string }>('You will no longer be {role}.'),
-    fields: {},
+    fields: { declines: { label: 'You have been elected for a coming term. Do you give that up too?' } },
+    keeps: 'No, I will take office when it begins',
+    declines: 'Yes, I give it up too',
     consequence: 'The role ends at once, and only a vote can give it back to you. You stay a member.',
     submit: 'Step down now',
+  },
+  decline: {
+    title: 'Decline the coming term',
+    fields: {},
+    consequence: 'You will not begin this term, and your seat stays empty. You cannot take this back.',
+    submit: 'Decline it',
   },
   apply: {
     title: 'Apply again',

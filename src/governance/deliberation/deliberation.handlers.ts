@@ -13,7 +13,7 @@ import {
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
-import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
+import { loadTextReferences, withWonTerms, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { loadRepresentatives } from '../proposal-state/representatives.ts';
 import { acceptAmendmentDecider } from './accept-amendment.ts';
@@ -135,7 +135,7 @@ export class DecideAppealHandler extends DeciderHandler(commentDecider, DecideAp
 
 const amendmentStreams: StreamsOf<typeof amendmentDecider> = {
   stream: (command, act) => amendmentStream('amendment' in command ? command.amendment : act.newId()),
-  context: (command, load, act) => ({
+  context: async (command, load, act) => ({
     ...loadActorMembership(load, act),
     charter: load(charter, CHARTER_STREAM),
     proposal: load(proposalFold, proposalStream(command.proposal)),
@@ -143,7 +143,9 @@ const amendmentStreams: StreamsOf<typeof amendmentDecider> = {
       command instanceof ProposeAmendment
         ? load(contributions, contributionsStream(command.proposal, act.actor))
         : contributions.initial,
-    ...(command instanceof ProposeAmendment ? loadTextReferences(command, load, act.now) : NO_TEXT_REFERENCES),
+    ...(command instanceof ProposeAmendment
+      ? await withWonTerms(loadTextReferences(command, load, act.now), command, load, act.now)
+      : NO_TEXT_REFERENCES),
   }),
 };
 
@@ -159,13 +161,15 @@ export class RejectAmendmentHandler extends DeciderHandler(amendmentDecider, Rej
 @CommandHandler(AcceptAmendment)
 export class AcceptAmendmentHandler extends DeciderHandler(acceptAmendmentDecider, AcceptAmendment, {
   stream: (command) => proposalStream(command.proposal),
-  context: (command, load, act) => {
+  context: async (command, load, act) => {
     const found = load(amendment, amendmentStream(command.amendment));
     return {
       ...loadActorMembership(load, act),
       charter: load(charter, CHARTER_STREAM),
       amendment: found,
-      ...(found.status === 'absent' ? NO_TEXT_REFERENCES : loadTextReferences(found.text, load, act.now)),
+      ...(found.status === 'absent'
+        ? NO_TEXT_REFERENCES
+        : await withWonTerms(loadTextReferences(found.text, load, act.now), found.text, load, act.now)),
     };
   },
 }) {}

@@ -214,6 +214,7 @@ const MAX_WAIT = { days: 365 };
 interface EnactmentContext extends Act, CouncilSetting {
   readonly proposal: Proposal;
   readonly required?: RequiredProposals;
+  readonly forgoers?: readonly string[];
 }
 
 export const enactMeasureDecider = decider<CharterEvent, Charter>()({
@@ -223,7 +224,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
     EnactMeasure(
       _: EnactMeasure,
       state,
-      { proposal, required = {}, ...act }: EnactmentContext,
+      { proposal, required = {}, forgoers = [], ...act }: EnactmentContext,
     ): Decision<CharterEvent> {
       if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
         return refuse(enactmentRejections.NotPassed());
@@ -274,7 +275,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         ? checkEmergencyMeasure(measure, state)
         : whyCouncilCannotDecide(decided, councilRecordOf(state), act);
       if (fault) return giveUp(fault.name);
-      const orders = seatOrdersOf(proposal);
+      const orders = seatOrdersOf(proposal, forgoers);
       if (orders[0]) return accept({ type: 'MeasureOrdered', data: { proposal: id, order: orders[0], orders } });
       const event = toCharterEvent(decided, id, state, act, frozen.emergency?.effect);
       return accept({ ...event, data: { ...event.data, ...councilFlagOf(decided) } } as CharterEvent);

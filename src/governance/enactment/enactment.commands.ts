@@ -1,7 +1,7 @@
 // Commands that take a certified proposal to enactment. Processes send those that have no route.
 import { IsIn, IsUUID } from 'class-validator';
-import { VETO_GROUNDS, type VetoGround } from '#community';
-import { Doc, IsText, PublicText } from '#validation';
+import { OFFICES, VETO_GROUNDS, type Office, type VetoGround } from '#community';
+import { Doc, IsText, NeedsPin, PublicText } from '#validation';
 import { OnProposal } from '../proposal-state/on-proposal.commands.ts';
 
 export class EndContest extends OnProposal {}
@@ -18,6 +18,14 @@ export class VetoProposal extends OnProposal {
   @IsText(10_000)
   @PublicText('decision')
   readonly reasons!: string;
+}
+
+/** A winner declines a term that has not begun. */
+@NeedsPin('resign')
+export class DeclineRole {
+  @Doc('The role whose coming term you decline.')
+  @IsIn(OFFICES)
+  readonly role!: Office;
 }
 
 export class EnactMeasure extends OnProposal {}

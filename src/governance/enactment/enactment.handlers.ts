@@ -2,6 +2,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, membership, memberStream, partyStream } from '#community';
 import { DeciderHandler } from '#http';
+import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import { disputes } from '../disputes/dispute.ts';
@@ -10,6 +11,7 @@ import {
   CarryOutOnParty,
   CarryOutOnPerson,
   ConcludeEnactment,
+  DeclineRole,
   EnactMeasure,
   EndContest,
   EndTimelock,
@@ -23,19 +25,25 @@ import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } fr
 import {
   combineOutcomes,
   summariseOrders,
+  loadForgoers,
   loadOrderTargets,
   orderOutcomeOf,
   partyOrderDecider,
   personOrderDecider,
 } from './orders.ts';
 import { createExternalCheck } from '../proposal-state/council.context.ts';
+import { loadWonTerms } from '../protocol-status/won-terms.queries.ts';
+import { decliningDecider } from './declining.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
-const loadOrderContext = (
+const loadOrderContext = async (
   { proposal: id, person }: { readonly proposal: string; readonly person?: string },
   load: Load,
+  { now }: Act,
 ) => ({
-  concerned: loadOrderTargets(id, load).find(({ order }) => !('person' in order) || order.person === person),
+  concerned: (await loadOrderTargets(id, load, now)).find(
+    ({ order }) => !('person' in order) || order.person === person,
+  ),
   proposal: load(proposalFold, proposalStream(id)),
 });
 
@@ -50,6 +58,12 @@ export class VetoProposalHandler extends DeciderHandler(preEnactmentDecider, Vet
     // Only the decider's other commands read `disputes`, so an empty list will do.
     disputes: disputes.initial,
   }),
+}) {}
+
+@CommandHandler(DeclineRole)
+export class DeclineRoleHandler extends DeciderHandler(decliningDecider, DeclineRole, {
+  stream: (_, { actor }) => memberStream(actor),
+  context: async (_, load, { now }) => ({ wonTerms: await loadWonTerms(load, now) }),
 }) {}
 
 export const serviceCommands = [
@@ -68,14 +82,15 @@ export const serviceCommands = [
     context: (command, load) => {
       const of = load(proposalFold, proposalStream(command.proposal));
       const required = of.status === 'absent' ? {} : loadDirectRequirements(of.text, load);
-      return { proposal: of, required, isExternal: createExternalCheck(load) };
+      const forgoers = of.status === 'absent' ? [] : loadForgoers(of, load);
+      return { proposal: of, required, forgoers, isExternal: createExternalCheck(load) };
     },
   }),
   handles(enactmentConclusionDecider, [ConcludeEnactment], {
     stream: (command) => proposalStream(command.proposal),
-    context({ proposal }, load, { now }, state) {
+    async context({ proposal }, load, { now }, state) {
       if (state.status === 'absent') return { found: {} };
-      const targets = loadOrderTargets(proposal, load);
+      const targets = await loadOrderTargets(proposal, load, now);
       const outcomes = targets.map((one) => orderOutcomeOf(one, proposal, { now, since: state.passedAt ?? now }));
       return {
         found: enactmentResultOf(load(charter, CHARTER_STREAM), proposal, () => combineOutcomes(outcomes)),

@@ -54,6 +54,7 @@ import {
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import { grantsTo, recallsAfter } from '../proposal-state/seats.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
+import { findVotesWon, loadWonTerms } from '../protocol-status/won-terms.queries.ts';
 
 /** An order, with the current state of the person or party it applies to. */
 export type OrderTarget =
@@ -62,7 +63,11 @@ export type OrderTarget =
       readonly membership: Candidate;
       /** The person's roles that too few other people hold. */
       readonly indispensable: readonly Office[];
-      /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or has left. */
+      /** For a recall, the votes whose terms it ends before they begin. Being replaced by an election ends none. */
+      readonly wonIn?: readonly string[];
+      /** For a grant, whether the winner has declined it or was recalled. */
+      readonly isForgone?: boolean;
+      /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or never will. */
       readonly election?: { readonly isFilled: boolean };
     }
   | { readonly order: OrderOnParty; readonly party: Party };
@@ -73,48 +78,61 @@ export type OrderTarget =
  */
 function rolesLostBy(order: OrderOnPerson, standing: Membership): readonly string[] {
   if (order.kind === 'grant-role' || !isMember(standing)) return [];
-  return order.kind === 'recall-role' ? [order.role] : standing.roles;
+  return standing.roles.filter((role) => order.kind !== 'recall-role' || role === order.role);
 }
 
-function loadOrderTarget(order: Order, load: Load): OrderTarget {
+const hasForgone = ({ forgone = [] }: Membership, proposal: string): boolean => forgone.includes(proposal);
+
+async function loadOrderTarget(order: Order, proposal: string, load: Load, now: Instant): Promise<OrderTarget> {
   if (!('person' in order)) return { order, party: load(party, partyStream(order.party)) };
   const standing = loadCandidate(order.person, load);
   return {
     order,
     membership: standing,
     indispensable: findIndispensableRoles(rolesLostBy(order, standing), order.person, load),
+    wonIn: order.kind === 'recall-role' ? findVotesWon(await loadWonTerms(load, now), order) : [],
+    isForgone: hasForgone(standing, proposal),
   };
 }
 
 /** What a passed election to a role orders: the winners take their seats, and then the replaced holders lose theirs. */
-export function seatOrdersOf(proposal: ExistingProposal): OrderOnRole[] {
+export function seatOrdersOf(proposal: ExistingProposal, forgoers: readonly string[]): OrderOnRole[] {
   const { measure } = proposal.text;
   const winners = sharedTermOf(measure) ? electedOptionsOf(proposal) : [];
-  return [...grantsTo(measure, winners), ...recallsAfter(measure, winners, proposal.roll?.holders ?? [])];
+  const recalls = recallsAfter(measure, winners, proposal.roll?.holders ?? [], forgoers);
+  const grants = grantsTo(measure, winners).filter(({ person }) => !recalls.some((one) => one.person === person));
+  return [...grants, ...recalls];
 }
+
+/** The holders who won an election that replaces the holders, but will not begin their term. */
+export const loadForgoers = ({ proposal, roll }: ExistingProposal, load: Load): string[] =>
+  (roll?.holders ?? []).filter((person) => hasForgone(loadCandidate(person, load), proposal));
 
 /** The key of the obligation for one of an election's orders. Obligations run in key order, so grants come first. */
 export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPerson, 'kind' | 'person'>): string =>
   `${proposal} ${kind} ${person}`;
 
 /** Loads the orders that the charter recorded for a proposal, with their targets. Only an election has several. */
-export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
+export async function loadOrderTargets(proposal: string, load: Load, now: Instant): Promise<OrderTarget[]> {
   const self = load(charter, CHARTER_STREAM);
   if (!isInForce(self)) return [];
   const { ordered, orders } = findEnactmentResult(self, proposal) ?? {};
-  if (!orders) return ordered ? [loadOrderTarget(ordered, load)] : [];
+  if (!orders) return ordered ? [await loadOrderTarget(ordered, proposal, load, now)] : [];
   const seats = orders.map((order) => ({ order, membership: loadCandidate(order.person, load) }));
   const winners = seats.filter(({ order }) => order.kind === 'grant-role');
   const vote = load(proposalFold, proposalStream(proposal));
   const leaversCount = vote.status !== 'absent' && vote.roll?.replacesDespiteLeavers;
   const fillsSeat = (winner: Membership) =>
-    winner.carriedOut?.includes(proposal) || (leaversCount && !isMemberOrSuspended(winner));
+    winner.carriedOut?.includes(proposal) ||
+    hasForgone(winner, proposal) ||
+    (leaversCount && !isMemberOrSuspended(winner));
   const election = { isFilled: winners.every((one) => fillsSeat(one.membership)) };
   // The list of a role's holders lags behind, and may not have the winners yet.
   const seated = winners.filter((one) => holdsRole(one.membership, one.order.role)).map(({ order }) => order);
   return seats.map(({ order, membership: standing }) => {
     const lost = needsSuccessor(self.rules, order.role, seated) ? rolesLostBy(order, standing) : [];
-    return { order, membership: standing, indispensable: findIndispensableRoles(lost, order.person, load), election };
+    const indispensable = findIndispensableRoles(lost, order.person, load);
+    return { order, membership: standing, indispensable, isForgone: hasForgone(standing, proposal), election };
   });
 }
 
@@ -122,12 +140,17 @@ export function loadOrderTargets(proposal: string, load: Load): OrderTarget[] {
  * Why an order cannot apply to this person. Ignores the minimum number of role holders, because a successor may be
  * found in time.
  */
-export function checkOrderOnPerson(order: OrderOnPerson, standing: Candidate, now: Instant): Rejection | undefined {
+export function checkOrderOnPerson(
+  order: OrderOnPerson,
+  standing: Candidate,
+  now: Instant,
+  wonIn: readonly string[] = [],
+): Rejection | undefined {
   if (order.kind === 'expel-member')
     return isMemberOrSuspended(standing) ? undefined : communityRejections.NotAMember();
   const { role } = order;
   if (order.kind === 'recall-role')
-    return standing.roles.includes(role) ? undefined : communityRejections.RoleNotHeld({ role });
+    return standing.roles.includes(role) || wonIn.length > 0 ? undefined : communityRejections.RoleNotHeld({ role });
   const isHeld = standing.roles.includes(role) && standing.terms?.[role] === order.until;
   return checkCandidate(order, standing, now) ?? (isHeld ? communityRejections.RoleHeldAlready({ role }) : undefined);
 }
@@ -159,12 +182,13 @@ const leftBeforeExpulsion = (order: OrderOnPerson, { status, endedAt }: Membersh
 /** Why an order cannot be carried out now; undefined when it can. */
 function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | undefined {
   if ('party' in concerned) return checkOrderOnParty(concerned.order, concerned.party);
-  const { order, membership: standing, indispensable: needed, election } = concerned;
+  const { order, membership: standing, indispensable: needed, election, wonIn, isForgone } = concerned;
+  if (isForgone && order.kind === 'grant-role') return communityRejections.TermForgone();
   if (election && order.kind === 'grant-role') return checkCandidate(order, standing, now);
 
   if (election && !election.isFilled) return proposalRejections.NotYetDue({ due: 'the filling of every seat' });
   return (
-    (leftBeforeExpulsion(order, standing) ? undefined : checkOrderOnPerson(order, standing, now)) ??
+    (leftBeforeExpulsion(order, standing) ? undefined : checkOrderOnPerson(order, standing, now, wonIn)) ??
     (needed.length > 0 ? communityRejections.RoleMinimum({ roles: needed }) : undefined)
   );
 }
@@ -236,13 +260,16 @@ function carryOut<E extends Event>(
 
 function toMembershipEvent(concerned: OrderTarget, proposal: string): MembershipEvent | undefined {
   if (!('membership' in concerned)) return undefined;
-  const { order, membership: standing } = concerned;
+  const { order, membership: standing, wonIn = [] } = concerned;
   const { person } = order;
   switch (order.kind) {
     case 'expel-member':
       return { type: 'MemberExpelled', data: { person, roles: standing.roles, proposal } };
-    case 'recall-role':
-      return { type: 'RoleRecalled', data: { person, role: order.role, proposal } };
+    case 'recall-role': {
+      const notHeld = standing.roles.includes(order.role) ? undefined : (true as const);
+      const unbegun = wonIn.length > 0 ? defined({ wonIn, notHeld }) : {};
+      return { type: 'RoleRecalled', data: { person, role: order.role, proposal, ...unbegun } };
+    }
     case 'grant-role':
       return { type: 'RoleGranted', data: { person, role: order.role, ...defined({ until: order.until }), proposal } };
   }

@@ -30,12 +30,20 @@ export const grantsTo = (measure: Measure, winners: readonly string[]): Grant[] 
 /**
  * Recalls the holders who were not elected, and nobody unless every seat is filled.
  * @param holders who held the role when the vote was called, in an election that replaces them
+ * @param forgoers winners who will not begin their term, and so are replaced like any other holder
  */
-export function recallsAfter(measure: Measure, winners: readonly string[], holders: readonly string[]): OrderOnRole[] {
+export function recallsAfter(
+  measure: Measure,
+  winners: readonly string[],
+  holders: readonly string[],
+  forgoers: readonly string[],
+): OrderOnRole[] {
   const role = replacedRoleOf(measure);
   if (!role || winners.length < seatsOf(measure)) return [];
   const elected = new Set(grantsTo(measure, winners).map(({ person }) => person));
-  return holders.filter((person) => !elected.has(person)).map((person) => ({ kind: 'recall-role', person, role }));
+  return holders
+    .filter((person) => !elected.has(person) || forgoers.includes(person))
+    .map((person) => ({ kind: 'recall-role', person, role }));
 }
 
 /** How far one of an election's orders has come. */

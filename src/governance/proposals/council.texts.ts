@@ -20,7 +20,9 @@ export const council = {
   membersOnly: 'All members decide this. The council can change or end only what it decided itself.',
   toMembers: 'Put it to the members',
   askMembers: 'Ask the members to end it',
-  lastWord: 'The members have the last word. Once your proposal is admitted, you can call their vote yourself.',
+  lastWord: message<{ needed: number }>(
+    'The members have the last word. Your proposal is admitted by a steward, or by the support of {needed, plural, =1 {one member} other {<spelled>{needed}</spelled> members}}. You can then call their vote yourself.',
+  ),
   decides: 'The council decides.',
   voted: 'Voted on by the council.',
   isVoting: 'The council is voting',

@@ -38,6 +38,24 @@ export const elections = {
   elected: message<{ names: string }>('Elected: {names}.'),
   reElected: message<{ name: string; role: string }>('{name} is re-elected as {role}'),
   wonButLeft: message<{ name: string }>('{name} won a seat, but left the community.'),
+  forgone: {
+    declined: message<{ name: string }>('{name} won a seat, but declined it.'),
+    recalled: message<{ name: string }>('{name} won a seat, but was recalled before the term began.'),
+  },
+  won: {
+    title: 'Elected for a coming term',
+    term: message<{ role: string; day: string | undefined }>(
+      '{role}: elected{hasDay, select, true { for the term from {day}} other {}}',
+    ),
+    recall: message<{ name: string }>('Propose recalling {name}'),
+    ends: message<{ name: string; title: string }>('{name} also loses the coming term that was won in “{title}”.'),
+  },
+  second: {
+    title: 'There is another election for these seats',
+    note: message<{ titles: string }>(
+      'The same seats are filled by {titles}. If both elections pass, the winners of both take office, even if that makes more people than seats. To stop a winner from taking office, propose their recall.',
+    ),
+  },
   tied: message<{ names: string }>('{names} were tied.'),
   drawn: message<{ names: string }>('A random draw decided between {names}.'),
   hasLeft: message<{ name: string }>('{name} has left the community, and cannot take the role.'),

@@ -25,6 +25,7 @@ import {
   partiesAndMaterialsIn,
   partiesConcernedBy,
   personsConcernedBy,
+  singleMeasuresOf,
   type ProposedText,
 } from '../proposal-state/measure.ts';
 import { AdmitProposal, FreezeProposal, StatedText } from './proposal.commands.ts';
@@ -34,6 +35,7 @@ import { loadAllRequirements, loadDirectRequirements } from '../enactment/requir
 import { MAX_REFERENCES } from './text-checks.ts';
 import { createExternalCheck, loadCouncillors } from '../proposal-state/council.context.ts';
 import { type Instant } from '#kernel';
+import { loadWonTerms } from '../protocol-status/won-terms.queries.ts';
 
 /**
  * Finds the parties and materials that a measure names but that are not registered. A clause with a misspelt code would
@@ -60,6 +62,17 @@ export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'require
     isExternal: createExternalCheck(load),
   };
 }
+
+/** Adds the terms that a text's recall could end before they begin. Other texts need not wait for a view. */
+export const withWonTerms = <C extends object>(
+  context: C,
+  text: Pick<ProposedText, 'measure'> | undefined,
+  load: Load,
+  now: Instant,
+): C | Promise<C> =>
+  text && singleMeasuresOf(text.measure).some(({ kind }) => kind === 'recall-role')
+    ? loadWonTerms(load, now).then((wonTerms) => ({ ...context, wonTerms }))
+    : context;
 
 /** Empty references, for commands that carry no text. */
 export const NO_TEXT_REFERENCES = {
@@ -92,7 +105,7 @@ export const loadFreezeContext = (proposal: string, load: Load, { actor, now }: 
   isExternal: createExternalCheck(load),
 });
 
-export const loadProposalContext = (command: object, load: Load, act: Act, state: Proposal) => {
+export const loadProposalBasics = (command: object, load: Load, act: Act, state: Proposal) => {
   const actorMembership = load(membership, memberStream(act.actor));
   return {
     charter: load(charter, CHARTER_STREAM),
@@ -108,3 +121,11 @@ export const loadProposalContext = (command: object, load: Load, act: Act, state
       : {}),
   };
 };
+
+export const loadProposalContext = (command: object, load: Load, act: Act, state: Proposal) =>
+  withWonTerms(
+    loadProposalBasics(command, load, act, state),
+    command instanceof StatedText ? command : undefined,
+    load,
+    act.now,
+  );

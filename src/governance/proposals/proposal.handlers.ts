@@ -16,7 +16,7 @@ import {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { loadProposalContext, loadTextReferences } from './proposal.context.ts';
+import { loadProposalBasics, loadProposalContext, loadTextReferences } from './proposal.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
 import { renewalDecider } from './renewal.ts';
 import { revisionDecider } from './revising.ts';
@@ -60,7 +60,7 @@ export class ReviseProposalHandler extends DeciderHandler(revisionDecider, Revis
 export class RenewProtocolHandler extends DeciderHandler(renewalDecider, RenewProtocol, {
   stream: (_, act) => proposalStream(act.newId()),
   context: (command, load, act, state) => {
-    const context = loadProposalContext(command, load, act, state);
+    const context = loadProposalBasics(command, load, act, state);
     const inForce = findProtocolInForce(context.charter, command.protocol);
     return {
       ...context,

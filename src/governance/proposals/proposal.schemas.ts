@@ -202,6 +202,18 @@ export const proposalPage = rowOf(
         },
       },
     },
+    forgone: {
+      type: 'array',
+      description: 'The winners whose term ended before it began; null if there are none.',
+      items: {
+        type: 'object',
+        required: ['person', 'how'],
+        properties: {
+          person: { type: 'string', format: 'uuid', description: 'Id of the winner.' },
+          how: { enum: ['declined', 'recalled'], description: 'Whether they declined the term, or were recalled.' },
+        },
+      },
+    },
     certificate: { ...certificate, description: 'The certified result of the vote.' },
     aftermath: enactmentDelaysSchema,
     sealing: {

@@ -47,6 +47,7 @@ import {
   type CouncilSetting,
   checkMandates,
 } from '../proposal-state/council.ts';
+import { findVotesWon, type WonTerm } from '../protocol-status/won-terms.queries.ts';
 
 /** The state of everything that a text refers to. */
 export interface TextReferences extends Pick<CouncilSetting, 'isExternal'> {
@@ -58,6 +59,8 @@ export interface TextReferences extends Pick<CouncilSetting, 'isExternal'> {
   readonly tooManyNamed?: number;
   /** The text's direct and indirect requirements, if any. */
   readonly required?: RequiredProposals;
+  /** The terms that are won but have not begun. Set only if the text recalls somebody. */
+  readonly wonTerms?: readonly WonTerm[];
   /** The people and parties that the measure is about. */
   readonly concerned: {
     readonly persons: Readonly<Record<string, Candidate>>;
@@ -211,8 +214,10 @@ function checkSingleMeasure(
       return measure.name === charter.name ? communityRejections.NameUnchanged() : undefined;
     case 'grant-role':
     case 'recall-role':
-    case 'expel-member':
-      return checkOrderOnPerson(measure, concerned.persons[measure.person] ?? standing.initial, now);
+    case 'expel-member': {
+      const wonIn = measure.kind === 'recall-role' ? findVotesWon(context.wonTerms ?? [], measure) : [];
+      return checkOrderOnPerson(measure, concerned.persons[measure.person] ?? standing.initial, now, wonIn);
+    }
     case 'ally-party':
     case 'expel-party':
       return checkOrderOnParty(measure, concerned.parties[measure.party] ?? party.initial);

@@ -139,6 +139,7 @@ export const tables = {
       /** In an election that replaces a role's holders, who held it at the freeze. */
       holders: nullable(json<readonly string[]>()),
       orders: nullable(json<readonly SeatOrder[]>()),
+      forgone: nullable(json<readonly { readonly person: string; readonly how: 'declined' | 'recalled' }[]>()),
       certificate: nullable(json<Certificate>()),
       /** The waiting periods and veto rules before enactment, as fixed at the freeze. */
       aftermath: nullable(json<EnactmentDelays>()),

@@ -143,6 +143,15 @@ function markOrderDone(
   if (orders) rows.proposal.change(proposal, { orders });
 }
 
+function markTermsForgone(
+  { type, data: { person, wonIn = [] } }: Extract<MembershipEvent, { type: 'RoleDeclined' | 'RoleRecalled' }>,
+  rows: Rows,
+): void {
+  const how = type === 'RoleDeclined' ? 'declined' : 'recalled';
+  for (const id of wonIn)
+    rows.proposal.change(id, { forgone: [...(rows.proposal.cell(id, 'forgone') ?? []), { person, how }] });
+}
+
 export const protocolStatusView = view<
   | CharterEvent
   | ProposalEvent
@@ -181,6 +190,7 @@ export const protocolStatusView = view<
         renews,
         corrects,
         correctedBy: null,
+        forgone: null,
         draftedAt: instantOf(time),
         standsSince: instantOf(time),
         sponsors: 0,
@@ -363,7 +373,11 @@ export const protocolStatusView = view<
     MeasureOrdered: ({ data: { proposal, orders } }, rows) =>
       orders && rows.proposal.change(proposal, { orders: orders.map((order) => ({ ...order, isDone: false })) }),
     RoleGranted: markOrderDone,
-    RoleRecalled: markOrderDone,
+    RoleRecalled(event, rows) {
+      markOrderDone(event, rows);
+      markTermsForgone(event, rows);
+    },
+    RoleDeclined: markTermsForgone,
     EnactmentFailed({ data: { proposal, cause: failure, undone } }, rows) {
       const withCause = (order: SeatOrder): SeatOrder => {
         const cause = undone ? undone.find(({ person }) => person === order.person)?.cause : failure;

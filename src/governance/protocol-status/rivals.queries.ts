@@ -1,6 +1,14 @@
 // Finds the votes under way that conflict with a proposal, so that nobody calls a second vote unawares.
 import { findEarliestStart } from '../proposal-state/earliest-start.ts';
-import { decidedTextOf, hasSameClauses, isElection, singleMeasuresOf } from '../proposal-state/measure.ts';
+import {
+  decidedTextOf,
+  hasSameClauses,
+  isElection,
+  replacedRoleOf,
+  runoffOf,
+  sharedTermOf,
+  singleMeasuresOf,
+} from '../proposal-state/measure.ts';
 import { isBasedOnOutdatedCharter, rulesInForce } from './charter-changes.rows.ts';
 import { mayOvertake } from '../proposal-state/charter-changes.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
@@ -22,6 +30,13 @@ export const UNDER_WAY: readonly ProposalState[] = [
   'override-voting',
 ];
 
+/** Two elections to one role that both replace its holders, or begin on the same day. A second round is no rival. */
+export function fillsSameSeats({ measure: one }: ProposalRow, { measure: other }: ProposalRow): boolean {
+  const [a, b] = [sharedTermOf(one), sharedTermOf(other)];
+  if (!a || a.role !== b?.role || runoffOf(one) || runoffOf(other)) return false;
+  return Boolean(replacedRoleOf(one) && replacedRoleOf(other)) || (a.from !== undefined && a.from === b.from);
+}
+
 /**
  * An emergency decision never holds up an ordinary one, nor the council's one of the members.
  * @param besides proposals whose vote has not been called, but which count too, such as those on the same agenda
@@ -38,9 +53,17 @@ export function findRivals(
       other.key !== row.key &&
       other.emergency === null &&
       (isForCouncil(row) || !isForCouncil(other)) &&
-      mayOvertake(other.measure, row.measure, rules),
+      (mayOvertake(other.measure, row.measure, rules) || fillsSameSeats(other, row)),
   );
 }
+
+const UNDECIDED: readonly ProposalState[] = ['draft', 'submitted', 'deliberation', 'frozen', 'voting'];
+
+/** The other elections for the same seats, for as long as the proposer and the voters can act on that. */
+export const listSecondElections = (tables: GovernanceTables, row: ProposalRow): ProposalRow[] =>
+  sharedTermOf(row.measure) && UNDECIDED.includes(row.state)
+    ? findRivals(tables, row).filter((other) => fillsSameSeats(other, row))
+    : [];
 
 /** The newest admitted proposals that could still go to a vote as they are. */
 export const listAdmitted = (tables: GovernanceTables): ProposalRow[] =>

@@ -97,7 +97,7 @@ interface FormSpec<C, P extends string, S, H> {
    */
   readonly sends?: (filled: C, subject: S) => object;
   /** A second command that saves the user a step. The form succeeds even if that one is refused. */
-  readonly sequel?: (filled: C) => object;
+  readonly sequel?: (filled: C) => object | undefined;
   /** A check that only the page makes, such as whether a name is free. It refuses by throwing a rejection. */
   readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
@@ -212,7 +212,8 @@ export function commandForm<
       const saved = spec.saved?.(subject);
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);
       if (saved) return this.forms.edit(sends(filled, subject), acting, targetFor, { visit, saved });
-      if (spec.sequel) return this.forms.carryOutWith(sends(filled, subject), spec.sequel(filled), acting, targetFor);
+      const sequel = spec.sequel?.(filled);
+      if (sequel) return this.forms.carryOutWith(sends(filled, subject), sequel, acting, targetFor);
       return this.forms.carryOut(sends(filled, subject), acting, targetFor);
     }
   }

@@ -1,7 +1,7 @@
 // A tour of what holds back a proposal that has passed: the contest period, the timelock and the guardian's veto.
-// It ends with an election that replaces the guardian.
+// It ends with an election that replaces the guardian, and a winner who declines.
 import { LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
-import { AUDITORS, DECISION_READERS } from '../../tours/sight.ts';
+import { AUDITORS, DECISION_READERS, MEMBERS } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
 export const enactment: CastTour = {
@@ -14,6 +14,7 @@ export const enactment: CastTour = {
     OverrideVotingOpened: DECISION_READERS,
     VetoUpheld: DECISION_READERS,
     UndertakingSettled: AUDITORS,
+    RoleDeclined: MEMBERS,
   },
 
   rules: {
@@ -67,6 +68,8 @@ export const enactment: CastTour = {
     await refuses('NoVeto', goro, `POST /proposals/${election}/veto`, { ground: 'unlawful', reasons: 'I stay.' });
     // The tour's readers must keep their roles, so it ends within the timelock.
     await expectState(election, 'timelocked');
+    await does(town.mira, 'POST /roles/guardian/declining');
+    await refuses('NoTermWon', town.mira, 'POST /roles/guardian/declining');
     await readsAll(iva, `/proposals/${election}`, `/proposals/${election}/recount`);
   },
 };

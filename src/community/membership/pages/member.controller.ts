@@ -20,6 +20,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MemberPage } from './member.page.tsx';
 import { isRelinkingPending } from '../../people/pages/pending-claim.ts';
+import { renderWonTermsOf } from '#governance/proposals/pages/won-terms.tsx';
 
 const memberPagePath = ({ person }: { readonly person: string }): string => `/members/${person}`;
 
@@ -54,6 +55,7 @@ export class MemberStandingPages {
       striking,
       suspension,
       isLost,
+      wonTerms: await renderWonTermsOf(visit, id),
       loans: await renderLoansOf(visit, id),
       roles: listRoleHolders(people, viewer, open, { person: id }).rows,
       parties: listAppointments(people, viewer, id, now),

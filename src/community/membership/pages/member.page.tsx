@@ -34,6 +34,7 @@ interface MemberPageProps {
   /** True if the member has lost all their devices and the reader may know that. */
   readonly isLost: boolean;
   readonly possible: AvailableMemberActions;
+  readonly wonTerms: VNode | null;
   readonly loans: VNode;
 }
 
@@ -207,6 +208,7 @@ export function MemberPage(props: MemberPageProps) {
       )}
       <div class="two">
         <RolesAndParties {...props} />
+        {props.wonTerms}
         {props.loans}
         <MembershipHistory {...props} />
       </div>

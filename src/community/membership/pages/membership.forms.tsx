@@ -1,8 +1,7 @@
-// Forms for your own membership and roles, for correcting a name, and for reporting that a member is gone.
+// Forms for your own membership, for correcting a name, and for reporting that a member is gone.
 import { ApplyAnew, LeaveCommunity, MoveStriking } from '../standing.commands.ts';
 import { CorrectName } from '../../people/naming.commands.ts';
-import { LayDownRole } from '../office.commands.ts';
-import { awaitsFirstIdentity, OFFICES, officesAmongRoles, readPersonName, type Office } from '#community';
+import { awaitsFirstIdentity, officesAmongRoles, readPersonName, type Office } from '#community';
 import { renderLoansOf } from '#custody/loans/pages/loan-section.tsx';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -10,7 +9,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { roleTitleOf, successorPath } from './held-role.tsx';
 
-const myPageSubject = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
+export const myPageSubject = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
 
 function loadPersonSubject(visit: Visit) {
   const { people, viewer, open } = visit;
@@ -23,7 +22,7 @@ const renderLoansOfLeaver = (visit: Visit, person = '') =>
   renderLoansOf(visit, person, visit.words.custody.loans.list.leaving);
 
 /** Offers an election for each role that the reader is about to give up. */
-function renderSuccessorOffers(visit: Visit, roles: readonly Office[]) {
+export function renderSuccessorOffers(visit: Visit, roles: readonly Office[]) {
   const { successor } = visit.words.standing.member;
   return roles.map((role) => (
     <p class="acts">
@@ -44,22 +43,6 @@ const resignationForm = commandForm(LeaveCommunity, {
     ],
   }),
   text: (words) => words.membership.resign,
-});
-
-function loadOwnRoleSubject(visit: Visit) {
-  const {
-    words,
-    params: { role: asked = '' },
-  } = visit;
-  const role = OFFICES.find((one) => one === asked) ?? notFound('role', asked);
-  const which = words.membership.stepDown.which({ role: words.joining.mine.roles[role] });
-  return { ...myPageSubject(visit), details: [<p class="big">{which}</p>, renderSuccessorOffers(visit, [role])] };
-}
-
-const steppingDownForm = commandForm(LayDownRole, {
-  path: 'roles/:role/resignation',
-  subject: loadOwnRoleSubject,
-  text: (words) => words.membership.stepDown,
 });
 
 const applicationForm = commandForm(ApplyAnew, {
@@ -93,4 +76,4 @@ const strikingForm = commandForm(MoveStriking, {
   next: ({ person }) => `/members/${person}`,
 });
 
-export const membershipForms = [resignationForm, steppingDownForm, applicationForm, nameForm, strikingForm];
+export const membershipForms = [resignationForm, applicationForm, nameForm, strikingForm];

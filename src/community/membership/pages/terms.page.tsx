@@ -14,7 +14,9 @@ function describeTerm(visit: Visit, { grantedAt, until, endedAt }: HolderShown):
   const { words, say } = visit.withFullDates();
   const { terms } = words.membership;
   const from = say.day(grantedAt);
-  if (endedAt) return terms.ended({ from, to: say.end.day(endedAt) });
+  // An end at midnight counts as the day before, unless the term only began then.
+  const isBrief = endedAt && say.end.daysFromNow(endedAt) < say.daysFromNow(grantedAt);
+  if (endedAt) return terms.ended({ from, to: isBrief ? from : say.end.day(endedAt) });
   return terms.lasts({ from, to: until === null ? undefined : say.end.day(until) });
 }
 

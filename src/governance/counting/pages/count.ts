@@ -14,6 +14,7 @@ import type { Election } from '../../voting/election.ts';
 import { optionLabelLookup, optionTitleOf } from '../../proposals/pages/candidates.ts';
 import { hasMissedSeat } from '../../proposals/pages/seating.ts';
 import { toldOutcomeOf } from '../../proposal-state/certificate.ts';
+import { howForgone } from '../../protocol-status/won-terms.queries.ts';
 
 export interface CountStep {
   readonly title: string;
@@ -174,14 +175,17 @@ const namesOf = (visit: Visit, measure: Measure, codes: readonly string[]) => ({
   names: visit.say.list(grantsTo(measure, codes).map(({ person }) => visit.name(person))),
 });
 
-/** A winner who left before taking the seat is not called elected. */
+/** A winner who left, declined or was recalled before taking the seat is not called elected. */
 export function nameWinners(visit: Visit, row: ProposalRow, winners: readonly string[]): string {
-  const { elected, wonButLeft } = visit.words.decisions.elections;
+  const { elected, wonButLeft, forgone } = visit.words.decisions.elections;
   const gone = winners.filter((code) => hasMissedSeat(visit, row, code));
   const seated = winners.filter((code) => !gone.includes(code));
   return [
     ...(seated.length > 0 ? [elected(namesOf(visit, row.measure, seated))] : []),
-    ...grantsTo(row.measure, gone).map(({ person }) => wonButLeft({ name: visit.capitalisedName(person) })),
+    ...grantsTo(row.measure, gone).map(({ person }) => {
+      const how = howForgone(row, person);
+      return (how ? forgone[how] : wonButLeft)({ name: visit.capitalisedName(person) });
+    }),
   ].join(' ');
 }
 

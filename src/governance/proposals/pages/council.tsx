@@ -1,5 +1,5 @@
 // What pages say about the council: that it decides, how each councillor voted, and the ways back to the members.
-import { isForCouncil, listCouncillors, MIN_COUNCILLORS } from '#community';
+import { isForCouncil, listCouncillors, MIN_COUNCILLORS, requiredSponsors } from '#community';
 
 import { successorPath } from '#community/membership/pages/held-role.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -137,7 +137,7 @@ async function renderEndOffer(visit: Visit, tables: GovernanceTables, row: Propo
   return (
     ending && (
       <section>
-        <p>{visit.words.council.lastWord}</p>
+        <p>{visit.words.council.lastWord({ needed: requiredSponsors(visit.community?.rules ?? {}) })}</p>
         <div class="acts">
           <AskMembersButton visit={visit} ending={ending} />
         </div>

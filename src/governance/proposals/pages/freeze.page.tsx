@@ -7,6 +7,7 @@ import { requiredTrustees } from '../../privacy/pages/on-proposal.page.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isReaderAtStake } from './state.ts';
 import { rulesFor } from '#community';
+import { describeSecondElection } from './rivals.tsx';
 
 /** Two trustees are needed to open the ballots, and the third is a spare. */
 const MIN_TRUSTEES = 3;
@@ -33,17 +34,19 @@ function TrusteeChoice({ visit, seen: { row, keys = [] } }: ProposalProps) {
   );
 }
 
-export function RivalsWarning({ visit, seen: { rivals } }: ProposalProps) {
+export function RivalsWarning({ visit, seen: { row, rivals } }: ProposalProps) {
   const { title, admitted, consequence } = visit.words.decisions.calling.rivals;
   if (rivals.length === 0) return null;
+  const second = describeSecondElection(visit, row, rivals);
+  const conflict = rivals.some(({ frozenAt }) => frozenAt !== null) ? title : admitted;
   return (
-    <Section class="yours" title={rivals.some(({ frozenAt }) => frozenAt !== null) ? title : admitted}>
+    <Section class="yours" title={second ? visit.words.decisions.elections.second.title : conflict}>
       {rivals.map((rival) => (
         <p>
           <a href={`/proposals/${rival.key}`}>{rival.title}</a>
         </p>
       ))}
-      <p>{consequence}</p>
+      <p>{second ?? consequence}</p>
     </Section>
   );
 }

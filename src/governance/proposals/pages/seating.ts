@@ -5,6 +5,7 @@ import type { Measure } from '../../proposal-state/measure.ts';
 import { grantsTo, type SeatOrder } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { readsCommunity } from '#kernel';
+import { howForgone } from '../../protocol-status/won-terms.queries.ts';
 
 /** Undefined unless the measure gives a role to somebody who has left. Visitors do not learn who is a member. */
 export const noteIfCandidateLeft = (visit: Visit, measure: Measure): string | undefined =>
@@ -28,9 +29,10 @@ export function describeReElection(visit: Visit, measure: Measure, frozenAt: num
 export const isPartlyEnacted = ({ state, orders }: ProposalRow): boolean =>
   state !== 'enacted' && (orders ?? []).some(({ isDone }) => isDone);
 
-/** Undefined if the order is done, needless or about to be done. */
-function findObstacle({ people }: Visit, { state }: ProposalRow, { kind, person, role, isDone, cause }: SeatOrder) {
-  if (isDone) return undefined;
+/** Undefined if the order is done, needless or about to be done, or if `explainForgoneTerms` covers it. */
+function findObstacle({ people }: Visit, row: ProposalRow, { kind, person, role, isDone, cause }: SeatOrder) {
+  const { state } = row;
+  if (isDone || (kind === 'grant-role' && howForgone(row, person))) return undefined;
   if (state === 'passed') {
     if (kind === 'grant-role') return hasLeft(people, person) ? 'left' : undefined;
     return people.member.get(person)?.roles.includes(role) ? 'waits' : undefined;
@@ -40,13 +42,19 @@ function findObstacle({ people }: Visit, { state }: ProposalRow, { kind, person,
   return cause === 'RoleMinimum' ? 'needed' : 'seatEmpty';
 }
 
-/** Whether the option's candidate left the community before they could take the seat. */
+/** Whether the option's candidate left the community, declined or was recalled before they could take the seat. */
 export function hasMissedSeat(visit: Visit, row: ProposalRow, option: string): boolean {
   const [grant] = grantsTo(row.measure, [option]);
+  if (grant && howForgone(row, grant.person)) return true;
   if (!grant || row.state === 'enacted') return false;
   const order = row.orders?.find(({ person }) => person === grant.person);
   return order ? findObstacle(visit, row, order) === 'left' : noteIfCandidateLeft(visit, grant) !== undefined;
 }
+
+export const explainForgoneTerms = (visit: Visit, { forgone }: ProposalRow): string[] =>
+  (forgone ?? []).map(({ person, how }) =>
+    visit.words.decisions.elections.forgone[how]({ name: visit.capitalisedName(person) }),
+  );
 
 export const explainUndoneOrders = (visit: Visit, row: ProposalRow): string =>
   (row.orders ?? [])

@@ -45,6 +45,7 @@ import { SignInAnotherDevicePage } from './devices.page.tsx';
 import { MyPage } from './my-page.page.tsx';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { isKnownReader, redirectPathForUnknownReader } from '#community/people/pages/way-in.ts';
+import { renderWonTermsOf } from '#governance/proposals/pages/won-terms.tsx';
 
 const PATH = '/my-page';
 const ACTS_PER_PAGE = 25;
@@ -91,6 +92,7 @@ export class MyPages {
       manifest: 'my-page',
       main: MyPage({
         visit,
+        wonTerms: await renderWonTermsOf(visit, viewer.person),
         mine,
         isPosted,
         status,

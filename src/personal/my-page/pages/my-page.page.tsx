@@ -28,6 +28,7 @@ interface MyPageProps extends DevicesProps {
   readonly push: PushFacts;
   readonly brought: VNode | undefined;
   readonly loans: VNode;
+  readonly wonTerms: VNode | null;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
   /** True if the confirmation code for a new address has expired or was never emailed. */
@@ -256,6 +257,7 @@ export function MyPage({
   isOnlyWayIn,
   brought,
   loans,
+  wonTerms,
 }: MyPageProps) {
   const { joining } = visit.words;
   // A keeper acts for the community by their role, which the headline names.
@@ -286,6 +288,7 @@ export function MyPage({
           {brought}
           {loans}
           <OwnRolesSection visit={visit} />
+          {wonTerms}
           {visit.viewer.member && !visit.isPast && <AlertDevicesSection visit={visit} push={push} browsers={devices} />}
           <ContactSection
             visit={visit}

@@ -1,5 +1,5 @@
 // Leads through the two votes that make a council: the election of its stewards, and its powers.
-import { hasCouncil } from '#community';
+import { hasCouncil, MIN_COUNCILLORS } from '#community';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Badge } from '#web/kit/list.tsx';
@@ -11,9 +11,6 @@ import { UNDER_WAY } from '../../../protocol-status/rivals.queries.ts';
 import { mayPropose, newProposalPath } from './links.ts';
 import { COUNCIL_STEPS_PATH, startingPointPath } from './starts.tsx';
 
-/** A council needs this many stewards. */
-const SEATS = '3';
-
 const UNDECIDED = ['submitted', 'deliberation', ...UNDER_WAY] as const;
 
 const electsStewards = (measure: Measure): boolean => sharedTermOf(measure)?.role === 'steward';
@@ -24,10 +21,11 @@ export function CouncilStepsPage(visit: Visit, governance: GovernanceTables) {
   const { starts, councilSteps: words } = visit.words.decisions.proposing;
   const { guide } = visit.words.today;
   const underWay = UNDECIDED.flatMap((state) => [...governance.proposal.scan({ state })]);
+  const seats = String(Math.max(MIN_COUNCILLORS, [...visit.people.role.scan({ role: 'steward' })].length));
   const steps = [
     {
       ...words.election,
-      href: newProposalPath({ kind: 'election', role: 'steward', seats: SEATS, replacesHolders: 'true' }),
+      href: newProposalPath({ kind: 'election', role: 'steward', seats, replacesHolders: 'true' }),
       proposed: underWay.find(({ measure }) => electsStewards(measure)),
       isDone: [...governance.proposal.scan({ state: 'enacted' })].some(({ measure }) => electsStewards(measure)),
     },

@@ -1,0 +1,18 @@
+// Decides whether a winner can decline a term that has not begun.
+import { communityRejections, membership, type Membership, type MembershipEvent } from '#community';
+import { accept, decider, refuse, type Act } from '#kernel';
+import { findVotesWon, type WonTerm } from '../protocol-status/won-terms.queries.ts';
+import type { DeclineRole } from './enactment.commands.ts';
+
+export const decliningDecider = decider<MembershipEvent, Membership>()({
+  ...membership,
+  decide: {
+    DeclineRole({ role }: DeclineRole, state, { wonTerms, actor: person }: { wonTerms: readonly WonTerm[] } & Act) {
+      // The person's own stream knows best what has begun or was given up a moment ago.
+      const settled = [...(state.carriedOut ?? []), ...(state.forgone ?? [])];
+      const wonIn = findVotesWon(wonTerms, { person, role }).filter((id) => !settled.includes(id));
+      if (wonIn.length === 0) return refuse(communityRejections.NoTermWon({ role }));
+      return accept({ type: 'RoleDeclined', data: { person, role, wonIn } });
+    },
+  },
+});
