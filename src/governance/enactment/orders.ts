@@ -43,7 +43,7 @@ import {
 import type { Load } from '#runtime';
 import type { ElectionFailure } from '../proposal-state/proposal.events.ts';
 import type { CarryOutOnParty, CarryOutOnPerson } from './enactment.commands.ts';
-import { sharedTermOf } from '../proposal-state/measure.ts';
+import { firstDayOf, sharedTermOf, singleMeasuresOf } from '../proposal-state/measure.ts';
 import {
   electedOptionsOf,
   proposalFold,
@@ -67,6 +67,8 @@ export type OrderTarget =
       readonly wonIn?: readonly string[];
       /** For a grant, whether the winner has declined it or was recalled. */
       readonly isForgone?: boolean;
+      /** For a replaced holder, whether another vote has given them a term with the same first day. */
+      readonly isSpared?: boolean;
       /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or never will. */
       readonly election?: { readonly isFilled: boolean };
     }
@@ -112,6 +114,17 @@ export const loadForgoers = ({ proposal, roll }: ExistingProposal, load: Load): 
 export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPerson, 'kind' | 'person'>): string =>
   `${proposal} ${kind} ${person}`;
 
+/** Of two elections with one first day, neither unseats the other's winners, whichever is carried out first. */
+function hasBegunSameTerm(vote: Proposal, { role }: OrderOnRole, { carriedOut = [] }: Membership, load: Load): boolean {
+  const from = vote.status === 'absent' ? undefined : firstDayOf(vote.text.measure);
+  const grantsSameTerm = (other: Proposal) =>
+    other.status !== 'absent' &&
+    singleMeasuresOf(other.text.measure).some(
+      (way) => way.kind === 'grant-role' && way.role === role && way.from === from,
+    );
+  return from !== undefined && carriedOut.some((id) => grantsSameTerm(load(proposalFold, proposalStream(id))));
+}
+
 /** Loads the orders that the charter recorded for a proposal, with their targets. Only an election has several. */
 export async function loadOrderTargets(proposal: string, load: Load, now: Instant): Promise<OrderTarget[]> {
   const self = load(charter, CHARTER_STREAM);
@@ -132,7 +145,15 @@ export async function loadOrderTargets(proposal: string, load: Load, now: Instan
   return seats.map(({ order, membership: standing }) => {
     const lost = needsSuccessor(self.rules, order.role, seated) ? rolesLostBy(order, standing) : [];
     const indispensable = findIndispensableRoles(lost, order.person, load);
-    return { order, membership: standing, indispensable, isForgone: hasForgone(standing, proposal), election };
+    const isSpared = order.kind === 'recall-role' && hasBegunSameTerm(vote, order, standing, load);
+    return {
+      order,
+      membership: standing,
+      indispensable,
+      isForgone: hasForgone(standing, proposal),
+      isSpared,
+      election,
+    };
   });
 }
 
@@ -196,6 +217,7 @@ function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | un
 function isCarriedOut(proposal: string, concerned: OrderTarget): boolean {
   if ('party' in concerned) return concerned.party.status !== 'absent' && concerned.party.carriedOut.includes(proposal);
   const { order, membership: standing, election } = concerned;
+  if (concerned.isSpared) return true;
   // A holder who has stepped down need not be replaced.
   if (election && order.kind === 'recall-role' && !standing.roles.includes(order.role)) return true;
   return standing.carriedOut?.includes(proposal) ?? false;

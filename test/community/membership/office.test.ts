@@ -30,7 +30,7 @@ import { ConfirmSuspension, LeaveCommunity } from '#community/membership/standin
 import { proposalStream } from '#governance/proposal-state/proposal.ts';
 import { CarryOutOnPerson } from '#governance/enactment/enactment.commands.ts';
 import { after, SYSTEM_ACTOR, type Event, type Viewer } from '#kernel';
-import { toRecordedEvent } from '#runtime';
+import { toRecordedEvent, type Views } from '#runtime';
 import { catalogue } from '#registry.ts';
 import { inForce, passed } from '../../governance/village.ts';
 import { as, executorOver, settle } from '../../engine/runtime/service.ts';
@@ -255,7 +255,9 @@ test('no interleaving of resignations, recalls, grants, ends, suspensions and de
           for (const role of steward ? (['steward', 'keeper'] as const) : (['keeper'] as const))
             await write(`office-${role}`, { type: 'OfficeEntered', data: { role, person } });
         }
-        const parts = { catalogue, bindings: bindingsOf(FEATURE_MODULES) };
+        // A recall looks up the terms that are won but not begun, and here there are none.
+        const views: Views = { read: (view) => Promise.resolve({ position: 0, tables: tablesAfter(view, []) }) };
+        const parts = { catalogue, bindings: bindingsOf(FEATURE_MODULES), views };
         const replicas = [executorOver(log, parts), executorOver(log, parts)];
         const proposalOf = (nth: number) => `00000000-0000-5000-8000-${String(nth).padStart(12, '0')}`;
         for (const [nth, { person: n, role, how }] of steps.entries()) {

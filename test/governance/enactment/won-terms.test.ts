@@ -1,5 +1,6 @@
 // A term of office that is won but has not begun: declining it, recalling its winner, and a second election.
 import { afterEach, describe, expect, test } from '@jest/globals';
+import { after } from '#kernel';
 import type { Townsperson } from '../../support/person.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import type { TestTown } from '../../support/town.ts';
@@ -41,7 +42,7 @@ async function openBeforeElection() {
     expect(await browser.send(path, fields)).toMatchObject({ status: 303 });
   }
   const firstDayComes = () => hall.passes({ seconds: Math.ceil((Date.parse(from) - Date.parse(hall.in({}))) / 1000) });
-  return Object.assign(hall, { grant, election, elects, recalls, holders, submits, firstDayComes });
+  return Object.assign(hall, { from, grant, election, elects, recalls, holders, submits, firstDayComes });
 }
 
 describe('a recall', () => {
@@ -150,11 +151,22 @@ describe('a second election for the same seats', () => {
     expect(await hall.holders()).toEqual(['Kim', 'Lee', 'Mara', 'Rui']);
   });
 
+  test('does not unseat a steward whom the other has re-elected', async () => {
+    const hall = await openBeforeElection();
+    await hall.elects(hall.oren, hall.kim);
+    await hall.elects(hall.iva, hall.lee);
+    await hall.firstDayComes();
+    expect(await hall.holders()).toEqual(['Iva', 'Kim', 'Lee', 'Oren']);
+    expect(hall.service.service.obligations.status().aside).toEqual([]);
+  });
+
   test('leaves no term that ends before it starts if somebody wins both', async () => {
     const hall = await openBeforeElection();
     await hall.elects(hall.kim, hall.lee);
-    await hall.elects(hall.kim, hall.rui);
+    const aSecondLater = after(hall.from, { seconds: 1 });
+    await hall.carries('members', { ...hall.grant(hall.kim), from: aSecondLater, until: hall.in({ days: 300 }) });
     await hall.firstDayComes();
+    await hall.passes({ seconds: 1 });
     expect(await hall.sees(hall.mara, '/roles?terms=all')).toMatch(/Kim (\d+\s\w+\s\d{4}) to \1/);
   });
 
