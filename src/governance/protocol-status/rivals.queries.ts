@@ -66,10 +66,16 @@ export const listSecondElections = (tables: GovernanceTables, row: ProposalRow):
     : [];
 
 /** The newest admitted proposals that could still go to a vote as they are. */
-export const listAdmitted = (tables: GovernanceTables): ProposalRow[] =>
+const listAdmitted = (tables: GovernanceTables): ProposalRow[] =>
   tables.proposal
     .list({ where: { state: 'deliberation' }, order: 'newest', limit: 100 })
     .rows.filter((row) => !isBasedOnOutdatedCharter(tables, row));
+
+/** Whoever can admit a proposal or call its vote is shown every rival. Others learn only of a second election. */
+export const listRivalsShown = (tables: GovernanceTables, row: ProposalRow, may: { admit: boolean; freeze: boolean }) =>
+  may.freeze || may.admit
+    ? findRivals(tables, row, may.admit ? listAdmitted(tables) : [])
+    : listSecondElections(tables, row);
 
 const isWaiting = ({ state }: ProposalRow): boolean => state === 'contestable' || state === 'timelocked';
 

@@ -209,10 +209,9 @@ export function commandForm<
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);
       const targetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
-      const saved = spec.saved?.(subject);
+      const [saved, sequel] = [spec.saved?.(subject), spec.sequel?.(filled)];
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);
       if (saved) return this.forms.edit(sends(filled, subject), acting, targetFor, { visit, saved });
-      const sequel = spec.sequel?.(filled);
       if (sequel) return this.forms.carryOutWith(sends(filled, subject), sequel, acting, targetFor);
       return this.forms.carryOut(sends(filled, subject), acting, targetFor);
     }
