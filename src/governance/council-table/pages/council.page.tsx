@@ -17,8 +17,9 @@ import { sortByName } from '#web/kit/order.ts';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { wonTermsOf } from '../../protocol-status/won-terms.queries.ts';
 import { findEarliestStart } from '../../proposal-state/earliest-start.ts';
-import { grantsTo, seatsOf } from '../../proposal-state/seats.ts';
+import { seatsOf } from '../../proposal-state/seats.ts';
 import { describeCouncillorVote, TooFewCouncillors } from '../../proposals/pages/council.tsx';
 import { describeProposalState } from '../../proposals/pages/state.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
@@ -74,10 +75,8 @@ function Successors({ visit, tables }: Props) {
   return (
     <>
       {waiting.map((row) => {
-        const { measure, winners } = row;
-        const grants = measure.kind === 'grant-role' ? [measure] : grantsTo(measure, winners ?? []);
         const names = visit.say.list(
-          grants
+          wonTermsOf(row)
             .filter(({ role }) => role === 'steward')
             .map(({ person }) => visit.name(person))
             .toSorted(),
