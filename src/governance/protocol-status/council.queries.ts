@@ -60,9 +60,12 @@ export const findLatestTableVote = ({ tableVote }: GovernanceTables, row: Propos
 export const listRecordedAt = ({ tableVote, proposal }: GovernanceTables, session: string): ProposalRow[] =>
   [...new Set([...tableVote.scan({ session })].map((table) => table.proposal))].map((id) => proposal.require(id));
 
-/** The councillors whom a meeting's counted votes show as present. */
-export const listPresentAtTable = ({ tableVote }: GovernanceTables, session: string): string[] =>
-  [...tableVote.scan({ session })].filter(({ state }) => state === 'counted').flatMap(listPresent);
+/** The councillors whom a meeting's counted votes show as present, except those who have disowned a record of it. */
+export function listPresentAtTable({ tableVote }: GovernanceTables, session: string): string[] {
+  const records = [...tableVote.scan({ session })];
+  const present = records.filter(({ state }) => state === 'counted').flatMap(listPresent);
+  return present.filter((person) => !records.some(({ disownedBy }) => disownedBy.includes(person)));
+}
 
 export const COUNCILLOR_VOTES = [...TABLE_MARKS, 'not-yet', 'did-not-vote', 'left-office'] as const;
 

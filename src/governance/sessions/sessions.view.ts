@@ -40,7 +40,11 @@ const projectAttendee =
     const counts = rows.attendance.current(session);
     if (!counts || (arrivals === 0 && checkIns === 0 && listings === 0)) return;
     const { present, checkedIn, listed } = counts;
-    rows.attendance.change(session, { present: present + arrivals, checkedIn: checkedIn + checkIns, listed: listed + listings });
+    rows.attendance.change(session, {
+      present: present + arrivals,
+      checkedIn: checkedIn + checkIns,
+      listed: listed + listings,
+    });
   };
 
 const NOTHING_YET = {

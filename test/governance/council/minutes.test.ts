@@ -38,7 +38,11 @@ async function meets(subjects: readonly string[], present = h.councillors, more:
   }
 
   async function decides(subject: string, prose: string, marks: string, title = subject) {
-    const proposal = await h.makes(h.zara, 'POST /proposals', { ...(await h.text('council', RESOLUTION)), title, prose });
+    const proposal = await h.makes(h.zara, 'POST /proposals', {
+      ...(await h.text('council', RESOLUTION)),
+      title,
+      prose,
+    });
     await h.does(h.zara, `POST /proposals/${proposal}/submission`);
     return records(proposal, marks, idOf(subject));
   }
@@ -54,7 +58,10 @@ async function copiesOf(session: string): Promise<string[]> {
   const browser = await browserOf(h.service, h.rui.id);
   const { html } = await browser.open(`/case-files/meeting/${session}?with=names`);
   const { summary } = verifyCaseFile(Buffer.from(html), await keyShownTo(browser), catalogue);
-  const account = buildCaseFileReport(summary, 'en').account.flatMap(({ heading, paragraphs }) => [heading, ...paragraphs]);
+  const account = buildCaseFileReport(summary, 'en').account.flatMap(({ heading, paragraphs }) => [
+    heading,
+    ...paragraphs,
+  ]);
   const file = account.map((one) => (typeof one === 'string' ? one : one.quote)).join(' ');
   const copies = [page.slice(0, page.indexOf('Share')), markdown, file];
   return copies.map((text) => text.replaceAll(/[\u2066-\u2069]| \(position \d+\)/g, '').replaceAll(/\s+(- )?/g, ' '));
@@ -67,10 +74,14 @@ describe('a council’s minutes', () => {
     await h.does(h.zara, `POST ${at}/agreements`, { itemId: idOf('Gutter'), text: GUTTER, who: h.iva.id });
     await decides('Bees', 'We keep bees', 'yes yes no absent absent');
     await closes();
-    const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'Europe/Lisbon' }).format(new Date(h.in({})));
+    const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'Europe/Lisbon' }).format(
+      new Date(h.in({})),
+    );
     const result = `The council voted on ${day}: 3 yes, 2 no, 0 abstentions.`;
     for (const copy of await copiesOf(session)) {
-      expect(copy).toMatch(/Gutter Decided: We mend the gutter before winter \(?responsible: .*Not confirmed yet.*Bees/);
+      expect(copy).toMatch(
+        /Gutter Decided: We mend the gutter before winter \(?responsible: .*Not confirmed yet.*Bees/,
+      );
       expect(copy).toContain(result);
       expect(copy).toMatch(/Bees Rejected: We keep bees.*3 of its 5 councillors had to say yes.*Accounts No outcome/);
       expect(timesIn(copy, 'No outcome was noted')).toBe(1);
@@ -81,7 +92,9 @@ describe('a council’s minutes', () => {
     await h.passes({ days: 2 });
     await gutter.answers(h.oren, 'confirmation');
     for (const copy of await copiesOf(session)) {
-      expect([GUTTER, result, '3 yes', 'Not confirmed yet'].map((words) => timesIn(copy, words))).toEqual([1, 1, 1, 1]);
+      expect([GUTTER, result, '3 yes, 2 no, 0', 'Not confirmed yet'].map((words) => timesIn(copy, words))).toEqual([
+        1, 1, 1, 1,
+      ]);
       expect(copy).not.toContain('Texts and counts');
     }
     expect(await minutesOf(session, h.rui)).toContain('Yes: Iva, Oren, Zara. No: Noor, Paz.');
@@ -96,7 +109,9 @@ describe('a council’s minutes', () => {
     await h.does(h.zara, `PUT ${at}/agenda`, { items: [{ words: 'Roof' }] });
     await closes();
     for (const copy of await copiesOf(session))
-      expect(copy).toMatch(/Roof Decided: We buy tiles.*Decided \(“Ladder”\): We hire a ladder.*Gate Decided: We paint it/);
+      expect(copy).toMatch(
+        /Roof Decided: We buy tiles.*Decided \(“Ladder”\): We hire a ladder.*Gate Decided: We paint it/,
+      );
   });
 
   test('have only the last of a corrected record, none that was taken back, and mark one that cannot count', async () => {
@@ -109,8 +124,12 @@ describe('a council’s minutes', () => {
     await h.does(h.zara, `POST /proposals/${well.proposal}/withdrawal`);
     await closes();
     for (const copy of await copiesOf(session)) {
-      expect(copy).toMatch(/Shed Decided: We build a shed The council voted on [^:]+: 4 yes.*Pond No outcome was noted/);
-      expect(copy).toMatch(/Path Put to the vote: We lay a path.*That was not my vote.*does not count.*Well Put to the vote.*does not count/);
+      expect(copy).toMatch(
+        /Shed Decided: We build a shed The council voted on [^:]+: 4 yes.*Pond No outcome was noted/,
+      );
+      expect(copy).toMatch(
+        /Path Put to the vote: We lay a path.*That was not my vote.*does not count.*Well Put to the vote.*does not count/,
+      );
       expect(copy).not.toMatch(/5 yes|We dig a pond/);
     }
     const next = await meets([]);
@@ -128,6 +147,16 @@ describe('a council’s minutes', () => {
     const [, markdown] = await copiesOf(session);
     expect(markdown).toMatch(/\d\. As told \(proposal [^)]+\) Decided: As told/);
     expect(timesIn(markdown ?? '', 'Decided:')).toBe(1);
+  });
+
+  test('of a meeting on paper tell a decision and its task together', async () => {
+    const [proposal, session] = [await h.admitted('council'), await h.metOnPaper()];
+    await h.does(h.zara, `POST /proposals/${proposal}/council-vote`, h.marked(session, 'yes yes yes no no'));
+    await h.does(h.zara, `POST /sessions/${session}/agreements`, { text: 'As told', who: h.iva.id });
+    for (const copy of await copiesOf(session)) {
+      expect(copy).toMatch(/Decided: As told\. \(?responsible: /);
+      expect(copy).not.toContain('We agreed');
+    }
   });
 
   test('list whoever disowned a record as present only if she is ticked', async () => {
@@ -148,7 +177,9 @@ describe('a council approves its minutes', () => {
   async function approves(who: Townsperson, session: string, approvedIn: string, refusal?: string) {
     const { revision } = await h.reads(h.zara, `/sessions/${session}/approval`);
     const path = `POST /sessions/${session}/approval`;
-    await (refusal ? h.refuses(refusal, who, path, { approvedIn, revision }) : h.does(who, path, { approvedIn, revision }));
+    await (refusal
+      ? h.refuses(refusal, who, path, { approvedIn, revision })
+      : h.does(who, path, { approvedIn, revision }));
   }
 
   test('without anybody checking in, on the word of a councillor who attended, even after the close', async () => {
@@ -157,7 +188,6 @@ describe('a council approves its minutes', () => {
     const later = await meets([], [h.zara, h.oren, h.mara]);
     await later.closes();
     expect(await h.sees(h.oren, '/')).toContain(ASKS);
-    expect(await minutesOf(later.session, h.oren)).toContain('We approved these minutes');
     for (const one of [h.zara, h.iva, h.mara]) expect(await h.sees(one, '/')).not.toContain(ASKS);
     await approves(h.iva, earlier.session, later.session, 'NotAtSession');
     await approves(h.mara, earlier.session, later.session, 'OtherBodysMinutes');
@@ -171,12 +201,13 @@ describe('a council approves its minutes', () => {
   test('but falls short with one present, and cannot add to a meeting whose own minutes are approved', async () => {
     const sessions: string[] = [];
     for (const present of [h.councillors, h.councillors, [h.oren]]) {
-      const { session, closes } = await meets([], present);
+      const { session, at, closes } = await meets([], present);
+      if (present.length === 1)
+        expect(await h.sees(h.oren, at)).toContain('once two councillors are ticked as present');
       await closes();
       sessions.push(session);
     }
     const [first = '', second = '', third = ''] = sessions;
-    expect(await minutesOf(third, h.oren)).toContain('once two councillors are ticked as present');
     await approves(h.oren, second, third);
     expect(await h.reads(h.zara, `/sessions/${second}/approval`)).toMatchObject({ approvalLacks: ['too-few'] });
     for (const copy of await copiesOf(second)) expect(copy).toContain('This approval falls short');

@@ -276,6 +276,21 @@ describe('minutes', () => {
     approve(written, { kind: 'emergency' }).thenRefused('NotALaterSession');
   });
 
+  test.each([
+    [3, ['too-few']],
+    [4, []],
+  ] as const)('that a council approved in edition %i, with two ticked as present, lack %j', (edition, lacks) => {
+    const ticks = [ZARA, NOOR].map(
+      (person) => ({ type: 'MarkedPresent', data: { session: 'later', person, by: NOOR } }) as const,
+    );
+    const approval = {
+      type: 'MinutesApproved',
+      data: { session: 's', by: ZARA, approvedIn: 'later', edition },
+    } as const;
+    const later = [convened('later', inDays(1), { council: true }), ...ticks, approval];
+    expect(tablesAfter(sessionsView, recorded([...written, ...later])).minutes.get('s')?.approvalLacks).toEqual(lacks);
+  });
+
   test('are not confirmed by anybody who wrote in them, though ticking is no writing', () => {
     approve(written, { actor: NOOR }).thenRefused('WroteTheMinutes');
     approve([...written, noted('Cold', ZARA)], { revision: 3 }).thenRefused('WroteTheMinutes');

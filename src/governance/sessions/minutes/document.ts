@@ -191,7 +191,9 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText) {
   });
   const onAgenda = new Set(items.map(({ proposal }) => proposal));
   const votes = [...histories].flatMap(([id, history]) => listVotes(text, id, history, onAgenda.has(id)));
-  const uncounted = isEarlierEdition(text) ? [] : [...histories.values()].flatMap((one) => listUncountedRecords(text, one));
+  const uncounted = isEarlierEdition(text)
+    ? []
+    : [...histories.values()].flatMap((one) => listUncountedRecords(text, one));
   return { titles: Object.fromEntries(titles), votes, uncounted };
 }
 
@@ -212,7 +214,9 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
   const disowning = isEarlierEdition(text) ? [] : tables.flatMap(({ disownedBy }) => disownedBy);
-  const atTable = tables.flatMap((table) => (table.state === 'counted' ? listPresent(table) : [])).filter((person) => !disowning.includes(person));
+  const atTable = tables
+    .flatMap((table) => (table.state === 'counted' ? listPresent(table) : []))
+    .filter((person) => !disowning.includes(person));
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {
@@ -253,6 +257,8 @@ export function listPeopleNamed(minutes: Minutes): Set<string> {
     ...changes.flatMap(({ of, subject }) => (of === 'attendance' ? subject : [])),
     ...wordings.flatMap(({ measure }) => personsConcernedBy(measure)),
     ...votes.flatMap(listResults).flatMap(({ certificate }) => certificate.hands?.tellers ?? []),
-    ...[...votes, ...uncounted].flatMap(({ table }) => (table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [])),
+    ...[...votes, ...uncounted].flatMap(({ table }) =>
+      table ? [table.recordedBy, ...table.votes.map(({ person }) => person)] : [],
+    ),
   ]);
 }

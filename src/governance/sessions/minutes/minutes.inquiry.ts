@@ -40,6 +40,10 @@ const listRecordedAtTable = (log: WholeLog, text: MinutesText): string[] =>
       ].flatMap(({ data }) => ('session' in data && data.session === text.session ? data.proposal : []))
     : [];
 
+/** When a session can have approved other minutes. A councillor can confirm that after the close. */
+const approvingSpanOf = (text: MinutesText): readonly [from: number, to: number] =>
+  isForCouncil(text) ? [spanOf(text)[0], text.approved?.position ?? Infinity] : spanOf(text);
+
 /** Returns a function that chooses a session's events. What all sessions need is read only once. */
 export function createSourceReader(log: WholeLog): (session: string) => SourceEvent[] {
   // Earlier versions wrote notes to this stream too.
@@ -73,9 +77,8 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     ];
   }
 
-  /** A councillor can confirm an approval after the close. */
   const readApprovedHere = (text: MinutesText): SourceEvent[] =>
-    between<MinutesEvent>(['MinutesApproved'], spanOf(text)[0], isForCouncil(text) ? (text.approved?.position ?? Infinity) : spanOf(text)[1]).flatMap(({ data }) =>
+    between<MinutesEvent>(['MinutesApproved'], ...approvingSpanOf(text)).flatMap(({ data }) =>
       'approvedIn' in data && data.approvedIn === text.session ? outlineOf(readOwn(data.session)) : [],
     );
 

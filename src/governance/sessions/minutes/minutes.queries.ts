@@ -109,7 +109,11 @@ export function listItemsVotedOn(governance: GovernanceTables, session: string, 
  * The items of the last meeting that got no note, agreement or vote at the table, unless this one has them already. The last
  * meeting is the latest of the same title, or else the latest that does not repeat.
  */
-export function listItemsNotReached(tables: SessionTables, row: SessionRow, listVotedOn: (session: string) => Set<string>): MinutesItem[] {
+export function listItemsNotReached(
+  tables: SessionTables,
+  row: SessionRow,
+  listVotedOn: (session: string) => Set<string>,
+): MinutesItem[] {
   const held = tables.session
     .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
     .rows.filter(
@@ -122,7 +126,9 @@ export function listItemsNotReached(tables: SessionTables, row: SessionRow, list
   const subjectOf = (item: AgendaItem): string => ('words' in item ? item.words : item.proposal);
   const listed = new Set(row.agenda.map(subjectOf));
   const votedOn = listVotedOn(last.key);
-  return text.items.filter((item) => !item.isTakenOff && !hasOutcome(text, item) && !votedOn.has(item.id) && !listed.has(subjectOf(item)));
+  return text.items.filter(
+    (item) => !item.isTakenOff && !hasOutcome(text, item) && !votedOn.has(item.id) && !listed.has(subjectOf(item)),
+  );
 }
 
 export interface EarlierMinutes {

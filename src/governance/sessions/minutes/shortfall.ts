@@ -24,7 +24,11 @@ export const listShortfalls = ({ heldAt, laterAt, checkedIn }: Approving, timeZo
 type Text = Omit<MinutesText, 'changes'>;
 
 /** @param attendance at the later session. `listed` are those whom its minutes list as present. */
-export const approvingOf = (earlier: Text, later: Text, attendance: Record<'checkedIn' | 'listed', number>): Approving => ({
+export const approvingOf = (
+  earlier: Text,
+  later: Text,
+  attendance: Record<'checkedIn' | 'listed', number>,
+): Approving => ({
   heldAt: heldAtOf(earlier),
   laterAt: heldAtOf(later),
   checkedIn: Math.max(attendance.checkedIn, later.council && !isEarlierEdition(earlier) ? attendance.listed : 0),

@@ -26,7 +26,8 @@ export function NotReached({ visit, row, tables, governance, room, possible }: P
   const { item: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
   const label = (title: string) => [words.add, <span class="unseen">: {title}</span>];
-  const listVotedOn = (last: string) => listItemsVotedOn(governance, last, !findMeetingObstacle(visit, room.tables, last));
+  const listVotedOn = (last: string) =>
+    listItemsVotedOn(governance, last, !findMeetingObstacle(visit, room.tables, last));
   const offers = listItemsNotReached(tables, row, listVotedOn).flatMap((item) => {
     if ('words' in item)
       return (

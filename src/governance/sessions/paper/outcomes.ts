@@ -71,10 +71,9 @@ export function describeAgreement(
   voice: Voice,
   { text, objections }: Written,
   { agreement, terms, isStruck }: Agreed,
-  agreed = voice.words.agreed,
 ): Line[] {
   const { words } = voice;
-  const [kind, label] = isStruck ? (['struck', words.struck] as const) : (['agreement', agreed] as const);
+  const [kind, label] = isStruck ? (['struck', words.struck] as const) : (['agreement', words.agreed] as const);
   return [
     { kind, label, text: terms.text, detail: describeTerms(voice, terms), agreement },
     ...marksOn(voice, text, 'agreement', agreement),

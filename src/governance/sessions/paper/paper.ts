@@ -6,7 +6,14 @@ import { localTimeOf, msOf } from '#kernel';
 import { runoffOf } from '../../proposal-state/measure.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
-import { heldAtOf, isEarlierEdition, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
+import {
+  heldAtOf,
+  isEarlierEdition,
+  itemsInMinutes,
+  type Change,
+  type MinutesItem,
+  type MinutesText,
+} from '../minutes/text.ts';
 import type { MinutedVote, Wording } from '../minutes/votes.ts';
 import { describeAnnex, type TermsOfVotes } from './annex.ts';
 import { createVoice, fact, type Line, type Passage, type Voice } from './line.ts';
@@ -186,7 +193,9 @@ function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
   const { text } = minutes;
   const atTable = listVotesAtTable(minutes);
   const items = listItems(text, atTable);
-  const atTableByItem = Map.groupBy(atTable, ({ table, proposal }) => items.find(({ id }) => id === (table.item ?? proposal)));
+  const atTableByItem = Map.groupBy(atTable, ({ table, proposal }) =>
+    items.find(({ id }) => id === (table.item ?? proposal)),
+  );
   const votes = minutes.votes.filter(({ table }) => !table || isEarlierEdition(text));
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
   // A decision's task is told with its vote.
@@ -209,9 +218,14 @@ function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
     const lines = describeVoteAtTable(voice, minutes, vote, title);
     if (isHiddenFrom(voice, vote)) return { title: voice.words.unseen, lines };
     const isForMembers = !('span' in vote);
-    return { title, proposal: vote.proposal, isForMembers, lines: [...noteIfRenewal(voice, text, vote.wording), ...lines] };
+    return {
+      title,
+      proposal: vote.proposal,
+      isForMembers,
+      lines: [...noteIfRenewal(voice, text, vote.wording), ...lines],
+    };
   });
-  const other = describeOutcome(voice, minutes);
+  const other = describeOutcome(voice, written);
   const ofEarlierEdition = (votesByItem.get(undefined) ?? []).filter(({ table }) => table);
   const all = [...listed, ...unlisted, ...describeUnlistedVotes(voice, text, ofEarlierEdition)];
   if (other.length === 0) return all.length > 0 ? all : [{ lines: [fact(voice.words.emptyMinutes)] }];

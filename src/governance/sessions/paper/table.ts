@@ -12,6 +12,8 @@ import { describeDisownings, describeEntry, describeMarks, describeTableVote, wi
 
 export type VoteAtTable = UncountedRecord | (MinutedVote & { readonly table: TableVote });
 
+const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
 const positionOf = (vote: VoteAtTable): number => ('span' in vote ? vote.span[0] : vote.position);
 
 /** A record that was taken back before it counted was only a mistake. Earlier editions tell these like other votes. */
@@ -37,14 +39,16 @@ function tally(vote: VoteAtTable) {
   return { yes, no, abstain, roll, needed, outcome, position: result?.position ?? positionOf(vote) } as const;
 }
 
-/** The agreement that says who carries out a decision. It has the same item and the same words. */
-export const findTaskOf = (voice: Voice, { text }: Minutes, vote: VoteAtTable): Agreed | undefined =>
-  tally(vote).outcome === 'carried' && !isHiddenFrom(voice, vote)
-    ? text.agreements.find(
-        ({ item, terms, isStruck }) =>
-          item === (vote.table.item ?? vote.proposal) && !isStruck && terms.text.trim() === vote.wording.prose.trim(),
-      )
-    : undefined;
+/** The agreement that says who carries out a decision. It has the same item, and the decision's words or title. */
+export function findTaskOf(voice: Voice, { text }: Minutes, vote: VoteAtTable): Agreed | undefined {
+  const { proposal, table, wording } = vote;
+  if (tally(vote).outcome !== 'carried' || isHiddenFrom(voice, vote)) return undefined;
+  const words = [wording.prose, wording.title].map(inOneLine);
+  return text.agreements.find(
+    ({ item = proposal, terms, isStruck }) =>
+      item === (table.item ?? proposal) && !isStruck && words.includes(inOneLine(terms.text)),
+  );
+}
 
 function describeStanding(voice: Voice, vote: VoteAtTable): Line[] {
   const { table } = vote;
@@ -64,13 +68,15 @@ export function describeVoteAtTable(voice: Voice, minutes: Minutes, vote: VoteAt
   const { words, day } = voice;
   const { title, prose } = withNames(voice, vote.wording);
   const { outcome, position, ...counts } = tally(vote);
-  const isTitleSaid = title === heading || prose.startsWith(title.replace(/…$/, ''));
+  const isTitleSaid = title === heading || inOneLine(prose).startsWith(title.replace(/…$/, ''));
   const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
   const quote: Line = { kind: 'span' in vote && outcome !== 'void' ? 'decision' : 'quote', label, text: prose };
   const task = findTaskOf(voice, minutes, vote);
+  const [agreed, ...changes] = task ? describeAgreement(voice, minutes, task) : [];
   const text = words.table.result({ day: day(msOf(vote.table.heldAt)), counts: words.counts.plain(counts) });
   return [
-    ...(task ? describeAgreement(voice, minutes, task, label) : [quote]),
+    agreed ? { ...agreed, label, text: prose } : quote,
+    ...changes,
     { kind: outcome === 'void' ? 'fact' : 'result', text, position },
     ...(outcome === 'lost' ? [fact(words.table.needed(counts))] : []),
     ...describeStanding(voice, vote),

@@ -52,10 +52,14 @@ type LastTimeProps = Props & Approver;
 
 /** The link to the form that confirms the approval, or why the reader cannot. */
 function Approval({ minutes, ...approver }: Approver & Pick<EarlierMinutes, 'minutes'>) {
-  const { refusals, minutes: { approval: words } } = approver.visit.words;
+  const {
+    refusals,
+    minutes: { approval: words },
+  } = approver.visit.words;
   const offer = assessApproval(approver, minutes);
   if (!offer) return null;
-  if (offer !== 'offered') return <p class="soft no-print">{offer === 'VoteStillWaits' ? refusals(offer) : words[offer]}</p>;
+  if (offer !== 'offered')
+    return <p class="soft no-print">{offer === 'VoteStillWaits' ? refusals(offer) : words[offer]}</p>;
   return (
     <ButtonLink variant="secondary" class="no-print" href={approvalPath(minutes.key, approver.row.key)}>
       {words.act}
@@ -132,18 +136,6 @@ function EarlierMinutesList({ list, ...props }: LastTimeProps & { readonly list:
         </li>
       ))}
     </ul>
-  );
-}
-
-/** The last minutes, on a closed meeting's own, while a councillor can still confirm that it approved them. */
-export function LeftToApprove(props: LastTimeProps) {
-  const { visit, tables, row } = props;
-  const [last] = row.state === 'closed' ? minutesBefore(tables, row, visit.community?.rules) : [];
-  if (!last || !assessApproval(props, last.minutes)) return null;
-  return (
-    <Section class="no-print" title={visit.words.minutes.lastTime.title}>
-      <EarlierMinutesList {...props} list={[last]} />
-    </Section>
   );
 }
 

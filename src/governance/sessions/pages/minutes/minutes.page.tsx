@@ -15,7 +15,6 @@ import { mayWriteMinutes } from '../../possible.ts';
 import type { SessionRow, SessionTables } from '../../sessions.queries.ts';
 import { PaperFoot, PaperHead } from '../paper.tsx';
 import { WhatFollows } from '../series.page.tsx';
-import { LeftToApprove } from './approval.tsx';
 import { Lines } from './lines.tsx';
 import { readsCommunity } from '#kernel';
 import { UserTitle } from '#web/kit/written.tsx';
@@ -130,7 +129,6 @@ export function MinutesPage(props: Props) {
         {paper?.place}
       </p>
       {props.tableVotes}
-      <LeftToApprove {...props} />
       {paper?.parts.map((part) => (
         <PartOfMinutes {...props} part={part} />
       ))}
