@@ -78,7 +78,9 @@ inBrowser('a council’s evening', (browser) => {
       await tap(row.getByRole('button', { name: 'Save' }));
     }
     const dogs = main(zara).getByRole('listitem').filter({ hasText: 'Dogs in the yard' });
-    expect(await readText(dogs)).toMatch(/No dogs in the yard\.\s+Carried\. Yes: Iva, Oren and Zara\. No: Noor and Paz/);
+    expect(await readText(dogs)).toMatch(
+      /No dogs in the yard\.\s+Carried\. Yes: Iva, Oren and Zara\. No: Noor and Paz/,
+    );
     await inspect(zara, 'evening-recorded');
     await tap(link(zara, 'Close the meeting'));
     expect(await readText(main(zara))).not.toContain('No outcome');
@@ -93,7 +95,10 @@ inBrowser('a council’s evening', (browser) => {
       const text = await readText(page.locator('.of-agenda'));
       expect(text).not.toContain('No outcome');
       for (const [index, decision] of DECISIONS.entries()) {
-        const underItem = text.slice(text.indexOf(ITEMS[index]!), text.indexOf(ITEMS[index + 1]!, text.indexOf(decision) + decision.length));
+        const underItem = text.slice(
+          text.indexOf(ITEMS[index]!),
+          text.indexOf(ITEMS[index + 1]!, text.indexOf(decision) + decision.length),
+        );
         expect(underItem).toContain(`Decided: ${decision}`);
         expect(text.split(decision)).toHaveLength(2);
       }

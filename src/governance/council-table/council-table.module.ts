@@ -7,6 +7,7 @@ import { answerForms } from './pages/answer.forms.tsx';
 import { CouncilTablePages } from './pages/council-table.controller.ts';
 import { recorderTasks } from './pages/recorder-tasks.ts';
 import { tableVoteTasks } from './pages/tasks.ts';
+import { VouchingPages } from './pages/vouching.controller.ts';
 import * as handlers from './council-table.handlers.ts';
 
 @Module(
@@ -14,7 +15,7 @@ import * as handlers from './council-table.handlers.ts';
     registry: councilTableRegistry,
     handlers: [handlers],
     controllers: [CouncilTableController],
-    pages: [CouncilTablePages, ...answerForms],
+    pages: [CouncilTablePages, VouchingPages, ...answerForms],
     providers: [provideTasks(tableVoteTasks), provideTasks(recorderTasks)],
   }),
 )

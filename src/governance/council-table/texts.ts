@@ -87,7 +87,8 @@ export const councilTable = {
   takeBack: {
     title: 'Take back the record',
     fields: {},
-    consequence: 'It no longer counts. You can then record the vote again. A task that you gave with it stays until you strike it out.',
+    consequence:
+      'It no longer counts. You can then record the vote again. A task that you gave with it stays until you strike it out.',
     submit: 'Yes, take it back',
   },
   page: {

@@ -109,11 +109,17 @@ export const listYes = (votes: readonly CouncillorVote[]): string[] =>
 export const carry = (people: readonly string[], council: readonly string[]): boolean =>
   people.filter((one) => council.includes(one)).length >= Math.max(2, councilMajorityOf(council.length).floor.n);
 
+export const isCarried = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): boolean =>
+  listYes(listStandingVotes({ votes, disownedBy })).length >= councilMajorityOf(votes.length).floor.n;
+
 /** Whether the Yes that is left would carry both the council that met, and the one when the record was made. */
 export function survivesDisowning({ votes, disownedBy, inOffice }: TableVote, person: string): boolean {
-  const yes = listYes(listStandingVotes({ votes, disownedBy: [...disownedBy, person] }));
-  return yes.length >= councilMajorityOf(votes.length).floor.n && carry(yes, inOffice);
+  const left = { votes, disownedBy: [...disownedBy, person] };
+  return isCarried(left) && carry(listYes(listStandingVotes(left)), inOffice);
 }
+
+/** The id of the item that a vote stands under, if the agenda has that. A proposal's item has the proposal's id. */
+export const itemOf = ({ item, proposal }: TableVote): string => item ?? proposal;
 
 export function evolveTableVote(table: TableVote | undefined, event: TableVoteEvent): TableVote | undefined {
   if (event.type === 'CouncilVoteRecorded') {

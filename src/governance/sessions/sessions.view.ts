@@ -66,7 +66,7 @@ const NOTHING_YET = {
 
 export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
   name: 'sessions',
-  version: 11,
+  version: 12,
   tables,
   parts: [textProjection, minutesProjection],
   project: {

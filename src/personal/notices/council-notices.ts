@@ -87,7 +87,11 @@ export function addressCouncillors(
   const mark = TABLE_MARKS.find((one) => one === facts['mark']);
   const note = repeatsMembers(tables, row, since) ? ('repeatsMembers' as const) : undefined;
   return {
-    facts: { title: row.title, path: `/proposals/${row.key}`, ...defined({ mark, note }) },
+    facts: {
+      title: row.title,
+      path: `/sessions/${table.session}/council-votes/confirmation`,
+      ...defined({ mark, note }),
+    },
     concerns: (person) => persons.includes(person),
   };
 }

@@ -88,7 +88,8 @@ describe('a vote at the table', () => {
     const { proposal, session } = await confirmed('yes yes yes no stepped-out');
     await h.passes({ days: 3 });
     const paths = [`/proposals/${proposal}`, `/proposals/${proposal}/recount`, `/sessions/${session}/minutes`];
-    for (const path of [...paths, '/council']) expect(await h.sees(h.rui, path)).toMatch(/at the table.*Zara and Oren/);
+    for (const path of [...paths, '/council'])
+      expect(await h.sees(h.rui, path)).toMatch(/at the table.*(Zara and Oren|Oren, Zara)/);
     expect(await h.sees(h.rui, `/sessions/${session}/minutes`)).toMatch(/No: Noor.*Stepped out: Paz/);
     for (const path of paths) expect(await h.sees(undefined, path)).not.toMatch(/Zara|Oren|Noor|Paz|without a sign-in/);
     const { heldAt } = await h.reads<{ heldAt: string }>(h.rui, `/proposals/${proposal}/council-vote`);

@@ -20,5 +20,7 @@ export async function listCouncilToTick(
   const isAway = (id: string): boolean =>
     sessions.attendee.get(presenceKey(session, id))?.apologisedFor === beginsAt ||
     records.some((table) => markOf(table, id) === 'absent' || table.disownedBy.includes(id));
-  return sortByName(councillors.map((id) => ({ id, name: visit.capitalisedName(id), isExpected: isFirst && !isAway(id) })));
+  return sortByName(
+    councillors.map((id) => ({ id, name: visit.capitalisedName(id), isExpected: isFirst && !isAway(id) })),
+  );
 }

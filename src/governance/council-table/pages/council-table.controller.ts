@@ -83,12 +83,16 @@ export class CouncilTablePages {
     const page = `/sessions/${session}${meeting.enteredAt === null ? `#item-${item ?? 'other'}` : '/minutes'}`;
     const step = (name: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, name) });
     const next = await this.forms.carryOut(command, step('records it'), page);
-    const task = isCarried({ votes }) && toTaskCommand(filled, tables, proposal);
+    const task = isCarried({ votes, disownedBy: [] }) && toTaskCommand(filled, tables, proposal);
     return task ? this.forms.carryOut(task, step('gives the task'), page) : next;
   }
 
   /** The proposal for a typed question, as `questionValueOf` gives it. */
-  private async findOrSubmit(filled: FilledCouncilVote, { visit, tables, met }: Recording, acting: Acting): Promise<string> {
+  private async findOrSubmit(
+    filled: FilledCouncilVote,
+    { visit, tables, met }: Recording,
+    acting: Acting,
+  ): Promise<string> {
     const { governance } = tables;
     const known = listRecordedAt(governance, filled.session).find((row) => isSameQuestion(filled, row));
     if (known) return questionValueOf(known);

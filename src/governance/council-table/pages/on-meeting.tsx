@@ -7,6 +7,8 @@ import { isCarried } from '../../proposal-state/table-vote.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
 import type { AgendaItemOnPage } from '../../sessions/pages/agenda.ts';
+import { Lines } from '../../sessions/pages/minutes/lines.tsx';
+import type { Line } from '../../sessions/paper/line.ts';
 import { wordsOfDecision } from './recording.form.ts';
 import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
 import { assessRecord, describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
@@ -42,13 +44,28 @@ function ItemVote(props: RoomProps & RecordedVote) {
   );
 }
 
-export const ItemVotes = ({ votes, ...room }: RoomProps & { readonly votes: readonly RecordedVote[] }) => (
-  <>
-    {votes.map((vote) => (
-      <ItemVote {...room} {...vote} />
-    ))}
-  </>
-);
+interface OutcomeProps extends RoomProps {
+  readonly votes: readonly RecordedVote[];
+  /** The item's note and agreements. */
+  readonly lines: readonly Line[];
+}
+
+/** A decision's task has the decision's words, which are not shown twice. */
+export function ItemOutcome({ votes, lines, ...room }: OutcomeProps) {
+  const decisions = votes.map(({ row }) => wordsOfDecision(row));
+  const shorten = ({ detail, ...line }: Line): Line => ({ ...line, text: detail || line.text });
+  const shown = lines.map((line) =>
+    line.kind === 'agreement' && decisions.includes(line.text) ? shorten(line) : line,
+  );
+  return (
+    <>
+      {votes.map((vote) => (
+        <ItemVote {...room} {...vote} />
+      ))}
+      <Lines visit={room.visit} session={room.meeting.key} lines={shown} />
+    </>
+  );
+}
 
 export function RecordVoteLink({ item, ...room }: RoomProps & { readonly item?: AgendaItemOnPage | undefined }) {
   const { visit, tables, meeting } = room;

@@ -70,7 +70,8 @@ export class FilledCouncilVote {
  * @throws Rejection that names each councillor without a mark
  */
 export function readMarks({ votes, present }: FilledCouncilVote, councillors: readonly string[]): CouncillorVote[] {
-  const unanimous = present === undefined ? [] : councillors.map((one) => [one, present.includes(one) ? 'yes' : 'absent']);
+  const unanimous =
+    present === undefined ? [] : councillors.map((one) => [one, present.includes(one) ? 'yes' : 'absent']);
   const marked = Object.entries({ ...Object.fromEntries(unanimous), ...votes }).flatMap(([person, value]) => {
     const vote = TABLE_MARKS.find((mark) => mark === value);
     return vote ? { person, vote } : [];

@@ -94,13 +94,13 @@ function QuestionFields(props: Recording) {
         <FieldGroup visit={visit} name="question" label={words.question}>
           {proposals.map((row, index) => (
             <>
-            <RadioOption
-              name="question"
-              option={[questionValueOf(row), row.title, noteOn(row)]}
-              checked={questionValueOf(row) === chosen}
-              required
-            />
-            {revisions[index]}
+              <RadioOption
+                name="question"
+                option={[questionValueOf(row), row.title, noteOn(row)]}
+                checked={questionValueOf(row) === chosen}
+                required
+              />
+              {revisions[index]}
             </>
           ))}
           <RadioOption
@@ -147,7 +147,13 @@ function TaskFields({ visit, meeting, doers }: Recording) {
         {councilTable.record.ifCarried} {areManyMembers(visit) && councilTable.record.onlyCouncillors}
       </p>
       <Select visit={visit} name="who" label={who.label} options={[['', form.none], ...options]} />
-      <Field visit={visit} name="due" label={due.label} type="date" min={dayOf(msOf(meeting.beginsAt), visit.say.timeZone)} />
+      <Field
+        visit={visit}
+        name="due"
+        label={due.label}
+        type="date"
+        min={dayOf(msOf(meeting.beginsAt), visit.say.timeZone)}
+      />
     </details>
   );
 }
@@ -155,7 +161,9 @@ function TaskFields({ visit, meeting, doers }: Recording) {
 /** Enter presses a form's first button, so that is never "All present said yes". */
 function SubmitButtons({ visit, tables, meeting, councillors, corrected }: Recording) {
   const { record: words } = visit.words.councilTable;
-  const present = councillors.map(({ id }) => id).filter((one) => tables.sessions.attendee.get(presenceKey(meeting.key, one))?.isListed);
+  const present = councillors
+    .map(({ id }) => id)
+    .filter((one) => tables.sessions.attendee.get(presenceKey(meeting.key, one))?.isListed);
   const isQuick = !corrected && present.length >= councilMajorityOf(councillors.length).floor.n;
   return (
     <>
@@ -200,8 +208,14 @@ export function RecordingPage(props: Recording) {
         <PostForm action={`${at}/council-votes`}>
           <ErrorSummary visit={visit} labels={labels} />
           {items.length > 0 && (
-<Select visit={visit} name="item" label={words.item} value={item ?? ''} options={[...items, ['', visit.words.minutes.other]]} />
-)}
+            <Select
+              visit={visit}
+              name="item"
+              label={words.item}
+              value={item ?? ''}
+              options={[...items, ['', visit.words.minutes.other]]}
+            />
+          )}
           <QuestionFields {...props} />
           <TaskFields {...props} />
           <MarkFields {...props} />

@@ -19,7 +19,11 @@ import { checkCouncilOf, findMeetingObstacle, isRecordable, loadCouncilOf, mayRe
 const MAX_PROPOSALS = 30;
 
 /** The proposals that the council could have voted on. Under an item, those that belong to another are left out. */
-function listQuestions({ visit, tables: { governance }, meeting }: RoomProps, asked: ProposalRow | undefined, item: string | undefined) {
+function listQuestions(
+  { visit, tables: { governance }, meeting }: RoomProps,
+  asked: ProposalRow | undefined,
+  item: string | undefined,
+) {
   const onAgenda = listAgendaProposals(governance, meeting);
   const newest = (['submitted', 'deliberation'] as const).flatMap(
     (state) =>

@@ -3,7 +3,11 @@ import { readsCommunity } from '#kernel';
 import { formatNames } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { TABLE_MARKS, type TableVote } from '../../proposal-state/table-vote.ts';
-import { findVisibleProposal, type GovernanceTables, type ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
+import {
+  findVisibleProposal,
+  type GovernanceTables,
+  type ProposalRow,
+} from '../../protocol-status/protocol-status.queries.ts';
 
 export interface RecordedVote {
   readonly row: ProposalRow;

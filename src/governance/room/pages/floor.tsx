@@ -20,7 +20,8 @@ export function RoomStatus(props: RoomProps) {
   const { room: words } = visit.words;
   const obstacle = whyMeetingCannotVote(meeting, tables.rules, visit.now)?.name;
   if (obstacle === 'NoCouncil') return <p class="soft">{visit.words.council.meeting.powerless}</p>;
-  if (isForCouncil(meeting)) return meeting.state === 'open' ? <p class="no-print">{describeAttendance(props)}</p> : null;
+  if (isForCouncil(meeting))
+    return meeting.state === 'open' ? <p class="no-print">{describeAttendance(props)}</p> : null;
   if (obstacle === 'CalledTooLate') return <p class="soft">{words.calledTooLate(describeNotice(visit, meeting))}</p>;
   if (obstacle === 'TimeToVoteOver') return <p class="soft no-print">{words.timeOver}</p>;
   if (obstacle === 'NoRoomVotes' && meeting.kind === 'ordinary' && visit.viewer.member && !visit.isPast)

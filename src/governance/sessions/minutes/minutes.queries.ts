@@ -10,6 +10,7 @@ import {
 } from '#community';
 import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
 import type { Read } from '#runtime';
+import { itemOf } from '../../proposal-state/table-vote.ts';
 import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
@@ -102,12 +103,12 @@ export function listItemsVotedOn(governance: GovernanceTables, session: string, 
       state === 'counted' ||
       (canStillCount && findWaitingTableVote(governance, governance.proposal.require(proposal))?.record === record),
   );
-  return new Set(standing.map(({ item, proposal }) => item ?? proposal));
+  return new Set(standing.map(itemOf));
 }
 
 /**
- * The items of the last meeting that got no note, agreement or vote at the table, unless this one has them already. The last
- * meeting is the latest of the same title, or else the latest that does not repeat.
+ * The items of the last meeting that got no note, agreement or vote at the table, unless this one has them already.
+ * The last meeting is the latest of the same title, or else the latest that does not repeat.
  */
 export function listItemsNotReached(
   tables: SessionTables,

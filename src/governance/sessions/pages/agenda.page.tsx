@@ -8,7 +8,7 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ItemVotes, RecordVoteLink } from '../../council-table/pages/on-meeting.tsx';
+import { ItemOutcome, RecordVoteLink } from '../../council-table/pages/on-meeting.tsx';
 import { listRecordedVotes } from '../../council-table/pages/records.ts';
 import { itemOf } from '../../proposal-state/table-vote.ts';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
@@ -23,7 +23,7 @@ import type { AllowedSessionActions } from '../possible.ts';
 import { emergencyRuleOf } from '../session.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
-import { Lines, voiceOf } from './minutes/lines.tsx';
+import { voiceOf } from './minutes/lines.tsx';
 
 export interface SessionPageData {
   readonly row: SessionRow;
@@ -200,9 +200,10 @@ function AgendaListItem(props: ItemProps) {
         </div>
       )}
       <ItemShowOfHandsStatus {...props} />
-      {isReadable && !item.isTakenOff && !isRecorded(item) && <ItemInRoom {...seen.room} item={item} leading={seen.leading} />}
-      <ItemVotes {...seen.room} votes={item.votes} />
-      <Lines visit={visit} session={seen.row.key} lines={item.lines} />
+      {isReadable && !item.isTakenOff && !isRecorded(item) && (
+        <ItemInRoom {...seen.room} item={item} leading={seen.leading} />
+      )}
+      <ItemOutcome {...seen.room} votes={item.votes} lines={item.lines} />
       {!visit.isPast && <ItemActions {...props} />}
     </li>
   );
@@ -224,7 +225,9 @@ export function AgendaSection({ visit, seen }: SessionProps) {
   const { row, tables, items, possible } = seen;
   const others = describeOutcome(voiceOf(visit), writtenOf(tables, row.key));
   const mayNote = possible.note && !isPast;
-  const otherVotes = listRecordedVotes(visit, seen.governance, row.key).filter((vote) => !items.some(({ id }) => id === itemOf(vote.table)));
+  const otherVotes = listRecordedVotes(visit, seen.governance, row.key).filter(
+    (vote) => !items.some(({ id }) => id === itemOf(vote.table)),
+  );
   const hasOther = mayNote || others.length + otherVotes.length > 0;
   return (
     <Section title={sessions.agenda} id="agenda">
@@ -239,8 +242,7 @@ export function AgendaSection({ visit, seen }: SessionProps) {
           {hasOther && (
             <li id="item-other" class="unnumbered">
               <b>{minutes.other}</b>
-              <ItemVotes {...seen.room} votes={otherVotes} />
-              <Lines visit={visit} session={row.key} lines={others} />
+              <ItemOutcome {...seen.room} votes={otherVotes} lines={others} />
               {mayNote && <OutcomeLinks visit={visit} seen={seen} />}
             </li>
           )}

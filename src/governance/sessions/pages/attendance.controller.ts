@@ -111,7 +111,8 @@ export class AttendancePages {
       row.kind === 'emergency' &&
       present.has(person) &&
       readOwnCheckIn(this.log, row.key, person, visit.position);
-    const council = row.council && !query['search'] ? await listCouncilToTick(visit, { sessions, governance }, row) : [];
+    const council =
+      row.council && !query['search'] ? await listCouncilToTick(visit, { sessions, governance }, row) : [];
     const others = (isPossible ? await findMembers() : []).filter(({ id }) => !council.some((one) => one.id === id));
     const members = [...council, ...others].map((one) => ({ ...one, isFixed: isFixed(one.id) }));
     const seen = { row, isPossible, inMinutes, present, members };

@@ -324,7 +324,7 @@ export function SessionPage({ visit, seen }: Props) {
           )}
           <div>
             {isAhead && row.kind === 'ordinary' && (
-              <LastTime visit={visit} tables={tables} row={row} isPresent={possible.checkOut} />
+              <LastTime visit={visit} tables={tables} room={seen.room.tables} row={row} isPresent={possible.checkOut} />
             )}
             <AgendaSection visit={visit} seen={seen} />
             <NotReached visit={visit} {...seen} />

@@ -4,6 +4,7 @@ import { isForCouncil } from '#community';
 import { tellApart } from '#engine/kernel/names';
 import { localTimeOf, msOf } from '#kernel';
 import { runoffOf } from '../../proposal-state/measure.ts';
+import { itemOf } from '../../proposal-state/table-vote.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
 import {
@@ -193,9 +194,7 @@ function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
   const { text } = minutes;
   const atTable = listVotesAtTable(minutes);
   const items = listItems(text, atTable);
-  const atTableByItem = Map.groupBy(atTable, ({ table, proposal }) =>
-    items.find(({ id }) => id === (table.item ?? proposal)),
-  );
+  const atTableByItem = Map.groupBy(atTable, ({ table }) => items.find(({ id }) => id === itemOf(table)));
   const votes = minutes.votes.filter(({ table }) => !table || isEarlierEdition(text));
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
   // A decision's task is told with its vote.

@@ -1,7 +1,7 @@
 // Puts a vote at the council's table into words: what was decided, who does it, and how each councillor voted.
 import { councilMajorityOf } from '#community';
 import { msOf } from '#kernel';
-import { listStandingVotes, type TableMark, type TableVote } from '../../proposal-state/table-vote.ts';
+import { itemOf, listStandingVotes, type TableMark, type TableVote } from '../../proposal-state/table-vote.ts';
 import type { Minutes } from '../minutes/document.ts';
 import type { UncountedRecord } from '../minutes/records.ts';
 import { isEarlierEdition, type Agreed } from '../minutes/text.ts';
@@ -46,7 +46,7 @@ export function findTaskOf(voice: Voice, { text }: Minutes, vote: VoteAtTable): 
   const words = [wording.prose, wording.title].map(inOneLine);
   return text.agreements.find(
     ({ item = proposal, terms, isStruck }) =>
-      item === (table.item ?? proposal) && !isStruck && words.includes(inOneLine(terms.text)),
+      item === itemOf(table) && !isStruck && words.includes(inOneLine(terms.text)),
   );
 }
 

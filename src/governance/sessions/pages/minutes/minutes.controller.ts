@@ -12,7 +12,6 @@ import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { TableVotesSection } from '../../../council-table/pages/on-meeting.tsx';
 import { readRoomTables } from '../../../room/pages/room.ts';
 import { SessionDocuments } from '../../documents.service.ts';
 import { TickAgreement, WithdrawMinutesObjection } from '../../minutes/minutes.commands.ts';
@@ -65,12 +64,11 @@ export class MinutesPages {
     const address = `${shareableOriginOf(visit.origin, this.site)}/sessions/${row.key}/minutes`;
     const publicKey = formatPublicKey(this.proofs.publicKey());
     const room = await readRoomTables(visit);
-    const tableVotes = TableVotesSection({ visit, tables: room, meeting: row });
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
       marks: timelineMarksOf(visit, row, this.log),
       scripts: SHARE_SCRIPTS,
-      main: MinutesPage({ visit, row, tables, room, paper, address, publicKey, tableVotes }),
+      main: MinutesPage({ visit, row, tables, room, paper, address, publicKey }),
     });
   }
 

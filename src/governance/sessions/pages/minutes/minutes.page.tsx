@@ -1,4 +1,3 @@
-import type { ComponentChildren } from 'preact';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -7,6 +6,7 @@ import { More } from '#web/kit/more.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { CheckRecordsLink, RecordVoteLink } from '../../../council-table/pages/on-meeting.tsx';
 import { composeMinutesMessage, ShareSection } from '../../../proposals/pages/share.tsx';
 import type { RoomTables } from '../../../room/room.queries.ts';
 import type { Passage } from '../../paper/line.ts';
@@ -30,8 +30,6 @@ interface Props {
   readonly address: string;
   /** The community's public key, with which a case file is checked. */
   readonly publicKey: string;
-  /** The votes at a council's table, and the way to record one. */
-  readonly tableVotes: ComponentChildren;
 }
 
 function PassageOfMinutes({ visit, row, passage }: Props & { readonly passage: Passage }) {
@@ -73,16 +71,19 @@ function PartOfMinutes({ part: { kind, heading, passages }, ...props }: Props & 
   );
 }
 
-function MinutesActions({ visit, row, tables }: Props) {
+function MinutesActions({ visit, row, tables, room }: Props) {
   const { viewer, community, isPast } = visit;
   const { sessions, minutes: words } = visit.words;
   const at = `/sessions/${row.key}`;
   const mayWrite =
     !isPast && row.state === 'closed' && community && mayWriteMinutes(tables, viewer, community.rules, row);
-  const [href, label] = row.enteredAt !== null ? [`${at}/agreements`, words.add] : [at, words.correctMinutes];
+  const add = row.council ? visit.words.councilTable.giveTask.title : words.add;
+  const [href, label] = row.enteredAt !== null ? [`${at}/agreements`, add] : [at, words.correctMinutes];
   return (
     <>
+      <CheckRecordsLink visit={visit} tables={room} meeting={row} />
       <PrintButton text={sessions.print} />
+      {row.agenda.length === 0 && <RecordVoteLink visit={visit} tables={room} meeting={row} />}
       {mayWrite && (
         <ButtonLink variant="secondary" href={href}>
           {label}
@@ -128,7 +129,6 @@ export function MinutesPage(props: Props) {
         <br />
         {paper?.place}
       </p>
-      {props.tableVotes}
       {paper?.parts.map((part) => (
         <PartOfMinutes {...props} part={part} />
       ))}
