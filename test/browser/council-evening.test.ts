@@ -58,7 +58,7 @@ inBrowser('a council’s evening', (browser) => {
     await inspect(zara, 'evening-open');
 
     async function beginsRecord(index: number, kind: string) {
-      await tap(link(zara, `Record the vote: ${ITEMS[index]}`));
+      await tap(link(zara, new RegExp(`Record the vote.*${ITEMS[index]}`)));
       await fill(zara.getByLabel('What was the question?'), DECISIONS[index]!);
       await tap(zara.getByRole('radio', { name: kind }));
     }
@@ -112,7 +112,7 @@ inBrowser('a council’s evening', (browser) => {
     for (const decision of DECISIONS) await sees(oren, decision);
     await inspect(oren, 'evening-vouching');
     await tap(button(oren, 'Yes, that is how we voted'));
-    await sees(oren, 'Nothing here waits for you');
+    await sees(oren, 'You have vouched.');
     await inspect(oren, 'evening-vouched');
 
     const { rows } = await h.reads<{ rows: { state: string; beginsAt: string }[] }>(h.zara, '/sessions');
@@ -122,12 +122,13 @@ inBrowser('a council’s evening', (browser) => {
     await tap(link(oren, /Council/));
     await tap(button(oren, 'Open the meeting'));
     expect(await readText(main(oren))).not.toContain('Not reached last time');
+    await tap(link(oren, 'Tick off who is here'));
+    await tap(button(oren, 'Save the list'));
     await inspect(oren, 'evening-next-month');
     await tap(link(oren, 'We approved these minutes'));
     await tap(button(oren, 'Yes, we approved them'));
     await expectPlainMinutes(oren, 'evening-approved');
-    await sees(oren, /approved the minutes/);
+    await sees(oren, /Approved at .*Council.*confirmed by .?Oren/);
     expect(taps).toBeLessThanOrEqual(45);
-    console.log('TAPS', taps);
   }, 300_000);
 });

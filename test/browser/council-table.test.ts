@@ -87,7 +87,7 @@ inBrowser('a council at its table', (browser) => {
       await zara.getByRole('group', { name }).getByRole('radio', { name: mark, exact: true }).check();
     await inspect(zara, 'table-form');
     await submit(zara, 'Record the vote');
-    await sees(zara, 'It counts once one more councillor who took part confirms it.');
+    await sees(zara, 'Not confirmed yet.');
     await inspect(zara, 'table-recorded');
     const minutes = zara.url();
 

@@ -124,6 +124,7 @@ inBrowser('a town with a council', (browser) => {
       await submit(page, 'I am here');
     }
     await sees(zara, '3 of 5 councillors are present.');
+    await follow(zara, TITLE);
     await follow(zara, new RegExp(`^Vote now.*${TITLE}`));
     await inspect(zara, 'council-vote-now');
     await submit(zara, 'Open the vote');

@@ -24,7 +24,7 @@ const FINGERPRINTS: Readonly<Record<number, string>> = {
   5: '20249830c53cb3e8',
   6: 'f168dc703b07f854',
   7: 'dfc1dd34adcb6edd',
-  8: '90651145f9e987d8',
+  8: '1e17e093f085c2d8',
 };
 
 test('the events are those of their format', () => {

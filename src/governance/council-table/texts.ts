@@ -53,13 +53,17 @@ export const councilTable = {
     ),
     ifCarried: 'It is noted only if the vote carried.',
     onlyCouncillors: 'For anybody but a councillor, give the task afterwards, under the item.',
-    present: message<{ names: string }>('Ticked as present: {names}.'),
+    present: message<{ names: string }>('Ticked as present: {names}. Mark only those who did not say yes.'),
+    tickFirst: sentence<{ link: Link }>(
+      'If you <link>tick off who is here</link> first, you need not mark those who said yes.',
+    ),
     allSaidYes: 'All present said yes',
     othersSaidYes: 'All others present said yes',
     marks: 'How did each councillor vote?',
     consequence:
       'Each councillor is told how they are recorded. It counts once two who took part vouch for it, and you are the first if you did. It then waits at least three days.',
     submit: 'Record the vote',
+    another: 'Record another vote',
   },
   giveTask: {
     title: 'Give somebody a task',
@@ -71,7 +75,7 @@ export const councilTable = {
       'You vouch that the council voted on {count, plural, =1 {the text that waits for you} other {the {count} texts that wait for you}}, and that every mark is right.',
     ),
     submit: 'Yes, that is how we voted',
-    nothingLeft: 'Nothing here waits for you to vouch for it.',
+    done: 'You have vouched. Nothing more waits for you here.',
     refused: message<{ titles: string }>('You could not vouch for {titles}.'),
   },
   disown: {

@@ -95,8 +95,11 @@ export const markOf = ({ votes }: Pick<TableVote, 'votes'>, person: string | und
 export const tookPart = (table: Pick<TableVote, 'votes'>, person: string | undefined): boolean =>
   isChoice(markOf(table, person));
 
-export const listPresent = ({ votes }: Pick<TableVote, 'votes'>): string[] =>
-  votes.filter(({ vote }) => vote !== 'absent').map(({ person }) => person);
+/** Nobody, once the record was overturned or taken back. */
+export const listPresent = ({ votes, state }: TableVote): string[] =>
+  state === 'waiting' || state === 'counted'
+    ? votes.flatMap(({ person, vote }) => (vote === 'absent' ? [] : person))
+    : [];
 
 /** Disowning strikes only one's own Yes. */
 export const listStandingVotes = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): CouncillorVote[] =>

@@ -60,10 +60,10 @@ export const findLatestTableVote = ({ tableVote }: GovernanceTables, row: Propos
 export const listRecordedAt = ({ tableVote, proposal }: GovernanceTables, session: string): ProposalRow[] =>
   [...new Set([...tableVote.scan({ session })].map((table) => table.proposal))].map((id) => proposal.require(id));
 
-/** The councillors whom a meeting's counted votes show as present, except those who have disowned a record of it. */
+/** The councillors whom a meeting's records show as present, except those who have disowned a record of it. */
 export function listPresentAtTable({ tableVote }: GovernanceTables, session: string): string[] {
   const records = [...tableVote.scan({ session })];
-  const present = records.filter(({ state }) => state === 'counted').flatMap(listPresent);
+  const present = records.flatMap(listPresent);
   return present.filter((person) => !records.some(({ disownedBy }) => disownedBy.includes(person)));
 }
 

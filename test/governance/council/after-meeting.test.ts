@@ -95,7 +95,7 @@ test('the recording form and the vouching page show how a proposal was revised a
     const changes = /was revised after the meeting began.*Revised: .*\d\d:\d\d.*The fee is.*twenty.*ninety/s;
     expect(await h.sees(h.zara, form)).toMatch(changes);
     await h.does(h.zara, `POST ${at}/council-vote`, { ...h.marked(session, 'yes yes yes no no'), textRevision: 3 });
-    expect(await h.sees(h.oren, `${at}/council-vote/confirmation`)).toMatch(changes);
+    expect(await h.sees(h.oren, `/sessions/${session}/council-votes/confirmation`)).toMatch(changes);
   } finally {
     await h.close();
   }

@@ -162,7 +162,7 @@ describe('the members', () => {
       await h.passes({ minutes: 1 });
     }
     expect(await h.sees(h.rui, `/proposals/${first}`)).not.toContain('It will not take effect');
-    for (const path of [`/proposals/${second}`, `/sessions/${session}/minutes`])
+    for (const path of [`/proposals/${second}`, `/sessions/${session}/council-votes/confirmation`])
       expect(await h.sees(h.rui, path)).toContain('It will not take effect if “As told” does');
   });
 });

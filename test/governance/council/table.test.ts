@@ -240,9 +240,11 @@ describe('a record that waits', () => {
   });
 
   test('counts although the council has shrunk to two, and a councillor who resigned vouches for it', async () => {
-    const { proposal, answers } = await recorded('yes yes yes no no');
+    const { proposal, session, answers } = await recorded('yes yes yes no no');
     for (const one of [h.iva, h.noor, h.paz]) await h.resigns(one);
-    expect(await h.sees(h.paz, `/proposals/${proposal}`)).toContain('Yes, that is how we voted');
+    expect(await h.sees(h.paz, `/sessions/${session}/council-votes/confirmation`)).toContain(
+      'Yes, that is how we voted',
+    );
     await answers(h.paz, 'confirmation');
     await h.passes({ days: 3 });
     expect(await stateOf(proposal)).toBe('enacted');

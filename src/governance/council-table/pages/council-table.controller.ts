@@ -13,6 +13,7 @@ import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands
 import { listRecordedAt } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { minutesRejections } from '../../sessions/minutes/rejections.ts';
+import { sessionRejections } from '../../sessions/rejections.ts';
 import { RecordCouncilVote } from '../council-table.commands.ts';
 import { checkMarks, whyCouncilTakesNoRecord } from '../meeting.ts';
 import { CouncilPage } from './council.page.tsx';
@@ -75,6 +76,7 @@ export class CouncilTablePages {
     const votes = readMarks(filled, met.councillors);
     const fault = checkMarks(votes, met.councillors, listCouncillors(visit.people, visit.now));
     if (fault) throw fault;
+    if (item && !recording.item) throw sessionRejections.NoSuchItem();
     if (due && due < dayOf(msOf(meeting.beginsAt), visit.say.timeZone)) throw minutesRejections.DueBeforeSession();
     const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, recording, acting) : question;
     const [proposal = '', revision] = chosen.split('/');

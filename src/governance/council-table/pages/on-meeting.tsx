@@ -2,7 +2,6 @@
 import { isForCouncil } from '#community';
 import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { UserText } from '#web/kit/written.tsx';
 import { isCarried } from '../../proposal-state/table-vote.ts';
 import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { RoomProps } from '../../room/pages/room.ts';
@@ -26,14 +25,13 @@ function ItemVote(props: RoomProps & RecordedVote) {
   const mayCorrect = assessRecord(visit, tables, row, table).isWaiting && mayRecordAt(visit, tables, meeting);
   return (
     <div class="noted is-vote">
-      <a href={visit.to(`/proposals/${row.key}`)}>
-        <UserText as="span">{wordsOfDecision(row)}</UserText>
-      </a>
+      <a href={visit.to(`/proposals/${row.key}`)}>{wordsOfDecision(row)}</a>
       <p>
         <b>{describeVerdict(props)}</b> {readsCommunity(visit.viewer) && describeMarks(visit, table)}
       </p>
       <small>
-        {describeTableVote(visit, table).join(' ')} {describeRecordState(visit, tables, row, table)}{' '}
+        {table.state === 'counted' && describeTableVote(visit, table).join(' ')}{' '}
+        {describeRecordState(visit, tables, row, table)}{' '}
         {mayCorrect && (
           <a class="no-print" href={recordingPath(meeting.key, { proposal: row.key })}>
             {visit.words.councilTable.again}
@@ -70,10 +68,13 @@ export function ItemOutcome({ votes, lines, ...room }: OutcomeProps) {
 export function RecordVoteLink({ item, ...room }: RoomProps & { readonly item?: AgendaItemOnPage | undefined }) {
   const { visit, tables, meeting } = room;
   if (!mayRecordAt(visit, tables, meeting)) return null;
+  const { submit, another } = visit.words.councilTable.record;
+  const href = recordingPath(meeting.key, item && { item: item.id });
+  const about = item && <span class="unseen">: {item.title}</span>;
+  if (item?.votes.length) return <a href={href}>{[another, about]}</a>;
   return (
-    <ButtonLink variant="secondary" class="no-print" href={recordingPath(meeting.key, item && { item: item.id })}>
-      {visit.words.councilTable.record.submit}
-      {item && <span class="unseen">: {item.title}</span>}
+    <ButtonLink variant="secondary" href={href}>
+      {[submit, about]}
     </ButtonLink>
   );
 }

@@ -16,7 +16,6 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import { findRepeatedDecision } from '../../protocol-status/repeats.queries.ts';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
-import { presenceKey } from '../../voting/presence.rows.ts';
 import { markField, NEW_QUESTION, questionValueOf } from './recording.form.ts';
 import type { Recording } from './recording.ts';
 
@@ -117,11 +116,18 @@ function QuestionFields(props: Recording) {
 }
 
 /** Nothing is preselected, unless a record is being corrected. */
-function MarkFields({ visit, councillors, corrected }: Recording) {
+function MarkFields({ visit, meeting, councillors, corrected, present }: Recording) {
+  const { record: words } = visit.words.councilTable;
+  const hint = present ? (
+    words.present({ names: formatNames(visit, present) })
+  ) : (
+    <Phrase of={words.tickFirst({ link: linkTo(`/sessions/${meeting.key}/attendance`) })} />
+  );
   const options = TABLE_MARKS.map((mark) => [mark, visit.words.council.votes[mark]] as const);
   return (
     <div class="marks">
-      <h2>{visit.words.councilTable.record.marks}</h2>
+      <h2>{words.marks}</h2>
+      {!corrected && <p class="hint">{hint}</p>}
       {councillors.map(({ id, name }) => (
         <Radios
           visit={visit}
@@ -159,26 +165,19 @@ function TaskFields({ visit, meeting, doers }: Recording) {
 }
 
 /** Enter presses a form's first button, so that is never "All present said yes". */
-function SubmitButtons({ visit, tables, meeting, councillors, corrected }: Recording) {
+function SubmitButtons({ visit, meeting, present }: Recording) {
   const { record: words } = visit.words.councilTable;
-  const present = councillors
-    .map(({ id }) => id)
-    .filter((one) => tables.sessions.attendee.get(presenceKey(meeting.key, one))?.isListed);
-  const isQuick = !corrected && present.length >= councilMajorityOf(councillors.length).floor.n;
   return (
-    <>
-      {isQuick && <p class="present">{words.present({ names: formatNames(visit, present) })}</p>}
-      <div class="acts">
-        <button class={isQuick ? 'btn line' : 'btn'}>{words.submit}</button>
-        {isQuick && (
-          <button class="btn" name="present" value={present.join()} formNoValidate>
-            <span class="if-unmarked">{words.allSaidYes}</span>
-            <span class="if-marked">{words.othersSaidYes}</span>
-          </button>
-        )}
-        <a href={`/sessions/${meeting.key}`}>{visit.words.form.cancel}</a>
-      </div>
-    </>
+    <div class="acts">
+      <button class={present ? 'btn line' : 'btn'}>{words.submit}</button>
+      {present && (
+        <button class="btn" name="present" value={present.join()} formNoValidate>
+          <span class="if-unmarked">{words.allSaidYes}</span>
+          <span class="if-marked">{words.othersSaidYes}</span>
+        </button>
+      )}
+      <a href={`/sessions/${meeting.key}`}>{visit.words.form.cancel}</a>
+    </div>
   );
 }
 

@@ -1,4 +1,5 @@
 // Loads what the form for a council's vote offers.
+import { councilMajorityOf } from '#community';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
@@ -8,7 +9,7 @@ import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { readRoomTables, type RoomProps } from '../../room/pages/room.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
-import { findItemTitle, textOf } from '../../sessions/minutes/minutes.queries.ts';
+import { findItemTitle, isListedAt, textOf } from '../../sessions/minutes/minutes.queries.ts';
 import { itemsInMinutes } from '../../sessions/minutes/text.ts';
 import { requireSession } from '../../sessions/pages/subject.ts';
 import { listTimesHeld } from '../meeting.ts';
@@ -58,12 +59,16 @@ export async function loadRecording(visit: Visit) {
   const proposals = listQuestions({ visit, tables, meeting }, asked, item);
   const [heldAt] = listTimesHeld(meeting);
   const councillors = sortByName(met.councillors.map((id) => ({ id, name: visit.capitalisedName(id) })));
+  const present = met.councillors.filter((one) => isListedAt(tables.sessions, meeting.key, one));
+  const isMajority = present.length >= councilMajorityOf(councillors.length).floor.n;
   return {
     visit,
     tables,
     meeting,
     met,
     councillors,
+    /** Those whom "All present said yes" names. Undefined if that is not offered. */
+    present: isMajority && !corrected ? present : undefined,
     items,
     item,
     proposals,

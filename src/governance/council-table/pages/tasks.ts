@@ -1,5 +1,4 @@
 // Tells each councillor on Today how they are recorded at a meeting, for as long as they can confirm or disown that.
-import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { markOf } from '../../proposal-state/table-vote.ts';
@@ -25,8 +24,12 @@ export async function tableVoteTasks(visit: Visit): Promise<Task[]> {
     const { may, isWaiting } = assessRecord(visit, tables, row, table);
     const mark = markOf(table, person);
     if (!mark || !may.disown) return [];
-    const said = `${council.votes[mark]} (${shortenToExcerpt(row.title, 40)})`;
-    return { session: table.session, said, may, deadline: isWaiting ? null : row.contestableUntil };
+    return {
+      session: table.session,
+      said: council.votes[mark],
+      may,
+      deadline: isWaiting ? null : row.contestableUntil,
+    };
   });
   return [...Map.groupBy(open, ({ session }) => session)].map(([session, records]) => ({
     kind: 'councilVotes',

@@ -55,13 +55,15 @@ export async function renderVouchingPage(room: RoomProps) {
   const { confirm: words, check } = visit.words.councilTable;
   const records = listRecordedVotes(visit, tables.governance, meeting.key);
   const open = records.filter(({ row, table }) => assessRecord(visit, tables, row, table).may.confirm);
+  const hasVouched = records.some(({ table }) => table.witnesses.includes(visit.viewer.person ?? ''));
+  const isDone = hasVouched && open.length === 0 && !visit.refused;
   const values = Object.fromEntries(open.map(({ row, table }) => [`records.${row.key}`, table.record]));
   return (
     <div class="slim">
       <p class="when">
         <a href={`/sessions/${meeting.key}`}>{meeting.title}</a>, {visit.say.day(meeting.beginsAt)}
       </p>
-      <Headline detail={open.length === 0 && !visit.refused ? words.nothingLeft : undefined}>
+      <Headline detail={isDone && words.done}>
         <b>{check}</b>
       </Headline>
       <ErrorSummary visit={visit} text={describeRefusal(room, records)} />

@@ -214,9 +214,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
   const disowning = isEarlierEdition(text) ? [] : tables.flatMap(({ disownedBy }) => disownedBy);
-  const atTable = tables
-    .flatMap((table) => (table.state === 'counted' ? listPresent(table) : []))
-    .filter((person) => !disowning.includes(person));
+  const atTable = tables.flatMap(listPresent).filter((person) => !disowning.includes(person));
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {

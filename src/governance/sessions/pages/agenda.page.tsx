@@ -1,7 +1,7 @@
 // The agenda on a session's page, where members add items and the chair takes the minutes.
 import type { ComponentChildren } from 'preact';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { ButtonLink } from '#web/kit/button-link.tsx';
+import { buttonClass, ButtonLink } from '#web/kit/button-link.tsx';
 import { ConcurrentEditGuard } from '#web/kit/editing.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { PublicNote } from '#web/kit/public-note.tsx';
@@ -55,10 +55,13 @@ function OutcomeLinks({ visit, seen: { row, room }, item }: SessionProps & { rea
   return (
     <p class="outcome-links no-print">
       <RecordVoteLink {...room} item={item} />
-      <ButtonLink variant="secondary" href={`/sessions/${row.key}/agreements${item ? `?item=${item.id}` : ''}`}>
+      <a
+        class={row.council ? undefined : buttonClass({ variant: 'secondary' })}
+        href={`/sessions/${row.key}/agreements${item ? `?item=${item.id}` : ''}`}
+      >
         {row.council ? councilTable.giveTask.title : minutes.record.title}
         <span class="unseen">: {item ? item.title : minutes.other}</span>
-      </ButtonLink>
+      </a>
     </p>
   );
 }

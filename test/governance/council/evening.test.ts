@@ -1,0 +1,156 @@
+// The forms of a council's evening: attendance, a vote under its item, its task, and vouching for all votes at once.
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { browserOf, type Browser } from '../../support/plain-browser.ts';
+import { openHall, type Hall } from './hall.ts';
+
+let h: Hall;
+let zara: Browser;
+beforeAll(async () => {
+  h = await openHall();
+  zara = await browserOf(h.service, h.zara.id);
+});
+afterAll(() => h.close());
+
+/** Opens a council's meeting with two items. Paz has apologised. */
+async function meets() {
+  const items = [{ words: 'The gutter' }, { words: 'The fee' }];
+  const beginsAt = h.in({ minutes: 10 });
+  const session = await h.makes(h.zara, 'POST /sessions', {
+    council: true,
+    title: 'Council',
+    place: 'Kitchen',
+    beginsAt,
+    items,
+  });
+  const at = `/sessions/${session}`;
+  await h.does(h.paz, `PUT ${at}/apology`);
+  await h.passes({ minutes: 15 });
+  await h.does(h.zara, `POST ${at}/opening`);
+  const { agenda } = await h.reads<{ agenda: { id: string }[] }>(h.zara, at);
+  const [gutter = '', fee = ''] = agenda.map(({ id }) => id);
+  const present = h.councillors.slice(0, 4).map(({ id }) => id);
+  const records = (text: string, more: Record<string, string> = {}) =>
+    zara.send(`${at}/council-votes`, {
+      item: gutter,
+      question: 'new',
+      text,
+      effect: 'once',
+      present: present.join(),
+      ...more,
+    });
+  const ticks = () =>
+    zara.send(
+      `${at}/attendance`,
+      present.map((id): [string, string] => [`present.${id}:boolean`, 'true']),
+    );
+  return { session, at, gutter, fee, records, ticks };
+}
+
+async function findRecord(title: string) {
+  const { rows } = await h.reads<{ rows: { key: string; title: string }[] }>(h.zara, '/proposals?limit=100');
+  const proposal = rows.find((row) => row.title === title)?.key;
+  return h.reads<{ proposal: string; record: string; state: string; item: string }>(
+    h.zara,
+    `/proposals/${proposal}/council-vote`,
+  );
+}
+
+async function listTasks(session: string) {
+  const { rows } = await h.reads<{ rows: { session: string }[] }>(h.zara, '/agreements?limit=100');
+  return rows.filter((row) => row.session === session);
+}
+
+test('the first attendance list has the councillors ticked, except one who apologised', async () => {
+  const { at } = await meets();
+  const listTicked = async () =>
+    [...(await zara.open(`${at}/attendance`)).html.matchAll(/checked\/?>(\w+)/g)].map(([, name]) => name);
+  expect(await listTicked()).toEqual(['Iva', 'Noor', 'Oren', 'Zara']);
+  await zara.send(`${at}/attendance`, { [`present.${h.oren.id}:boolean`]: 'true' });
+  expect(await listTicked()).toEqual(['Oren']);
+});
+
+describe('“All present said yes”', () => {
+  test('is offered once a majority is ticked, and is not the button that Enter presses', async () => {
+    const { at, ticks } = await meets();
+    expect((await zara.open(`${at}/council-votes`)).text).not.toContain('All present said yes');
+    await ticks();
+    expect((await zara.open(`${at}/council-votes`)).text).toMatch(
+      /Ticked as present: .?Iva.*Record the vote All present said yes/,
+    );
+  });
+
+  test('leaves marks that were set by hand, and records the others as absent', async () => {
+    const { at, records } = await meets();
+    await records('Paint the door', { [`votes.${h.noor.id}`]: 'no' });
+    expect(await h.sees(h.rui, at)).toContain(
+      'The gutter Paint the door Carried. Yes: Iva, Oren and Zara. No: Noor. Absent: Paz.',
+    );
+    expect(await h.sees(h.rui, `${at}/minutes`)).toContain('4 of 5 councillors were present');
+    expect(await h.sees(undefined, at)).not.toContain('Paint the door');
+  });
+});
+
+describe('a decision’s task', () => {
+  test('is noted under the item, and corrected when the vote is recorded again', async () => {
+    const { session, at, records } = await meets();
+    await records('Mend the roof\r\nbefore winter', { who: h.oren.id });
+    for (const _ of [1, 2])
+      expect((await records('Mend the roof\r\nbefore winter', { who: h.kim.id })).status).toBe(303);
+    expect(await listTasks(session)).toMatchObject([{ who: h.kim.id, item: { words: 'The gutter' } }]);
+    for (const page of [at, `${at}/minutes`]) {
+      const text = await h.sees(h.rui, page);
+      expect(text).toContain('responsible: Kim');
+      expect(text.split('Corrected during')[0]?.split('before winter')).toHaveLength(2);
+    }
+  });
+
+  test('is not noted if the vote failed', async () => {
+    const { session, records } = await meets();
+    await records('Sell the van', { who: h.oren.id, [`votes.${h.noor.id}`]: 'no', [`votes.${h.iva.id}`]: 'no' });
+    expect(await findRecord('Sell the van')).toMatchObject({ state: 'waiting' });
+    expect(await listTasks(session)).toEqual([]);
+  });
+
+  test('that is due before the meeting is refused, with its vote', async () => {
+    const { at, records } = await meets();
+    const refused = await records('Buy a broom', { due: '2001-01-01' });
+    expect(refused.status).toBe(422);
+    expect(refused.html).toContain('Buy a broom');
+    expect(await h.sees(h.zara, at)).not.toContain('Buy a broom');
+  });
+});
+
+test('a waiting record is offered only under its own item, and keeps that when it is corrected', async () => {
+  const { at, gutter, fee, records } = await meets();
+  await records('Clear the drain');
+  const { proposal } = await findRecord('Clear the drain');
+  expect((await zara.open(`${at}/council-votes?item=${fee}`)).text).not.toContain('Clear the drain');
+  expect((await zara.open(`${at}/council-votes?item=${gutter}`)).text).toContain('Clear the drain');
+  expect((await zara.open(`${at}/council-votes?proposal=${proposal}`)).html).toContain(`value="${gutter}" selected`);
+});
+
+test('an item that the meeting does not have is refused, and leaves no proposal behind', async () => {
+  const { records } = await meets();
+  expect((await records('Plant a tree', { item: crypto.randomUUID() })).status).toBe(422);
+  expect(JSON.stringify(await h.reads(h.zara, '/proposals?limit=100'))).not.toContain('Plant a tree');
+});
+
+test('a councillor vouches for an evening at once, and a record that changed meanwhile stops no other', async () => {
+  const { at, fee, records } = await meets();
+  await records('Oil the gate');
+  await records('The fee is €5', { item: fee });
+  const oren = await browserOf(h.service, h.oren.id);
+  const path = `${at}/council-votes/confirmation`;
+  const { tasks } = await h.reads<{ tasks: { href: string }[] }>(h.oren, '/my-page');
+  expect(tasks.filter(({ href }) => href === path)).toMatchObject([{ title: expect.stringMatching(/as: Yes, Yes$/) }]);
+  const shown = [...(await oren.open(path)).html.matchAll(/name="(records\.[^"]+)" value="([^"]+)"/g)];
+  expect(shown).toHaveLength(2);
+  await records('Oil the gate', { [`votes.${h.noor.id}`]: 'abstain' });
+  const { text } = await oren.send(
+    path,
+    shown.map(([, name = '', value = '']): [string, string] => [name, value]),
+  );
+  expect(text).toMatch(/You could not vouch for “.?Oil the gate.?”\./);
+  expect(await findRecord('Oil the gate')).toMatchObject({ state: 'waiting' });
+  expect(await findRecord('The fee is €5')).toMatchObject({ state: 'counted', item: fee });
+});
