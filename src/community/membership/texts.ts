@@ -16,7 +16,7 @@ export const membership = {
     fields: { declines: { label: 'You have been elected for a coming term. Do you give that up too?' } },
     keeps: 'No, I will take office when it begins',
     declines: 'Yes, I give it up too',
-    consequence: 'The role ends at once, and only a vote can give it back to you. You stay a member.',
+    consequence: 'Your present term ends at once, and you cannot take that back. You stay a member.',
     submit: 'Step down now',
   },
   decline: {

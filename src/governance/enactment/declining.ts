@@ -8,7 +8,7 @@ export const decliningDecider = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
     DeclineRole({ role }: DeclineRole, state, { wonTerms, actor: person }: { wonTerms: readonly WonTerm[] } & Act) {
-      // The person's own stream knows best what has begun or was given up a moment ago.
+      // The view may not know yet that a term has just begun, or has just been given up.
       const settled = [...(state.carriedOut ?? []), ...(state.forgone ?? [])];
       const wonIn = findVotesWon(wonTerms, { person, role }).filter((id) => !settled.includes(id));
       if (wonIn.length === 0) return refuse(communityRejections.NoTermWon({ role }));

@@ -106,9 +106,11 @@ export function seatOrdersOf(proposal: ExistingProposal, forgoers: readonly stri
   return [...grants, ...recalls];
 }
 
-/** The holders who won an election that replaces the holders, but will not begin their term. */
-export const loadForgoers = ({ proposal, roll }: ExistingProposal, load: Load): string[] =>
-  (roll?.holders ?? []).filter((person) => hasForgone(loadCandidate(person, load), proposal));
+/** The candidates who won, but will not begin their term. */
+export const loadForgoers = (vote: ExistingProposal, load: Load): string[] =>
+  grantsTo(vote.text.measure, electedOptionsOf(vote))
+    .map(({ person }) => person)
+    .filter((person) => hasForgone(loadCandidate(person, load), vote.proposal));
 
 /** The key of the obligation for one of an election's orders. Obligations run in key order, so grants come first. */
 export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPerson, 'kind' | 'person'>): string =>

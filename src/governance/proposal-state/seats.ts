@@ -28,7 +28,7 @@ export const grantsTo = (measure: Measure, winners: readonly string[]): Grant[] 
   });
 
 /**
- * Recalls the holders who were not elected, and nobody unless every seat is filled.
+ * Recalls the holders who were not elected, and nobody unless every seat has a winner and one of them takes office.
  * @param holders who held the role when the vote was called, in an election that replaces them
  * @param forgoers winners who will not begin their term, and so are replaced like any other holder
  */
@@ -41,6 +41,7 @@ export function recallsAfter(
   const role = replacedRoleOf(measure);
   if (!role || winners.length < seatsOf(measure)) return [];
   const elected = new Set(grantsTo(measure, winners).map(({ person }) => person));
+  if ([...elected].every((person) => forgoers.includes(person))) return [];
   return holders
     .filter((person) => !elected.has(person) || forgoers.includes(person))
     .map((person) => ({ kind: 'recall-role', person, role }));

@@ -3,7 +3,6 @@ import type { Office } from '#community';
 import type { Instant } from '#kernel';
 import type { Load } from '#runtime';
 import type { ProposalState } from '../proposal-state/machine.ts';
-import { replacedRoleOf } from '../proposal-state/measure.ts';
 import { grantsTo } from '../proposal-state/seats.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
@@ -28,8 +27,7 @@ const listKeptGrants = (row: ProposalRow) =>
   );
 
 /** Whether nothing is left for a vote to do, because each of its winners has declined or was recalled. */
-export const isWhollyForgone = (row: ProposalRow): boolean =>
-  row.forgone !== null && listKeptGrants(row).length === 0 && !replacedRoleOf(row.measure);
+export const isWhollyForgone = (row: ProposalRow): boolean => row.forgone !== null && listKeptGrants(row).length === 0;
 
 /** Once an election has given its orders, its winners take office at once. */
 export const wonTermsOf = (row: ProposalRow): WonTerm[] =>
@@ -44,6 +42,6 @@ export const listWonTerms = ({ proposal }: GovernanceTables): WonTerm[] =>
 export const findVotesWon = (terms: readonly WonTerm[], { person, role }: Omit<WonTerm, 'proposal'>): string[] =>
   terms.filter((one) => one.person === person && one.role === role).map(({ proposal }) => proposal);
 
-/** No stream lists these. A vote that is counted while the command is decided counts as the later of the two. */
+/** Read from the view, without a guard. A term that is won at the same moment as a recall survives it. */
 export const loadWonTerms = (load: Load, now: Instant): Promise<WonTerm[]> =>
   load.closedSet(protocolStatusView, load.positionAt(now), listWonTerms);

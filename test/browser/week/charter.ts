@@ -35,7 +35,7 @@ export async function mendCharterAndStepDown({ zara, oren, iva, mara, passes }: 
 
   await turnTo(iva, 'Iva');
   await follow(iva, 'Step down: A steward');
-  await sees(iva, 'only a vote can give it back to you');
+  await sees(iva, 'you cannot take that back');
   await submit(iva, 'Step down now');
   await sees(iva, 'you are a member and a keeper');
 }

@@ -108,6 +108,16 @@ describe('a winner', () => {
     await hall.refuses('NoTermWon', iva, 'POST /roles/steward/declining');
   });
 
+  test('who declines with all the others leaves the sitting council in place', async () => {
+    const hall = await openBeforeElection();
+    const election = await hall.elects(hall.iva, hall.rui);
+    for (const one of [hall.iva, hall.rui]) await hall.submits(one, '/roles/steward/declining');
+    await hall.firstDayComes();
+    expect(await hall.holders()).toEqual(['Iva', 'Noor', 'Oren', 'Paz', 'Zara']);
+    expect(await hall.shown(election)).toMatchObject({ state: 'enactment-failed' });
+    expect(await hall.sees(hall.mara, `/proposals/${election}`)).not.toContain('no longer a steward');
+  });
+
   test('who is in office and declines serves until the first day, and is then replaced', async () => {
     const hall = await openBeforeElection();
     await hall.elects(hall.iva, hall.rui);
@@ -153,9 +163,11 @@ describe('a second election for the same seats', () => {
 
   test('does not unseat a steward whom the other has re-elected', async () => {
     const hall = await openBeforeElection();
-    await hall.elects(hall.oren, hall.kim);
-    await hall.elects(hall.iva, hall.lee);
+    const elections = [await hall.elects(hall.oren, hall.kim), await hall.elects(hall.iva, hall.lee)];
     await hall.firstDayComes();
+    const pages = await Promise.all(elections.map((id) => hall.sees(hall.mara, `/proposals/${id}`)));
+    expect(pages.join().match(/Paz is no longer a steward/g)).not.toBeNull();
+    expect(pages.join().match(/(Iva|Oren) is no longer a steward/g)).toBeNull();
     expect(await hall.holders()).toEqual(['Iva', 'Kim', 'Lee', 'Oren']);
     expect(hall.service.service.obligations.status().aside).toEqual([]);
   });

@@ -1,10 +1,10 @@
 // Says which candidates have left or are re-elected, and what an election could not do. Pure.
-import { hasLeft, findOutsidePartyOf } from '#community';
+import { hasLeft, findOutsidePartyOf, officeKey } from '#community';
 import type { Visit } from '#web/visit.ts';
-import type { Measure } from '../../proposal-state/measure.ts';
+import { sharedTermOf, type Measure } from '../../proposal-state/measure.ts';
 import { grantsTo, type SeatOrder } from '../../proposal-state/seats.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-import { readsCommunity } from '#kernel';
+import { after, readsCommunity } from '#kernel';
 import { howForgone } from '../../protocol-status/won-terms.queries.ts';
 
 /** Undefined unless the measure gives a role to somebody who has left. Visitors do not learn who is a member. */
@@ -49,6 +49,14 @@ export function hasMissedSeat(visit: Visit, row: ProposalRow, option: string): b
   if (!grant || row.state === 'enacted') return false;
   const order = row.orders?.find(({ person }) => person === grant.person);
   return order ? findObstacle(visit, row, order) === 'left' : noteIfCandidateLeft(visit, grant) !== undefined;
+}
+
+/** Whether a holder whom the election replaced has won the same term in another election. */
+export function hasStayedOn({ people }: Visit, { state, measure }: ProposalRow, person: string): boolean {
+  const term = state === 'enacted' ? sharedTermOf(measure) : undefined;
+  if (!term?.from) return false;
+  const office = people.role.get(officeKey(term.role, person));
+  return office !== undefined && office.grantedAt < after(term.from, { days: 1 });
 }
 
 export const explainForgoneTerms = (visit: Visit, { forgone }: ProposalRow): string[] =>

@@ -117,7 +117,7 @@ test('a role holder steps down on My page after being asked, unless they are ind
   const own = `/members/${town.oren.id}`;
   const form = '/roles/steward/resignation';
   expect((await oren.open('/my-page')).html).toContain(`href="${form}"`);
-  expect((await oren.open(form)).text).toMatch(/no longer be a steward\..*only a vote can give it back/);
+  expect((await oren.open(form)).text).toMatch(/no longer be a steward\..*you cannot take that back/);
   expect((await oren.open(own)).text).toContain('A steward');
   expect(await oren.send(form)).toMatchObject({ status: 303, location: '/my-page' });
   expect((await oren.open(own)).text).toContain('Oren is a member.');
