@@ -4,9 +4,8 @@ import { dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
 import { logFileIn, openLogReader, verifyLog } from '#event-log';
-import { buildMinutes, composePaper, createSourceReader, createVoice, lineAsText, titleOfPassage } from '#governance';
-import type { MinutesEvent } from '#governance/sessions/minutes/minutes.events.ts';
-import { logFromEvents } from '#history/case-files/partial-log.ts';
+import { verifyCaseFile } from '#history/case-files';
+import { buildCaseFileReport } from '#history/case-files/pages';
 import { instantOf, msOfDuration, SimulatedClock, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
@@ -102,37 +101,14 @@ test('the towns of 1.5.0 have every new event and property, and each opens whole
   expect([...NEW_IN_FORMAT_7, ...NEW_IN_FORMAT_6].filter((path) => !found.has(path))).toEqual([]);
 });
 
-/** The minutes of the town whose council voted at its table, as if 1.5 had approved those that it had not. */
-function readApprovedMinutes(edition: 3 | 4): string[][] {
-  const place = temporaryDirectory();
-  const events = unpack(towns[1] ?? {}, place.path);
-  place.remove();
-  const log = logFromEvents(catalogue, events);
-  const readSources = createSourceReader(log);
-  const nameOf = (person: string) => person.slice(0, 4);
-  const voice = createVoice({ language: 'en', timeZone: 'UTC', isMember: true, nameOf, statementOf: () => undefined });
-  const sessions = [...log.events<MinutesEvent>(['PastSessionEntered'], 0, Infinity)].map(({ data }) => data.session);
-  return sessions.map((session) => {
-    const sources = readSources(session);
-    const isApproved = sources.some(({ type }) => type === 'MinutesApproved');
-    const data = { session, by: 'Oren', approvedIn: 'later', edition };
-    const approval = sources
-      .slice(-1)
-      .map((last) => ({ ...last, position: last.position + 1, type: 'MinutesApproved' as const, data }));
-    const minutes = buildMinutes(isApproved ? sources : [...sources, ...approval], session);
-    const parts = minutes ? composePaper(voice, minutes).parts : [];
-    return parts
-      .filter(({ kind }) => isApproved || kind !== 'approval')
-      .flatMap(({ heading, passages }) => [
-        heading,
-        ...passages.flatMap((passage) => [titleOfPassage(passage) ?? [], ...passage.lines.map(lineAsText)].flat()),
-      ]);
-  });
-}
+// `case-files-of-1.5.json.br` has case files that 1.5.0 made of a council's meetings and votes. Never write it again.
+const caseFiles: { name: string; html: string; key: string; account: unknown }[] = JSON.parse(
+  brotliDecompressSync(readFileSync(new URL('./case-files-of-1.5.json.br', import.meta.url))).toString(),
+);
 
-// `minutes-of-1.5.json` has the words of 1.5. Never write it again.
-test('minutes that were approved under 1.5 keep their words', () => {
-  const words: unknown = JSON.parse(readFileSync(new URL('./minutes-of-1.5.json', import.meta.url), 'utf8'));
-  expect(readApprovedMinutes(3)).toEqual(words);
-  expect(readApprovedMinutes(4)).not.toEqual(words);
+test.each(caseFiles)('$name of 1.5.0 verifies offline, and keeps its words unless it awaits approval', (file) => {
+  const { summary } = verifyCaseFile(Buffer.from(file.html), file.key, catalogue);
+  const { account } = buildCaseFileReport(summary, 'en');
+  if (file.name.includes('unapproved')) expect(JSON.stringify(account)).toContain('Decided:');
+  else expect(account).toEqual(file.account);
 });
