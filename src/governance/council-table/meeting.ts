@@ -2,14 +2,19 @@
 import { hasCouncil, isForCouncil, listCouncillors, readCommunity, type CommunityTables, type Rules } from '#community';
 import { after, type Instant, type Rejection } from '#kernel';
 import { checkCouncilSize, councilRejections, isHandedToCouncil } from '../proposal-state/council.ts';
-import { carry, listYes, tookPart, WITNESSES_NEEDED, type CouncillorVote } from '../proposal-state/table-vote.ts';
+import {
+  areMajorityOf,
+  listYes,
+  TIME_TO_RECORD,
+  tookPart,
+  WITNESSES_NEEDED,
+  type CouncillorVote,
+} from '../proposal-state/table-vote.ts';
 import type { MinutesRow } from '../sessions/minutes/minutes.queries.ts';
 import { minutesRejections } from '../sessions/minutes/rejections.ts';
 import { sessionRejections } from '../sessions/rejections.ts';
 import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
 import { tableRejections } from './rejections.ts';
-
-const TIME_TO_RECORD = { days: 30 };
 
 export interface TableMeeting {
   readonly session: SessionRow;
@@ -80,7 +85,7 @@ export const areSamePeople = (some: readonly string[], others: readonly string[]
 
 /** A changed council's Yes voters must be able to carry the vote today too, so inventing a meeting gains nothing. */
 const checkOffices = (yes: readonly string[], met: readonly string[], today: readonly string[]) =>
-  areSamePeople(met, today) || carry(yes, today) ? undefined : tableRejections.CouncilHasChanged();
+  areSamePeople(met, today) || areMajorityOf(yes, today) ? undefined : tableRejections.CouncilHasChanged();
 
 /** Why no vote of the council that met can be recorded today, whatever its marks. */
 export const whyCouncilTakesNoRecord = (met: Council, today: readonly string[], kind?: string): Rejection | undefined =>

@@ -40,6 +40,9 @@ export const councilTable = {
     question: 'What did the council vote on?',
     newQuestion: 'Another question',
     replacesRecord: 'A record of this waits already. Yours replaces it.',
+    wrongWords: sentence<{ link: Link }>(
+      'If the words are wrong, whoever recorded them must <link>take back the record</link>, and record the vote again.',
+    ),
     text: 'What was the question?',
     textHint: 'Write it as a decision, such as “The yearly fee is €20”.',
     effect: 'What kind of decision is it?',
@@ -67,6 +70,7 @@ export const councilTable = {
   },
   giveTask: {
     title: 'Give somebody a task',
+    label: 'Task:',
     text: 'What is to be done?',
     submit: 'Record the task',
   },

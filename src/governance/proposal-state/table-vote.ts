@@ -88,6 +88,9 @@ export interface TableVote {
 
 export const WITNESSES_NEEDED = 2;
 
+/** A vote can be recorded and confirmed for this long after its meeting began. */
+export const TIME_TO_RECORD = { days: 30 };
+
 export const markOf = ({ votes }: Pick<TableVote, 'votes'>, person: string | undefined): TableMark | undefined =>
   votes.find((one) => one.person === person)?.vote;
 
@@ -101,6 +104,10 @@ export const listPresent = ({ votes, state }: TableVote): string[] =>
     ? votes.flatMap(({ person, vote }) => (vote === 'absent' ? [] : person))
     : [];
 
+/** Whom a meeting's records show as present. Not those who have disowned one of them. */
+export const listPresentByRecords = (records: readonly TableVote[]): string[] =>
+  records.flatMap(listPresent).filter((person) => !records.some(({ disownedBy }) => disownedBy.includes(person)));
+
 /** Disowning strikes only one's own Yes. */
 export const listStandingVotes = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): CouncillorVote[] =>
   votes.filter(({ person, vote }) => isChoice(vote) && !(vote === 'yes' && disownedBy.includes(person)));
@@ -109,7 +116,7 @@ export const listYes = (votes: readonly CouncillorVote[]): string[] =>
   votes.flatMap(({ person, vote }) => (vote === 'yes' ? person : []));
 
 /** Whether these people are more than half of that council, and at least two. */
-export const carry = (people: readonly string[], council: readonly string[]): boolean =>
+export const areMajorityOf = (people: readonly string[], council: readonly string[]): boolean =>
   people.filter((one) => council.includes(one)).length >= Math.max(2, councilMajorityOf(council.length).floor.n);
 
 export const isCarried = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): boolean =>
@@ -118,7 +125,7 @@ export const isCarried = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'diso
 /** Whether the Yes that is left would carry both the council that met, and the one when the record was made. */
 export function survivesDisowning({ votes, disownedBy, inOffice }: TableVote, person: string): boolean {
   const left = { votes, disownedBy: [...disownedBy, person] };
-  return isCarried(left) && carry(listYes(listStandingVotes(left)), inOffice);
+  return isCarried(left) && areMajorityOf(listYes(listStandingVotes(left)), inOffice);
 }
 
 /** The id of the item that a vote stands under, if the agenda has that. A proposal's item has the proposal's id. */

@@ -4,7 +4,7 @@ import type { Instant } from '#kernel';
 import { isChoice } from '../proposal-state/choice.ts';
 import { curbsCouncil, type CouncilRecord } from '../proposal-state/council.ts';
 import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
-import { awaitsWitnesses, TABLE_MARKS, type TableVote, listPresent } from '../proposal-state/table-vote.ts';
+import { awaitsWitnesses, TABLE_MARKS, type TableVote, listPresentByRecords } from '../proposal-state/table-vote.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { rulesInForce } from './charter-changes.rows.ts';
 import {
@@ -60,12 +60,8 @@ export const findLatestTableVote = ({ tableVote }: GovernanceTables, row: Propos
 export const listRecordedAt = ({ tableVote, proposal }: GovernanceTables, session: string): ProposalRow[] =>
   [...new Set([...tableVote.scan({ session })].map((table) => table.proposal))].map((id) => proposal.require(id));
 
-/** The councillors whom a meeting's records show as present, except those who have disowned a record of it. */
-export function listPresentAtTable({ tableVote }: GovernanceTables, session: string): string[] {
-  const records = [...tableVote.scan({ session })];
-  const present = records.flatMap(listPresent);
-  return present.filter((person) => !records.some(({ disownedBy }) => disownedBy.includes(person)));
-}
+export const listPresentAtTable = ({ tableVote }: GovernanceTables, session: string): string[] =>
+  listPresentByRecords([...tableVote.scan({ session })]);
 
 export const COUNCILLOR_VOTES = [...TABLE_MARKS, 'not-yet', 'did-not-vote', 'left-office'] as const;
 

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
 import { NameIndex } from '#community/directory/name-index.service.ts';
-import { Inquiries, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
+import { createPositionTimeLookup, Inquiries, LogReader, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
 import { maySee, type Viewer } from '#kernel';
 import type { Language } from '#messages';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
@@ -31,6 +31,7 @@ export class SessionDocuments {
   constructor(
     private readonly views: Views,
     private readonly inquiries: Inquiries,
+    private readonly log: LogReader,
     private readonly secrets: Secrets,
     private readonly names: NameIndex,
     private readonly terms: TermsWriter,
@@ -39,11 +40,12 @@ export class SessionDocuments {
   /** The minutes of those of the sessions that have any. @throws Rejection TooMuchContention, ShuttingDown */
   async readMinutes(sessions: readonly string[], position: number, viewer: Viewer): Promise<CountedMinutes[]> {
     const asking = { by: viewer.person ?? NOBODY, asOf: position };
+    const readAt = createPositionTimeLookup(this.log)(position);
     const counted: CountedMinutes[] = [];
     for (const minutes of await this.inquiries.answer(minutesInquiry, { sessions }, asking)) {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
-      counted.push({ ...minutes, ...(then && findInvited(then.tables, minutes.text)) });
+      counted.push({ ...minutes, readAt, ...(then && findInvited(then.tables, minutes.text)) });
     }
     return counted;
   }

@@ -47,8 +47,9 @@ export const sessionsToAttend = (
   limit: number,
 ): AwaitedSession[] =>
   AHEAD.flatMap((state) => session.list({ where: { state }, limit }).rows).flatMap(
-    ({ key, kind, title, place, beginsAt, council }): AwaitedSession[] =>
-      (council && !roles.includes('steward')) || isPresent(presence.get(presenceKey(key, person))?.turns ?? [])
+    ({ key, kind, title, place, beginsAt, council, secretary }): AwaitedSession[] =>
+      (council && !roles.includes('steward') && secretary !== person) ||
+      isPresent(presence.get(presenceKey(key, person))?.turns ?? [])
         ? []
         : [{ session: key, kind, title, place, beginsAt }],
   );

@@ -98,7 +98,7 @@ interface FormSpec<C, P extends string, S, H> {
    */
   readonly sends?: (filled: C, subject: S) => object;
   /** A second command that saves the user a step. The form succeeds even if that one is refused. */
-  readonly sequel?: (filled: C) => object | undefined;
+  readonly sequel?: (filled: C, subject: S) => object | undefined;
   /** A check that only the page makes, such as whether a name is free. It refuses by throwing a rejection. */
   readonly check?: (filled: C, subject: S, visit: Visit) => Promise<void>;
   /** Renders what the command would publish. The form then has a button that shows this above it. */
@@ -210,7 +210,7 @@ export function commandForm<
         throw (await this.commands.previewRejection(sends(filled, subject), acting.actor)) ?? showAgain();
       if (!this.forms.isRepeat(acting)) await spec.check?.(filled, subject, visit);
       const targetFor = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;
-      const [saved, sequel] = [spec.saved?.(subject), spec.sequel?.(filled)];
+      const [saved, sequel] = [spec.saved?.(subject), spec.sequel?.(filled, subject)];
       if (saved && spec.skipsUnchanged && isUnchanged(fields, filled, saved)) return new SeeOther(subject.href);
       if (saved) return this.forms.edit(sends(filled, subject), acting, targetFor, { visit, saved });
       if (sequel) return this.forms.carryOutWith(sends(filled, subject), sequel, acting, targetFor);

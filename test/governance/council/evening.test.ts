@@ -111,6 +111,24 @@ describe('a decision’s task', () => {
     expect(await listTasks(session)).toEqual([]);
   });
 
+  test('is struck out when its vote is corrected to a defeat', async () => {
+    const { session, records } = await meets();
+    await records('Sell the cart', { who: h.iva.id });
+    expect(await listTasks(session)).toHaveLength(1);
+    await records('Sell the cart', { [`votes.${h.noor.id}`]: 'no', [`votes.${h.iva.id}`]: 'no' });
+    expect(await listTasks(session)).toEqual([]);
+  });
+
+  test('is hidden from visitors with its vote, and does not read as agreed once that is overturned', async () => {
+    const { at, records } = await meets();
+    await records('Sell the boat', { who: h.iva.id, [`votes.${h.noor.id}`]: 'no' });
+    for (const page of [at, `${at}/minutes`]) expect(await h.sees(undefined, page)).not.toContain('Sell the boat');
+    const { proposal, record } = await findRecord('Sell the boat');
+    await h.does(h.iva, `POST /proposals/${proposal}/council-vote/disowning`, { record });
+    for (const page of [at, `${at}/minutes`]) expect(await h.sees(h.rui, page)).not.toContain('We agreed');
+    expect(await h.sees(h.zara, `${at}/close`)).toContain('No outcome has been noted for “The gutter”');
+  });
+
   test('that is due before the meeting is refused, with its vote', async () => {
     const { at, records } = await meets();
     const refused = await records('Buy a broom', { due: '2001-01-01' });
@@ -129,6 +147,44 @@ test('a waiting record is offered only under its own item, and keeps that when i
   expect((await zara.open(`${at}/council-votes?proposal=${proposal}`)).html).toContain(`value="${gutter}" selected`);
 });
 
+test('members are not asked to support a recorded question, nor after its record is taken back', async () => {
+  const { at, records } = await meets();
+  await records('Buy a scale for €4000');
+  expect(await h.sees(h.rui, '/')).not.toContain('€4000');
+  const { proposal, record } = await findRecord('Buy a scale for €4000');
+  const path = `/proposals/${proposal}/council-vote/withdrawal`;
+  expect((await zara.open(`${at}/council-votes?proposal=${proposal}`)).html).toContain(path);
+  expect(await zara.send(path, { 'hidden.record:string': record })).toMatchObject({ location: at });
+  expect(await h.shown(proposal)).toMatchObject({ state: 'withdrawn' });
+  expect(await h.sees(h.rui, '/')).not.toContain('€4000');
+});
+
+test('a secretary who is no councillor finds the meeting on Today', async () => {
+  const called = { council: true, title: 'Spring council', place: 'Kitchen', beginsAt: h.in({ hours: 1 }) };
+  const session = await h.makes(h.zara, 'POST /sessions', called);
+  await h.does(h.zara, `PUT /sessions/${session}/secretary`, { who: h.kim.id });
+  const { waiting } = await h.reads<{ waiting: { sessions: object[] } }>(h.kim, '/my-page');
+  expect(waiting.sessions).toContainEqual(expect.objectContaining({ session }));
+});
+
+test('the same words under two items are two decisions', async () => {
+  const { at, fee, records } = await meets();
+  await records('Approved as presented');
+  await records('Approved as presented', { item: fee });
+  expect(await h.sees(h.rui, at)).toMatch(/The gutter Approved as presented.*The fee Approved as presented/);
+});
+
+test('a secretary is told if another steward replaces her record and takes his own back', async () => {
+  const { session, records } = await meets();
+  await records('Buy a kettle');
+  const at = `POST /proposals/${(await findRecord('Buy a kettle')).proposal}/council-vote`;
+  const record = await h.makes(h.noor, at, h.marked(session, 'yes yes yes no absent'));
+  await h.does(h.noor, `${at}/withdrawal`, { record });
+  const lapsed = 'Your record of the vote on “Buy a kettle” has lapsed';
+  expect(await h.sees(h.zara, '/')).toContain(lapsed);
+  expect(await h.sees(h.noor, '/')).not.toContain(lapsed);
+});
+
 test('an item that the meeting does not have is refused, and leaves no proposal behind', async () => {
   const { records } = await meets();
   expect((await records('Plant a tree', { item: crypto.randomUUID() })).status).toBe(422);
@@ -142,7 +198,7 @@ test('a councillor vouches for an evening at once, and a record that changed mea
   const oren = await browserOf(h.service, h.oren.id);
   const path = `${at}/council-votes/confirmation`;
   const { tasks } = await h.reads<{ tasks: { href: string }[] }>(h.oren, '/my-page');
-  expect(tasks.filter(({ href }) => href === path)).toMatchObject([{ title: expect.stringMatching(/as: Yes, Yes$/) }]);
+  expect(tasks.filter(({ href }) => href === path)).toMatchObject([{ title: expect.stringMatching(/as: 2 × Yes$/) }]);
   const shown = [...(await oren.open(path)).html.matchAll(/name="(records\.[^"]+)" value="([^"]+)"/g)];
   expect(shown).toHaveLength(2);
   await records('Oil the gate', { [`votes.${h.noor.id}`]: 'abstain' });

@@ -88,7 +88,7 @@ describe('a council’s minutes', () => {
     }
     const forVisitors = await minutesOf(session, undefined);
     expect(forVisitors).toMatch(/Bees Not confirmed yet/);
-    expect(forVisitors).not.toMatch(/We keep bees|Zara|Noor|3 yes/);
+    expect(forVisitors).not.toMatch(/We keep bees|We mend|Zara|Noor|3 yes/);
     await h.passes({ days: 2 });
     await gutter.answers(h.oren, 'confirmation');
     for (const copy of await copiesOf(session)) {
@@ -139,6 +139,14 @@ describe('a council’s minutes', () => {
     await next.closes();
   });
 
+  test('no longer call a vote decided once its 30 days are over', async () => {
+    const { session, decides, closes } = await meets(['Skip']);
+    await decides('Skip', 'We hire a skip', 'yes yes yes no no');
+    await closes();
+    await h.passes({ days: 32 });
+    for (const copy of await copiesOf(session)) expect(copy).toMatch(/Put to the vote: We hire a skip.*does not count/);
+  });
+
   test('tell a record without an item under its proposal, if that is on the agenda', async () => {
     const proposal = await h.admitted('council');
     const { session, records, closes } = await meets(['Later'], h.councillors, { proposals: [proposal] });
@@ -172,7 +180,10 @@ describe('a council’s minutes', () => {
 });
 
 describe('a council approves its minutes', () => {
-  const ASKS = 'Did the council approve the minutes';
+  async function isAsked(who: Townsperson, { at }: { at: string }): Promise<boolean> {
+    await h.passes({});
+    return (await (await browserOf(h.service, who.id)).open('/')).html.includes(`${at}/approval?in=`);
+  }
 
   async function approves(who: Townsperson, session: string, approvedIn: string, refusal?: string) {
     const { revision } = await h.reads(h.zara, `/sessions/${session}/approval`);
@@ -187,23 +198,22 @@ describe('a council approves its minutes', () => {
     await earlier.closes();
     const later = await meets([], [h.zara, h.oren, h.mara]);
     await later.closes();
-    expect(await h.sees(h.oren, '/')).toContain(ASKS);
-    for (const one of [h.zara, h.iva, h.mara]) expect(await h.sees(one, '/')).not.toContain(ASKS);
+    expect(await isAsked(h.oren, earlier)).toBe(true);
+    for (const one of [h.zara, h.iva, h.mara]) expect(await isAsked(one, earlier)).toBe(false);
     await approves(h.iva, earlier.session, later.session, 'NotAtSession');
     await approves(h.mara, earlier.session, later.session, 'OtherBodysMinutes');
     await approves(h.oren, earlier.session, later.session);
     expect(await h.reads(h.zara, `/sessions/${earlier.session}/approval`)).toMatchObject({ approvalLacks: [] });
     for (const copy of await copiesOf(earlier.session)) expect(copy).toMatch(/Approved at “Council”(?!.*falls short)/);
     for (const copy of await copiesOf(later.session)) expect(copy).toMatch(/were approved(?!.*falls short)/);
-    expect(await h.sees(h.oren, '/')).not.toContain(ASKS);
+    expect(await isAsked(h.oren, earlier)).toBe(false);
   });
 
   test('but falls short with one present, and cannot add to a meeting whose own minutes are approved', async () => {
     const sessions: string[] = [];
     for (const present of [h.councillors, h.councillors, [h.oren]]) {
       const { session, at, closes } = await meets([], present);
-      if (present.length === 1)
-        expect(await h.sees(h.oren, at)).toContain('once two councillors are ticked as present');
+      if (present.length === 1) expect(await h.sees(h.oren, at)).toContain('once two people are ticked as present');
       await closes();
       sessions.push(session);
     }
@@ -212,6 +222,20 @@ describe('a council approves its minutes', () => {
     expect(await h.reads(h.zara, `/sessions/${second}/approval`)).toMatchObject({ approvalLacks: ['too-few'] });
     for (const copy of await copiesOf(second)) expect(copy).toContain('This approval falls short');
     await approves(h.oren, first, second, 'NotALaterSession');
+  });
+
+  test('not at a meeting that had closed before they were changed', async () => {
+    const noted = await meets(['Soup']);
+    await noted.closes();
+    const voted = await meets(['Yacht']);
+    await voted.closes();
+    const later = await meets([]);
+    await later.closes();
+    expect(await isAsked(h.oren, voted)).toBe(true);
+    await (await voted.decides('Yacht', 'We buy a yacht', 'yes yes yes no no')).answers(h.iva, 'confirmation');
+    expect(await isAsked(h.oren, voted)).toBe(false);
+    await h.does(h.zara, `POST ${noted.at}/agreements`, { text: 'We buy a ladle' });
+    await approves(h.oren, noted.session, later.session, 'NotALaterSession');
   });
 
   test('on no page while a record of that meeting waits', async () => {
@@ -224,9 +248,9 @@ describe('a council approves its minutes', () => {
     expect(await h.sees(h.oren, later.at)).toContain('still waits for a councillor to vouch for it');
     expect((await browser.open(later.at)).html).not.toContain(form);
     expect((await browser.open(form)).text).toMatch(/still waits for a councillor(?!.*Yes, we approved them)/);
-    expect(await h.sees(h.oren, '/')).not.toContain(ASKS);
+    expect(await isAsked(h.oren, earlier)).toBe(false);
     await gutter.answers(h.iva, 'confirmation');
-    expect(await h.sees(h.oren, '/')).toContain(ASKS);
+    expect(await isAsked(h.oren, earlier)).toBe(true);
     expect((await browser.open(later.at)).html).toContain(form);
     expect(await h.sees(h.oren, form)).toContain('Yes, we approved them');
     await later.closes();

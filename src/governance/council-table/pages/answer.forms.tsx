@@ -5,8 +5,10 @@ import type { Visit } from '#web/visit.ts';
 import { survivesDisowning } from '../../proposal-state/table-vote.ts';
 import { CouncillorVotes } from '../../proposals/pages/council.tsx';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { WithdrawProposal } from '../../proposals/proposal.commands.ts';
 import { findLatestTableVote, listTableLines } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { titleOfMotion } from '../../room/pages/room.ts';
 import { DisownCouncilVote, TakeBackCouncilVote } from '../council-table.commands.ts';
 
 /** Stands for the record of a proposal that has none, so that the form is refused. */
@@ -41,6 +43,12 @@ async function loadForDisowning(visit: Visit): Promise<RecordSubject> {
   return { ...subject, details };
 }
 
+/** The way back is to the meeting, where the vote is recorded again. */
+async function loadForTakingBack(visit: Visit): Promise<RecordSubject> {
+  const subject = await loadRecord(visit);
+  return subject.table ? { ...subject, href: `/sessions/${subject.table.session}` } : subject;
+}
+
 export const answerForms = [
   commandForm(DisownCouncilVote, {
     path: 'proposals/:proposal/council-vote/disowning',
@@ -50,8 +58,16 @@ export const answerForms = [
   }),
   commandForm(TakeBackCouncilVote, {
     path: 'proposals/:proposal/council-vote/withdrawal',
-    subject: loadRecord,
+    subject: loadForTakingBack,
     hidden,
     text: (words) => words.councilTable.takeBack,
+    // A question that was only typed for the record must not be left to wait for admission.
+    sequel: ({ proposal }, { row, table }) =>
+      table &&
+      row.draftedAt >= table.heldAt &&
+      row.title === titleOfMotion(row.prose) &&
+      row.proposer === table.recordedBy
+        ? Object.assign(new WithdrawProposal(), { proposal })
+        : undefined,
   }),
 ];

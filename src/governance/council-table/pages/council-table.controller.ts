@@ -7,10 +7,8 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { isCarried } from '../../proposal-state/table-vote.ts';
 import { deriveProtocolCode } from '../../proposals/pages/proposing/protocol-code.ts';
 import { DraftProposal, SubmitProposal } from '../../proposals/proposal.commands.ts';
-import { listRecordedAt } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 import { minutesRejections } from '../../sessions/minutes/rejections.ts';
 import { sessionRejections } from '../../sessions/rejections.ts';
@@ -68,7 +66,7 @@ export class CouncilTablePages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { session, item, question, due } = filled;
+    const { session, item, question, who, due } = filled;
     const recording = await loadRecording(visit);
     const { tables, meeting, met, obstacle } = recording;
     // Check first, so that a refused record leaves no proposal behind.
@@ -77,6 +75,7 @@ export class CouncilTablePages {
     const fault = checkMarks(votes, met.councillors, listCouncillors(visit.people, visit.now));
     if (fault) throw fault;
     if (item && !recording.item) throw sessionRejections.NoSuchItem();
+    if (who && !recording.doers.some(({ id }) => id === who)) throw minutesRejections.DoerIsNoMember();
     if (due && due < dayOf(msOf(meeting.beginsAt), visit.say.timeZone)) throw minutesRejections.DueBeforeSession();
     const chosen = question === NEW_QUESTION ? await this.findOrSubmit(filled, recording, acting) : question;
     const [proposal = '', revision] = chosen.split('/');
@@ -85,7 +84,7 @@ export class CouncilTablePages {
     const page = `/sessions/${session}${meeting.enteredAt === null ? `#item-${item ?? 'other'}` : '/minutes'}`;
     const step = (name: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, name) });
     const next = await this.forms.carryOut(command, step('records it'), page);
-    const task = isCarried({ votes, disownedBy: [] }) && toTaskCommand(filled, tables, proposal);
+    const task = toTaskCommand(filled, tables, { proposal, votes });
     return task ? this.forms.carryOut(task, step('gives the task'), page) : next;
   }
 
@@ -96,7 +95,10 @@ export class CouncilTablePages {
     acting: Acting,
   ): Promise<string> {
     const { governance } = tables;
-    const known = listRecordedAt(governance, filled.session).find((row) => isSameQuestion(filled, row));
+    const known = [...governance.tableVote.scan({ session: filled.session })]
+      .filter(({ item, state }) => (item ?? undefined) === filled.item || state === 'taken-back')
+      .map(({ proposal }) => governance.proposal.require(proposal))
+      .find((row) => isSameQuestion(filled, row));
     if (known) return questionValueOf(known);
     const text = toQuestionText(filled, (title) => deriveProtocolCode(governance, title, acting.commandId));
     const fault = whyCouncilTakesNoRecord(met, listCouncillors(visit.people, visit.now), text.measure.kind);

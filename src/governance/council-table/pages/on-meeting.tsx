@@ -13,7 +13,7 @@ import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } fro
 import { assessRecord, describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
 import { describeTableVote } from './witnesses.ts';
 
-function describeVerdict({ visit, tables, row, table }: RoomProps & RecordedVote): string | false {
+export function describeVerdict({ visit, tables, row, table }: RoomProps & RecordedVote): string | false {
   const { carried, notCarried } = visit.words.room.result;
   if (assessRecord(visit, tables, row, table).isWaiting) return `${isCarried(table) ? carried : notCarried}.`;
   const isCurrent = table.state === 'counted' && row.round === table.round && row.frozenAt !== null;
@@ -48,13 +48,17 @@ interface OutcomeProps extends RoomProps {
   readonly lines: readonly Line[];
 }
 
-/** A decision's task has the decision's words, which are not shown twice. */
+/** A decision's task has the decision's words. They are not shown twice, nor to somebody who may not see the vote. */
 export function ItemOutcome({ votes, lines, ...room }: OutcomeProps) {
-  const decisions = votes.map(({ row }) => wordsOfDecision(row));
-  const shorten = ({ detail, ...line }: Line): Line => ({ ...line, text: detail || line.text });
-  const shown = lines.map((line) =>
-    line.kind === 'agreement' && decisions.includes(line.text) ? shorten(line) : line,
-  );
+  const { tableVote, proposal } = room.tables.governance;
+  const records = [...tableVote.scan({ session: room.meeting.key })].filter(({ state }) => state !== 'taken-back');
+  const decisions = records.map((table) => wordsOfDecision(proposal.require(table.proposal)));
+  const shown = lines.flatMap(({ detail = '', ...line }): Line[] => {
+    const isTask = line.kind === 'agreement' && decisions.includes(line.text);
+    const hasVote = isTask && votes.some(({ row }) => wordsOfDecision(row) === line.text);
+    if (hasVote) return [{ ...line, label: room.visit.words.councilTable.giveTask.label, text: detail || line.text }];
+    return isTask && !readsCommunity(room.visit.viewer) ? [] : [{ ...line, detail }];
+  });
   return (
     <>
       {votes.map((vote) => (

@@ -3,11 +3,17 @@ import { IsIn, IsObject, IsString, IsUUID, Matches, ValidateIf } from 'class-val
 import { edgeRejections } from '#http';
 import { defined } from '#kernel';
 import { IsDay, IsText, Optional } from '#validation';
-import { TABLE_MARKS, type CouncillorVote } from '../../proposal-state/table-vote.ts';
+import { isCarried, TABLE_MARKS, type CouncillorVote, type TableVote } from '../../proposal-state/table-vote.ts';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
 import { titleOfMotion } from '../../room/pages/room.ts';
 import type { RoomTables } from '../../room/room.queries.ts';
-import { CorrectAgreement, MAX_AGREEMENT_LENGTH, RecordAgreement } from '../../sessions/minutes/minutes.commands.ts';
+import {
+  CorrectAgreement,
+  MAX_AGREEMENT_LENGTH,
+  RecordAgreement,
+  StrikeAgreement,
+} from '../../sessions/minutes/minutes.commands.ts';
 import { textOf } from '../../sessions/minutes/minutes.queries.ts';
 
 /** The value of `question` for one that is typed. Otherwise it is a proposal's id and the revision that was shown. */
@@ -119,19 +125,25 @@ export function toQuestionText(
   return { ...wording, measure: { kind: 'adopt-protocol', protocol: codeFor(title), clauses: [clause] } };
 }
 
-/** The agreement that says who does it. A vote that is recorded again corrects its task, and adds none. */
+/** The agreement that says who does it. A vote that is recorded again corrects its task, or strikes it if it failed. */
 export function toTaskCommand(
   { session, item, text: typed = '', who, due }: FilledCouncilVote,
   { governance, sessions }: RoomTables,
-  proposal: string,
+  { proposal, votes }: Pick<TableVote, 'proposal' | 'votes'>,
 ): object | undefined {
-  if (who === undefined && due === undefined) return undefined;
   const row = governance.proposal.get(proposal);
   const words = row ? wordsOfDecision(row) : typed.trim();
   const text = words.length > MAX_AGREEMENT_LENGTH ? titleOfMotion(words) : words;
+  const itemBefore = (row && findWaitingTableVote(governance, row)?.item) ?? item;
+  const before = textOf(sessions, session).agreements.find(
+    (one) => !one.isStruck && one.item === itemBefore && one.terms.text === text,
+  );
+  const earlier = before && { session, agreement: before.agreement };
+  if (!isCarried({ votes, disownedBy: [] })) return earlier && Object.assign(new StrikeAgreement(), earlier);
+  const isUnchanged = (who ?? due) === undefined || (before?.terms.who === who && before?.terms.due === due);
+  if (isUnchanged) return undefined;
   const terms = { session, text, ...defined({ who, due }) };
-  const before = textOf(sessions, session).agreements.find((one) => !one.isStruck && one.terms.text === text);
-  if (!before) return Object.assign(new RecordAgreement(), terms, defined({ itemId: item }));
-  const isSame = before.terms.who === who && before.terms.due === due;
-  return isSame ? undefined : Object.assign(new CorrectAgreement(), terms, { agreement: before.agreement });
+  return earlier
+    ? Object.assign(new CorrectAgreement(), terms, earlier)
+    : Object.assign(new RecordAgreement(), terms, defined({ itemId: item }));
 }

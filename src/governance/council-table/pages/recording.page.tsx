@@ -5,6 +5,7 @@ import { Checkbox, ErrorSummary, Field, FieldGroup, PostForm, Radios, Select } f
 import { Headline } from '#web/kit/headline.tsx';
 import { areManyMembers, formatNames } from '#web/kit/members.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { refusalText } from '#web/refused.tsx';
 import { isHandedToCouncil } from '../../proposal-state/council.ts';
 import { markOf, TABLE_MARKS } from '../../proposal-state/table-vote.ts';
@@ -16,8 +17,9 @@ import type { ProposalRow } from '../../protocol-status/protocol-status.queries.
 import { findRepeatedDecision } from '../../protocol-status/repeats.queries.ts';
 import { isRenewal } from '../../protocol-status/rivals.queries.ts';
 import { listAgendaProposals } from '../../room/room.queries.ts';
-import { markField, NEW_QUESTION, questionValueOf } from './recording.form.ts';
+import { markField, NEW_QUESTION, questionValueOf, wordsOfDecision } from './recording.form.ts';
 import type { Recording } from './recording.ts';
+import { assessRecord } from './table-vote.ts';
 
 function NewQuestionFields({ visit, tables, materials }: Recording) {
   const { record: words } = visit.words.councilTable;
@@ -67,18 +69,38 @@ function NewQuestionFields({ visit, tables, materials }: Recording) {
 }
 
 function QuestionFields(props: Recording) {
-  const { visit, tables, meeting, proposals, asked, revisions } = props;
+  const { visit, tables, meeting, proposals, asked, corrected, revisions } = props;
   const { record: words } = visit.words.councilTable;
   const chosen = visit.refused?.typed.get('question') ?? (asked ? questionValueOf(asked) : NEW_QUESTION);
+  if (asked && corrected)
+    return (
+      <div class="question">
+        <input type="hidden" name="question" value={questionValueOf(asked)} />
+        <UserText class="noted">{wordsOfDecision(asked)}</UserText>
+        {revisions[proposals.indexOf(asked)]}
+        <p class="hint">
+          <Phrase
+            of={words.wrongWords({
+              link: linkTo(
+                corrected.recordedBy === visit.viewer.person
+                  ? `/proposals/${asked.key}/council-vote/withdrawal`
+                  : undefined,
+              ),
+            })}
+          />
+        </p>
+      </div>
+    );
   const besides = [
     ...listAgendaProposals(tables.governance, meeting),
     ...listRecordedAt(tables.governance, meeting.key),
   ];
   const noteOn = (row: ProposalRow): string => {
+    const table = findWaitingTableVote(tables.governance, row);
     const repeated = findRepeatedDecision(tables.governance, row, visit.now, visit.say.timeZone);
     return [
       isRenewal(tables.governance, row) && visit.words.decisions.renewal,
-      findWaitingTableVote(tables.governance, row) && words.replacesRecord,
+      table && assessRecord(visit, tables, row, table).isWaiting && words.replacesRecord,
       describeRivals({ visit, tables: tables.governance, row, besides }),
       repeated && visit.words.council.repeats[repeated.how]({ day: visit.say.dayAndYear(repeated.decidedAt) }),
     ]

@@ -52,8 +52,11 @@ export async function loadRecording(visit: Visit) {
   });
   // A proposal's item has the proposal's id.
   const [sent] = visit.submittedField('question')?.split('/') ?? [];
-  const asked = governance.proposal.get(sent ?? query['proposal'] ?? query['item'] ?? '');
-  const corrected = asked && findWaitingTableVote(governance, asked);
+  const own = governance.proposal.get(query['item'] ?? '');
+  const unrecorded = own && !findWaitingTableVote(governance, own) ? own : undefined;
+  const asked = governance.proposal.get(sent ?? query['proposal'] ?? '') ?? unrecorded;
+  const waiting = asked && findWaitingTableVote(governance, asked);
+  const corrected = waiting?.session === meeting.key ? waiting : undefined;
   const wanted = visit.submittedField('item') ?? query['item'] ?? corrected?.item ?? asked?.key;
   const item = items.find(([id]) => id === wanted)?.[0];
   const proposals = listQuestions({ visit, tables, meeting }, asked, item);

@@ -1,6 +1,6 @@
 // Where the record of a vote at the council's table stands, and what the reader can do about it.
 import { communityView, isForCouncil, listCouncillors } from '#community';
-import { msOf, type Rejection } from '#kernel';
+import { msOf, readsCommunity, type Rejection } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import {
   awaitsWitnesses,
@@ -101,6 +101,7 @@ export function describeRecordState(visit: Visit, tables: RoomTables, row: Propo
   const isCurrent = row.round === table.round && row.frozenAt !== null;
   if (!isCurrent) return `${visit.words.room.result.undecided}. ${visit.words.room.result.returned}`;
   const yes = listStandingVotes(table).filter(({ vote }) => vote === 'yes').length;
-  const stillStands = table.disownedBy.length > 0 && words.stillStands({ yes, size: table.votes.length });
+  const stillStands =
+    readsCommunity(visit.viewer) && table.disownedBy.length > 0 && words.stillStands({ yes, size: table.votes.length });
   return [stillStands, describeConsequence(visit, tables.governance, row)].filter(Boolean).join(' ');
 }

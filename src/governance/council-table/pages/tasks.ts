@@ -36,7 +36,9 @@ export async function tableVoteTasks(visit: Visit): Promise<Task[]> {
     urgency: records.some(({ may }) => may.confirm) ? 'high' : 'low',
     title: words.task({
       day: visit.say.day(tables.sessions.session.require(session).beginsAt),
-      marks: records.map(({ said }) => said).join(', '),
+      marks: [...Map.groupBy(records, ({ said }) => said)]
+        .map(([said, { length }]) => (records.length === 1 ? said : `${length} × ${said}`))
+        .join(', '),
     }),
     action: words.check,
     href: vouchingPath(session),

@@ -10,6 +10,7 @@ import { listRecordedAt } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal } from '../../protocol-status/protocol-status.queries.ts';
 import type { RoomProps } from '../../room/pages/room.ts';
 import { splitMotion, Wording } from '../../room/pages/vote.tsx';
+import { describeVerdict } from './on-meeting.tsx';
 import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
 import { renderRevisedSince } from './revised-since.tsx';
 import { assessRecord, describeRecordState } from './table-vote.ts';
@@ -29,7 +30,9 @@ async function renderRecord({ visit, tables, meeting }: RoomProps, { row, table 
       <p>
         <b>{mark && words.yourMark({ mark: council.votes[mark] })}</b>
       </p>
-      <p>{describeMarks(visit, table)}</p>
+      <p>
+        {describeVerdict({ visit, tables, meeting, row, table })} {describeMarks(visit, table)}
+      </p>
       <p class="soft">
         {describeTableVote(visit, table).join(' ')} {describeRecordState(visit, tables, row, table)}
       </p>

@@ -4,6 +4,7 @@ import type { Task } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { sponsorKey, sponsorsView } from '../sponsors.view.ts';
 import { proposalsAwaitingAdmission, proposalsDeclinedSince } from '../../protocol-status/awaiting.queries.ts';
+import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
 
 const MAX_ROWS = 100;
@@ -19,6 +20,7 @@ export async function sponsorshipTasks(visit: Visit): Promise<Task[]> {
   const declined = proposalsDeclinedSince(tables, { person, parties }, since, MAX_ROWS);
   const submitted = roles.includes('steward') ? [] : proposalsAwaitingAdmission(tables, { person, parties }, MAX_ROWS);
   return [...declined, ...submitted]
+    .filter((row) => !findWaitingTableVote(tables, row))
     .filter(({ key, textRevision }) => sponsor.get(sponsorKey(key, person))?.textRevision !== textRevision)
     .map(({ key, title, state }) => ({
       kind: 'sponsorships',

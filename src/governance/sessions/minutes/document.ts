@@ -3,7 +3,7 @@ import { defined, type Recorded } from '#kernel';
 import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { personsConcernedBy } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
-import { listPresent, type TableVoteEvent } from '../../proposal-state/table-vote.ts';
+import { listPresent, listPresentByRecords, type TableVoteEvent } from '../../proposal-state/table-vote.ts';
 import {
   APOLOGY_EVENTS,
   evolveAttendee,
@@ -213,8 +213,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
-  const disowning = isEarlierEdition(text) ? [] : tables.flatMap(({ disownedBy }) => disownedBy);
-  const atTable = tables.flatMap(listPresent).filter((person) => !disowning.includes(person));
+  const atTable = isEarlierEdition(text) ? tables.flatMap(listPresent) : listPresentByRecords(tables);
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {

@@ -37,13 +37,24 @@ const loadAdmissions = (person: string, load: Load) =>
     admissionsOf(tables, person),
   );
 
-async function loadLaterSession(id: string, person: string, load: Load): Promise<MinutesContext['later']> {
+async function loadLaterSession(
+  id: string,
+  earlier: string,
+  person: string,
+  load: Load,
+): Promise<MinutesContext['later']> {
   const isThere = isPresent(load(presence, presenceStream(id, person)));
-  const position = lastPositionOf(load, SESSIONS_STREAM, minutesStream(id), presenceStream(id, person));
+  const position = lastPositionOf(
+    load,
+    SESSIONS_STREAM,
+    minutesStream(id),
+    minutesStream(earlier),
+    presenceStream(id, person),
+  );
   return load.closedSet(sessionsView, position, (tables) => {
     const row = tables.session.get(id);
     const hasAttended = row?.council === true && isListedAt(tables, id, person);
-    return row && { ...row, open: canApproveAt(tables, row), isPresent: isThere || hasAttended };
+    return row && { ...row, canApprove: canApproveAt(tables, row, earlier), isPresent: isThere || hasAttended };
   });
 }
 
@@ -85,6 +96,6 @@ export async function loadMinutesContext(
     isMemberNamed: who !== undefined && isEligibleForNewRolls(await loadAdmissions(who, load)),
     attendee:
       person && text ? { isListed, wasMember: wasMemberAt(text, await loadAdmissions(person, load)) } : undefined,
-    later: approvedIn === undefined ? undefined : await loadLaterSession(approvedIn, act.actor, load),
+    later: approvedIn === undefined ? undefined : await loadLaterSession(approvedIn, session, act.actor, load),
   };
 }

@@ -10,7 +10,7 @@ import {
 } from '#community';
 import { instantOf, msOf, type Viewer, readsCommunity } from '#kernel';
 import type { Read } from '#runtime';
-import { itemOf } from '../../proposal-state/table-vote.ts';
+import { itemOf, type TableVote } from '../../proposal-state/table-vote.ts';
 import { findWaitingTableVote } from '../../protocol-status/council.queries.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
 import { presenceKey } from '../../voting/presence.rows.ts';
@@ -94,26 +94,29 @@ export function withStanding(tables: SessionTables, row: AgreementRow) {
 }
 
 /**
- * The ids of a meeting's items on which a vote at the table is counted, or waits for witnesses.
+ * For each of a meeting's items that has a record: whether a vote on it is counted, or waits for witnesses.
  * @param canStillCount false once the meeting's records can no longer be confirmed
  */
-export function listItemsVotedOn(governance: GovernanceTables, session: string, canStillCount = true): Set<string> {
-  const standing = [...governance.tableVote.scan({ session })].filter(
-    ({ state, proposal, record }) =>
-      state === 'counted' ||
-      (canStillCount && findWaitingTableVote(governance, governance.proposal.require(proposal))?.record === record),
-  );
-  return new Set(standing.map(itemOf));
+export function readItemVotes(
+  governance: GovernanceTables,
+  session: string,
+  canStillCount = true,
+): Map<string, boolean> {
+  const records = [...governance.tableVote.scan({ session })].filter(({ state }) => state !== 'taken-back');
+  const stands = ({ state, proposal, record }: TableVote): boolean =>
+    state === 'counted' ||
+    (canStillCount && findWaitingTableVote(governance, governance.proposal.require(proposal))?.record === record);
+  return new Map([...Map.groupBy(records, itemOf)].map(([item, tables]) => [item, tables.some(stands)]));
 }
 
 /**
- * The items of the last meeting that got no note, agreement or vote at the table, unless this one has them already.
+ * The items of the last meeting that got no outcome, or whose vote is void, unless this one has them already.
  * The last meeting is the latest of the same title, or else the latest that does not repeat.
  */
 export function listItemsNotReached(
   tables: SessionTables,
   row: SessionRow,
-  listVotedOn: (session: string) => Set<string>,
+  readVotes: (session: string) => Map<string, boolean>,
 ): MinutesItem[] {
   const held = tables.session
     .list({ where: { state: 'closed', kind: 'ordinary' }, order: 'newest' })
@@ -126,9 +129,9 @@ export function listItemsNotReached(
   const text = textOf(tables, last.key);
   const subjectOf = (item: AgendaItem): string => ('words' in item ? item.words : item.proposal);
   const listed = new Set(row.agenda.map(subjectOf));
-  const votedOn = listVotedOn(last.key);
+  const votes = readVotes(last.key);
   return text.items.filter(
-    (item) => !item.isTakenOff && !hasOutcome(text, item) && !votedOn.has(item.id) && !listed.has(subjectOf(item)),
+    (item) => !item.isTakenOff && !(votes.get(item.id) ?? hasOutcome(text, item)) && !listed.has(subjectOf(item)),
   );
 }
 
@@ -141,9 +144,15 @@ export interface EarlierMinutes {
 export const approvesMinutesOf = (later: Decided, earlier: Decided, rules: Rules | undefined): boolean =>
   bodyOf(later) === bodyOf(earlier) || (isForCouncil(earlier) && !hasCouncil(rules));
 
-/** A councillor can still confirm an approval after the close, until that meeting's own minutes are fixed. */
-export const canApproveAt = ({ minutes }: SessionTables, { key, state, council, openedAt }: SessionRow): boolean =>
-  state === 'open' || (council && openedAt !== null && minutes.get(key)?.state === 'unapproved');
+/**
+ * A councillor can still confirm an approval after the close, until that meeting's own minutes are fixed. But a meeting
+ * cannot have approved what was written after it.
+ */
+export function canApproveAt({ minutes, text }: SessionTables, later: SessionRow, earlier: string): boolean {
+  const closedAt = text.get(later.key)?.text.closed?.position ?? 0;
+  const isUnchanged = (text.get(earlier)?.since ?? Infinity) < closedAt;
+  return later.state === 'open' || (later.council && isUnchanged && minutes.get(later.key)?.state === 'unapproved');
+}
 
 export const isListedAt = ({ attendee }: SessionTables, session: string, person: string): boolean =>
   attendee.get(presenceKey(session, person))?.isListed === true;

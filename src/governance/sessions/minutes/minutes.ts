@@ -70,9 +70,12 @@ export interface MinutesContext extends Act {
   readonly attendee?: { readonly isListed: boolean; readonly wasMember: boolean } | undefined;
   /** The actor's objections to these minutes that still stand. */
   readonly ownObjections?: readonly { readonly key: string; readonly agreement: string | null }[];
-  /** The session that would approve the minutes. For a council's, `open` and `isPresent` still hold after its close. */
+  /** The session that would approve the minutes. At a council's, having attended counts as being present. */
   readonly later?:
-    | (Pick<SessionRow, 'kind' | 'beginsAt' | 'council'> & { readonly open: boolean; readonly isPresent: boolean })
+    | (Pick<SessionRow, 'kind' | 'beginsAt' | 'council'> & {
+        readonly canApprove: boolean;
+        readonly isPresent: boolean;
+      })
     | undefined;
 }
 
@@ -226,7 +229,12 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       const { session, minutes, later, charter, membership, actor, onBehalfOf } = context;
       if (!session || !minutes) return refuse(sessionRejections.NoSuchSession());
       if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
-      if (minutes.state === 'open' || !later?.open || later.kind !== 'ordinary' || later.beginsAt <= session.beginsAt)
+      if (
+        minutes.state === 'open' ||
+        !later?.canApprove ||
+        later.kind !== 'ordinary' ||
+        later.beginsAt <= session.beginsAt
+      )
         return refuse(minutesRejections.NotALaterSession());
       const rules = isInForce(charter) ? charter.rules : undefined;
       if (!approvesMinutesOf(later, session, rules) || (isForCouncil(later) && !holdsRole(membership, 'steward')))

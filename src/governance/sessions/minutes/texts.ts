@@ -63,7 +63,7 @@ export const minutes = {
     byAnother: 'You wrote them, so another member who is here confirms that the meeting approved them.',
     laterDay: 'They can be approved at a meeting on a later day.',
     twoCheckIns: 'They can be approved once two members have checked themselves in. Being ticked off does not count.',
-    twoPresent: 'They can be approved once two councillors are ticked as present.',
+    twoPresent: 'They can be approved once two people are ticked as present.',
     task: message<{ title: string; day: string }>('Did the council approve the minutes of “{title}”, {day}?'),
     checkInFirst: 'Once you have checked in, you can confirm that the meeting approved them.',
   },

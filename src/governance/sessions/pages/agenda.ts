@@ -14,7 +14,7 @@ import {
 } from '../../protocol-status/protocol-status.queries.ts';
 import { mandatesView } from '../../mandates/mandates.view.ts';
 import { whyMeetingCannotVote } from '../../room/notice.ts';
-import { findItemTitle, listItemsVotedOn, writtenOf } from '../minutes/minutes.queries.ts';
+import { findItemTitle, readItemVotes, writtenOf } from '../minutes/minutes.queries.ts';
 import { hasOutcome, itemsInMinutes } from '../minutes/text.ts';
 import type { Line } from '../paper/line.ts';
 import { describeOutcome } from '../paper/outcomes.ts';
@@ -121,7 +121,7 @@ export function loadAgendaItems(
   const voice = voiceOf(visit);
   const written = writtenOf(sessions, row.key);
   const recorded = listRecordedVotes(visit, governance, row.key);
-  const votedOn = listItemsVotedOn(governance, row.key);
+  const votedOn = readItemVotes(governance, row.key);
   const items = itemsInMinutes(written.text).map(async (item): Promise<AgendaItemOnPage> => {
     const common = {
       id: item.id,
@@ -130,7 +130,7 @@ export function loadAgendaItems(
       note: item.note?.text,
       lines: describeOutcome(voice, written, item),
       votes: recorded.filter(({ table }) => itemOf(table) === item.id),
-      hasOutcome: hasOutcome(written.text, item) || votedOn.has(item.id),
+      hasOutcome: votedOn.get(item.id) ?? hasOutcome(written.text, item),
     };
     if ('words' in item) return { ...common, ...defined({ words: item.words, by: item.by }) };
     const proposal = findVisibleProposal(governance, viewer, item.proposal);

@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { findMeetingObstacle } from '../../council-table/pages/table-vote.ts';
 import type { RoomProps } from '../../room/pages/room.ts';
 import { findVisibleProposal, type GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
-import { listItemsNotReached, listItemsVotedOn } from '../minutes/minutes.queries.ts';
+import { listItemsNotReached, readItemVotes } from '../minutes/minutes.queries.ts';
 import type { AllowedSessionActions } from '../possible.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 
@@ -26,9 +26,8 @@ export function NotReached({ visit, row, tables, governance, room, possible }: P
   const { item: words } = visit.words.sessions;
   const at = `/sessions/${row.key}`;
   const label = (title: string) => [words.add, <span class="unseen">: {title}</span>];
-  const listVotedOn = (last: string) =>
-    listItemsVotedOn(governance, last, !findMeetingObstacle(visit, room.tables, last));
-  const offers = listItemsNotReached(tables, row, listVotedOn).flatMap((item) => {
+  const readVotes = (last: string) => readItemVotes(governance, last, !findMeetingObstacle(visit, room.tables, last));
+  const offers = listItemsNotReached(tables, row, readVotes).flatMap((item) => {
     if ('words' in item)
       return (
         <ListItem title={item.words}>

@@ -43,10 +43,13 @@ function minutesTasks({ viewer, community, words }: Visit, tables: SessionTables
     .flatMap(({ key, title, council }) => {
       const at = `/sessions/${key}`;
       const common = { urgency: 'high', action: task.take, partOf: at } as const;
-      const agree = { ...common, kind: 'agreeing', title: record.title, href: `${at}/agreements` };
+      const agree = {
+        ...common,
+        kind: 'agreeing',
+        title: council ? words.councilTable.giveTask.title : record.title,
+        href: `${at}/agreements`,
+      };
       const minutes = { ...common, kind: 'minutes', title: task.underWay({ title }), href: `${at}#agenda` };
-      // A council records its votes under their items, on the meeting's page.
-      if (council) return [minutes];
       return waiting.sessions.some((one) => one.session === key) ? [agree] : [minutes, agree];
     });
 }

@@ -62,6 +62,8 @@ export interface CountedMinutes extends Minutes {
   /** For a council's meeting, who sat on the council then. */
   readonly councillors?: readonly string[] | undefined;
   readonly terms?: TermsOfVotes | undefined;
+  /** The log's time at the position as of which they are read. A record can lapse by time alone. */
+  readonly readAt?: number;
 }
 
 /** A meeting that nobody closed has no end time: it only ran out. */
@@ -190,15 +192,15 @@ function listItems(text: MinutesText, atTable: readonly VoteAtTable[]): MinutesI
   return text.items.filter((item) => written.includes(item) || ('words' in item && isVotedOn(item)));
 }
 
-function describeAgenda(voice: Voice, minutes: Minutes): Passage[] {
+function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
   const { text } = minutes;
-  const atTable = listVotesAtTable(minutes);
+  const atTable = listVotesAtTable(minutes, minutes.readAt);
   const items = listItems(text, atTable);
   const atTableByItem = Map.groupBy(atTable, ({ table }) => items.find(({ id }) => id === itemOf(table)));
   const votes = minutes.votes.filter(({ table }) => !table || isEarlierEdition(text));
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
-  // A decision's task is told with its vote.
-  const tasks = new Set(atTable.map((vote) => findTaskOf(voice, minutes, vote)));
+  // A decision's task is told with its vote, and hidden with it. By itself it would read as agreed.
+  const tasks = new Set(atTable.map((vote) => findTaskOf(minutes, vote)));
   const written = { ...minutes, text: { ...text, agreements: text.agreements.filter((one) => !tasks.has(one)) } };
   const listed = items.map((item, index): Passage => {
     const titled = titleOfItem(voice, minutes, item);

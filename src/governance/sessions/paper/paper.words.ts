@@ -83,8 +83,8 @@ export const paperWordsIn = translatable('papers', {
     ),
     result: message<{ day: string; counts: string }>('The council voted on {day}: {counts}.'),
     needed: message<{ needed: number; roll: number }>('{needed} of its {roll} councillors had to say yes.'),
-    waits: message<{ name: string | undefined }>(
-      'Not confirmed yet. This vote at the table{hasName, select, true {, recorded by {name},} other {}} counts only if two councillors vouch for it within 30 days.',
+    waits: message<{ name: string | undefined; day: string }>(
+      'Not confirmed yet. This vote at the table{hasName, select, true {, recorded by {name},} other {}} counts only if two councillors vouch for it by {day}.',
     ),
     lapsed: message<{ name: string | undefined }>(
       'This vote at the table{hasName, select, true {, recorded by {name},} other {}} was never confirmed, and does not count.',

@@ -1,7 +1,13 @@
 // Puts a vote at the council's table into words: what was decided, who does it, and how each councillor voted.
 import { councilMajorityOf } from '#community';
-import { msOf } from '#kernel';
-import { itemOf, listStandingVotes, type TableMark, type TableVote } from '../../proposal-state/table-vote.ts';
+import { after, msOf } from '#kernel';
+import {
+  itemOf,
+  listStandingVotes,
+  TIME_TO_RECORD,
+  type TableMark,
+  type TableVote,
+} from '../../proposal-state/table-vote.ts';
 import type { Minutes } from '../minutes/document.ts';
 import type { UncountedRecord } from '../minutes/records.ts';
 import { isEarlierEdition, type Agreed } from '../minutes/text.ts';
@@ -14,13 +20,18 @@ export type VoteAtTable = UncountedRecord | (MinutedVote & { readonly table: Tab
 
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
+const lastMomentOf = ({ heldAt }: TableVote): number => msOf(after(heldAt, TIME_TO_RECORD));
+
 const positionOf = (vote: VoteAtTable): number => ('span' in vote ? vote.span[0] : vote.position);
 
 /** A record that was taken back before it counted was only a mistake. Earlier editions tell these like other votes. */
-export function listVotesAtTable({ text, votes, uncounted }: Minutes): VoteAtTable[] {
+export function listVotesAtTable({ text, votes, uncounted }: Minutes, now = 0): VoteAtTable[] {
   if (isEarlierEdition(text)) return [];
   const counted = votes.flatMap(({ table, ...vote }) => (table ? { ...vote, table } : []));
-  const all = [...counted, ...uncounted.filter(({ table }) => table.state !== 'taken-back')];
+  const others = uncounted
+    .filter(({ table }) => table.state !== 'taken-back')
+    .map((one) => ({ ...one, isWaiting: one.isWaiting && now < lastMomentOf(one.table) }));
+  const all = [...counted, ...others];
   return all.toSorted((a, b) => positionOf(a) - positionOf(b));
 }
 
@@ -40,9 +51,7 @@ function tally(vote: VoteAtTable) {
 }
 
 /** The agreement that says who carries out a decision. It has the same item, and the decision's words or title. */
-export function findTaskOf(voice: Voice, { text }: Minutes, vote: VoteAtTable): Agreed | undefined {
-  const { proposal, table, wording } = vote;
-  if (tally(vote).outcome !== 'carried' || isHiddenFrom(voice, vote)) return undefined;
+export function findTaskOf({ text }: Minutes, { proposal, table, wording }: VoteAtTable): Agreed | undefined {
   const words = [wording.prose, wording.title].map(inOneLine);
   return text.agreements.find(
     ({ item = proposal, terms, isStruck }) =>
@@ -57,7 +66,10 @@ function describeStanding(voice: Voice, vote: VoteAtTable): Line[] {
     const later = vote.entries.filter(({ position }) => position > (result?.position ?? Infinity));
     return [...describeTableVote(voice, table), ...later.map((entry) => describeEntry(voice, vote, entry))];
   }
-  const text = voice.words.table[vote.isWaiting ? 'waits' : 'lapsed']({ name: voice.mention(table.recordedBy) });
+  const { waits, lapsed } = voice.words.table;
+  const name = voice.mention(table.recordedBy);
+  const day = voice.day(lastMomentOf(table));
+  const text = vote.isWaiting ? waits({ name, day }) : lapsed({ name });
   const named = voice.isMember ? [describeMarks(voice, table), ...describeDisownings(voice, table)] : [];
   return [...named, { kind: 'change', text }];
 }
@@ -71,7 +83,7 @@ export function describeVoteAtTable(voice: Voice, minutes: Minutes, vote: VoteAt
   const isTitleSaid = title === heading || inOneLine(prose).startsWith(title.replace(/…$/, ''));
   const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
   const quote: Line = { kind: 'span' in vote && outcome !== 'void' ? 'decision' : 'quote', label, text: prose };
-  const task = findTaskOf(voice, minutes, vote);
+  const task = findTaskOf(minutes, vote);
   const [agreed, ...changes] = task ? describeAgreement(voice, minutes, task) : [];
   const text = words.table.result({ day: day(msOf(vote.table.heldAt)), counts: words.counts.plain(counts) });
   return [

@@ -15,6 +15,11 @@ export const hasWaitingRecord = (visit: Visit, room: RoomTables, session: string
     (table) => assessRecord(visit, room, room.governance.proposal.require(table.proposal), table).isWaiting,
   );
 
+/** Whether a vote of the meeting was recorded after that log position. */
+const hasRecordSince = ({ governance: { tableVote } }: RoomTables, session: string, position: number | undefined) =>
+  position !== undefined &&
+  [...tableVote.scan({ session })].some(({ key, record }) => tableVote.getAt(key, position)?.record !== record);
+
 export interface Approver {
   readonly visit: Visit;
   readonly room: RoomTables;
@@ -30,8 +35,9 @@ export function assessApproval({ visit, room, row, isPresent }: Approver, { key,
   const { sessions } = room;
   const { person = '' } = viewer;
   const isCouncil = isForCouncil(row);
-  if (state !== 'unapproved' || !canApproveAt(sessions, row) || !viewer.member || isPast) return undefined;
+  if (state !== 'unapproved' || !canApproveAt(sessions, row, key) || !viewer.member || isPast) return undefined;
   if (isCouncil && !viewer.roles.includes('steward')) return undefined;
+  if (hasRecordSince(room, key, textOf(sessions, row.key).closed?.position)) return undefined;
   const attendance = sessions.attendance.require(row.key);
   const lacks = listShortfalls(approvingOf(textOf(sessions, key), textOf(sessions, row.key), attendance), say.timeZone);
   if (lacks.includes('same-day')) return 'laterDay';
@@ -44,7 +50,7 @@ export function assessApproval({ visit, room, row, isPresent }: Approver, { key,
 
 export const approvalPath = (session: string, later: string): string => `/sessions/${session}/approval?in=${later}`;
 
-/** Asks those who attended the council's latest meeting whether it approved the minutes of the one before. */
+/** Asks those who attended the council's latest meeting whether it approved earlier minutes. */
 export async function approvalTasks(visit: Visit): Promise<Task[]> {
   if (!visit.viewer.roles.includes('steward')) return [];
   const room = await readRoomTables(visit);
@@ -52,9 +58,13 @@ export async function approvalTasks(visit: Visit): Promise<Task[]> {
     .flatMap((state) => room.sessions.session.list({ where: { state, kind: 'ordinary' }, order: 'newest' }).rows)
     .filter((one) => isForCouncil(one) && one.openedAt !== null)
     .toSorted((a, b) => b.beginsAt.localeCompare(a.beginsAt))[0];
-  const [last] = row ? minutesBefore(room.sessions, row, room.rules) : [];
-  if (!row || !last || assessApproval({ visit, room, row }, last.minutes) !== 'offered') return [];
+  if (!row) return [];
   const { task, act } = visit.words.minutes.approval;
+  // Meetings that were entered in bulk must not fill Today. The next is asked about once this one is approved.
+  const last = minutesBefore(room.sessions, row, room.rules).find(
+    ({ minutes }) => assessApproval({ visit, room, row }, minutes) === 'offered',
+  );
+  if (!last) return [];
   const title = task({ title: last.row.title, day: visit.say.day(last.row.beginsAt) });
   return [{ kind: 'approval', urgency: 'normal', title, action: act, href: approvalPath(last.row.key, row.key) }];
 }
