@@ -256,7 +256,7 @@ describe('minutes', () => {
   const written = [...underWay, noted('Hot'), agreed('a', { who: ZARA }), ended];
   const approve = (history: History, { actor = ZARA, revision = 2, ...later }: Record<string, unknown> = {}) =>
     minutesAfter(history, 'member', {
-      later: { kind: 'ordinary', beginsAt: NOON, open: true, isPresent: true, ...later },
+      later: { kind: 'ordinary', beginsAt: NOON, canApprove: true, isPresent: true, ...later },
     }).when(
       'ApproveMinutes',
       { session: 's', approvedIn: 'later', revision: Number(revision) },
@@ -272,7 +272,7 @@ describe('minutes', () => {
   test('are not approved while they are open, by an earlier session, by one that nobody opened, or in an emergency', () => {
     approve(written.slice(0, -1)).thenRefused('NotALaterSession');
     approve(written, { beginsAt: inDays(-8) }).thenRefused('NotALaterSession');
-    approve(written, { open: false }).thenRefused('NotALaterSession');
+    approve(written, { canApprove: false }).thenRefused('NotALaterSession');
     approve(written, { kind: 'emergency' }).thenRefused('NotALaterSession');
   });
 
