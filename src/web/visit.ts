@@ -108,7 +108,8 @@ export class Visit {
   private readonly facts: VisitFacts;
   private readonly names = new Map<string, string | undefined>();
   private custody: CustodyTables | undefined;
-  private governance: GovernanceTables | undefined;
+  /** Only set after the page has read `protocolStatusView` or `materialCustodyView`. */
+  governance: GovernanceTables | undefined;
   private documentaries: DocumentaryTables | undefined;
 
   constructor(facts: VisitFacts) {
@@ -387,9 +388,10 @@ export class Visit {
     return this.facts.isTimeChosen ? this.now : String(this.position);
   }
 
-  /** Adds `asOf` to a link when viewing the past, so that the reader stays at the same moment. */
+  /** Adds `asOf` to a link when viewing the past, so that the reader stays at the same moment, unless it has its own. */
   to(path: string): string {
-    return this.isPast ? `${path}${path.includes('?') ? '&' : '?'}asOf=${this.asOf}` : path;
+    if (!this.isPast || /[?&]asOf=/.test(path)) return path;
+    return `${path}${path.includes('?') ? '&' : '?'}asOf=${this.asOf}`;
   }
 
   /** The sign-in URL that returns the user to this page afterwards. On a shared phone, it lists the names. */

@@ -227,7 +227,9 @@ const custody = {
   scale: message<{ unit: Unit; step: Step }>(
     '{unit, select, TNE {Tonnes} LTR {Litres} H87 {Pieces} other {Kilograms}} by {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
   ),
-  start: message<{ title: string; day: string }>('{title} in force from {day}'),
+  start: message<{ title: string; day: string; until: string | undefined }>(
+    '{title} in force from {day}{hasUntil, select, true { to {until}} other {}}',
+  ),
   partial: message<{ step: Step }>(
     'Part of a {step, select, day {day} week {week} month {month} quarter {quarter} other {year}}',
   ),

@@ -26,6 +26,7 @@ export const charterEvents = {
     ProtocolRepealed: 'The protocol {protocol} was repealed.',
     EnactmentRefused: '{proposal} could not take effect, because another decision had changed the same rules.',
     MeasureOrdered: 'Biolithic began to carry out {proposal}.',
+    'ProtocolEnded annulled': 'The protocol {protocol} ended. Its vote was annulled.',
     ProtocolEnded: 'The protocol {protocol} expired.',
     ResolutionAdopted: 'The resolution {proposal} was adopted.',
     'ResolutionAdopted replaces': 'The resolution {proposal} was adopted, and replaced {replaces}.',

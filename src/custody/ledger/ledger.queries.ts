@@ -138,7 +138,7 @@ export function* findRetroactiveEntries(
   tables: LedgerTables,
   viewer: Viewer,
   then: { readonly position: number; readonly now: Instant },
-  { lot, party, material, changesFigures }: RetroactiveFilter,
+  { lot, party, material, materials, changesFigures }: RetroactiveFilter,
   most: number,
 ): Generator<void, LedgerEntryRow[]> {
   const { belated, entry, contribution } = tables;
@@ -150,6 +150,7 @@ export function* findRetroactiveEntries(
     if (
       row &&
       fits(row) &&
+      (materials?.includes(row.material) ?? true) &&
       (!changesFigures || contribution.get(`${row.since}.0`)) &&
       maySeeLedgerEntry(viewer, row) &&
       found.at(-1)?.since !== row.since

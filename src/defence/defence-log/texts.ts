@@ -136,6 +136,7 @@ export const defence = {
   refusedTitle: 'A siphon attempt',
   asked: 'Asked',
   staysHere: sentence<{ material: string }>('<b>We are keeping the {material}</b>'),
+  wasRefused: 'This was refused by a rule that has since ended or changed.',
   barrierThen: message<{ when: string }>('It was in force at the time, and due to end on {when}.'),
   youAsked: message<{ goods: string; party: string; isTaken: boolean }>(
     'You {isTaken, select, true {tried to take} other {asked for}} {goods} for {party}.',

@@ -21,6 +21,7 @@ export const siphoning = {
   ),
   toParty: 'Representatives, affiliates and lots',
   fromParty: 'Summary of its requests and refusals',
+  restedOnAnnulled: 'A refusal rested on a vote that was annulled.',
   byRule: 'Why it was refused',
   byMaterial: 'By material',
   noDealings: 'This party has not asked for anything or received anything.',

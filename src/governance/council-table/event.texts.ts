@@ -8,7 +8,7 @@ export const councilTableEvents = {
     CouncilVoteTakenBack: 'Took back the record of a vote',
   },
   recordSentences: {
-    CouncilVoteRecorded: '{by} recorded how the council voted on {proposal} at its table.',
+    CouncilVoteRecorded: '{by} recorded how the council voted on {proposal} at its table on {heldAt}.',
     CouncilVoteConfirmed: '{by} vouched for the record of the council’s vote on {proposal}.',
     CouncilVoteDisowned: '{by} said of the council’s vote on {proposal}: “That was not my vote.”',
     'CouncilVoteDisowned + overturns': 'The record no longer counts.',

@@ -71,6 +71,8 @@ export const disputes = {
     notClose: 'This vote cannot be disputed, because the charter allows that only if the result is close.',
     over: 'The time to dispute this vote is over.',
   },
+  wasAnnulled: 'Its vote was annulled.',
+  annulledMark: message<{ title: string }>('{title} (its vote was annulled)'),
   voided: 'The vote was annulled, so this count no longer stands.',
   bench: {
     arbiter: 'The judges are drawn at random from the arbiters.',
@@ -117,6 +119,9 @@ export const disputes = {
   naming: {
     label: 'Is the complaint about anybody in particular? (optional)',
     hint: 'Name up to two members. They are asked for their side, and cannot be drawn to judge.',
+    noVoter: 'You have not said which voter this is about.',
+    whichVoter:
+      'If a member was wrongly on the list of voters, or left off it, name them below. Otherwise they can be drawn to judge.',
     officersOnly: 'Only arbiters and stewards are listed.',
     first: 'First person',
     second: 'Second person',

@@ -23,6 +23,7 @@ export const guardiansEvents = {
     'BarrierRaised by': '{by} raised the barrier [“{title}”](/barriers/{proposal}) until {until}.',
     BarrierRaised: 'The barrier [“{title}”](/barriers/{proposal}) was raised until {until}.',
     ClauseSuspended: '{by} suspended a clause of {protocol} until {until}.',
+    'BarrierEnded annulled': 'The barrier {barrier} ended. Its vote was annulled.',
     BarrierEnded: 'The barrier {barrier} expired.',
     BarrierLifted: 'A vote lifted the barrier {barrier}.',
     'BarrierRaised + council': 'The council decided it.',

@@ -53,6 +53,9 @@ export const mandates = {
     },
     ratified: 'A vote has ratified this.',
     expires: message<{ until: string }>('This decision lasts until {until}.'),
+    endsSooner: message<{ time: string }>(
+      'But as an emergency decision, it ends after {time} unless an ordinary vote ratifies it.',
+    ),
     expired: 'This decision has expired.',
     overtaken: 'This decision no longer has any effect.',
     notAgain: 'It cannot be repeated until an ordinary vote ratifies it.',

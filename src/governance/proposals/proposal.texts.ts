@@ -241,6 +241,7 @@ export const proposal = {
     suspended: message<{ until: string }>('Suspended until {until}, and not enforced:'),
     repealed: message<{ day: string }>('Repealed on {day}'),
     ended: message<{ day: string }>('Ended on {day}'),
+    annulled: message<{ day: string }>('Its vote was annulled, and it ended on {day}'),
     gone: 'This is no longer in force.',
     says: 'What it says',
     load: message<{ goods: string; party: string }>('{goods} for {party}'),

@@ -2,11 +2,12 @@
 // voters and the members must know.
 import { isForCouncil, resolutionEndedBy } from '#community';
 import { addDays, contentHash, type Instant, dayOf, msOf } from '#kernel';
-import { decidedTextOf, type Measure } from '../proposal-state/measure.ts';
+import { decidedTextOf, personsConcernedBy, type Measure } from '../proposal-state/measure.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 import { findVotesDecidedIn } from './votes.queries.ts';
 
 const LOOK_BACK_DAYS = 365;
+const MAX_SEARCHED = 200;
 
 export interface RepeatedDecision {
   readonly how: 'ended' | 'rejected';
@@ -34,6 +35,22 @@ function saysTheSame(one: ProposalRow, other: ProposalRow): boolean {
   const isSameText = one.kind === other.kind && isSame('prose');
   return isSame('title') || isSameText || (rules !== undefined && rules === rulesIn(other.measure));
 }
+
+const NOT_PURSUED: readonly ProposalRow['state'][] = ['draft', 'inadmissible', 'withdrawn', 'expired'];
+
+/** Whether one of the newest proposals, written after this one's vote was called, asks the same. */
+export const isProposedAgain = ({ proposal }: GovernanceTables, row: ProposalRow): boolean =>
+  proposal
+    .list({ order: 'newest', limit: MAX_SEARCHED })
+    .rows.filter(
+      ({ draftedAt, state }) => draftedAt > (row.frozenTime ?? row.draftedAt) && !NOT_PURSUED.includes(state),
+    )
+    // Generated titles name nobody.
+    .some(
+      (other) =>
+        saysTheSame(row, other) &&
+        String(personsConcernedBy(row.measure)) === String(personsConcernedBy(other.measure)),
+    );
 
 /** The proposal whose decision a vote put an end to, if it did. */
 function findEnded({ proposal, protocol }: GovernanceTables, vote: ProposalRow): ProposalRow | undefined {

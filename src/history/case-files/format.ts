@@ -55,6 +55,8 @@ export interface Wording {
   readonly grounds: readonly string[];
   /** What a meeting's votes were on, and the majority that each needed. Files from earlier versions lack it. */
   readonly votes?: TermsOfVotes;
+  /** The majority that each of a proposal's votes needed, by its certificate's position. Versions before 1.6 lack it. */
+  readonly majorities?: Readonly<Record<string, string>>;
   /** What an election's options are called, by its certificate's position and their code. Earlier versions lack it. */
   readonly options?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }

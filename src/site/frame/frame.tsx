@@ -152,7 +152,7 @@ export function Document({
                     </MoreFromFrame.Provider>
                   </main>
                   {replay && (
-                    <a class="on-phone to-history" href={replay.path}>
+                    <a class="on-phone to-history" href={visit.to(replay.path)}>
                       {frame.showHistory}
                     </a>
                   )}

@@ -137,7 +137,7 @@ export function Tabs({ visit, offered, current, replay }: Props & { readonly rep
       )}
       {tabs.map(renderTab)}
       {replay && (
-        <a class="aside" href={replay.path}>
+        <a class="aside" href={visit.to(replay.path)}>
           {frame.showHistory}
         </a>
       )}

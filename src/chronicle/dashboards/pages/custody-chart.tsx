@@ -1,6 +1,7 @@
 // Columns of what came in and what went out, with the days on which protocols came into force.
-import { listInForce } from '#governance';
-import { countDays, isInPeriod, type Period } from '#kernel';
+import { listInForce, listRunsInForce } from '#governance';
+import { countDays, isInPeriod, type Instant, type Period } from '#kernel';
+import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { listNotableReceived, type Masses } from '../index.ts';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
@@ -40,22 +41,30 @@ function stackColumns(step: Masses, measures: readonly Drawn[]) {
   return { up: stack(drawn.filter(isUp)), down: stack(drawn.filter((measure) => !isUp(measure))) };
 }
 
-/** The protocols on material that came into force in the period. If there are many, those that lasted and refused most. */
-function listStarts({ visit: { words, say }, dashboard, isOlderReport }: ChartProps) {
+/** The spans in force that began in the period, of protocols on material. If there are many, those that lasted and refused most. */
+function listStarts({ visit: { words, say, governance }, dashboard, isOlderReport }: ChartProps) {
   const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.dayAndMonth;
-  const starts = dashboard.protocols.flatMap(({ title, ...protocol }) => {
-    if (protocol.kind === 'barrier' || protocol.materials.length === 0) return [];
-    const start = listInForce(protocol)[0]?.start;
-    if (start === undefined || !isInPeriod(dayIn(dashboard, start), dashboard)) return [];
-    const refusals = (isOlderReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
-    const label = words.dashboards.custody.start({
-      title: shortenToExcerpt(title, MAX_TITLE_LENGTH),
-      day: formatDay(start),
-    });
-    const end = listInForce(protocol).at(-1)?.end;
-    const lasts = !end || dayIn(dashboard, end) > dashboard.to;
-    return { label, refusals, lasts, x: placeOf(dashboard, dayIn(dashboard, start)) };
-  });
+  const isShown = (at: Instant): boolean => isInPeriod(dayIn(dashboard, at), dashboard);
+  const xOf = (at: Instant): number => placeOf(dashboard, dayIn(dashboard, at));
+  const protocols = dashboard.protocols.filter(({ kind, materials }) => kind === 'protocol' && materials.length > 0);
+  const starts = protocols.flatMap((protocol) =>
+    listRunsInForce(protocol).flatMap((run) => {
+      const [start, end] = [run[0]?.start, run.at(-1)?.end];
+      if (start === undefined || !isShown(start)) return [];
+      const refusals = (isOlderReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
+      const then = governance && findRuleLink(governance, protocol.key, findVersionAt(governance, protocol.key, start));
+      const lasts = !end || !isShown(end);
+      const label = words.dashboards.custody.start({
+        title: shortenToExcerpt(then?.title ?? protocol.title, MAX_TITLE_LENGTH),
+        day: formatDay(start),
+        until: lasts ? undefined : formatDay(end),
+      });
+      const isStillInForce = listInForce(protocol).some(
+        (phase) => !phase.end || dayIn(dashboard, phase.end) > dashboard.to,
+      );
+      return { label, refusals, lasts: isStillInForce, x: xOf(start), endX: lasts ? undefined : xOf(end) };
+    }),
+  );
   const refusing = starts.filter(({ refusals }) => refusals > 0).toSorted((a, b) => b.refusals - a.refusals);
   const lasting = refusing.filter(({ lasts }) => lasts);
   // A label runs towards the middle, so the outermost comes first and passes above the others' lines.
@@ -77,9 +86,13 @@ const StartLabels = ({ starts }: StartsProps) => (
       ))}
     </svg>
     <svg class="start-lines">
-      {starts.map(({ x }, row) => (
-        <line x1={percent(x)} x2={percent(x)} y1={`${row * 1.4 + 0.2}em`} y2="100%" />
-      ))}
+      {starts.flatMap(({ x, endX }, row) =>
+        [x, endX ?? []]
+          .flat()
+          .map((at) => (
+            <line x1={percent(at)} x2={percent(at)} y1={`${row * 1.4 + (at === x ? 0.2 : 1.3)}em`} y2="100%" />
+          )),
+      )}
     </svg>
   </>
 );

@@ -10,7 +10,7 @@ import { incidentsView } from '#defence/incidents';
 import { loadOpenIncidents } from '#defence/incidents/pages/open-incidents.tsx';
 import { describeIncidentOfReport } from '#defence/sabotage/pages/report.ts';
 import { listCoursesUnderWay, protocolStatusView } from '#governance';
-import { parsePeriod, SeeOther, notFound, Views, type Html } from '#http';
+import { parsePeriod, SeeOther, notFound, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day, readsCommunity } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
@@ -53,7 +53,6 @@ export class DashboardPages {
   constructor(
     private readonly pages: Pages,
     private readonly lookups: Lookups,
-    private readonly views: Views,
   ) {}
 
   @Page('dashboard')
@@ -98,7 +97,7 @@ export class DashboardPages {
       status: wrongDates?.status ?? 200,
       marks: await loadDashboardMarks(visit),
       scripts: ['folds'],
-      main: dashboard.custody ? await withLaterEntries(visit, this.views, about, main) : main,
+      main: dashboard.custody ? await withLaterEntries(visit, about, main) : main,
     });
   }
 

@@ -2,6 +2,7 @@
 import { listInForce, type Phase, type ProtocolState } from '#governance';
 import { addDays, countDays, isInPeriod, type Period, type Day } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
+import { isAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { RANKS, isOver, type Dashboard, type ProtocolShown } from '../index.ts';
 import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './chart-parts.tsx';
@@ -166,6 +167,7 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
 function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly protocol: Row; readonly most: number }) {
   const { visit, links = true } = props;
   const { key, title, state } = protocol;
+  const isVoid = state === 'expired' && isAnnulled(visit.governance, protocol.proposal);
   const note = notes?.get(key) ?? describeCover(visit, protocol);
   return (
     <>
@@ -175,7 +177,9 @@ function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly pro
         </b>
         {note && <small>{note}</small>}
       </div>
-      <Badge tone={TONES[state]}>{visit.words.dashboards.protocols.states[state]}</Badge>
+      <Badge tone={TONES[state]}>
+        {isVoid ? visit.words.decisions.state.annulled : visit.words.dashboards.protocols.states[state]}
+      </Badge>
       <Track {...props} protocol={protocol} most={most} />
       <Refusals {...props} protocol={protocol} />
     </>

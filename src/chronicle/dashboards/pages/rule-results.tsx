@@ -3,9 +3,10 @@ import type { ComponentChildren } from 'preact';
 import { readBreachAmounts, sumByUnit } from '#custody';
 import { loadBreachesAbout } from '#custody/breaches/pages/lists.tsx';
 import { describeQuotaUse, loadQuotas } from '#custody/limits/pages/quotas.ts';
-import type { CourseRef } from '#governance';
+import { courseKey, protocolStatusView, type CourseRef } from '#governance';
 import type { Day } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
+import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import { clearanceOf, readSinceTheVote, showsLosses, type BeforeAndAfter, type SinceFirstCovered } from '../index.ts';
 import { BeforeAndAfterTile, describeSpans, loadBeforeAndAfter } from './before-and-after.tsx';
@@ -66,6 +67,7 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
     </Section>
   );
 
+  const { materials } = (await visit.read(protocolStatusView)).course.require(courseKey(ref));
   const methods = [...listMethods(visit, ref, shown, compared), refusals?.all.outside && method.kept].filter(Boolean);
   const folds = [
     { id: 'exact-figures', title: since.exact, content: props && renderExactFigures(props) },
@@ -74,7 +76,11 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
   ].filter(({ content }) => content);
   return {
     working: [
-      working,
+      await withLaterEntries(
+        visit,
+        { materials: materials === 'all' ? undefined : materials, changesFigures: true },
+        <>{working}</>,
+      ),
       quotas.length > 0 && (
         <Section title={visit.words.custody.rations.quotas}>
           {quotas.map((quota) => (

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { heapsView, ledgerView, listStockChanges, loansView, materialCustodyView } from '#custody';
 import { withLaterEntries } from '#custody/ledger/pages/later.page.tsx';
-import { notFound, Views, type Html } from '#http';
+import { notFound, type Html } from '#http';
 import { addDays, readsCommunity } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { parseSpan } from '#web/kit/two-days.tsx';
@@ -18,10 +18,7 @@ const ENTRIES_PER_PAGE = 15;
 
 @Controller('stock')
 export class StockChangesPages {
-  constructor(
-    private readonly pages: Pages,
-    private readonly views: Views,
-  ) {}
+  constructor(private readonly pages: Pages) {}
 
   @Page('changes')
   async changes(@Visiting() visit: Visit): Promise<Html> {
@@ -48,7 +45,7 @@ export class StockChangesPages {
     return this.pages.show(visit, {
       title,
       status: span.isMistyped ? 400 : 200,
-      main: await withLaterEntries(visit, this.views, { material, changesFigures: true }, main),
+      main: await withLaterEntries(visit, { material, changesFigures: true }, main),
     });
   }
 }

@@ -1,6 +1,8 @@
 // Says which rules a sale broke, on its own page and on its report's.
+import type { Instant } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { ForbiddingRule } from '../../lot-state/sold-lot.events.ts';
 import type { Breach } from '../breaches.queries.ts';
@@ -11,9 +13,12 @@ interface Props {
   readonly breach: Breach;
 }
 
-function pathOfRule(rule: ForbiddingRule): string {
+/** @param isNext for a protocol that had been voted for, but was not in force yet */
+function pathOfRule({ governance }: Visit, rule: ForbiddingRule, occurredAt: Instant, isNext: boolean): string {
   if (rule.kind === 'expulsion') return `/proposals/${rule.proposal}`;
-  return rule.kind === 'barrier' ? `/barriers/${rule.barrier}` : `/protocols/${rule.protocol}`;
+  if (rule.kind === 'barrier') return `/barriers/${rule.barrier}`;
+  const version = governance && findVersionAt(governance, rule.protocol, occurredAt, isNext);
+  return (governance && findRuleLink(governance, rule.protocol, version)?.to) ?? `/protocols/${rule.protocol}`;
 }
 
 export function OutcomeBadge({ visit, breach }: Props) {
@@ -22,11 +27,14 @@ export function OutcomeBadge({ visit, breach }: Props) {
   return <Badge tone={tone}>{visit.words.custody.breaches.labels[outcome]}</Badge>;
 }
 
-export function Verdict({ visit, breach: { state, lines } }: Props) {
+export function Verdict({ visit, breach: { state, lines, occurredAt } }: Props) {
   const { verdicts } = visit.words.custody.breaches;
   const describe = (list: 'broke' | 'predates', text: typeof verdicts.broke) =>
     distinctRules(lines.flatMap((line) => line[list])).map((rule) =>
-      text({ rule: nameRules(visit, [rule]), link: linkTo(visit.to(pathOfRule(rule))) }),
+      text({
+        rule: nameRules(visit, [rule]),
+        link: linkTo(visit.to(pathOfRule(visit, rule, occurredAt, list === 'predates'))),
+      }),
     );
   const sentences = [
     ...describe('broke', state === 'booked' ? verdicts.broke : verdicts.wouldBreak),

@@ -44,9 +44,10 @@ export function BlockedOffers({ visit, tables, blocked }: BlockedOffersProps) {
             detail={
               <>
                 {describeRoute(visit, row.from, row.intendedReceiver, row.at)}
-                {row.causes.map(({ title, to }) => (
+                {row.causes.map(({ title, to, isAnnulled }) => (
                   <div>
-                    <Phrase of={words.blockedBy({ title, link: linkTo(visit.to(to)) })} />
+                    <Phrase of={words.blockedBy({ title, link: linkTo(visit.to(to)) })} />{' '}
+                    {isAnnulled && visit.words.disputes.wasAnnulled}
                   </div>
                 ))}
               </>

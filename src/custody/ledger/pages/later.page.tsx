@@ -4,7 +4,7 @@ import { communityView, readAnyName } from '#community';
 import { materialCustodyView } from '#custody';
 import { findRetroactiveEntries, maySeeBooksOf, timingOfEntry, type RetroactiveFilter } from '../ledger.queries.ts';
 import { ledgerView, type LedgerEntryRow, isOfOpeningStock } from '../index.ts';
-import { runInSteps, type Views } from '#http';
+import { runInSteps } from '#http';
 import { defined, dayOf } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import { HappenedAndRecordedDates } from './timing.tsx';
@@ -19,15 +19,10 @@ const MAX_SHOWN = 3;
  * was known at the time.
  * Visitors can read the community's figures too. They are told that there are such entries, but not which.
  */
-export async function withLaterEntries(
-  visit: Visit,
-  views: Views,
-  filter: RetroactiveFilter,
-  page: VNode,
-): Promise<VNode> {
+export async function withLaterEntries(visit: Visit, filter: RetroactiveFilter, page: VNode): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;
-  const { tables } = await views.read(ledgerView, { waitFor: position });
+  const tables = await visit.readPresent(ledgerView);
   const isListed = !filter.changesFigures || maySeeBooksOf(viewer);
   const reader = isListed ? viewer : { ...viewer, member: true };
   const rows = await runInSteps(findRetroactiveEntries(tables, reader, { position, now }, filter, MAX_SHOWN + 1));
@@ -42,8 +37,8 @@ export async function withLaterEntries(
       </>
     );
   // Read names as they are now, because the receiver may not have been registered yet at the viewed time.
-  const { tables: people } = await views.read(communityView);
-  const { tables: custody } = await views.read(materialCustodyView);
+  const people = await visit.readPresent(communityView);
+  const custody = await visit.readPresent(materialCustodyView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
   const describeLaterEntry = (row: LedgerEntryRow): string => {
     const what = row.kind;

@@ -8,7 +8,7 @@ import { collectAllPages, listLedgerAccounts, maySeeBooksOf } from '../ledger.qu
 import { FIGURE_UNITS, ledgerView, MATERIAL_MEASURES, materialKey, sumMaterials, sumByUnit } from '../index.ts';
 import { listMovements, sumMovements, type MovementFilter } from '../movements.queries.ts';
 import { traceLot } from '../trace.ts';
-import { parsePeriod, runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { parsePeriod, runInSteps, PublicUrl, SeeOther, type Html } from '#http';
 import { ALL_TIME, isUuid, negated, type Quantity } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -44,7 +44,6 @@ export class LedgerPages {
   constructor(
     private readonly pages: Pages,
     private readonly publicUrl: PublicUrl,
-    private readonly views: Views,
   ) {}
 
   @Page('lots/:lot/trace')
@@ -54,7 +53,7 @@ export class LedgerPages {
       const trace = await runInSteps(traceLot(await visit.read(ledgerView), visit.viewer, lot));
       // The lot's own page says why there is nothing to see.
       return trace
-        ? withLaterEntries(visit, this.views, { lot }, TracePage({ ...reader, trace }))
+        ? withLaterEntries(visit, { lot }, TracePage({ ...reader, trace }))
         : new SeeOther(visit.to(`/lots/${encodeURIComponent(lot)}`));
     });
   }
@@ -72,7 +71,7 @@ export class LedgerPages {
       const isOfAllOwners = maySeeBooksOf(visit.viewer) && (filter.material ?? filter.owner) === undefined;
       const sums = isOfAllOwners ? sumMaterials(tables, [ALL_TIME]).flat() : undefined;
       const figures = sums && new Map(sums.map((one) => [materialKey(one), one]));
-      return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, sales, accounts, figures, filter }));
+      return withLaterEntries(visit, about, BooksPage({ ...reader, sales, accounts, figures, filter }));
     });
   }
 
@@ -110,7 +109,7 @@ export class LedgerPages {
         sums,
         shortfalls: sumShortfalls(sold),
       });
-      return withLaterEntries(visit, this.views, { ...filter, ...(filter.measure && { changesFigures: true }) }, main);
+      return withLaterEntries(visit, { ...filter, ...(filter.measure && { changesFigures: true }) }, main);
     });
   }
 

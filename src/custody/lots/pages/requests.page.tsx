@@ -6,7 +6,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { findRuleLink } from '#web/kit/rules.ts';
+import { findRuleLink, markIfAnnulled } from '#web/kit/rules.ts';
 import { Section } from '#web/kit/section.tsx';
 import { DatedStepList } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
@@ -71,9 +71,10 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   if (barred.length === 0) return null;
   const listRefusingRuleTitles = ({ clauses, barriers, since }: RefusedRequest): string => {
     const codes = [...new Set(clauses.map(({ protocol }) => protocol))];
-    const titles = codes.map((code) =>
-      materials.quoted({ text: findRuleLink(governance, code, since)?.title ?? code }),
-    );
+    const titles = codes.map((code) => {
+      const rule = findRuleLink(governance, code, since);
+      return markIfAnnulled(visit.words, rule, materials.quoted({ text: rule?.title ?? code }));
+    });
     return say.list(titles.length > 0 ? titles : barriers.map((one) => one.words));
   };
   return (

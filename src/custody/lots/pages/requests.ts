@@ -21,10 +21,7 @@ export function describeRequestedMaterial(
 }
 
 /** The title that the protocol which ended a request had at the time. */
-function endingProtocolTitle(
-  governance: Pick<GovernanceTables, 'milestone'>,
-  { because, since }: RequestRow,
-): string | undefined {
+function endingProtocolTitle(governance: GovernanceTables, { because, since }: RequestRow): string | undefined {
   const code = because?.protocol;
   return code === undefined ? undefined : (findRuleLink(governance, code, since)?.title ?? code);
 }
@@ -32,11 +29,7 @@ function endingProtocolTitle(
 /** Whether any load has been offered for the request. If so, declining the request only ends further deliveries. */
 export const hasLoads = ({ loads }: RequestRow): boolean => loads.length > 0;
 
-export function describeRequestOutcome(
-  visit: Visit,
-  governance: Pick<GovernanceTables, 'milestone'>,
-  request: RequestRow,
-): string {
+export function describeRequestOutcome(visit: Visit, governance: GovernanceTables, request: RequestRow): string {
   const words = visit.words.materials.request;
   const { loads } = visit.words.custody.handovers;
   const { state, holder } = request;

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { findEmptyLotByNumber, materialCustodyView, sumBalances, type CustodyTables } from '#custody';
 import { barriersCovering, mandatesView, protocolStatusView } from '#governance';
-import { runInSteps, notFound, SeeOther, Views, type Html } from '#http';
+import { runInSteps, notFound, SeeOther, type Html } from '#http';
 import { sortByName } from '#web/kit/order.ts';
 import { paginate } from '#web/kit/pager.tsx';
 import { Pages } from '#web/pages.ts';
@@ -26,10 +26,7 @@ async function loadCatalogueData(visit: Visit, tables: CustodyTables): Promise<C
 
 @Controller()
 export class StockPages {
-  constructor(
-    private readonly pages: Pages,
-    private readonly views: Views,
-  ) {}
+  constructor(private readonly pages: Pages) {}
 
   @Page('lots')
   async lots(@Visiting() visit: Visit): Promise<Html | SeeOther> {
@@ -40,7 +37,7 @@ export class StockPages {
       asked.search !== undefined && list.rows.length === 0 && findEmptyLotByNumber(tables, visit.viewer, asked.search);
     if (emptied) return new SeeOther(visit.to(`/lots/${emptied.key}`));
     const about = { material: asked.material, party: asked.custodian ?? asked.owner };
-    const main = await withLaterEntries(visit, this.views, about, StockPage(list, await renderLockedNotice(visit)));
+    const main = await withLaterEntries(visit, about, StockPage(list, await renderLockedNotice(visit)));
     return this.pages.show(visit, { title: visit.words.materials.title, main });
   }
 
@@ -55,7 +52,7 @@ export class StockPages {
     const tables = await visit.read(materialCustodyView);
     const page = paginate(visit, sortByName(tables.material.scan()), MATERIALS_PER_PAGE);
     const catalogue = CataloguePage({ ...(await loadCatalogueData(visit, tables)), ...page });
-    const main = await withLaterEntries(visit, this.views, {}, catalogue);
+    const main = await withLaterEntries(visit, {}, catalogue);
     return this.pages.show(visit, { title: visit.words.materials.catalogue.title, main });
   }
 
@@ -67,7 +64,7 @@ export class StockPages {
     const factors = await loadFactorsOf(visit, code);
     const barriers = barriersCovering(await visit.read(mandatesView), code, visit.now);
     const page = MaterialPage({ ...(await loadCatalogueData(visit, tables)), row, factors, barriers });
-    const main = await withLaterEntries(visit, this.views, { material: code }, page);
+    const main = await withLaterEntries(visit, { material: code }, page);
     return this.pages.show(visit, { title: row.name, main });
   }
 }

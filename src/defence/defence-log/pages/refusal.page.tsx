@@ -46,6 +46,7 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
       <h2>
         {defence.rule[rule.kind]} <a href={visit.to(rule.to)}>{rule.title}</a>
       </h2>
+      {rule.isAnnulled && <p class="wait">{visit.words.disputes.wasAnnulled}</p>}
       {rule.prose !== '' && (
         <p class="big quote">{visit.words.people.said({ text: shortenToExcerpt(rule.prose, 320) })}</p>
       )}
@@ -85,10 +86,11 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
   const { defence, materials } = visit.words;
   const party = visit.name(row.party);
   const barred = rules[0] && rules.every((one) => one.barsByName) && materials.refused.barredBuyer({ name: party });
+  const isOver = !rules.some(({ stillApplies }) => stillApplies);
   const asked = { goods: what, party, isTaken: row.act === 'acceptance' };
   return (
     <>
-      <h1>{barred || <Phrase of={defence.staysHere({ material: stuff })} />}</h1>
+      <h1>{isOver ? <b>{defence.wasRefused}</b> : barred || <Phrase of={defence.staysHere({ material: stuff })} />}</h1>
       <p class="big">{(instead ? defence.youAsked : defence.partyAsked)(asked)}</p>
       <p class="soft">{visit.say.moment(row.at)}</p>
       {row.upheldIn !== null && (

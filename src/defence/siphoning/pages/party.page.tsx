@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { countedAs } from '#community';
 import { draftAsQuery } from '#governance/mandates/pages/barrier-draft.ts';
 import type { Page } from '#runtime';
+import { listDecidingRules, type RefusedRequest } from '../../defence-log/index.ts';
 import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/mandates/pages/barrier-ways.tsx';
 import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
@@ -23,6 +24,8 @@ interface Props {
   /** How often the party was refused, and each affiliate. */
   readonly kept: readonly VNode[];
   readonly patterns: readonly PatternWithEntries[];
+  /** The party's latest, newest first. */
+  readonly refusals: readonly RefusedRequest[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
   /** Members' reports of attempts by this party. Empty for readers outside the community. */
   readonly reports: Page<ReportedAttempt>;
@@ -76,20 +79,26 @@ function PartyMaterialsSection({ visit, summary: { materials, party, affiliates,
 }
 
 /** Each protocol or barrier that refused the party, with how often it did so for each material. */
-function RefusingRulesSection({ visit, names, summary }: Props) {
+function RefusingRulesSection({ visit, names, summary, refusals: latest }: Props) {
   const { say, words } = visit;
   const refusals = summary.materials.flatMap(({ material, refusedBy }) => refusedBy.map((by) => ({ ...by, material })));
   return (
     <Section title={words.siphoning.byRule}>
       <List>
         {[...Map.groupBy(refusals, ({ rule }) => rule)].map(([rule, ofRule]) => {
-          const link = names.rule(rule);
+          const versions = latest.flatMap(
+            (row) => (listDecidingRules(row).includes(rule) && names.rule(rule, row.since)) || [],
+          );
+          const link = versions[0] ?? names.rule(rule);
+          const isAnnulled = [link, ...versions].some((one) => one?.isAnnulled);
           return (
             <ListItem
               title={link?.title ?? rule}
               href={link && visit.to(link.to)}
               detail={say.list(ofRule.map((one) => `${names.stuff(one.material)} (${say.number(one.refused)})`))}
-            />
+            >
+              {isAnnulled && <span class="soft">{words.siphoning.restedOnAnnulled}</span>}
+            </ListItem>
           );
         })}
       </List>

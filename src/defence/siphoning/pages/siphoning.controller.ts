@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { notFound, SeeOther, type Html } from '#http';
 import { requestedPeriod } from '../../day-counts/pages/period.tsx';
-import { defenceLogView } from '../../defence-log/index.ts';
+import { defenceLogView, listRefusedRequests } from '../../defence-log/index.ts';
 import { renderKeptSoFar } from '../../defence-log/pages/kept.tsx';
 import {
   countVisibleReports,
@@ -58,6 +58,7 @@ export class SiphoningPages {
         visit,
         summary,
         kept: group.flatMap((party) => renderKeptSoFar(visit, defence, party) ?? []),
+        refusals: group.flatMap((party) => listRefusedRequests(defence, viewer, { party }).rows),
         names: await loadSummaryNames(visit),
         patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
         handovers: listLatestHandovers(tables, group, LATEST),

@@ -4,7 +4,7 @@ import { protocolStatusView } from '#governance';
 import type { Quantity } from '#kernel';
 import { FOLLOW_UP_DAYS, type Entry, type Pattern } from '../index.ts';
 import { describeGoods } from '#web/kit/amount.tsx';
-import { findRuleLink } from '#web/kit/rules.ts';
+import { findRuleLink, markIfAnnulled } from '#web/kit/rules.ts';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -24,9 +24,11 @@ export async function loadSummaryNames(visit: Visit) {
     stuff: materialNameInSentence,
     what: (quantity: Quantity, code: string): string =>
       describeGoods(visit, quantity, materialNameInSentence(code), visit.formatQuantity(quantity)),
-    rule: (by: string) => findRuleLink(governance, by),
-    quotedRule: (by: string, position?: number): string =>
-      visit.words.people.said({ text: findRuleLink(governance, by, position)?.title ?? by }),
+    rule: (by: string, position?: number) => findRuleLink(governance, by, position),
+    quotedRule(by: string, position?: number): string {
+      const rule = findRuleLink(governance, by, position);
+      return markIfAnnulled(visit.words, rule, visit.words.people.said({ text: rule?.title ?? by }));
+    },
     pattern: ({ kind, material, party, later }: Pattern): string =>
       visit.words.siphoning.patterns.told[kind]({
         party: visit.name(party),

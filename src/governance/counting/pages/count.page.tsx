@@ -194,13 +194,15 @@ export function CountPage(seen: VoteCountPageProps) {
         : recount.agrees
           ? words.right
           : words.wrong;
+  // A count that differed is why the vote was annulled, so that is still said.
+  const isVoid = row.state === 'annulled' && recount?.agrees !== false;
   return (
     <>
       <p class="when">
         <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
       </p>
       <Headline detail={certificate && (certificate.hands ? words.tellersWord : source)}>
-        {first} <b>{rest}</b>
+        {isVoid ? <b>{visit.words.disputes.voided}</b> : [first, ' ', <b>{rest}</b>]}
       </Headline>
       {certificate && <CountDetails {...seen} certificate={certificate} recount={recount} />}
     </>

@@ -167,7 +167,13 @@ export function explainCount(
           },
         ]
       : []),
-    { title: words.result, sentences: [describeOutcome(visit, row, vote)] },
+    {
+      title: words.result,
+      sentences: [
+        describeOutcome(visit, row, vote),
+        ...(row.state === 'annulled' ? [visit.words.decisions.why.annulled] : []),
+      ],
+    },
   ];
 }
 

@@ -68,6 +68,10 @@ export const disputeForm = commandForm(OpenDispute, {
     affected: least,
     reasons: '-',
   }),
+  meaning: ({ irregularity, named = [] }, { joined }, { words, viewer }) =>
+    irregularity === 'roll' && named.length === 0 && viewer.member && !joined
+      ? [words.disputes.naming.noVoter, words.disputes.naming.whichVoter]
+      : undefined,
   next: ({ proposal }, { id }) => `/proposals/${proposal}/disputes/${id}`,
 });
 

@@ -5,6 +5,7 @@ import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText, UserTitle } from '#web/kit/written.tsx';
+import { isAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { RatificationStatus, type MandateRow, type EmergencyDecision } from './ratification.tsx';
@@ -43,7 +44,7 @@ export const isInForce = ({ now }: Visit, { state, until }: Barrier): boolean =>
 export function describeBarrierState(visit: Visit, barrier: Barrier): string {
   const { state, until, liftedBy, liftedUntil } = barrier;
   const { barriers } = visit.words.guardians;
-  if (until <= visit.now && liftedBy === null)
+  if (until <= visit.now && liftedBy === null && !isAnnulled(visit.governance, barrier.key))
     return visit.words.network.locked.expired({ when: visit.say.end.moment(until) });
   if (state === 'raised') return barriers.stands({ until: visit.formatDeadline(until) });
   if (liftedBy === null) return barriers.annulled;

@@ -6,6 +6,7 @@ import {
   type ProposalRow,
 } from '../../protocol-status/protocol-status.queries.ts';
 import { describeProposalStatus } from './board.page.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Decided {
@@ -33,8 +34,10 @@ export function decidedSince(
     .rows) {
     if (at <= (since ?? '') || decided.length === most) break;
     if (what === 'protocol-ended') {
-      const href = `/protocols/${about}`;
-      decided.push({ subject: href, href, title, at, detail: visit.words.today.ended });
+      const subject = `/protocols/${about}`;
+      const { to: href = subject, isAnnulled } = findRuleLink(tables, about, position) ?? {};
+      const detail = isAnnulled ? visit.words.disputes.wasAnnulled : visit.words.today.ended;
+      decided.push({ subject, href, title, at, detail });
     }
     // A protocol that comes into force is shown as its vote.
     const proposal =

@@ -1,4 +1,5 @@
 // Says how a protocol stands. Used in the rule book and on the protocol's page.
+import { isAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { ProtocolTextRow } from '../../deliberation/texts.queries.ts';
 import type { GovernanceTables } from '../../protocol-status/protocol-status.queries.ts';
@@ -17,7 +18,11 @@ export function describeProtocolLimits({ words, say }: Visit, row: ProtocolRow):
 }
 
 /** For example: `Repealed on 3 May`. */
-export const describeProtocolEnd = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
-  endedAt === null
-    ? ''
-    : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended']({ day: say.day(endedAt) });
+export function describeProtocolEnd(
+  { words, say, governance }: Visit,
+  { ending, endedAt, proposal }: ProtocolTextRow,
+): string {
+  if (endedAt === null) return '';
+  const how = ending === 'repealed' ? 'repealed' : isAnnulled(governance, proposal) ? 'annulled' : 'ended';
+  return words.decisions.protocols[how]({ day: say.day(endedAt) });
+}

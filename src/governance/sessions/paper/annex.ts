@@ -46,19 +46,30 @@ function describeElection(voice: Voice, election: Election, labelOf: LabelOf): L
   return [...lines, fact(annex.tied({ options: tied.map(labelOf).join(', '), isDrawn }))];
 }
 
+/** @param majority the charter's words for the vote's rule */
+export function describeMajorityNeeded(
+  { annex, council }: Pick<Voice['words'], 'annex' | 'council'>,
+  certificate: Certificate,
+  majority?: string,
+): string {
+  const { rule, roll } = certificate;
+  const usual = isForCouncil(certificate)
+    ? council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll })
+    : majority && annex.needed({ majority, isElection: 'election' in certificate });
+  const ofAll = rule.ofAllMembers && annex.ofAllMembers({ needed: votesNeededAgainstAllOthers(rule, roll), roll });
+  return [usual, ofAll].filter(Boolean).join(' ');
+}
+
 function describeProcedure(
   { words: { annex, council } }: Voice,
   vote: MinutedVote,
   certificate: Certificate,
   terms?: VoteTerms,
 ): Line {
-  const { rule, roll, hands, delegation } = certificate;
+  const { hands, delegation } = certificate;
   const sentences = [
     annex.held[hands ? 'hands' : certificate.atTable ? 'table' : (vote.privacy ?? 'open')],
-    isForCouncil(certificate)
-      ? council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll })
-      : terms && annex.needed({ majority: terms.majority, isElection: 'election' in certificate }),
-    rule.ofAllMembers && annex.ofAllMembers({ needed: votesNeededAgainstAllOthers(rule, roll), roll }),
+    describeMajorityNeeded({ annex, council }, certificate, terms?.majority),
     !isForCouncil(certificate) && annex.delegated({ count: delegation?.carried ?? 0 }),
   ];
   return fact(sentences.filter(Boolean).join(' '));

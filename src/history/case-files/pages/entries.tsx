@@ -1,6 +1,7 @@
 // A case file's entries, as tables of sentences. There can be 20,000, so they are rendered in steps, ahead of the page.
 import type { VNode } from 'preact';
 import { evidenceIn, type Selection } from '../index.ts';
+import { PRESENCE_EVENTS } from '#governance/sessions/minutes/attendee.ts';
 import type { Timing } from '#custody';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
@@ -86,12 +87,23 @@ export function* renderEntryTable(entries: readonly Recorded[], telling: Telling
   return { entries, table: <table>{days}</table> };
 }
 
+/** Who was there and how each voted. A mediator needs these on paper, so they are not folded away. */
+const VOTING = new Set<string>([
+  ...PRESENCE_EVENTS,
+  'BallotCast',
+  'BallotWithdrawn',
+  'VoterMarked',
+  'VoterMarkStruck',
+  'BatchAgreed',
+  'BatchCorrected',
+]);
+
 /** Separates the entries that show what happened from those that only support the outcome. */
 export function splitEntries(selection: Selection): Record<'story' | 'support', Recorded[]> {
   const inStory = new Set(selection.story);
   const repeated = findRepeatedBookings(selection.entries);
-  const { story = [], support = [] } = Object.groupBy(selection.entries, ({ position }) =>
-    inStory.has(position) && !repeated.has(position) ? 'story' : 'support',
+  const { story = [], support = [] } = Object.groupBy(selection.entries, ({ position, type }) =>
+    VOTING.has(type) || (inStory.has(position) && !repeated.has(position)) ? 'story' : 'support',
   );
   return { story, support };
 }

@@ -8,7 +8,7 @@ import {
   textsView,
   type ProposalRow,
 } from '#governance';
-import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
+import { describeMeasureEffects, noteEmergencyLimit } from '#governance/proposals/pages/effect.ts';
 import { isStatement } from '#governance/proposals/pages/state.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -33,7 +33,10 @@ async function describeText(visit: Visit, row: ProposalRow): Promise<TextTold> {
     attached: listAttachments(texts, visit, row.key).map(({ hash }) => hash),
     effect: isStatement(row.measure)
       ? [visit.words.caseFiles.file.onlyResolves]
-      : describeMeasureEffects(visit, row.measure, await visit.read(protocolStatusView), row),
+      : [
+          ...describeMeasureEffects(visit, row.measure, await visit.read(protocolStatusView), row),
+          ...noteEmergencyLimit(visit, row),
+        ],
   };
 }
 

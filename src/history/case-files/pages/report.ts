@@ -69,7 +69,7 @@ class CaseFileReportBuilder {
       { word: [disclosed && words.word[meeting ? 'objections' : 'disclosed']] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect] },
       { word: [meeting ? words.word.members : wording ? words.word.wording : words.word.names] },
-      { word: [Object.keys(wording?.votes ?? {}).length > 0 && words.word.terms] },
+      { word: [Object.keys(wording?.votes ?? wording?.majorities ?? {}).length > 0 && words.word.terms] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
       { outcome: [handover && this.tellHandover(handover)] },
@@ -164,6 +164,7 @@ class CaseFileReportBuilder {
       ...(isForCouncil(certificate)
         ? [certificate.atTable ? this.all.councilTable.voted : this.all.council.voted]
         : []),
+      ...[this.summary.wording?.majorities?.[position] ?? []].flat(),
       ...(voidedBy ? [this.all.councilTable.voided[voidedBy]] : []),
       ...(election?.elected === undefined && !voidedBy ? [this.all.decisions.outcome[toldOutcomeOf(certificate)]] : []),
       ...result.map(capitalise),

@@ -15,7 +15,7 @@ import { describeLoanHandover, returnDayOf } from '#custody/loans/pages/describe
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#defence/defence-log/pages/refusal.ts';
 import { protocolStatusView, sharedTermOf } from '#governance';
-import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
+import { describeNeeded, describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
 import { quantityOf, type Quantity } from '#kernel';
 import { RecordNames } from '../../record/pages/record-names.ts';
 import { describeExactAmount } from '#web/kit/amount.tsx';
@@ -124,11 +124,15 @@ async function describeSales(visit: Visit, things: RecordNames, { findings }: Se
 }
 
 async function describeGrounds(visit: Visit, attempt: string): Promise<string[]> {
-  const { defence, people } = visit.words;
+  const { defence, people, disputes } = visit.words;
   const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, attempt);
   const rules = refusal ? await loadBlockingRules(visit, refusal) : [];
-  return rules.map(
-    ({ kind, title, says }) => `${defence.rule[kind]} ${people.said({ text: title })}. ${says.join(' ')}`,
+  return rules.map(({ kind, title, says, isAnnulled }) =>
+    [
+      `${defence.rule[kind]} ${people.said({ text: title })}.`,
+      ...says,
+      ...(isAnnulled ? [disputes.wasAnnulled] : []),
+    ].join(' '),
   );
 }
 
@@ -155,7 +159,7 @@ export async function collectSentences(
   selection: Selection,
 ): Promise<Omit<Wording, 'labels'>> {
   const things = await RecordNames.of(visit);
-  const { lot, refusal, meeting } = selection.findings;
+  const { lot, refusal, meeting, votes } = selection.findings;
   const matters: Record<string, string> = {};
   for (const opening of listOpenings(selection))
     matters[opening.data.case] = await describeMatter(visit, things, selection, opening);
@@ -164,7 +168,10 @@ export async function collectSentences(
     loans: await describeLoans(visit, things, selection, lot?.lot),
     sales: await describeSales(visit, things, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
-    ...(selection.findings.votes && { options: await nameOptions(visit, selection, id) }),
+    ...(votes && { options: await nameOptions(visit, selection, id) }),
+    ...(votes && {
+      majorities: Object.fromEntries(votes.map((vote) => [vote.position, describeNeeded(visit, vote.certificate)])),
+    }),
     ...(meeting && { votes: await describeTermsOfVotes(visit, meeting) }),
   };
 }

@@ -72,15 +72,16 @@ function describeGroup(
 ): Line {
   const [event] = group.main;
   const entries = entriesOf(group);
+  const ofCommand = entries.filter(({ commandId }) => commandId === event.commandId);
   // The first sentence already says who acted.
   const signature = ` ${visit.words.record.enteredBy({ name: visit.name(event.actor) })}`;
   const rest = group.main.slice(1).flatMap((one) => [' ', ...tell(one).filter((part) => part !== signature)]);
   return {
-    position: entries.findLast(({ commandId }) => commandId === event.commandId)?.position ?? event.position,
+    position: ofCommand.at(-1)?.position ?? event.position,
     time: event.time,
     sentence: [...tell(event), ...rest],
     event,
-    timing: timingOf(event, dateAt),
+    timing: [event, ...ofCommand].map((one) => timingOf(one, dateAt)).find(Boolean),
     ...(entries.length > 1 && {
       entries: entries.map((one) => ({ position: one.position, sentence: tell(one), event: one })),
     }),

@@ -17,6 +17,7 @@ import { entryCauseOf, loansView, type Booking, type LoanTables, type Price, typ
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { lookUpDeclined, markDatives, toPlainText, type Marked, type Part, type Sentence } from '#messages';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
 import { caseById, casesView, type CaseTables } from '../../cases/index.ts';
@@ -47,6 +48,7 @@ const SLOT = /\{(\w+)\}/g;
 /** A second person's command writes these, if somebody else proposed them. */
 const CONFIRMED = ['CorrectionMade', 'SaleRecorded', 'SaleCorrected', 'SaleCancelled', 'PriceSet', 'WeightStated'];
 const WITH_REASON = ['QuantityBooked', 'SaleCancelled'];
+const ENDINGS = ['ProtocolEnded', 'BarrierEnded'];
 const RESOLUTIONS = ['replaces', 'ends'];
 const LOTS = ['lot', 'part', 'into'];
 
@@ -89,7 +91,16 @@ class SentenceBuilder {
     const isSold = 'entered' in data && isSale(visit, lookups.names.transferRow(String(data['transfer'])));
     const cause = event.type === 'QuantityBooked' ? entryCauseOf(event.data as Booking) : data['cause'];
     const otherOwner = data['owner'] === data['custodian'] ? undefined : data['owner'];
-    const derived = { loanStep, wentTo, isSale: isSold || undefined, cause, otherOwner };
+    const ended = ENDINGS.includes(event.type) ? String(data['protocol'] ?? data['barrier']) : undefined;
+    const annulled = ended && findRuleLink(lookups.names.governance, ended, event.position)?.isAnnulled;
+    const derived = {
+      annulled: annulled || undefined,
+      loanStep,
+      wentTo,
+      isSale: isSold || undefined,
+      cause,
+      otherOwner,
+    };
     this.data = { ...data, actor: event.actor, ...derived, ...this.deriveForEnactment(data) };
   }
 
@@ -186,6 +197,7 @@ class SentenceBuilder {
     if (typeof value !== 'string' || value === '') return undefined;
     if (/returnBy$/i.test(name)) return say.end.date(value);
     if (name === 'heldOn') return say.full(say.noonOn(value));
+    if (name === 'heldAt') return say.full(value);
     if (name === 'text' || name === 'note') return value;
     const roles: Templates = words.clauses.roles;
     if (name === 'role') return roles[value];

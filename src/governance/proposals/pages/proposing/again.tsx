@@ -9,6 +9,7 @@ import {
   type GovernanceTables,
   type ProposalRow,
 } from '../../../protocol-status/protocol-status.queries.ts';
+import { isProposedAgain } from '../../../protocol-status/repeats.queries.ts';
 import { mayPropose, newProposalPath } from './links.ts';
 import type { Sheet } from './fields/sheet.ts';
 
@@ -44,7 +45,8 @@ function pathToRepeat({ protocol }: GovernanceTables, { key: again, measure }: P
 }
 
 export function renderProposeAgain(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
-  if (!mayPropose(visit) || !['failed', 'annulled'].includes(row.state)) return undefined;
+  if (!mayPropose(visit) || !['failed', 'annulled'].includes(row.state) || isProposedAgain(tables, row))
+    return undefined;
   return (
     <ButtonLink variant="secondary" href={pathToRepeat(tables, row)}>
       {visit.words.decisions.proposeAgain}

@@ -6,16 +6,21 @@ import { instantOf } from '#kernel';
 import type { Language } from '#messages';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { describeMeasureEffects } from '../../../proposals/pages/effect.ts';
+import { describeMeasureEffects, noteEmergencyLimit } from '../../../proposals/pages/effect.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 import { TermsWriter } from '../../documents.service.ts';
 import type { Minutes } from '../../minutes/document.ts';
 import { listResults } from '../../minutes/votes.ts';
-import type { TermsOfVotes, VoteTerms } from '../../paper/annex.ts';
+import type { Certificate } from '../../../proposal-state/certificate.ts';
+import { isEarlierEdition } from '../../minutes/text.ts';
+import { describeMajorityNeeded, type TermsOfVotes, type VoteTerms } from '../../paper/annex.ts';
 import { withNames } from '../../paper/results.ts';
 import { voiceOf } from './lines.tsx';
 
-export async function describeTermsOfVotes(visit: Visit, { votes }: Minutes): Promise<TermsOfVotes> {
+export const describeNeeded = (visit: Visit, certificate: Certificate): string =>
+  describeMajorityNeeded(voiceOf(visit).words, certificate, describeMajority(visit, certificate.rule));
+
+export async function describeTermsOfVotes(visit: Visit, { votes, text }: Minutes): Promise<TermsOfVotes> {
   const terms: Record<string, VoteTerms> = {};
   for (const vote of votes)
     for (const { position, certificate } of listResults(vote)) {
@@ -23,7 +28,10 @@ export async function describeTermsOfVotes(visit: Visit, { votes }: Minutes): Pr
       const row = (await visit.atPosition(position).read(protocolStatusView)).proposal.get(vote.proposal);
       const { measure } = withNames(voiceOf(visit), vote.wording);
       terms[position] = {
-        effects: describeMeasureEffects(then, measure, await then.read(protocolStatusView), row),
+        effects: [
+          ...describeMeasureEffects(then, measure, await then.read(protocolStatusView), row),
+          ...(row && !isEarlierEdition(text) ? noteEmergencyLimit(then, row) : []),
+        ],
         majority: describeMajority(then, certificate.rule),
       };
     }
