@@ -247,6 +247,7 @@ export {
 } from './proposal-state/table-vote.ts';
 export { findRepeatedDecision } from './protocol-status/repeats.queries.ts';
 export { findEarlierRival, isOvertakenWhileWaiting, UNDER_WAY } from './protocol-status/rivals.queries.ts';
+export { PRESENCE_EVENTS } from './sessions/minutes/attendee.ts';
 export { paperWordsIn } from './sessions/paper/paper.words.ts';
 export { roomRegistry } from './room/index.ts';
 export { findListingTime } from './room/notice.ts';

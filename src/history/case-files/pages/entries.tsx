@@ -1,7 +1,7 @@
 // A case file's entries, as tables of sentences. There can be 20,000, so they are rendered in steps, ahead of the page.
 import type { VNode } from 'preact';
 import { evidenceIn, type Selection } from '../index.ts';
-import { PRESENCE_EVENTS } from '#governance/sessions/minutes/attendee.ts';
+import { PRESENCE_EVENTS } from '#governance';
 import type { Timing } from '#custody';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
