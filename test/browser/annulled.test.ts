@@ -1,11 +1,11 @@
 // An emergency decision refuses a dealer, is disputed and annulled, and is voted again. All pages that cite it agree.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { keeps, openHall, type Hall } from '../governance/council/hall.ts';
+import { keeps, type Hall } from '../governance/council/hall.ts';
+import { decidesInEmergency, openHallForEmergencies } from '../governance/disputes/emergency.ts';
 import { inBrowser, PHONE, signIn } from '../support/browser.ts';
 import type { Townsperson } from '../support/person.ts';
 import { browserOf } from '../support/plain-browser.ts';
-import { LASTING_EMERGENCY } from '../support/town-with-cast.ts';
 import { follow, propose, sees, submit } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
@@ -15,42 +15,14 @@ const STILL_STANDS = /We are keeping|the result is correct|[Ee]xpired|Ended on/;
 
 inBrowser('an annulled emergency decision', (browser) => {
   let h: Hall;
-  beforeEach(async () => {
-    const emergency = { ...LASTING_EMERGENCY, effect: { days: 30 }, rollCall: true };
-    h = await openHall({ emergency, disputes: { arbiters: 1, ruling: { days: 3 } }, contest: { close: { days: 2 } } });
-    await h.passes({ days: 3 });
-  });
+  beforeEach(async () => void (h = await openHallForEmergencies()));
   afterEach(() => h.close());
-
-  /** Zara ticks six as present, and they decide by four to two. */
-  async function decidesInEmergency(copper: string) {
-    const text = await h.text('members', { ...keeps('copper', copper), until: h.in({ days: 200 }) });
-    const proposal = await h.makes(h.mara, 'POST /proposals', { ...text, title: TITLE });
-    await h.does(h.mara, `POST /proposals/${proposal}/submission`);
-    await h.does(h.zara, `POST /proposals/${proposal}/admission`);
-    const called = {
-      kind: 'emergency',
-      title: 'Tonight',
-      place: 'The yard',
-      beginsAt: h.in({}),
-      proposals: [proposal],
-    };
-    const at = `/sessions/${await h.makes(h.zara, 'POST /sessions', called)}`;
-    await h.does(h.zara, `POST ${at}/opening`);
-    for (const { id } of h.members.slice(0, 6)) await h.does(h.zara, `PUT ${at}/attendance/${id}`);
-    await h.does(h.zara, `POST ${at}/votes`, { proposal });
-    await h.passes({});
-    await h.votes(proposal, h.members.slice(0, 4));
-    await h.votes(proposal, h.members.slice(4, 6), 'no');
-    await h.passes({ minutes: 5 });
-    return proposal;
-  }
 
   test('is called annulled on every page that cites it, and on none from before', async () => {
     const phoneOf = async ({ id }: Townsperson) => signIn(await browser.page(PHONE), h.service, id);
     const copper = await h.material('Copper');
     const lot = await h.lot(copper, 400);
-    const proposal = await decidesInEmergency(copper);
+    const proposal = await decidesInEmergency(h, TITLE, keeps('copper', copper));
     await h.tries(h.rana, 'POST /requests', { party: h.meridian, lot, purpose: 'Wire' });
     await h.tries(h.kim, `POST /lots/${lot}/offers`, { to: h.meridian, passes: 'custody' });
     await h.passes({});
@@ -112,7 +84,7 @@ inBrowser('an annulled emergency decision', (browser) => {
     await submit(paz, 'Send my dispute');
     const dispute = new URL(paz.url()).pathname;
     expect(await listSaying(wasAnnulled, all)).toEqual([]);
-    const before = await h.passes({ days: 2 });
+    const before = await h.passes({ days: 4 });
 
     const { arbiters } = (await h.reads<{ lot: { arbiters: string[] } }>(h.paz, dispute)).lot;
     expect(arbiters).not.toContain(h.noor.id);
@@ -123,6 +95,9 @@ inBrowser('an annulled emergency decision', (browser) => {
     await submit(judge, 'Give my opinion');
     await h.passes({ minutes: 1 });
     expect(await listSaying(ANNULLED, all)).toEqual(all);
+    expect(await listSaying(/Its vote was annulled/, ofTheRule)).toEqual(
+      ofTheRule.filter((path) => path !== '/dashboard'),
+    );
     expect(await listSaying(STILL_STANDS, all)).toEqual([]);
     for (const [name, path] of Object.entries({
       count: ofTheVote[1],

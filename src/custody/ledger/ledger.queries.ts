@@ -144,13 +144,12 @@ export function* findRetroactiveEntries(
   const { belated, entry, contribution } = tables;
   const found: LedgerEntryRow[] = [];
   // A load's correction may be booked on its heap, so only the index decides which lot an entry concerns.
-  const fits = entryMatcher(tables, { party, material, afterPosition: then.position, before: then.now });
+  const fits = entryMatcher(tables, { party, material, materials, afterPosition: then.position, before: then.now });
   for (const { entry: key } of belated.scan(defined({ lot }), `${then.position}.0`)) {
     const row = entry.get(key);
     if (
       row &&
       fits(row) &&
-      (materials?.includes(row.material) ?? true) &&
       (!changesFigures || contribution.get(`${row.since}.0`)) &&
       maySeeLedgerEntry(viewer, row) &&
       found.at(-1)?.since !== row.since

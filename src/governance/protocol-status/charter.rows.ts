@@ -66,7 +66,8 @@ export const charterProjection: Projection<CharterEvent, typeof tables> = {
     rows.lastVote.put(protocol, { decidedBy: bodyOf(data) });
     addMilestone(rows, 'protocol-enacted', protocol, title, event);
   },
-  EmergencyRatified({ data: { decision, stands } }, rows) {
+  EmergencyRatified({ data: { proposal, decision, stands } }, rows) {
+    rows.ratification.put(decision, { by: proposal });
     if (stands?.kind !== 'protocol') return;
     const { protocol, until } = stands;
     rows.protocol.change(protocol, { until });

@@ -43,6 +43,8 @@ export const courseTables = {
     },
     [['kind'], ['kind', 'state']],
   ),
+  /** The vote that ratified an emergency decision, keyed by that decision's id. */
+  ratification: temporal({ by: 'text' }),
   /** When each proposal was admitted, keyed by its id. */
   admission: temporal({ admittedAt: 'instant' }),
 };

@@ -167,7 +167,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 40,
+  version: 41,
   tables,
   parts: [
     charterProjection,

@@ -38,19 +38,15 @@ function saysTheSame(one: ProposalRow, other: ProposalRow): boolean {
 
 const NOT_PURSUED: readonly ProposalRow['state'][] = ['draft', 'inadmissible', 'withdrawn', 'expired'];
 
+/** Two elections can have the same title, so this compares the people too. */
+const subjectOf = ({ kind, measure }: ProposalRow): string => String([kind, ...personsConcernedBy(measure)]);
+
 /** Whether one of the newest proposals, written after this one's vote was called, asks the same. */
-export const isProposedAgain = ({ proposal }: GovernanceTables, row: ProposalRow): boolean =>
-  proposal
-    .list({ order: 'newest', limit: MAX_SEARCHED })
-    .rows.filter(
-      ({ draftedAt, state }) => draftedAt > (row.frozenTime ?? row.draftedAt) && !NOT_PURSUED.includes(state),
-    )
-    // Generated titles name nobody.
-    .some(
-      (other) =>
-        saysTheSame(row, other) &&
-        String(personsConcernedBy(row.measure)) === String(personsConcernedBy(other.measure)),
-    );
+export function isProposedAgain({ proposal }: GovernanceTables, row: ProposalRow): boolean {
+  const { rows } = proposal.list({ order: 'newest', limit: MAX_SEARCHED });
+  const later = rows.filter((one) => one.draftedAt > (row.frozenTime ?? '') && !NOT_PURSUED.includes(one.state));
+  return later.some((one) => one.key !== row.key && subjectOf(one) === subjectOf(row) && saysTheSame(row, one));
+}
 
 /** The proposal whose decision a vote put an end to, if it did. */
 function findEnded({ proposal, protocol }: GovernanceTables, vote: ProposalRow): ProposalRow | undefined {

@@ -137,11 +137,12 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
-const listWordedTexts = ({ matters, loans, sales, grounds, votes, options }: Wording): unknown[] => [
+const listWordedTexts = ({ matters, loans, sales, grounds, votes, options, majorities }: Wording): unknown[] => [
   ...Object.values(matters),
   ...Object.values(loans),
   ...Object.values(sales ?? {}),
   ...grounds,
+  ...Object.values(majorities ?? {}),
   ...Object.values(options ?? {}).flatMap((names) => Object.values(names)),
   ...Object.values(votes ?? {}).flatMap(({ effects, majority }) => [...effects, majority]),
 ];

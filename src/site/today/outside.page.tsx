@@ -7,6 +7,7 @@ import { renderOwnRelinking } from '#community/people/pages/announcement.page.ts
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { markIfAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { hasNoAccount } from '#custody';
 import { Columns } from './columns.page.tsx';
@@ -42,7 +43,7 @@ const refusalEntries = (visit: Visit, { refused }: OutsideShown): Entry[] =>
     href: `/refused-requests/${attempt}`,
     title: `${material}, ${visit.formatWeighed(quantity)}`,
     detail: [
-      because && visit.words.today.refusedBy({ rule: because }),
+      because && markIfAnnulled(visit.words, because, visit.words.today.refusedBy({ rule: because.title })),
       visit.say.day(at),
       isUpheld && visit.words.defence.upheld.mark,
     ]

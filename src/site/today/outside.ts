@@ -1,4 +1,5 @@
 // What a party from outside finds: its offers, its requests, and why something was refused.
+import type { RuleLink } from '#web/kit/rules.ts';
 import { listRequests, type CustodyTables, type RequestState } from '#custody';
 import { listRefusedRequests, type DefenceTables } from '#defence/defence-log';
 import type { Instant, Quantity } from '#kernel';
@@ -19,8 +20,8 @@ interface RefusedShown {
   readonly material: string;
   readonly quantity: Quantity;
   readonly at: Instant;
-  /** Title of the rule that refused it. */
-  readonly because: string | undefined;
+  /** The rule that refused it. */
+  readonly because: RuleLink | undefined;
   readonly isUpheld: boolean;
 }
 
@@ -38,12 +39,12 @@ const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[
 
 type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
 
-/** Finds the title that a rule had at a log position. */
-type RuleTitleAt = (by: string, position: number) => string | undefined;
+/** Finds the version of a rule at a log position. */
+type RuleAt = (by: string, position: number) => RuleLink | undefined;
 
 /** `materials`: a material's name by its code. */
 const refusedShown =
-  (materials: (code: string) => string, rules: RuleTitleAt) =>
+  (materials: (code: string) => string, rules: RuleAt) =>
   ({ key, since, material, amount, unit, at, clauses, barriers, upheldIn }: Row): RefusedShown => ({
     attempt: key,
     isUpheld: upheldIn !== null,
@@ -61,7 +62,7 @@ export function outsidePage(
   custody: CustodyTables,
   defence: DefenceTables,
   materials: (code: string) => string,
-  rules: RuleTitleAt,
+  rules: RuleAt,
 ): OutsideShown {
   const { parties } = viewer;
   const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MAX_ROWS }).rows);

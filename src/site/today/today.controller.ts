@@ -28,7 +28,7 @@ import { renderRunningLivePages } from '#chronicle/live/pages/section.tsx';
 import { renderLatestStoriesSection } from '#chronicle/stories/pages/list.page.tsx';
 import { FeatureTasks } from '../feature-tasks.ts';
 import { Forms } from '#web/forms.ts';
-import { findRuleLink, markIfAnnulled } from '#web/kit/rules.ts';
+import { findRuleLink } from '#web/kit/rules.ts';
 import { Pages, type Shown } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -155,9 +155,7 @@ export class TodayPages {
     return Outside({
       visit,
       toDos: joinTasks(tasks, []),
-      own: outsidePage(visit, custody, defence, materials, (by, at) =>
-        markIfAnnulled(visit.words, findRuleLink(governance, by, at)),
-      ),
+      own: outsidePage(visit, custody, defence, materials, (by, at) => findRuleLink(governance, by, at)),
     });
   }
 

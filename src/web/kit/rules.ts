@@ -11,12 +11,13 @@ export interface RuleLink {
   readonly isAnnulled: boolean;
 }
 
-type Milestones = Pick<GovernanceTables, 'milestone' | 'protocol' | 'proposal'>;
+type Milestones = Pick<GovernanceTables, 'milestone' | 'protocol' | 'proposal' | 'ratification'>;
 
-export const isAnnulled = (tables: Pick<Milestones, 'proposal'> | undefined, proposal: string): boolean =>
-  tables?.proposal.get(proposal)?.state === 'annulled';
+/** Whether a decision fell with its vote. One that was ratified rests on the ratifying vote instead. */
+export const isAnnulled = (tables: Milestones | undefined, proposal: string): boolean =>
+  tables?.proposal.get(proposal)?.state === 'annulled' && !tables.ratification.get(proposal);
 
-/** Reads a rule's history once. The function gives the version at a position, or the latest if it came later. */
+/** Reads a rule's history once. The function gives the version at a position. Before the first, it gives the latest. */
 export function createRuleLinker(tables: Milestones, ruleId: string): (position: number) => RuleLink | undefined {
   const versions = [...tables.milestone.scan({ about: ruleId })].filter(({ what }) => what !== 'protocol-ended');
   return (position) => {
@@ -44,7 +45,7 @@ export function findVersionAt(
 }
 
 /** For lists, which have no room for a sentence. */
-export const markIfAnnulled = ({ disputes }: Words, rule: RuleLink | undefined, title = rule?.title ?? ''): string =>
+export const markIfAnnulled = ({ disputes }: Words, rule: RuleLink | undefined, title: string): string =>
   rule?.isAnnulled ? disputes.annulledMark({ title }) : title;
 
 /** @param ruleId a protocol's code or a barrier's id */

@@ -1,15 +1,16 @@
 // Columns of what came in and what went out, with the days on which protocols came into force.
-import { listInForce, listRunsInForce } from '#governance';
+import { listRunsInForce } from '#governance';
 import { countDays, isInPeriod, type Instant, type Period } from '#kernel';
 import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { listNotableReceived, type Masses } from '../index.ts';
+import { listNotableReceived, type Masses, type ProtocolShown } from '../index.ts';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
 import { dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
 import { formatAlike, withMinus } from './wording.ts';
 
 /** Each start needs a line of text above the columns. */
 const MAX_STARTS = 2;
+const MAX_SPANS = 4;
 const MAX_TITLE_LENGTH = 40;
 /** The part of a step that its column fills. */
 const COLUMN = 0.68;
@@ -41,35 +42,40 @@ function stackColumns(step: Masses, measures: readonly Drawn[]) {
   return { up: stack(drawn.filter(isUp)), down: stack(drawn.filter((measure) => !isUp(measure))) };
 }
 
-/** The spans in force that began in the period, of protocols on material. If there are many, those that lasted and refused most. */
-function listStarts({ visit: { words, say, governance }, dashboard, isOlderReport }: ChartProps) {
+/** The latest spans in force of a protocol, of those that began in the period. Each has the title that it began with. */
+function listSpans({ visit: { words, say, governance }, dashboard }: ChartProps, protocol: ProtocolShown) {
   const formatDay = countDays(dashboard) > 366 ? say.dayAndYear : say.dayAndMonth;
-  const isShown = (at: Instant): boolean => isInPeriod(dayIn(dashboard, at), dashboard);
-  const xOf = (at: Instant): number => placeOf(dashboard, dayIn(dashboard, at));
-  const protocols = dashboard.protocols.filter(({ kind, materials }) => kind === 'protocol' && materials.length > 0);
-  const starts = protocols.flatMap((protocol) =>
-    listRunsInForce(protocol).flatMap((run) => {
-      const [start, end] = [run[0]?.start, run.at(-1)?.end];
-      if (start === undefined || !isShown(start)) return [];
-      const refusals = (isOlderReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
+  const isShown = (at?: Instant | null): at is Instant => Boolean(at && isInPeriod(dayIn(dashboard, at), dashboard));
+  return listRunsInForce(protocol)
+    .map((run) => [run[0]?.start, run.at(-1)?.end] as const)
+    .flatMap(([start, end]) => {
+      if (!isShown(start)) return [];
       const then = governance && findRuleLink(governance, protocol.key, findVersionAt(governance, protocol.key, start));
-      const lasts = !end || !isShown(end);
+      const title = shortenToExcerpt(then?.title ?? protocol.title, MAX_TITLE_LENGTH);
       const label = words.dashboards.custody.start({
-        title: shortenToExcerpt(then?.title ?? protocol.title, MAX_TITLE_LENGTH),
+        title,
         day: formatDay(start),
-        until: lasts ? undefined : formatDay(end),
+        until: isShown(end) ? formatDay(end) : undefined,
       });
-      const isStillInForce = listInForce(protocol).some(
-        (phase) => !phase.end || dayIn(dashboard, phase.end) > dashboard.to,
-      );
-      return { label, refusals, lasts: isStillInForce, x: xOf(start), endX: lasts ? undefined : xOf(end) };
-    }),
-  );
+      const [x = 0, endX] = [start, end].filter(isShown).map((at) => placeOf(dashboard, dayIn(dashboard, at)));
+      return { label, x, endX };
+    })
+    .slice(-MAX_SPANS);
+}
+
+/** The protocols on material that came into force in the period. If there are many, those that lasted and refused most. */
+function listStarts(props: ChartProps) {
+  const starts = props.dashboard.protocols.flatMap((protocol) => {
+    const spans = protocol.kind === 'protocol' && protocol.materials.length > 0 ? listSpans(props, protocol) : [];
+    const refusals = (props.isOlderReport ? protocol.refusals : protocol.keptFromOutsiders?.count) ?? 0;
+    return spans.length > 0 ? { spans, refusals, lasts: spans.at(-1)?.endX === undefined } : [];
+  });
   const refusing = starts.filter(({ refusals }) => refusals > 0).toSorted((a, b) => b.refusals - a.refusals);
   const lasting = refusing.filter(({ lasts }) => lasts);
   // A label runs towards the middle, so the outermost comes first and passes above the others' lines.
   return ([lasting, refusing].find((some) => some.length > 0) ?? starts)
     .slice(0, MAX_STARTS)
+    .flatMap(({ spans }) => spans)
     .toSorted((a, b) => Math.abs(b.x - 0.5) - Math.abs(a.x - 0.5));
 }
 
@@ -86,13 +92,10 @@ const StartLabels = ({ starts }: StartsProps) => (
       ))}
     </svg>
     <svg class="start-lines">
-      {starts.flatMap(({ x, endX }, row) =>
-        [x, endX ?? []]
-          .flat()
-          .map((at) => (
-            <line x1={percent(at)} x2={percent(at)} y1={`${row * 1.4 + (at === x ? 0.2 : 1.3)}em`} y2="100%" />
-          )),
-      )}
+      {starts.map(({ x, endX }, row) => [
+        <line x1={percent(x)} x2={percent(x)} y1={`${row * 1.4 + 0.2}em`} y2="100%" />,
+        endX !== undefined && <line x1={percent(endX)} x2={percent(endX)} y1={`${row * 1.4 + 1.3}em`} y2="100%" />,
+      ])}
     </svg>
   </>
 );

@@ -167,7 +167,7 @@ function Refusals({ protocol, ...props }: ChartProps & { readonly protocol: Row 
 function ProtocolRow({ protocol, most, notes, ...props }: Props & { readonly protocol: Row; readonly most: number }) {
   const { visit, links = true } = props;
   const { key, title, state } = protocol;
-  const isVoid = state === 'expired' && isAnnulled(visit.governance, protocol.proposal);
+  const isVoid = state === 'expired' && !props.isOlderReport && isAnnulled(visit.governance, protocol.proposal);
   const note = notes?.get(key) ?? describeCover(visit, protocol);
   return (
     <>

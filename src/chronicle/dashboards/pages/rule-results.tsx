@@ -68,6 +68,7 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
   );
 
   const { materials } = (await visit.read(protocolStatusView)).course.require(courseKey(ref));
+  const changing = { materials: materials === 'all' ? undefined : materials, changesFigures: true } as const;
   const methods = [...listMethods(visit, ref, shown, compared), refusals?.all.outside && method.kept].filter(Boolean);
   const folds = [
     { id: 'exact-figures', title: since.exact, content: props && renderExactFigures(props) },
@@ -76,11 +77,7 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
   ].filter(({ content }) => content);
   return {
     working: [
-      await withLaterEntries(
-        visit,
-        { materials: materials === 'all' ? undefined : materials, changesFigures: true },
-        <>{working}</>,
-      ),
+      shown && working ? await withLaterEntries(visit, changing, working) : working,
       quotas.length > 0 && (
         <Section title={visit.words.custody.rations.quotas}>
           {quotas.map((quota) => (

@@ -1,12 +1,13 @@
 // What reports add to Today and to a lot's page.
 import type { Instant } from '#kernel';
 import type { Task } from '#web/task.ts';
+import { markIfAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../../lots/pages/custody-pages.ts';
 import { findBreach, listBreaches, listConfirmersOf, owesExplanation, type Breach } from '../breaches.queries.ts';
 import { renderWaitingReports } from './lists.tsx';
 import { loadBreachSources } from './sources.ts';
-import { describeBreach, nameRules, outcomeOf } from './wording.ts';
+import { describeBreach, findRuleOfSale, nameRules, outcomeOf } from './wording.ts';
 
 export const breachParts: StockParts = {
   async tasks(visit) {
@@ -50,7 +51,11 @@ export async function listBreachNews(visit: Visit, since: Instant) {
       const href = `/breaches/${breach.key}`;
       const outcome = outcomeOf(breach);
       const broken = breach.lines.flatMap((line) => line.broke);
-      const detail = outcome === 'breach' ? broke({ rules: nameRules(visit, broken) }) : labels[outcome];
+      const annulled = broken
+        .map((rule) => findRuleOfSale(visit, rule, breach.occurredAt))
+        .find((one) => one?.isAnnulled);
+      const rules = markIfAnnulled(visit.words, annulled, nameRules(visit, broken));
+      const detail = outcome === 'breach' ? broke({ rules }) : labels[outcome];
       return { subject: href, href, title: describeBreach(sources, breach), detail, isBreach: outcome === 'breach' };
     });
 }

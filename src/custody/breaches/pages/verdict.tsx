@@ -1,24 +1,14 @@
 // Says which rules a sale broke, on its own page and on its report's.
-import type { Instant } from '#kernel';
 import { Badge } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
-import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
+import { markIfAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
-import type { ForbiddingRule } from '../../lot-state/sold-lot.events.ts';
 import type { Breach } from '../breaches.queries.ts';
-import { distinctRules, nameRules, outcomeOf } from './wording.ts';
+import { distinctRules, findRuleOfSale, nameRules, outcomeOf } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly breach: Breach;
-}
-
-/** @param isNext for a protocol that had been voted for, but was not in force yet */
-function pathOfRule({ governance }: Visit, rule: ForbiddingRule, occurredAt: Instant, isNext: boolean): string {
-  if (rule.kind === 'expulsion') return `/proposals/${rule.proposal}`;
-  if (rule.kind === 'barrier') return `/barriers/${rule.barrier}`;
-  const version = governance && findVersionAt(governance, rule.protocol, occurredAt, isNext);
-  return (governance && findRuleLink(governance, rule.protocol, version)?.to) ?? `/protocols/${rule.protocol}`;
 }
 
 export function OutcomeBadge({ visit, breach }: Props) {
@@ -30,12 +20,13 @@ export function OutcomeBadge({ visit, breach }: Props) {
 export function Verdict({ visit, breach: { state, lines, occurredAt } }: Props) {
   const { verdicts } = visit.words.custody.breaches;
   const describe = (list: 'broke' | 'predates', text: typeof verdicts.broke) =>
-    distinctRules(lines.flatMap((line) => line[list])).map((rule) =>
-      text({
-        rule: nameRules(visit, [rule]),
-        link: linkTo(visit.to(pathOfRule(visit, rule, occurredAt, list === 'predates'))),
-      }),
-    );
+    distinctRules(lines.flatMap((line) => line[list])).map((rule) => {
+      const version = findRuleOfSale(visit, rule, occurredAt, list === 'predates');
+      const link = linkTo(
+        visit.to(rule.kind === 'expulsion' ? `/proposals/${rule.proposal}` : (version?.to ?? '/protocols')),
+      );
+      return text({ rule: markIfAnnulled(visit.words, version, nameRules(visit, [rule])), link });
+    });
   const sentences = [
     ...describe('broke', state === 'booked' ? verdicts.broke : verdicts.wouldBreak),
     ...describe('predates', verdicts.predates),

@@ -1,5 +1,7 @@
 // Words for a breach and for the rules that it concerns.
 import { describeExactAmount } from '#web/kit/amount.tsx';
+import type { Instant } from '#kernel';
+import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import { idOfRule, type ForbiddingRule } from '../../lot-state/sold-lot.events.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
@@ -14,6 +16,15 @@ type Reader = Pick<Visit, 'say' | 'words'>;
 export const distinctRules = (rules: readonly ForbiddingRule[]): ForbiddingRule[] => [
   ...new Map(rules.map((rule) => [idOfRule(rule), rule])).values(),
 ];
+
+/**
+ * The version that applied to a sale. Undefined for an expulsion.
+ * @param isNext for a protocol that had been voted for, but was not in force yet
+ */
+export function findRuleOfSale({ governance }: Visit, rule: ForbiddingRule, occurredAt: Instant, isNext = false) {
+  const id = idOfRule(rule);
+  return governance && findRuleLink(governance, id, findVersionAt(governance, id, occurredAt, isNext));
+}
 
 export function nameRules({ say, words }: Reader, rules: readonly ForbiddingRule[]): string {
   const nameRule = (rule: ForbiddingRule) =>

@@ -70,12 +70,12 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   const { requests: words } = materials;
   if (barred.length === 0) return null;
   const listRefusingRuleTitles = ({ clauses, barriers, since }: RefusedRequest): string => {
-    const codes = [...new Set(clauses.map(({ protocol }) => protocol))];
-    const titles = codes.map((code) => {
+    const codes = new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]);
+    const titles = [...codes].map((code) => {
       const rule = findRuleLink(governance, code, since);
       return markIfAnnulled(visit.words, rule, materials.quoted({ text: rule?.title ?? code }));
     });
-    return say.list(titles.length > 0 ? titles : barriers.map((one) => one.words));
+    return say.list(titles);
   };
   return (
     <Section id="barred" title={readsCommunity(visit.viewer) ? words.attempts : words.barred}>

@@ -86,7 +86,7 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
   const { defence, materials } = visit.words;
   const party = visit.name(row.party);
   const barred = rules[0] && rules.every((one) => one.barsByName) && materials.refused.barredBuyer({ name: party });
-  const isOver = !rules.some(({ stillApplies }) => stillApplies);
+  const isOver = !rules.some(({ stillApplies, isAnnulled }) => stillApplies && !isAnnulled);
   const asked = { goods: what, party, isTaken: row.act === 'acceptance' };
   return (
     <>

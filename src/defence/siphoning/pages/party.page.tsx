@@ -24,7 +24,7 @@ interface Props {
   /** How often the party was refused, and each affiliate. */
   readonly kept: readonly VNode[];
   readonly patterns: readonly PatternWithEntries[];
-  /** The party's latest, newest first. */
+  /** The latest of the party, and then of each affiliate. */
   readonly refusals: readonly RefusedRequest[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
   /** Members' reports of attempts by this party. Empty for readers outside the community. */
@@ -90,15 +90,14 @@ function RefusingRulesSection({ visit, names, summary, refusals: latest }: Props
             (row) => (listDecidingRules(row).includes(rule) && names.rule(rule, row.since)) || [],
           );
           const link = versions[0] ?? names.rule(rule);
+          const counts = say.list(ofRule.map((one) => `${names.stuff(one.material)} (${say.number(one.refused)})`));
           const isAnnulled = [link, ...versions].some((one) => one?.isAnnulled);
           return (
             <ListItem
               title={link?.title ?? rule}
               href={link && visit.to(link.to)}
-              detail={say.list(ofRule.map((one) => `${names.stuff(one.material)} (${say.number(one.refused)})`))}
-            >
-              {isAnnulled && <span class="soft">{words.siphoning.restedOnAnnulled}</span>}
-            </ListItem>
+              detail={isAnnulled ? `${counts}. ${words.siphoning.restedOnAnnulled}` : counts}
+            />
           );
         })}
       </List>

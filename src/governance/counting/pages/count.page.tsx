@@ -194,7 +194,7 @@ export function CountPage(seen: VoteCountPageProps) {
         : recount.agrees
           ? words.right
           : words.wrong;
-  // A count that differed is why the vote was annulled, so that is still said.
+  // If the recount differs from the result, the headline says that instead.
   const isVoid = row.state === 'annulled' && recount?.agrees !== false;
   return (
     <>

@@ -136,6 +136,7 @@ export function explainCount(
   } = visit;
   const found = ruleTotalsOf(vote);
   const ofAll = certificate.rule.ofAllMembers ? [describeMajorityOfAll(visit, row)] : [];
+  const annulment = row.state === 'annulled' ? [visit.words.decisions.why.annulled] : [];
   return [
     {
       title: words.roll,
@@ -167,13 +168,7 @@ export function explainCount(
           },
         ]
       : []),
-    {
-      title: words.result,
-      sentences: [
-        describeOutcome(visit, row, vote),
-        ...(row.state === 'annulled' ? [visit.words.decisions.why.annulled] : []),
-      ],
-    },
+    { title: words.result, sentences: [describeOutcome(visit, row, vote), ...annulment] },
   ];
 }
 

@@ -18,11 +18,7 @@ export function describeProtocolLimits({ words, say }: Visit, row: ProtocolRow):
 }
 
 /** For example: `Repealed on 3 May`. */
-export function describeProtocolEnd(
-  { words, say, governance }: Visit,
-  { ending, endedAt, proposal }: ProtocolTextRow,
-): string {
-  if (endedAt === null) return '';
-  const how = ending === 'repealed' ? 'repealed' : isAnnulled(governance, proposal) ? 'annulled' : 'ended';
-  return words.decisions.protocols[how]({ day: say.day(endedAt) });
+export function describeProtocolEnd(visit: Visit, { ending, endedAt, proposal }: ProtocolTextRow): string {
+  const how = ending === 'repealed' ? 'repealed' : isAnnulled(visit.governance, proposal) ? 'annulled' : 'ended';
+  return endedAt === null ? '' : visit.words.decisions.protocols[how]({ day: visit.say.day(endedAt) });
 }

@@ -61,7 +61,7 @@ export function AdoptingVote({ isOnly, ...props }: VoteProps & { readonly isOnly
   );
 }
 
-/** An earlier version opens at its last moment, with all that happened under it. */
+/** An earlier version opens at its last moment, with all that happened under it. An annulled one opens as it ended. */
 function Version({ visit, text, vote, title }: VoteProps & ProtocolVersion & { readonly title: string }) {
   const { say, words } = visit;
   const { protocols, ruleVotes } = words.decisions;
@@ -72,7 +72,13 @@ function Version({ visit, text, vote, title }: VoteProps & ProtocolVersion & { r
   return (
     <li>
       <div>
-        <h3>{text.endedFrom === null ? day : <a href={`${visit.path}?asOf=${text.endedFrom - 1}`}>{day}</a>}</h3>
+        <h3>
+          {text.endedFrom === null ? (
+            day
+          ) : (
+            <a href={`${visit.path}?asOf=${text.endedFrom - (vote.isAnnulled ? 0 : 1)}`}>{day}</a>
+          )}
+        </h3>
         <p class="soft">
           {[`${ruleVotes.act[vote.act]} ${ruleVotes.by[vote.body]}`, state].filter(Boolean).join(' · ')}
         </p>

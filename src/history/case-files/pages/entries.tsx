@@ -87,16 +87,10 @@ export function* renderEntryTable(entries: readonly Recorded[], telling: Telling
   return { entries, table: <table>{days}</table> };
 }
 
+const BALLOTS = ['BallotCast', 'BallotWithdrawn', 'VoterMarked', 'VoterMarkStruck', 'BatchAgreed', 'BatchCorrected'];
+
 /** Who was there and how each voted. A mediator needs these on paper, so they are not folded away. */
-const VOTING = new Set<string>([
-  ...PRESENCE_EVENTS,
-  'BallotCast',
-  'BallotWithdrawn',
-  'VoterMarked',
-  'VoterMarkStruck',
-  'BatchAgreed',
-  'BatchCorrected',
-]);
+const VOTING = new Set([...PRESENCE_EVENTS, ...BALLOTS]);
 
 /** Separates the entries that show what happened from those that only support the outcome. */
 export function splitEntries(selection: Selection): Record<'story' | 'support', Recorded[]> {

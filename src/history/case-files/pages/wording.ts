@@ -124,16 +124,13 @@ async function describeSales(visit: Visit, things: RecordNames, { findings }: Se
 }
 
 async function describeGrounds(visit: Visit, attempt: string): Promise<string[]> {
-  const { defence, people, disputes } = visit.words;
+  const { defence, people, caseFiles } = visit.words;
   const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, attempt);
   const rules = refusal ? await loadBlockingRules(visit, refusal) : [];
-  return rules.map(({ kind, title, says, isAnnulled }) =>
-    [
-      `${defence.rule[kind]} ${people.said({ text: title })}.`,
-      ...says,
-      ...(isAnnulled ? [disputes.wasAnnulled] : []),
-    ].join(' '),
-  );
+  return rules.map(({ kind, title, says, votes, isAnnulled }) => {
+    const annulment = isAnnulled ? [`${votes.at(-1)?.text}.`, caseFiles.outcome.annulled] : [];
+    return [`${defence.rule[kind]} ${people.said({ text: title })}.`, ...says, ...annulment].join(' ');
+  });
 }
 
 /** A candidate is called what the file calls that person, because generated titles name nobody. */
@@ -160,6 +157,7 @@ export async function collectSentences(
 ): Promise<Omit<Wording, 'labels'>> {
   const things = await RecordNames.of(visit);
   const { lot, refusal, meeting, votes } = selection.findings;
+  const majorities = (votes ?? []).map(({ position, certificate }) => [position, describeNeeded(visit, certificate)]);
   const matters: Record<string, string> = {};
   for (const opening of listOpenings(selection))
     matters[opening.data.case] = await describeMatter(visit, things, selection, opening);
@@ -168,10 +166,7 @@ export async function collectSentences(
     loans: await describeLoans(visit, things, selection, lot?.lot),
     sales: await describeSales(visit, things, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
-    ...(votes && { options: await nameOptions(visit, selection, id) }),
-    ...(votes && {
-      majorities: Object.fromEntries(votes.map((vote) => [vote.position, describeNeeded(visit, vote.certificate)])),
-    }),
+    ...(votes && { options: await nameOptions(visit, selection, id), majorities: Object.fromEntries(majorities) }),
     ...(meeting && { votes: await describeTermsOfVotes(visit, meeting) }),
   };
 }

@@ -92,15 +92,8 @@ class SentenceBuilder {
     const cause = event.type === 'QuantityBooked' ? entryCauseOf(event.data as Booking) : data['cause'];
     const otherOwner = data['owner'] === data['custodian'] ? undefined : data['owner'];
     const ended = ENDINGS.includes(event.type) ? String(data['protocol'] ?? data['barrier']) : undefined;
-    const annulled = ended && findRuleLink(lookups.names.governance, ended, event.position)?.isAnnulled;
-    const derived = {
-      annulled: annulled || undefined,
-      loanStep,
-      wentTo,
-      isSale: isSold || undefined,
-      cause,
-      otherOwner,
-    };
+    const annulled = (ended && findRuleLink(lookups.names.governance, ended, event.position)?.isAnnulled) || undefined;
+    const derived = { loanStep, wentTo, isSale: isSold || undefined, cause, otherOwner, annulled };
     this.data = { ...data, actor: event.actor, ...derived, ...this.deriveForEnactment(data) };
   }
 

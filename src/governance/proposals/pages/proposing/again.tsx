@@ -2,6 +2,7 @@
 import { isForCouncil } from '#community';
 import { defined, instantOf, msOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { isAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { ProposedText } from '../../../proposal-state/measure.ts';
 import {
@@ -45,8 +46,8 @@ function pathToRepeat({ protocol }: GovernanceTables, { key: again, measure }: P
 }
 
 export function renderProposeAgain(visit: Visit, tables: GovernanceTables, row: ProposalRow) {
-  if (!mayPropose(visit) || !['failed', 'annulled'].includes(row.state) || isProposedAgain(tables, row))
-    return undefined;
+  const isOver = row.state === 'failed' || isAnnulled(tables, row.key);
+  if (!mayPropose(visit) || !isOver || isProposedAgain(tables, row)) return undefined;
   return (
     <ButtonLink variant="secondary" href={pathToRepeat(tables, row)}>
       {visit.words.decisions.proposeAgain}
