@@ -5,6 +5,7 @@ import { jpegSegment, POSITION, withPosition } from '../../../support/photo.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import type { Somebody } from '../../../support/person.ts';
 import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
+import { until } from '../../../support/until.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
 journey();
@@ -28,6 +29,7 @@ async function taps(browser: Browser, label: string, kind: string): Promise<stri
 test('without an emergency plan, an injury alarm shows 112 first, and can be taken back if it was a mistake', async () => {
   expect((await mara.open('/')).html).toContain('href="/alarm"');
   const path = await taps(mara, '/alarm', 'hurt');
+  await until(async () => (await mara.open(path)).text.includes('Oren and Zara'), 'the emails, which follow the alarm');
   const { text, html } = await mara.open(path);
   expect(text).toMatch(/Call 112 now.*Injury.*Stay with the injured person.*email: Iva, Kim, Lee, Oren and Zara/);
   expect(html).not.toContain(`${path}/closure`);
