@@ -198,6 +198,8 @@ describe('the example', () => {
     expect(responses['feed']).toContain('event: defence.siphon-attempted.v1');
     expect(programOutput).toEqual([
       'Refused by waste-sovereignty',
+      ...Array(2).fill(expect.stringMatching(/^In force: .*waste-sovereignty.* Lot: \d/)),
+      'In the case file: true',
       ...Array(12).fill(expect.stringContaining('█')),
       'On record: glass-cullet',
     ]);

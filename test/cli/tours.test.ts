@@ -45,7 +45,12 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
     expect(responses['request']).toContain('"name": "DeniedByProtocol"');
     expect(JSON.parse(responses['views'] ?? '')).toEqual({ running: false, views: ['protocol-status'] });
     expect(responses['yesterday']).toMatch(/^2000-01-\d\d\n.*"title": "Glass stays here"/s);
-    expect(programOutput[0]).toBe('Refused by glass-stays and our-glass');
+    expect(programOutput.slice(0, 4)).toEqual([
+      'Refused by glass-stays and our-glass',
+      'In force: glass-stays,our-glass Lot: 4960',
+      'In force: glass-stays Lot: 4960',
+      'In the case file: true',
+    ]);
     expect(programOutput.slice(-2)).toEqual([`2000-01-01 ${'█'.repeat(40)} 4960`, 'On record: glass-cullet']);
 
     const program = read('test/client/first.ts').trimEnd();

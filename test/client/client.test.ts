@@ -17,40 +17,63 @@ const pathOf = (relative: string): string => fileURLToPath(new URL(relative, imp
 const TOUR = pathOf('./tour.ts');
 
 let service: ServiceHere;
-let document: string;
+const documents = { core: '', whole: '' };
 const generated = temporaryDirectory();
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
-  document = await (await fetch(`${service.url}/openapi.json`)).text();
+  documents.core = await (await fetch(`${service.url}/openapi-core.json`)).text();
+  documents.whole = await (await fetch(`${service.url}/openapi.json`)).text();
 });
 afterAll(async () => {
   generated.remove();
   await service?.close();
 });
 
-test('Redocly’s recommended rules find no error, and only warnings that we know of', async () => {
-  const problems = await lintFromString({ source: document, config: await createConfig({ extends: ['recommended'] }) });
-  const isKnown = ({ severity, ruleId, message }: (typeof problems)[number]): boolean =>
-    severity === 'warn' &&
-    // `plans` is never an incident's id, and routes do not change.
-    ((ruleId === 'no-ambiguous-paths' && message.includes('`/incidents/plans/{site}`')) ||
-      // References to unions are wrapped for NSwag: see api-unions.ts.
-      message.startsWith('`anyOf` should have at least two schemas') ||
-      // `EventType` is a list for people to read. Only an extension refers to `DryRun`, to keep it out of success types.
-      (ruleId === 'no-unused-components' && /"(EventType|DryRun)"/.test(message)));
-  const unknown = problems.filter((problem) => !isKnown(problem));
-  expect(unknown.map(({ message, location }) => `${location[0]?.pointer}: ${message}`)).toEqual([]);
+test('the core has 28 operations and 16 events, each as the whole document has it', () => {
+  const [core, whole] = [JSON.parse(documents.core), JSON.parse(documents.whole)];
+  const { FeedEvent, EventType, ...schemas } = core.components.schemas;
+  expect(Object.values(core.paths).flatMap((methods) => Object.keys(methods as object))).toHaveLength(28);
+  expect([FeedEvent.oneOf.length, EventType.oneOf.length]).toEqual([16, 16]);
+  expect(whole).toMatchObject({ paths: core.paths, components: { ...core.components, schemas } });
+  expect(documents.core.length).toBeLessThan(documents.whole.length / 5);
 });
 
-test('the tour and the program of “Start here” compile against a generated client, and mistakes do not', async () => {
+test.each(['core', 'whole'] as const)(
+  'Redocly finds no error in the %s, and only warnings that we know of',
+  async (name) => {
+    const problems = await lintFromString({
+      source: documents[name],
+      config: await createConfig({ extends: ['recommended'] }),
+    });
+    const isKnown = ({ severity, ruleId, message }: (typeof problems)[number]): boolean =>
+      severity === 'warn' &&
+      // `plans` is never an incident's id, and routes do not change.
+      ((ruleId === 'no-ambiguous-paths' && message.includes('`/incidents/plans/{site}`')) ||
+        // References to unions are wrapped for NSwag: see api-unions.ts.
+        message.startsWith('`anyOf` should have at least two schemas') ||
+        // `EventType` is a list for people to read. Only an extension refers to `DryRun`, to keep it out of success types.
+        (ruleId === 'no-unused-components' && /"(EventType|DryRun)"/.test(message)));
+    const unknown = problems.filter((problem) => !isKnown(problem));
+    expect(unknown.map(({ message, location }) => `${location[0]?.pointer}: ${message}`)).toEqual([]);
+  },
+);
+
+test.each([
+  ['the program of “Start here” compiles against a client of the core', 'core', ['first.ts']],
+  [
+    'it and the tour compile against a client of the whole, and mistakes do not',
+    'whole',
+    ['first.ts', 'tour.ts', 'mistakes.ts'],
+  ],
+] as const)('%s', async (_, name, programs) => {
   const directory = generated.path;
-  writeFileSync(join(directory, 'biolithic.d.ts'), astToString(await openapiTS(document)));
+  writeFileSync(join(directory, 'biolithic.d.ts'), astToString(await openapiTS(documents[name])));
   const compilerOptions = { rootDirs: [pathOf('.'), directory], typeRoots: [pathOf('../../node_modules/@types')] };
   const config = {
     extends: pathOf('../../tsconfig.json'),
     // Not skipping `.d.ts` files checks the generated one too.
     compilerOptions: { ...compilerOptions, rootDir: '/', types: ['node'], lib: ['esnext', 'dom'], skipLibCheck: false },
-    include: [TOUR, pathOf('./first.ts'), pathOf('./mistakes.ts')],
+    include: programs.map(pathOf),
     exclude: [],
   };
   writeFileSync(join(directory, 'tsconfig.json'), JSON.stringify(config));

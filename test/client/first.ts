@@ -67,6 +67,23 @@ const { error } = await outsider.POST('/requests', {
 if (error?.name !== 'DeniedByProtocol') throw error ?? new Error('The request was not refused.');
 console.log('Refused by', error.details.clauses.map(({ protocol }) => protocol).join(' and '));
 
+// Report sabotage.
+const report = { newPlace: 'South gate', statement: 'The lock was cut.' };
+const reported = await ok(member.POST('/sabotage', { params: { header: newKey() }, body: report }));
+
+// Read both projections now, and as they were before the vote.
+for (const query of [{ waitFor: reported.position }, { asOf: String(frozen.position) }]) {
+  const protocols = await ok(member.GET('/protocols', { params: { query } }));
+  const lots = await ok(member.GET('/lots', { params: { query: { ...query, material, limit: 1 } } }));
+  console.log('In force:', protocols.rows.map(({ key }) => key).join(), 'Lot:', lots.rows[0]?.amount);
+}
+
+// Download the vote's case file, which anybody can check.
+const file = await ok(
+  member.GET('/case-files/{kind}/{id}', { params: { path: { kind: 'vote', id } }, parseAs: 'text' }),
+);
+console.log('In the case file:', file.includes('No glass for outsiders'));
+
 // Chart a year's stock.
 const { rows } = await ok(member.GET('/series', { params: { query: { measure: 'inStock', material } } }));
 const most = Math.max(1, ...rows.map(({ amount }) => Number(amount)));

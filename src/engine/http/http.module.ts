@@ -145,6 +145,7 @@ export class HttpModule {
         { provide: APP_GUARD, useExisting: AccessGuard },
       ],
       exports: [
+        ApiDocument,
         AccessGuard,
         BrowserSessions,
         CommandExecutor,

@@ -82,6 +82,7 @@ export { DeciderHandler } from './commands/decider-handler.ts';
 export {
   Answers,
   Creates,
+  Deprecated,
   Describes,
   makeNullable,
   objectOf,
@@ -89,7 +90,9 @@ export {
   rowOf,
   withProperties,
 } from './openapi/describe.ts';
+export { ApiDocument, OPENAPI_DOCUMENT } from './openapi/api-document.ts';
 export * from './openapi/properties.ts';
+export { isBrowserDownload } from './requests/extension.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { AdmitsUpload } from './requests/upload-admission.ts';

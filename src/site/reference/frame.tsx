@@ -76,7 +76,8 @@ function Contents({ current }: { readonly current: string }) {
           {pages.map(({ page, name }) => link(page, name))}
         </div>
       ))}
-      <a href="/openapi.json">OpenAPI 3.1 document</a>
+      <a href="/openapi-core.json">OpenAPI: the core</a>
+      <a href="/openapi.json">OpenAPI: all routes</a>
     </nav>
   );
 }

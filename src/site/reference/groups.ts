@@ -342,7 +342,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       page: 'service',
       name: 'Service',
       description: 'Check the service’s health, read its metrics and rebuild its views (projections).',
-      members: ['LinksController', 'StatusController', 'ViewsController', 'ClockController'],
+      members: ['LinksController', 'CoreDocumentController', 'StatusController', 'ViewsController', 'ClockController'],
     },
   ],
 };

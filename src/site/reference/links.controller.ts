@@ -4,7 +4,8 @@ import { Answers, Describes, NEGOTIATED_BY, objectOf, Public } from '#http';
 
 const LINKS = {
   docs: ['/docs', 'The API reference, which starts with real requests and responses.'],
-  openapi: ['/openapi.json', 'The OpenAPI document.'],
+  openapiCore: ['/openapi-core.json', 'The OpenAPI document of the core. Generate a client from this one first.'],
+  openapi: ['/openapi.json', 'The OpenAPI document of all routes.'],
   community: ['/community', 'The community and its charter.'],
   proposals: ['/proposals', 'Proposals and their votes.'],
   protocols: ['/protocols', 'Protocol status: the rules that were voted in.'],

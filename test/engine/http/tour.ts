@@ -9,7 +9,15 @@ export const operations: CastTour = {
   async walk(town) {
     const { zara, anybody, does, tries, refuses } = town;
     const operator = await town.operator();
-    for (const path of ['/', '/health/live', '/health/ready', '/metrics', '/openapi.json', '/clock'])
+    for (const path of [
+      '/',
+      '/health/live',
+      '/health/ready',
+      '/metrics',
+      '/openapi.json',
+      '/openapi-core.json',
+      '/clock',
+    ])
       await does(anybody, `GET ${path}`);
     for (const [reader, query] of [
       [anybody, 'limit=5'],

@@ -3,13 +3,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sharedParameterName, type Parameter } from './api-parameters.ts';
 import { sharedNameOf } from './api-problems.ts';
+import type { ServedApi } from './api-subset.ts';
 import { withReadableUnions } from './api-unions.ts';
 import type { ApiAnswer, OpenApi } from './openapi.ts';
 
 const mapValues = <From, To>(record: Readonly<Record<string, From>>, map: (value: From, key: string) => To) =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));
 
-export function withSharedParts(api: OpenApi): object {
+export function withSharedParts(api: OpenApi): ServedApi {
   const parameters: Record<string, Parameter> = {};
   const responses: Record<string, ApiAnswer> = { ...api.components.responses };
 

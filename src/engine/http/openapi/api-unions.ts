@@ -33,7 +33,7 @@ class UnionRewriter {
     this.components = components;
   }
 
-  rewriteAll(): object {
+  rewriteAll(): Components {
     const rewritten = Object.entries(this.components).map(([component, schema]) => [
       component,
       this.rewriteDeeply(schema, { component, property: '' }),
@@ -100,4 +100,4 @@ class UnionRewriter {
   }
 }
 
-export const withReadableUnions = (components: Components): object => new UnionRewriter(components).rewriteAll();
+export const withReadableUnions = (components: Components): Components => new UnionRewriter(components).rewriteAll();

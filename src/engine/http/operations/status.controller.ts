@@ -5,7 +5,7 @@ import { count } from '../openapi/properties.ts';
 import { Public } from '../auth/access.ts';
 import { AlsoAnswers, Answers, Describes, objectOf } from '../openapi/describe.ts';
 import { Metrics } from './metrics.ts';
-import { ApiDocument } from '../openapi/api-document.ts';
+import { ApiDocument, OPENAPI_DOCUMENT } from '../openapi/api-document.ts';
 import { Readiness, type ReadinessReport } from './readiness.ts';
 import { VIEW_STATUS_SCHEMA } from './views.controller.ts';
 
@@ -99,18 +99,7 @@ export class StatusController {
   @Get('openapi.json')
   @HttpCode(200)
   @Describes('Get this API’s OpenAPI document')
-  @Answers('OpenApiDocument', {
-    type: 'object',
-    properties: {
-      openapi: { type: 'string', pattern: '^3\\.1\\.', description: 'The OpenAPI version.' },
-      info: { type: 'object', description: 'The API’s title and version.' },
-      paths: { type: 'object', description: 'The routes, by path.' },
-      components: { type: 'object', description: 'The schemas and security schemes that routes refer to.' },
-    },
-    required: ['openapi', 'info', 'paths', 'components'],
-    additionalProperties: true,
-    description: 'An OpenAPI 3.1 document.',
-  })
+  @Answers('OpenApiDocument', OPENAPI_DOCUMENT)
   @Header('content-type', 'application/json; charset=utf-8')
   async openapi(): Promise<string> {
     return this.document.toJsonText();

@@ -7,7 +7,7 @@ export const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml
 const TYPES: Readonly<Record<string, string>> = { csv: 'text/csv', json: 'application/json', xlsx: XLSX };
 
 /** Paths whose extension is part of their real name, and so must not be stripped. */
-const OWN = /^\/(openapi\.json|assets\/|docs[./])/;
+const OWN = /^\/(openapi(-core)?\.json|assets\/|docs[./])/;
 
 /** The requests whose URL ended in .csv or .xlsx. */
 const sheets = new WeakMap<object, { readonly fromBrowser: boolean }>();

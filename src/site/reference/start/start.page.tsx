@@ -12,7 +12,7 @@ const recorded = readRecorded();
 
 const GENERATE = `mkdir /tmp/first && cd /tmp/first
 npm install openapi-fetch openapi-typescript typescript@5 tsx @types/node
-npx openapi-typescript $URL/openapi.json -o biolithic.d.ts`;
+npx openapi-typescript $URL/openapi-core.json -o biolithic.d.ts`;
 
 const RUN = `npx tsc --noEmit --strict --module nodenext --types node first.mts
 npx tsx first.mts`;
@@ -108,8 +108,17 @@ const TypedClient = () => (
     <p>Stay in the same shell, so that your program gets the tokens. The generator needs version 5 of TypeScript.</p>
     <pre>{GENERATE}</pre>
     <p>
-      Save this as <code>first.mts</code>. It proposes, votes, has a siphon attempt refused, charts a year’s stock and
-      reads the feed. It does not need the steps above. To run it twice, change the protocol’s code.
+      <a href="/openapi-core.json">That file</a> has the routes of this page, and those for a dispute. For any other,
+      use{' '}
+      <a href="/openapi.json">
+        <code>/openapi.json</code>
+      </a>
+      .
+    </p>
+    <p>
+      Save this as <code>first.mts</code>. It proposes, votes, has a siphon attempt refused and reports sabotage. Then
+      it reads both projections now and earlier, downloads a case file, charts a year’s stock and reads the feed. It
+      does not need the steps above. To run it twice, change the protocol’s code.
     </p>
     <pre>{recorded.program}</pre>
     <p>Check its types, and run it:</p>
