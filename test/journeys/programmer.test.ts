@@ -26,7 +26,12 @@ const draft = async () => String((await ask('POST /proposals', RESOLUTION, town.
 describe('the first address', () => {
   test('gives a program links that all lead somewhere', async () => {
     const links = (await done(service.url, 'GET', '/')).body['links'] as Record<string, string>;
-    expect(links).toMatchObject({ docs: '/docs', openapi: '/openapi.json', projections: '/views' });
+    expect(links).toMatchObject({
+      docs: '/docs',
+      openapiCore: '/openapi-core.json',
+      openapi: '/openapi.json',
+      projections: '/views',
+    });
     for (const path of Object.values(links)) {
       const { status, body } = await fetch(service.url + path);
       await body?.cancel();
@@ -41,8 +46,8 @@ describe('the first address', () => {
 
 describe('a wrong address', () => {
   test.each([
-    ['GET /siphon-attempts', '`GET /refused-requests`'],
-    ['GET /SiphonAttempts', '`GET /refused-requests`'],
+    ['GET /attempts', '`GET /siphon-attempts`'],
+    ['GET /SiphonAttempts', '`GET /siphon-attempts`'],
     ['GET /projections', '`GET /views`'],
     ['POST /projections/protocol-status/replay', '`POST /views/rebuild`'],
     ['GET /meetings/12/minutes', '`GET /sessions/{session}/minutes`'],
@@ -82,7 +87,7 @@ describe('a wrong address', () => {
   });
 
   test('names no route on a page', async () => {
-    expect(await pageAt('/siphon-attempts')).not.toContain('Did you mean');
+    expect(await pageAt('/attempts')).not.toContain('Did you mean');
   });
 });
 

@@ -34,24 +34,37 @@ import {
   OfferListing,
   pageSchema,
   refusedRow,
+  SiphonListing,
 } from './defence-log.schemas.ts';
 import { listSabotageReports } from '../sabotage/sabotage.queries.ts';
 import { Statements } from '../sabotage/statements.service.ts';
 import { reportRow } from '../sabotage/sabotage.schemas.ts';
 
-@Controller('refused-requests')
+@Controller()
 export class RefusedRequestController {
   constructor(
     private readonly views: Views,
     private readonly names: Names,
   ) {}
 
-  @Get()
+  @Get('siphon-attempts')
   @ForLinkedPersons()
   @Describes(
-    'List refused requests and siphon attempts',
+    'List siphon attempts',
+    'The refused requests of outside parties, newest first. Members see them all, and a party sees its own.',
+  )
+  @Answers('RefusedRequest', namedRefusal, 'counted page')
+  @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
+  siphonAttempts(@Reading() at: Reading, @Listing(SiphonListing) query: SiphonListing, @Viewing() viewer: Viewer) {
+    return this.list(at, { ...query, outsiders: 'true' }, viewer);
+  }
+
+  @Get('refused-requests')
+  @ForLinkedPersons()
+  @Describes(
+    'List refused requests, also those of our own facilities',
     'Requests and acceptances that a protocol or a barrier denied, newest first. Those of outside parties are ' +
-      'siphon attempts: use `outsiders` to list only these. Members see them all, and a party sees its own.',
+      'siphon attempts, which `/siphon-attempts` lists alone. Members see them all, and a party sees its own.',
   )
   @Answers('RefusedRequest', namedRefusal, 'counted page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')
@@ -79,7 +92,7 @@ export class RefusedRequestController {
     );
   }
 
-  @Get(':attempt')
+  @Get('refused-requests/:attempt')
   @ForLinkedPersons()
   @Describes('Get a refused request, with the clauses that denied it')
   @Answers('RefusedRequest', namedRefusal)

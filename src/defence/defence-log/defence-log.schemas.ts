@@ -106,12 +106,7 @@ export class OfferListing extends RefusalListing {
   readonly party?: string;
 }
 
-export class AttemptListing extends RefusalListing {
-  @Doc('Only requests from outside parties, which are the siphon attempts that `/series` counts.')
-  @Optional()
-  @IsIn(['true'])
-  readonly outsiders?: 'true';
-
+export class SiphonListing extends RefusalListing {
   @Doc('Only requests from the party with this id.')
   @Optional()
   @IsUUID()
@@ -121,4 +116,11 @@ export class AttemptListing extends RefusalListing {
   @Optional()
   @IsUUID()
   readonly lot?: string;
+}
+
+export class AttemptListing extends SiphonListing {
+  @Doc('Only requests from outside parties, as in `/siphon-attempts`.')
+  @Optional()
+  @IsIn(['true'])
+  readonly outsiders?: 'true';
 }

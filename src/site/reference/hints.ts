@@ -12,7 +12,7 @@ function listAsCode(names: readonly string[], type: 'conjunction' | 'disjunction
 const CONSEQUENCES: readonly (readonly [path: RegExp, hint: string])[] = [
   [
     /\/(siphon[-_]?attempt|attempt|refused[-_]?request)s?\/?$/i,
-    'The service records a siphon attempt when it refuses an outsider’s `POST /requests`, and `GET /refused-requests` lists those. To report one made at the gate or by phone, use `POST /reported-attempts`.',
+    'The service records a siphon attempt when it refuses an outsider’s `POST /requests`, and `GET /siphon-attempts` lists those. To report one made at the gate or by phone, use `POST /reported-attempts`.',
   ],
   [
     /\/enact(ment)?\/?$/i,

@@ -5,7 +5,7 @@ import type { IncidentKind } from '#defence/incidents';
 import { createRuleLinker } from '#web/kit/rules.ts';
 import { Remembered } from '#web/remembered.ts';
 import { type Column, type Columns, optional, type Row } from './columns.ts';
-import type { ListSheets } from './list.ts';
+import type { ListSheet, ListSheets } from './list.ts';
 
 /** Every protocol and barrier that caused the refusal. */
 const refusingRulesOf = ({ clauses, barriers }: Row) => [
@@ -92,12 +92,15 @@ const materialsIn =
     make.joined<{ material: string }>('materials', ({ material }) => make.materialName(material), property),
   ];
 
+const REFUSED: ListSheet = {
+  title: 'refused',
+  columns: (make) => [...refusalColumns(make, make.name('party')), rulingColumn(make)],
+  nested: ruleColumns,
+};
+
 export const DEFENCE_LISTS: ListSheets = {
-  '/refused-requests': {
-    title: 'refused',
-    columns: (make) => [...refusalColumns(make, make.name('party')), rulingColumn(make)],
-    nested: ruleColumns,
-  },
+  '/refused-requests': REFUSED,
+  '/siphon-attempts': REFUSED,
   '/denied-offers': {
     title: 'denied',
     columns: (make) => refusalColumns(make, make.name('from'), make.name('to', 'intendedReceiver')),

@@ -54,7 +54,7 @@ export const enforcement: CastTour = {
 
     const { rows } = await reads<{ rows: [{ since: number; key: string }] }>(zara, `/refused-requests?party=${party}`);
     expect(rows).toHaveLength(3);
-    await readsAll(una, `/refusals/${rows[0].since}`, `/refused-requests/${rows[0].key}`);
+    await readsAll(una, '/siphon-attempts', `/refusals/${rows[0].since}`, `/refused-requests/${rows[0].key}`);
     expect((await reads(zara, '/denied-offers'))['rows']).toHaveLength(1);
   },
 };

@@ -1,5 +1,5 @@
 // Booking a theft takes two pages: which lot it was taken from, and how much.
-import { describeHold } from '#custody/holds/pages/hold-words.ts';
+import { describeHold } from '#web/kit/hold-words.ts';
 import { describeMaterialAmount, formatLotName } from '#custody/lots/pages/naming.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { AmountField } from '#web/kit/amount.tsx';

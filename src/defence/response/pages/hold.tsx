@@ -9,7 +9,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MaterialPatterns, MaterialSwatch } from '#web/kit/material.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { describeHold } from '#custody/holds/pages/hold-words.ts';
+import { describeHold } from '#web/kit/hold-words.ts';
 
 const MAX_LISTED = 12;
 
