@@ -529,7 +529,7 @@ inBrowser('the example', (browser) => {
   test('the Carnival shows a member the refusals and the barrier', async () => {
     const page = await as('Rosa Quispe');
     await page.getByRole('link', { name: 'Go back to the Carnival' }).click();
-    expect(page.url()).toBe(`${url}/defence?at=2147-09-16T23:00`);
+    expect(page.url()).toBe(`${url}/defence?asOf=2147-09-16T23:00:00Z`);
     expect(await page.getByRole('main').innerText()).toMatch(/One barrier.*Siphon attempts\s+50\b/s);
   });
 

@@ -97,7 +97,7 @@ const PERIOD =
 const PUBLICITY =
   'Without a token, you get what the charter makes public. `totals` releases the refusals, `takenIn`, `received`, ' +
   '`made`, `passedOn`, `wentOut` and `inStock`, and `outflows` the other figures of material.';
-const SINCE_THE_VOTE = `Counts whole days, from when its present list of materials took effect until today or its end. \`sinceFirstCovered\` counts across amendments. ${PUBLICITY}`;
+const SINCE_THE_VOTE = `The figures are under \`sinceFirstCovered\`. They count whole days, across amendments, until today or its end. ${PUBLICITY}`;
 const BAD_PERIOD = ['InvalidDay', 'PeriodEndsBeforeStart'];
 
 @Controller()

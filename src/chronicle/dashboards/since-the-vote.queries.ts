@@ -119,15 +119,31 @@ async function loadSources(read: ReadView, { rule }: CourseRef, clearance: Clear
 
 type Sources = Awaited<ReturnType<typeof loadSources>>;
 
+const sumByName = (parts: readonly NamedPart[]): NamedPart[] =>
+  [...Map.groupBy(parts, ({ id }) => id)]
+    .flatMap(([id, own]) => (own[0] ? { partOf: own[0].partOf, id, amount: total(own.map((one) => one.amount)) } : []))
+    .toSorted((a, b) => Number(b.amount) - Number(a.amount) || a.id.localeCompare(b.id));
+
+function addRows(sum: Whereabouts, row: Whereabouts): Whereabouts {
+  const { unit: _, byName, ...figures } = row;
+  const names = Object.keys(figures) as (keyof typeof figures)[];
+  const sums = Object.fromEntries(names.map((name) => [name, sum[name] && total([sum[name], figures[name]])]));
+  return { ...sum, ...sums, byName: byName && sumByName([...(sum.byName ?? []), ...byName]) };
+}
+
+function sumKeptGroups(groups: readonly CoveredGroup[]): Whereabouts[] {
+  const rows = groups.flatMap(({ isDropped, totals }) => (isDropped ? [] : totals));
+  const byUnit = UNITS.map((unit) => rows.filter((row) => row.unit === unit));
+  return byUnit.flatMap((own) => (own.length > 0 ? own.reduce(addRows) : []));
+}
+
 /** Who has it now. That is unknown for a group that is no longer covered, since its figures end earlier. */
 function sumHeld({ now, clearance }: Sources, group: Counted, stock: StockShown, unit: Unit) {
   if (!now || group.isDropped)
     return { withMembers: null, withOutsiders: null, withFacilities: null, ofFormerMembers: null, byName: null };
   const held = stock.materials.filter((one) => one.unit === unit).map((one) => now.holdersOf(one).holders);
   const named = now.named.filter((one) => one.unit === unit && coversMaterial(group, one.material));
-  const byName = [...Map.groupBy(named, ({ id }) => id).values()]
-    .flatMap((own) => (own[0] ? { partOf: own[0].partOf, id: own[0].id, amount: sumIn(unit, own) } : []))
-    .toSorted((a, b) => Number(b.amount) - Number(a.amount) || a.id.localeCompare(b.id));
+  const byName = sumByName(named);
   const sumOf = (figure: NamedPart['partOf']) => total(byName.map((one) => (one.partOf === figure ? one.amount : '0')));
   return {
     withMembers: total(held.map((one) => one?.members ?? '0')),
@@ -224,5 +240,6 @@ export async function readSinceTheVote(
     covers.length === 1
       ? { totals: groups[0]?.totals ?? [], ...outside }
       : { totals: sumGroup(sources, present, [present]), ...listOutside(sources, present, [present]) };
-  return { ...about, ...ofPresentList, sinceFirstCovered: { from: whole.from, to: whole.to, groups, ...outside } };
+  const sinceFirstCovered = { from: whole.from, to: whole.to, totals: sumKeptGroups(groups), groups, ...outside };
+  return { ...about, ...ofPresentList, sinceFirstCovered };
 }

@@ -77,27 +77,31 @@ const group = objectOf<CoveredGroup>({
 
 const sinceFirstCovered = objectOf<SinceFirstCovered>({
   ...period,
+  totals: listOf(whereabouts, 'The sums of the groups that were not dropped, as on its page. One row for each unit.'),
   groups: listOf(group, 'The materials that it still covers come first.'),
   otherBreaches: orNull(byMaterial, 'What left against it but is in no group. Null for visitors.'),
   notCovered: {
     ...byMaterial,
-    description: 'Like the outer `notCovered`, for this period. A material counts until a vote first covered it.',
+    description:
+      'The five materials added since it was proposed of which most went to outsiders before a vote covered them.',
   },
+});
+
+const superseded = (schema: object, name: string) => ({
+  ...orNull(
+    schema,
+    `Use \`sinceFirstCovered.${name}\`. This one restarts when the list of materials changes. Null if withheld.`,
+  ),
+  deprecated: true,
 });
 
 export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   ...period,
   hasEnded: flag('Whether it is no longer in force. The period then ends on its last day.'),
   materials: materialCodes('The materials that it keeps here. Empty for a protocol without an `untouchable` clause.'),
-  totals: orNull(listOf(whereabouts), 'One row for each unit that has any figure. Null if withheld.'),
-  otherBreaches: orNull(
-    byMaterial,
-    'What left against it but is outside `totals`, such as products, or what left before `from`. Null for visitors.',
-  ),
-  notCovered: orNull(
-    byMaterial,
-    'The five materials added since that list was proposed of which most went to outsiders, with those amounts. Null if withheld.',
-  ),
+  totals: superseded(listOf(whereabouts), 'totals'),
+  otherBreaches: superseded(byMaterial, 'otherBreaches'),
+  notCovered: superseded(byMaterial, 'notCovered'),
   sinceFirstCovered: orNull(
     sinceFirstCovered,
     'The figures of its page, which no amendment restarts. Each material counts from when it was first covered without a gap. Null if withheld.',

@@ -61,6 +61,8 @@ export interface CoveredGroup extends Period {
 
 /** The figures across amendments. `from` is the day on which the rule last came into force. */
 export interface SinceFirstCovered extends Period {
+  /** The sums of the groups that were not dropped. */
+  readonly totals: readonly Whereabouts[];
   readonly groups: readonly CoveredGroup[];
   /** What left against it but is in no group. */
   readonly otherBreaches: readonly MaterialAmounts[] | null;

@@ -154,7 +154,7 @@ const method = {
   days: 'The figures cover what the community, its facilities and its members own. An entry counts on the day it happened, even if it was entered later.',
   returns: 'What a buyer returns counts as “Came from outsiders”. The sale stays under “Passed on to outsiders”.',
   withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
-  keptHere: '“Kept here” is what came in, less what went to outsiders or was disposed of, lost or stolen.',
+  keptHere: '“Kept here” is what came in, less what was passed on to outsiders, disposed of, lost or stolen.',
   diverted:
     '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. So stock counts as diverted, and material that is sold and taken back counts twice. We do not know what outsiders did with what they got.',
   shares:

@@ -7,6 +7,7 @@ import {
   Command,
   Commands,
   Creates,
+  Deprecated,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -202,9 +203,11 @@ export class StoriesController {
   @Get('totals')
   @Public()
   @ForAccessKeys('read')
+  @Deprecated()
   @Describes(
     'Get the community’s totals since its founding',
-    'For members and read keys, and for everybody if the charter makes totals public. For a period, use `/series`.',
+    'Deprecated: use `/dashboard`. These totals count entries by when they were recorded, and include loads of ' +
+      'outside owners. For members and read keys, and for everybody if the charter makes totals public.',
   )
   @Answers('Totals', totalsSchema)
   @Rejects('TotalsNotPublic')

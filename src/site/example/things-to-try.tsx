@@ -9,7 +9,7 @@ import type { Visit } from '#web/visit.ts';
 // These are in the story, and the example's test follows each link.
 const COPPER = 'Copper stays here';
 const PROTOCOL = '/protocols/waste-sovereignty';
-const CARNIVAL = { inside: '/defence?at=2147-09-16T23:00', outside: '/dashboard?at=2147-09-19T12:00' };
+const CARNIVAL = { inside: '/defence?asOf=2147-09-16T23:00:00Z', outside: '/dashboard?asOf=2147-09-19T12:00:00Z' };
 
 export async function renderThingsToTry(visit: Visit): Promise<VNode | null> {
   if (visit.isPast) return null;

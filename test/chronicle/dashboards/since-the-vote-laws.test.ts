@@ -243,6 +243,16 @@ test('so does what each former member owns', () => {
   expect([...answers.values()].at(-1)!.totals![0]!.ofFormerMembers).not.toBe('0');
 });
 
+test('the totals are the sums of the groups that were not dropped', () => {
+  for (const { sinceFirstCovered: all } of answers.values()) {
+    const kept = all!.groups.filter(({ isDropped }) => !isDropped).flatMap(({ totals }) => totals);
+    for (const figure of ['whole', 'inStock', 'passedOn', 'leftAgainst', 'ofFormerMembers'] as const) {
+      const sum = (rows: typeof kept) => sumByName(rows.map((row) => [row.unit, toBillionths(row[figure]!)]));
+      expect(sum([...all!.totals])).toEqual(sum(kept));
+    }
+  }
+});
+
 test('the dashboard has the same breaches', async () => {
   const { protocols } = await town.reads<Dashboard>(town.mara, '/dashboard');
   const { totals } = [...answers.values()].at(-1)!.sinceFirstCovered!.groups[0]!;

@@ -1,10 +1,10 @@
 // Where a rule's material is, summed over all that it still covers: two tiles and a bar.
 import { coversMaterial } from '#community';
-import { sumByUnit, type Breach } from '#custody';
+import type { Breach } from '#custody';
 import { dayOf, isPositive, msOf, type Quantity } from '#kernel';
 import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { CoveredGroup, Term, Whereabouts } from '../index.ts';
+import { total, type CoveredGroup, type Term, type Whereabouts } from '../index.ts';
 import { Breakdown, Linked } from './chart-parts.tsx';
 import { linkTerm, type Props } from './since-the-vote.tsx';
 
@@ -13,12 +13,8 @@ type Figure = Exclude<keyof Whereabouts, 'unit' | 'byName'>;
 export const listKept = ({ shown }: Props): CoveredGroup[] => shown.groups.filter(({ isDropped }) => !isDropped);
 
 /** One amount for each unit that has any. Weights come first. */
-export const sumKept = (props: Props, ...figures: readonly Figure[]): Quantity[] =>
-  sumByUnit(
-    listKept(props).flatMap(({ totals }) =>
-      totals.flatMap((row) => figures.map((figure) => ({ amount: row[figure] ?? '0', unit: row.unit }))),
-    ),
-  ).filter(isPositive);
+export const sumKept = ({ shown }: Props, ...figures: readonly Figure[]): Quantity[] =>
+  shown.totals.map((row) => ({ amount: total(figures.map((one) => row[one])), unit: row.unit })).filter(isPositive);
 
 export const formatAmounts = (visit: Visit, amounts: readonly Quantity[]): string =>
   visit.say.list(amounts.map((one) => visit.formatWeighed(one).replaceAll(' ', '\u00A0'))) || '0';

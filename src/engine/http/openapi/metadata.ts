@@ -11,6 +11,7 @@ export interface RouteMetadata {
   pathIds?: Readonly<Record<string, string | undefined>>;
   summary?: string;
   description?: string;
+  deprecated?: true;
   answers?: ResponseShape;
   /** Whether the command's acknowledgement always has an `id`. */
   creates?: boolean;

@@ -31,6 +31,7 @@ export interface Operation {
   readonly tags: readonly string[];
   readonly summary: string | undefined;
   readonly description: string;
+  readonly deprecated: true | undefined;
   readonly security: readonly object[];
   readonly parameters: readonly Parameter[];
   readonly requestBody: { readonly required: boolean; readonly content: Content } | undefined;
@@ -116,6 +117,7 @@ function describeOperation(
     tags,
     summary: metadata.summary,
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
+    deprecated: metadata.deprecated,
     security: [
       ...(access && access.to !== 'public' ? [] : [{}]),
       { bearer: [] },

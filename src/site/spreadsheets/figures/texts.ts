@@ -54,7 +54,7 @@ export const figures = {
     usedHere: 'What was used, less what was made.',
     lostOrStolen: 'What was lost, plus what was stolen.',
     keptHere:
-      '1 − (went to outsiders + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
+      '1 − (passed on to outsiders + disposed of + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%.',
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
     divertedAmount:
@@ -87,7 +87,7 @@ export const figures = {
   until: message<{ end: string }>('up to {end}'),
   caption: message<{ community: string; period: string }>('{community}, {period}.'),
   equation:
-    'Stock at the start + taken in + came from outsiders + made + found − went to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',
+    'Stock at the start + taken in + came from outsiders + made + found − passed on to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',
   partial:
     'The figures do not add up to the stock. Only members see what was found, used, disposed of, lost or stolen.',
   turnoutOf: message<{ count: number }>(
