@@ -13,9 +13,12 @@ export default {
     'community.founded.v2'({ data }, { town }) {
       town.put('ours', { timeZone: data.timeZone });
     },
-    'custody.lot-registered.v1'({ time }, { town, hours }) {
+    'custody.lot-registered.v1'({ time, data: { occurredAt = time, cause } }, { town, hours }) {
+      // Opening stock, other finds and products have a cause. They are no loads.
+      if (cause) return;
       const { timeZone } = town.get('ours') ?? {};
-      const key = new Date(time).toLocaleString('en-GB', { timeZone, weekday: 'long', hour: '2-digit' });
+      // `time` is when it was entered. A load that is entered late says when it came.
+      const key = new Date(occurredAt).toLocaleString('en-GB', { timeZone, weekday: 'long', hour: '2-digit' });
       const [weekday = '', hour] = key.split(/,? /);
       hours.put(key, { weekday, hour: Number(hour), loads: (hours.get(key)?.loads ?? 0) + 1 });
     },

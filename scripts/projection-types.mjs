@@ -38,8 +38,8 @@ export interface Projection<T extends Readonly<Record<string, Columns>>> {
   readonly on: {
     readonly [Name in keyof Events]?: (event: FeedEvent<Name>, tables: { readonly [K in keyof T]: Table<T[K]> }) => void;
   };
-  /** The table that the route lists, and the columns that it can be filtered by. */
-  readonly query: { [K in keyof T]: { readonly table: K; readonly filters?: readonly (keyof T[K])[] } }[keyof T];
+  /** The table that the route lists, and the columns that it can be filtered by. \`readKeys\` opens it to read keys. */
+  readonly query: { [K in keyof T]: { readonly table: K; readonly filters?: readonly (keyof T[K])[]; readonly readKeys?: boolean } }[keyof T];
 }
 `;
 

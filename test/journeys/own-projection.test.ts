@@ -1,4 +1,5 @@
 // An operator's own projection: what it is served with, who may read it, and that no file stops the town.
+import { readFileSync } from 'node:fs';
 import { isAlwaysConfidential } from '#engine/runtime/views/own/file.ts';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { loadsProjection, writeProjections } from '../support/own-projection.ts';
@@ -15,6 +16,13 @@ const EVERYTHING = `export default {
     gone.delete('never there');
   }])),
   query: { table: 'seen' },
+};`;
+
+/** Rows without ids, with a person's in a column, and with a lot's in the key. */
+const openToKeys = (key: string, note: string) => `export default {
+  tables: { loads: { at: 'text', note: 'text' } },
+  on: { 'custody.lot-registered.v1': ({ position, time, actor, data }, { loads }) => loads.put(${key}, { at: time, note: ${note} }) },
+  query: { table: 'loads', filters: ['note'], readKeys: true },
 };`;
 
 /** Each file, whether it loads, and what `status` says after the file's name. */
@@ -38,6 +46,7 @@ const FAULTY: readonly [name: string, code: string, loads: boolean, reason: RegE
   ['waits', loadsProjection({ top: 'await new Promise(() => {});' }), false, /: it waits for something/],
   ['spins', loadsProjection({ top: 'for (;;);' }), false, /: it was still loading after 10 s/],
   ['async', loadsProjection().replace('on: {', 'on: { async'), false, /:5: .* not async/],
+  ['keys', openToKeys('time', 'time').replace('true', "'no'"), false, /:4: readKeys must be true or false/],
   ['float', loadsProjection().replace("'integer'", "'real'"), false, /:2: amount must be text, integer or boolean/],
 ];
 
@@ -59,6 +68,10 @@ describe('a projection of one’s own', () => {
     const names = catalogue.types().filter((type) => !isAlwaysConfidential(catalogue, type));
     const argv = writeProjections(files.path, {
       'Loads.ts': loadsProjection({ top: 'setInterval(() => {}, 1000);' }),
+      'open.mts': openToKeys('String(position)', "'=1+1'"),
+      'people.mts': openToKeys('String(position)', '`by ${actor}`'),
+      'lots.mts': openToKeys('data.lot', "''"),
+      'busy-hours.mts': readFileSync(new URL('../../examples/busy-hours.mts', import.meta.url), 'utf8'),
       'everything.js': EVERYTHING.replace('NAMES', JSON.stringify(names.map((one) => catalogue.publishedNameOf(one)))),
     });
     town = await openTownWithYard({ argv });
@@ -97,6 +110,44 @@ describe('a projection of one’s own', () => {
     expect(await (await get('/docs/feed')).text()).toContain('id="ProjectionController.loads"');
     const { paths } = await (await get('/openapi.json')).json();
     expect(JSON.stringify(paths['/projections/loads'].get.parameters)).toContain('heavy');
+  });
+
+  test('is open to a read key if its file says so, and never gives it an id', async () => {
+    const key = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Foyer' })).body[
+      'secret'
+    ] as string;
+    const { rows } = await read('/projections/open?limit=9');
+    expect(await (await get('/projections/open', key)).json()).toEqual({ rows });
+    for (const name of ['people', 'lots']) await read(`/projections/${name}?limit=1`);
+    for (const ending of ['', '.csv', '.xlsx']) {
+      const paths = ['open', 'loads', 'people', 'lots'].map((name) => `/projections/${name}${ending}`);
+      const replies = await Promise.all([...paths, `${paths[0]}?note=${town.kim.id}`].map((path) => get(path, key)));
+      expect(replies.map(({ status }) => status)).toEqual([200, 403, 403, 403, 403]);
+    }
+    expect([
+      (await get('/projections/open', '')).status,
+      (await get('/projections/open', town.rana.token)).status,
+    ]).toEqual([401, 403]);
+  });
+
+  test('keeps a time in a text as it is in CSV, and runs no formula', async () => {
+    const { rows } = await read('/projections/open?limit=1');
+    expect(await (await get('/projections/open.csv')).text()).toContain(`\r\n${rows[0].at},'=1+1,`);
+  });
+
+  test('of the example counts a load when it came, and no opening stock', async () => {
+    const { kim, community, place } = town;
+    const load = {
+      material: glass,
+      quantity: { amount: '9', unit: 'KGM' },
+      owner: community,
+      custodian: community,
+      place,
+    };
+    const late = { ...load, provenance: 'Street', occurredAt: '2147-02-26T07:30:00Z' };
+    await town.does(kim, 'POST /intakes', late);
+    await town.does(kim, 'POST /intakes', { ...late, isOpeningStock: true });
+    expect((await read('/projections/busy-hours?weekday=Sunday')).rows).toMatchObject([{ hour: 7, loads: 1 }]);
   });
 
   test('gets the events of a member’s feed, apart from those that are only hers', async () => {

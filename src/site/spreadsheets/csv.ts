@@ -31,15 +31,16 @@ const AMOUNTS = new Set<string>([
 interface Reader {
   readonly visit: Visit;
   readonly decimalSign: '.' | ',';
+  readonly isOwn: boolean;
 }
 
-function formatCsvValue({ visit, decimalSign }: Reader, name: string, value: unknown): string {
+function formatCsvValue({ visit, decimalSign, isOwn }: Reader, name: string, value: unknown): string {
   if (value === null || value === undefined) return '';
   if (typeof value === 'number' || (AMOUNTS.has(name) && typeof value === 'string' && DECIMAL.test(value)))
     return String(value).replace('.', decimalSign);
   if (typeof value === 'boolean') return visit.words.readable[value ? 'yes' : 'no'];
   if (typeof value !== 'string') return JSON.stringify(value);
-  if (INSTANT.test(value)) return visit.say.local(value).replace('T', ' ');
+  if (!isOwn && INSTANT.test(value)) return visit.say.local(value).replace('T', ' ');
   return value.replace(FORMULA, "$1'");
 }
 
@@ -76,6 +77,8 @@ function buildScalarColumns(reader: Reader, shown: readonly Row[]): Omit<Column,
 }
 
 export interface CsvParts {
+  /** In an operator's own projection, a text that looks like a time is still a text. */
+  readonly isOwn?: true | undefined;
   readonly leading?: readonly Column[];
   /** Gives each top-level property a column. */
   readonly plain?: {
@@ -89,7 +92,11 @@ export interface CsvParts {
 
 /** Yields the file a page at a time. */
 export async function* writeCsv(visit: Visit, pages: PagedRows, parts: CsvParts): AsyncGenerator<string> {
-  const reader: Reader = { visit, decimalSign: visit.say.number(0.5).includes(',') ? ',' : '.' };
+  const reader: Reader = {
+    visit,
+    isOwn: parts.isOwn ?? false,
+    decimalSign: visit.say.number(0.5).includes(',') ? ',' : '.',
+  };
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = reader.decimalSign === ',' ? ';' : ',';
   const leading = await keepNeededColumns(parts.leading ?? [], pages);

@@ -116,6 +116,8 @@ export async function exportAsCsv(reader: Visit, list: WholeList): Promise<Sheet
       ? { columns: await chooseWorkbookColumns(make, sheet) }
       : { plain: await choosePlainColumns(make, list), columns: quantityAndNestedColumns(make, sheet) };
   return {
-    content: await compressFile(writeCsv(visit, list.pages, { ...parts, leading: sheet.leading?.(make) ?? [] })),
+    content: await compressFile(
+      writeCsv(visit, list.pages, { ...parts, isOwn: sheet.isOwn, leading: sheet.leading?.(make) ?? [] }),
+    ),
   };
 }

@@ -1,11 +1,12 @@
 // Makes the route of an operator's own projection. Its filters and rows are those that the file declares.
-import { Controller, Get, type Type as Class } from '@nestjs/common';
+import { applyDecorators, Controller, Get, type Type as Class } from '@nestjs/common';
 import { Transform, Type } from 'class-transformer';
 import { IsBoolean, IsInt, IsString, Max, Min } from 'class-validator';
 import { type OwnProjection, toOwnView } from '#engine/runtime/views';
 import { defined, defineRejections, readsCommunity, type Viewer } from '#kernel';
 import type { TemporalTable } from '#runtime';
 import { Doc, Optional } from '#validation';
+import { ForAccessKeys } from '../auth/access-keys.ts';
 import { ForLinkedPersons } from '../auth/access.ts';
 import { Viewing } from '../auth/caller.ts';
 import { Answers, Describes, Rejects, rowOf } from '../openapi/describe.ts';
@@ -16,9 +17,15 @@ export const PROJECTIONS_PATH = '/projections/';
 
 const projectionRejections = defineRejections({
   RowsAreForMembers: [403, 'only members and auditors may read a projection', 'Ask a member for its figures.'],
+  RowsHoldIds: [
+    403,
+    'a read key gets no rows or filters with ids, which could be people’s',
+    'Use a member’s token, or leave the ids out of the projection’s rows and keys.',
+  ],
   RowsNotUpdated: [503, 'this projection has stopped', 'Whoever runs the service sees why with `biolithic status`.'],
 });
 
+const ANY_ID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/i;
 const BOOLEANS = new Map(Object.entries({ true: true, yes: true, false: false, no: false }));
 
 const FILTER_RULES: Readonly<Record<string, () => PropertyDecorator[]>> = {
@@ -45,18 +52,22 @@ export function createProjectionController({ file, views }: OwnProjection): Clas
   class ProjectionController {
     @Get(PROJECTIONS_PATH + name)
     @ForLinkedPersons()
+    @applyDecorators(...(query.readKeys ? [ForAccessKeys('read'), Rejects('RowsHoldIds')] : []))
     @Describes(`List the rows of the projection ${name}`, description)
     @Answers(rowName, rowOf(table, { key: 'The key that the projection gave this row.' }), 'page')
     @Rejects('RowsAreForMembers', 'RowsNotUpdated')
     async [name](@Reading() at: Reading, @Listing(Filter) filter: Paging, @Viewing() viewer: Viewer) {
-      if (!readsCommunity(viewer)) throw projectionRejections.RowsAreForMembers();
+      const isKey = viewer.accessKey !== undefined;
+      if (!isKey && !readsCommunity(viewer)) throw projectionRejections.RowsAreForMembers();
       const { cursor: after, limit, ...where } = filter;
       const { position, tables } = await views.read(view, at).finally(() => {
         if (views.status()[0]?.state === 'failed') throw projectionRejections.RowsNotUpdated();
       });
       const rows = tables[query.table] ?? notFound('table', query.table);
+      const page = rows.find({ where: defined(where), ...defined({ after, limit }) });
+      if (isKey && ANY_ID.test(JSON.stringify([where, page]))) throw projectionRejections.RowsHoldIds();
       // An edit changes the rows without a new event, so a position cannot tell that they are the same.
-      return timeDependentAnswer(position, rows.find({ where: defined(where), ...defined({ after, limit }) }));
+      return timeDependentAnswer(position, page);
     }
   }
   return ProjectionController;

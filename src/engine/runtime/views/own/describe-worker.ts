@@ -23,6 +23,7 @@ function* findFaults({ tables, on, query }: Partial<OwnExport>): Generator<[faul
       yield [`${name} must have a function that is not async`, name];
   const columns = tables[query.table];
   if (!columns) return yield [`query.table must be one of ${Object.keys(tables).join(', ')}`, 'query'];
+  if (typeof (query.readKeys ?? false) !== 'boolean') yield ['readKeys must be true or false', 'readKeys'];
   for (const filter of query.filters ?? []) {
     if (!Object.hasOwn(columns, filter)) yield [`the filter ${filter} is no column of ${query.table}`, 'filters'];
     if (QUERY_WORDS.includes(filter)) yield [`every list takes ${filter}, so rename that column`, 'filters'];

@@ -10,7 +10,7 @@ import { type Columns, temporal, type TemporalTable, type View } from '../../vie
 export interface OwnExport {
   readonly tables: Readonly<Record<string, Columns>>;
   readonly on: Readonly<Record<string, (event: PublishedEvent, tables: object) => unknown>>;
-  readonly query: { readonly table: string; readonly filters?: readonly string[] };
+  readonly query: { readonly table: string; readonly filters?: readonly string[]; readonly readKeys?: boolean };
 }
 
 /** The file as it was at the start. Threads that start later run this code, even if the file has been edited since. */
