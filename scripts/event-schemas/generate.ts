@@ -96,6 +96,6 @@ export function generateEventSchemas(): string {
       throw new Error(`the data of ${name} has no schema`, { cause });
     }
   }
-  const $comment = 'Generated from the events’ types by `npm run event-schemas`. Do not edit.';
+  const $comment = 'Generated from the events’ types by `npm run record`. Do not edit.';
   return `${print({ $comment, events: sorted(events), definitions: sorted(converter.definitions) })}\n`;
 }

@@ -1,4 +1,4 @@
-// The schemas of the events' data, which `npm run event-schemas` generates from their types.
+// The schemas of the events' data, which `npm run record` generates from their types.
 import { readFileSync } from 'node:fs';
 import type { JsonSchema as Schema } from '#http';
 

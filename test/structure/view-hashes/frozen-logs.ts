@@ -1,5 +1,5 @@
 // Logs that tests once wrote, kept as they were stored. Each folder in logs/ is one set, and never changes.
-import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
@@ -22,6 +22,8 @@ export function readFrozenLogs(): LogSets {
   const sets = Map.groupBy(globSync('*/*.json.br', { cwd: LOGS }).toSorted(), (file) => dirname(file));
   return Object.fromEntries([...sets].map(([set, files]) => [set, files.map(readLog)]));
 }
+
+export const discardFrozenLogs = (set: string): void => rmSync(join(LOGS, set), { recursive: true, force: true });
 
 const begunHere = new Set<string>();
 

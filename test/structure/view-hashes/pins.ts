@@ -61,7 +61,7 @@ export function assertVersionsRose(recorded: Pins, current: Pins): void {
   });
   if (faults.length > 0)
     throw new Error(
-      `${faults.join('\n')}\nWithout a new version, an upgraded service keeps its old rows. The version is next to the name, usually in a *.view.ts or *.process.ts file. Then run \`npm run view-hashes\`. If the rows were not meant to change, fix the code instead.`,
+      `${faults.join('\n')}\nWithout a new version, an upgraded service keeps its old rows. The version is next to the name, usually in a *.view.ts or *.process.ts file. Then run \`npm run record\`. If the rows were not meant to change, fix the code instead.`,
     );
 }
 

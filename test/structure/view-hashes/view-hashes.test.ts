@@ -20,13 +20,13 @@ describe('every view and process', () => {
     const recorded = readPins(PINS_FILE);
     assertVersionsRose(recorded, pins);
     if (!isDeepStrictEqual(recorded, pins))
-      throw new Error('pins.json is out of date. Run `npm run view-hashes`, and commit the result.');
+      throw new Error('pins.json is out of date. Run `npm run record`, and commit the result.');
   });
 
   test('is reached by the frozen logs, in each table and for each event', () => {
     if (unreached.length > 0)
       throw new Error(
-        `No frozen log reaches these, so a change to them would go unnoticed:\n${unreached.join('\n')}\nFreeze the log of a tour or journey that does, under a new name, and record its hashes:\n  BIOLITHIC_TEST_FREEZE=NAME npm test -- tours/tours -t 'tour of polls'\n  npm run view-hashes`,
+        `No frozen log reaches these, so a change to them would go unnoticed:\n${unreached.join('\n')}\nName a tour that does, as in \`npm run record -- polls\`.`,
       );
   });
 });
