@@ -24,3 +24,4 @@ export * from './recorded-handovers/index.ts';
 export * from './tickets/index.ts';
 export * from './trade/index.ts';
 export * from './trust/index.ts';
+export type { Shortfall } from './movements/daily-stock.ts';

@@ -15,14 +15,16 @@ import {
   type WholeList,
   type Row,
   ClockConfirmation,
+  isBrowserDownload,
   isSameOrigin,
+  SeeOther,
   submittedFieldsOf,
 } from '#http';
 import type { Rejection } from '#kernel';
 import { isLagging } from '#runtime';
 import { describeCatchingUpPage } from '#web/catching-up.tsx';
 import { Readable, titleOf } from './frame/readable.tsx';
-import { Refused, titleOfRefusal, Kept } from '#web/refused.tsx';
+import { asksToSignIn, Refused, titleOfRefusal, Kept } from '#web/refused.tsx';
 import { Pages } from '#web/pages.ts';
 import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets/download.ts';
 import { Visits } from '#web/visits.ts';
@@ -40,6 +42,10 @@ function keepOwnForm(visit: Visit, request: FastifyRequest) {
   return isKept && Kept({ visit, url: request.url, typed });
 }
 
+/** A redirect would lose what was typed into a form, and a program would save the sign-in page as its download. */
+const isOpeningPage = ({ method, headers, raw }: FastifyRequest): boolean =>
+  method === 'GET' && headers.authorization === undefined && !isBrowserDownload(raw);
+
 @Injectable()
 export class PlainPages extends BrowserPages {
   constructor(
@@ -53,7 +59,7 @@ export class PlainPages extends BrowserPages {
     super();
   }
 
-  async refused(request: FastifyRequest, rejection: Rejection): Promise<Html> {
+  async refused(request: FastifyRequest, rejection: Rejection): Promise<Html | SeeOther> {
     const doubt = rejection.name === 'ClockUntrusted' ? this.clock?.doubt() : undefined;
     if (doubt || BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request))
       await this.guard.identifyForErrorPage(request);
@@ -66,6 +72,7 @@ export class PlainPages extends BrowserPages {
     if (doubt) return this.pages.show(visit, describeClockDoubtPage(visit, doubt, keepOwnForm(visit, request)));
     const onPhone = describePhoneRefusal(visit, request, rejection, this.log);
     if (onPhone) return this.pages.show(visit, onPhone);
+    if (isOpeningPage(request) && asksToSignIn(visit, rejection)) return new SeeOther(visit.signInPath);
     const progress = this.visits.rebuildProgress();
     const isRecorded = rejection.status >= 500 && recordedPositionOf(request) !== undefined;
     if (isRecorded || isLagging(rejection))

@@ -2,6 +2,7 @@
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { SessionsModule } from '#governance/sessions/sessions.module.ts';
+import { OvertakenInRecord } from '#history/record/pages/overtaken.ts';
 import { BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page';
 import { PlainPages } from './browser-pages.ts';
@@ -13,6 +14,7 @@ import { Core } from './frame/strata.ts';
 import { Overtaken } from '#web/overtaken.ts';
 import { Pages } from '#web/pages.ts';
 import { LocalTimeQueryHook } from './picked-moment.ts';
+import { CoreDocumentController } from './reference/core-document.controller.ts';
 import { LinksController } from './reference/links.controller.ts';
 import { Finders } from '#web/finder.ts';
 import { SearchPages } from './search/search.controller.ts';
@@ -30,12 +32,12 @@ export class SiteModule {
       module: SiteModule,
       global: true,
       imports: [DirectoryModule, SessionsModule],
-      controllers: [ConfirmDatePages, ExamplePages, LinksController, SearchPages, TodayPages],
+      controllers: [ConfirmDatePages, CoreDocumentController, ExamplePages, LinksController, SearchPages, TodayPages],
       providers: [
         Core,
         Forms,
         Lookups,
-        Overtaken,
+        { provide: Overtaken, useClass: OvertakenInRecord },
         LocalTimeQueryHook,
         Visits,
         { provide: FeatureTasks, inject: [Visits], useFactory: tasks },

@@ -2,8 +2,8 @@
 import type { FastifyRequest } from 'fastify';
 import { submittedFieldsOf } from '#http';
 import type { Rejection } from '#kernel';
-import { describeShortfall } from '#custody/movements/pages/shortfall.ts';
-import { describeHoldRefusal } from '#custody/holds/pages/hold-words.ts';
+import { describeShortfall } from './shortfall.ts';
+import { describeHoldRefusal } from './kit/hold-words.ts';
 import { describeEndedAccess } from './ended-access.ts';
 import type { Visit } from './visit.ts';
 import { NewPinFields } from './kit/pin.tsx';
@@ -71,6 +71,14 @@ export function titleOfRefusal(visit: Visit, { method }: FastifyRequest, rejecti
     : refused.title({ status, isOurFault: status >= 500 });
 }
 
+/** Signing in does not help with these, and what another site has sent is never offered to be sent again. */
+const NOT_FOR_LACK_OF_SIGN_IN = ['ForeignOrigin', 'FormOfAnotherPerson', 'InvalidAccessKey', 'AccessKeyNotAllowed'];
+
+export const asksToSignIn = ({ phone, viewer }: Visit, { name, status }: Rejection): boolean =>
+  !phone &&
+  !NOT_FOR_LACK_OF_SIGN_IN.includes(name) &&
+  (status === 401 || (status === 403 && viewer.person === undefined));
+
 export function Refused({
   visit,
   request,
@@ -83,18 +91,10 @@ export function Refused({
   /** Whether the form’s own page waits for a rebuild, and so cannot show what was typed. */
   readonly isFormUnavailable: boolean;
 }) {
-  const {
-    words: { refused },
-    viewer,
-  } = visit;
+  const { refused } = visit.words;
   const { status } = rejection;
   const typed = submittedFieldsOf(request);
-  // What another site has sent is never offered to be sent again.
-  const asksToSignIn =
-    !visit.phone &&
-    !['ForeignOrigin', 'FormOfAnotherPerson', 'InvalidAccessKey', 'AccessKeyNotAllowed'].includes(rejection.name) &&
-    (status === 401 || (status === 403 && viewer.person === undefined));
-  if (asksToSignIn) {
+  if (asksToSignIn(visit, rejection)) {
     return (
       <>
         <h1>

@@ -1,5 +1,5 @@
 // Seals a ballot before it is sent, so that the voter's choice never leaves the browser unencrypted.
-import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { encodeChoice } from '../kit/choice.ts';
 import { seal, type Sealing, type BallotContext } from './seal.ts';
 
 const form = document.querySelector<HTMLFormElement>('form[data-sealing]');

@@ -4,7 +4,7 @@ import type { Link, LotParts } from '../../lots/pages/custody-pages.ts';
 import { changePath } from '../../heaps/pages/change.form.ts';
 import { possibleChanges } from '../../heaps/pages/possible-changes.ts';
 import type { Visit } from '#web/visit.ts';
-import { describeHold } from './hold-words.ts';
+import { describeHold } from '#web/kit/hold-words.ts';
 import { readsCommunity } from '#kernel';
 
 /** Builds the hold notice and action links for a lot's page. Returns undefined if the lot is not on hold. */

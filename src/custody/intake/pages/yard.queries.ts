@@ -18,7 +18,7 @@ import { unitName } from '#web/kit/amount.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { describeWhoSeesPlace } from '#custody/lots/pages/place-options.ts';
-import { describeHoldRefusal } from '../../holds/pages/hold-words.ts';
+import { describeHoldRefusal } from '#web/kit/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadYardBringers } from '../../brought/pages/bringers.ts';
 import { amountsSent } from '../../handovers/pages/requested-loads.tsx';

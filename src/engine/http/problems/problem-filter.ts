@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
 import { hideScreenLink } from '../auth/access-keys.ts';
 import { DryRunFinished } from '../commands/dry-run.ts';
-import { prepareHtmlReply, type BrowserPages } from '../responses/pages.ts';
+import { prepareHtmlReply, prepareRedirectReply, SeeOther, type BrowserPages } from '../responses/pages.ts';
 import { askToRetry, INTERNAL_ERROR, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
 import { edgeRejections } from './rejections.ts';
 import { isBrowserDownload } from '../requests/extension.ts';
@@ -57,7 +57,8 @@ export class ProblemFilter implements ExceptionFilter {
     try {
       const page = await pages.refused(request, rejectionOf(error) ?? INTERNAL_ERROR);
       askToRetry(request, reply, noteProblem(error, request, this.onProblem));
-      if (!reply.sent) void reply.send(prepareHtmlReply(reply, page));
+      if (reply.sent) return;
+      void reply.send(page instanceof SeeOther ? prepareRedirectReply(reply, page) : prepareHtmlReply(reply, page));
     } catch {
       sendProblem(error, request, reply, this.onProblem);
     }

@@ -37,7 +37,7 @@ export class SeeOther {
 
 /** Renders responses for browsers when a route has no page of its own. */
 export abstract class BrowserPages {
-  abstract refused(request: FastifyRequest, rejection: Rejection): Promise<Html>;
+  abstract refused(request: FastifyRequest, rejection: Rejection): Promise<Html | SeeOther>;
   /** Shows an API response as a readable page. */
   abstract readable(request: FastifyRequest, answer: Answer): Promise<Html>;
   /** Extracts spreadsheet rows from a response that is not a paged list, if it has any. */

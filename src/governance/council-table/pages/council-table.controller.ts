@@ -36,8 +36,7 @@ export class CouncilTablePages {
   ) {}
 
   @Page('council')
-  async council(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+  async council(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const main = CouncilPage({ visit, tables: await visit.read(protocolStatusView) });
     return this.pages.show(visit, { title: visit.words.councilTable.page.title, main });
@@ -45,7 +44,6 @@ export class CouncilTablePages {
 
   @Page('sessions/:session/council-votes')
   async recording(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     assertMembersOnly(visit.viewer);
     const recording = await loadRecording(visit);
     if (visit.isPast) return new SeeOther(visit.to(`/sessions/${recording.meeting.key}`));

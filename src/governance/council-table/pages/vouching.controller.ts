@@ -31,8 +31,7 @@ export class VouchingPages {
   ) {}
 
   @Page('')
-  async show(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+  async show(@Visiting() visit: Visit): Promise<Html> {
     assertMembersOnly(visit.viewer);
     const tables = await readRoomTables(visit);
     const main = await renderVouchingPage({ visit, tables, meeting: requireSession(visit, tables.sessions) });

@@ -1,6 +1,6 @@
 // Gates and barriers: all that is locked now, the way to the gate check and the map, and what was locked before.
 import type { CustodyTables, HoldRow } from '#custody';
-import { describeHold } from '#custody/holds/pages/hold-words.ts';
+import { describeHold } from '#web/kit/hold-words.ts';
 import { mayPropose, newProposalPath } from '../../proposals/pages/proposing/links.ts';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';

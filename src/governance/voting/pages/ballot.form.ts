@@ -2,7 +2,7 @@
 import { ArrayMaxSize, IsArray, IsIn, IsObject, IsUUID, Matches, MaxLength, ValidateIf } from 'class-validator';
 import { CastBallot } from '../ballot.commands.ts';
 import { Optional } from '#validation';
-import { encodeChoice } from './choice.ts';
+import { encodeChoice } from '#web/kit/choice.ts';
 
 export class FilledBallot {
   @IsUUID()

@@ -20,7 +20,6 @@ export class VoterPages {
 
   @Page('roll')
   async roll(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     assertMembersOnly(visit.viewer);
     const { row, href } = await loadProposalSubject(visit);
     if (row.frozenAt === null) return new SeeOther(visit.to(href));
@@ -35,7 +34,6 @@ export class VoterPages {
 
   @Page('ballots')
   async ballots(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     assertMembersOnly(visit.viewer);
     const { row, href } = await loadProposalSubject(visit);
     if (!hasReadableBallots(row)) return new SeeOther(visit.to(`${href}/roll`));

@@ -91,7 +91,7 @@ test('lets a party’s representative request the lot, and shows it once it is o
     location: `/lots/${lot}`,
   });
   const unknown = await page(`/transfers/${dataOf(offered)['transfer'] as string}`);
-  expect([unknown.status, unknown.text]).toEqual([403, expect.stringContaining('Sign in to continue')]);
+  expect([unknown.status, unknown.location]).toEqual([303, expect.stringContaining('/sign-in?to=%2Ftransfers')]);
 });
 
 test('returns a refused form to the lot’s page with an explanation, and accepts a valid one', async () => {

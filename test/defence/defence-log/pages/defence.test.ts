@@ -63,7 +63,7 @@ describe('a siphon attempt', () => {
     );
     expect((await as('other').open(`/refused-requests?party=${meridian}`)).text).not.toMatch(/Meridian|silk/);
     expect((await as('other').open('/defence')).text).not.toContain('Meridian');
-    expect((await as('visitor').open('/defence')).status).toBe(403);
+    expect((await as('visitor').open('/defence')).location).toBe('/sign-in?to=%2Fdefence');
   });
 });
 

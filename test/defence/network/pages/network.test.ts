@@ -53,7 +53,7 @@ describe('the map', () => {
     const visitor = new Browser(town.service.url);
     const outsider = await browserOf(town.service, town.rana.id);
     for (const path of ['/network', '/network/gate?label=x']) {
-      expect([(await visitor.open(path)).status, (await outsider.open(path)).status]).toEqual([403, 403]);
+      expect([(await visitor.open(path)).status, (await outsider.open(path)).status]).toEqual([303, 403]);
       expect((await town.tries(town.rana, `GET ${path}`)).status).toBe(403);
     }
   });

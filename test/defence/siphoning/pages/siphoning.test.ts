@@ -184,7 +184,7 @@ describe('the summary of a party', () => {
     const theirs = `/defence/parties/${town.meridian}`;
     expect((await arno.open(theirs)).status).toBe(404);
     expect((await town.tries(agent, `GET ${theirs}`)).status).toBe(404);
-    expect((await new Browser(town.service.url).open(theirs)).status).toBe(403);
+    expect((await new Browser(town.service.url).open(theirs)).location).toMatch(/^\/sign-in/);
   });
 
   test('leads to a protocol and to a barrier with the parties and the materials ticked', async () => {

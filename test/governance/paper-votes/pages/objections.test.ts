@@ -43,7 +43,7 @@ test('a steward opens the roll, and members see who is on it', async () => {
   at.late = await browserOf(town.service, late.id);
   expect(await read(at.iva, '/objections')).toContain('Iva On the roll Object Late Not on the roll Object');
   expect(await read(at.iva, '/objections?search=za')).not.toContain('Late');
-  expect((await new Browser(town.zara.url).open(`${proposal}/objections`)).status).toBe(403);
+  expect((await new Browser(town.zara.url).open(`${proposal}/objections`)).location).toMatch(/^\/sign-in/);
 });
 
 test('somebody who is left off is told, and objects', async () => {

@@ -91,8 +91,8 @@ describe('a poll', () => {
 
   test('is hidden from everybody but members', async () => {
     const poll = await asks('Which lock?');
-    for (const reader of [merle, new Browser(town.url)])
-      for (const path of ['/polls', '/polls/new', poll]) expect((await reader.open(path)).status).toBe(403);
+    for (const path of ['/polls', '/polls/new', poll])
+      expect([(await merle.open(path)).status, (await new Browser(town.url).open(path)).status]).toEqual([403, 303]);
     for (const path of ['/', '/record']) expect((await merle.open(path)).text).not.toContain('Which lock?');
     for (const sent of [await ticks(merle, poll, [0]), await merle.send('/polls', { question: '?', answers: 'a\nb' })])
       expect(sent).toMatchObject({ status: 403, text: expect.not.stringContaining('Which lock?') });

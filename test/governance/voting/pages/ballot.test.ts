@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { sealBallot } from '#governance/voting/sealing.ts';
 import { seal, sealWithContentKey } from '#web/browser/seal.ts';
-import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { encodeChoice } from '#web/kit/choice.ts';
 
 interface Vector {
   vote: string;

@@ -10,7 +10,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadProposalSubject } from '../../../proposals/pages/subjects.ts';
 import { protocolStatusView } from '../../../protocol-status/protocol-status.view.ts';
 import { FilledBallot } from '../../../voting/pages/ballot.form.ts';
-import { encodeChoice } from '../../../voting/pages/choice.ts';
+import { encodeChoice } from '#web/kit/choice.ts';
 import { EnterBallot } from '../../paper-votes.commands.ts';
 import { EntryPage } from './entering.page.tsx';
 import { dependsOnStewards, mayEnterBallots } from './entering.ts';
@@ -29,7 +29,6 @@ export class EnteringPages {
 
   @Page('')
   async entry(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     assertMembersOnly(visit.viewer);
     const { row, href } = await loadProposalSubject(visit);
     const tables = await visit.read(protocolStatusView);

@@ -1,7 +1,7 @@
 // Reads an officer's count from the form. In a vote between options, a pile is a set of papers that are marked alike.
 import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { TypedValues } from '#web/command-form/fields.tsx';
-import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { encodeChoice } from '#web/kit/choice.ts';
 import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import type { PaperCount } from '../../paper-votes.events.ts';

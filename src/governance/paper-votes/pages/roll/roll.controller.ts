@@ -15,7 +15,7 @@ import {
 } from '#http';
 import { Optional } from '#validation';
 import { FilledBallot } from '#governance/voting/pages/ballot.form.ts';
-import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { encodeChoice } from '#web/kit/choice.ts';
 import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -2,7 +2,7 @@
 import { holdsView } from '#custody';
 import type { Measure } from '#governance';
 import { readsCommunity, type Instant } from '#kernel';
-import type { Visit } from '#web/visit.ts';
+import type { Visit } from '../visit.ts';
 
 interface HoldDetails {
   /** The id of the person who ordered the hold. Not set if the hold was renewed by a vote. */

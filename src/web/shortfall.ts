@@ -1,7 +1,7 @@
 // Explains why a late entry was refused, by saying what the lot held on that day.
+import type { Shortfall } from '#custody';
 import type { Quantity } from '#kernel';
-import type { Visit } from '#web/visit.ts';
-import type { Shortfall } from '../daily-stock.ts';
+import type { Visit } from './visit.ts';
 
 /** The kit's forms import this file, so it cannot use the kit's `formatExactQuantity`. */
 const formatAmount = ({ words, say }: Visit, { amount, unit }: Quantity): string =>
