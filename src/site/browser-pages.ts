@@ -33,7 +33,13 @@ import { describeClockDoubtPage } from './clock/clock-doubt.page.tsx';
 import { type Visit } from '#web/visit.ts';
 
 /** Refusals that can come before the guard has noted who is asking. */
-const BEFORE_IDENTIFYING = new Set(['NoSuchRoute', 'MethodNotAllowed', 'NoSpreadsheet', 'RoleRequired']);
+const BEFORE_IDENTIFYING = new Set([
+  'NoSuchRoute',
+  'MethodNotAllowed',
+  'NoSpreadsheet',
+  'RoleRequired',
+  'OperatorOnly',
+]);
 
 /** The guard has not checked where this form came from. What another site has sent is never offered to be sent again. */
 function keepOwnForm(visit: Visit, request: FastifyRequest) {
@@ -42,9 +48,12 @@ function keepOwnForm(visit: Visit, request: FastifyRequest) {
   return isKept && Kept({ visit, url: request.url, typed });
 }
 
+/** The one download for which a program asks with `text/html`. */
+const CASE_FILE = '/case-files/:kind/:id';
+
 /** A redirect would lose what was typed into a form, and a program would save the sign-in page as its download. */
-const isOpeningPage = ({ method, headers, raw }: FastifyRequest): boolean =>
-  method === 'GET' && headers.authorization === undefined && !isBrowserDownload(raw);
+const isOpeningPage = ({ method, headers, raw, routeOptions }: FastifyRequest): boolean =>
+  method === 'GET' && headers.authorization === undefined && !isBrowserDownload(raw) && routeOptions.url !== CASE_FILE;
 
 @Injectable()
 export class PlainPages extends BrowserPages {

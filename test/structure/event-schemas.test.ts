@@ -22,6 +22,12 @@ test('the events are those of their format, which `npm run record` records', () 
   expect(formats).toEqual(withFingerprint(formats, EVENT_FORMAT, fingerprintOf(committed)));
 });
 
+test('the released formats are those that the manual gives a commit', () => {
+  const manual = readFileSync(new URL('../../docs/operations.md', import.meta.url), 'utf8');
+  const rows = [...manual.matchAll(/^\| [\d.]+ \| `\w+` \|.*event format (\d+)/gm)];
+  expect(Object.keys(readFormats().released)).toEqual(rows.map(([, format]) => format));
+});
+
 test('a released format keeps its fingerprint, and the next one gets its own', () => {
   const formats = { released: { 7: 'old' }, unreleased: {} };
   expect(withFingerprint(formats, 7, 'old')).toEqual(formats);

@@ -49,12 +49,15 @@ test('visitors and outsiders open only the listed pages, and a visitor is never 
   const openTo = (seen: typeof visitor) => [
     ...new Set(seen.filter((one) => one.status === 200).map((one) => one.path)),
   ];
+  // A new page that the example has nothing for would otherwise count as closed.
+  const isUnreached = (path: string) => outsider.every((one) => one.path !== path || [400, 404].includes(one.status));
   const open = {
+    notFoundByOutsider: pages.map(([path]) => path).filter(isUnreached),
     visitor: openTo(visitor),
     outsiderToo: openTo(outsider).filter((one) => !openTo(visitor).includes(one)),
   };
   if (process.env['BIOLITHIC_TEST_RECORD']) writeFileSync(LISTED, `${JSON.stringify(open, undefined, 2)}\n`);
-  // If a new page is meant for them, add it to the list.
+  // If a new page is meant for them, add it to the list. If it was not found, check by hand who can open it.
   expect(open).toEqual(JSON.parse(readFileSync(LISTED, 'utf8')));
   expect(visitor.filter(({ status }) => [401, 403, 429].includes(status) || status >= 500)).toEqual([]);
   expect(outsider.filter(({ status }) => status === 429 || status >= 500)).toEqual([]);

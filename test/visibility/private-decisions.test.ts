@@ -158,7 +158,8 @@ describe('while decisions are kept to members', () => {
   });
 
   test('a member who is signed out is asked to sign in, and programs are told why', async () => {
-    expect((await new Browser(town.url).open(`/proposals/${resolution}`)).html).toContain('href="/sign-in?to=');
+    expect((await new Browser(town.url).open(`/proposals/${resolution}`)).location).toContain('/sign-in?to=');
+    expect((await (await browserOf(town.service, town.merle.id)).open('/views')).status).toBe(403);
     expect((await new Browser(town.url).open('/proposals')).text).toContain(
       'Only members can read this community’s proposals',
     );

@@ -97,6 +97,11 @@ const superseded = (schema: object, name: string) => ({
 
 export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   ...period,
+  from: {
+    ...period.from,
+    description: 'Use `sinceFirstCovered.from`. This is when the present list of materials took effect.',
+    deprecated: true,
+  },
   hasEnded: flag('Whether it is no longer in force. The period then ends on its last day.'),
   materials: materialCodes('The materials that it keeps here. Empty for a protocol without an `untouchable` clause.'),
   totals: superseded(listOf(whereabouts), 'totals'),

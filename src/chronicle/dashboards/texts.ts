@@ -26,7 +26,7 @@ const headline = {
     received: string | undefined;
     material: string | undefined;
   }>(
-    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {{outcome, select, kept {,} keptWeight {,} other { and}} got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} keptWeight {, and kept <b>{figure}</b> of the weight here} moreLeft {, and <b>more went out than came in</b>} passedOn {, and <b>{figure}</b> went to outsiders} other {}}.',
+    '{when} we {hasAmount, select, true {reclaimed <b>{amount}</b>{hasMaterial, select, true { of {material}} other {}}{hasReceived, select, true {{outcome, select, kept {,} keptWeight {,} other { and}} got <b>{received}</b> from outsiders} other {}}} other {{hasReceived, select, true {got <b>{received}</b>{hasMaterial, select, true { of {material}} other {}} from outsiders} other {took in <b>no {hasMaterial, select, true {{material}} other {material}}</b>}}}}{outcome, select, kept { and kept <b>{figure}</b> here} keptWeight {, and kept <b>{figure}</b> of the weight here} moreLeft {, and <b>more went out than came in</b>} passedOn {, and passed on <b>{figure}</b> to outsiders} other {}}.',
   ),
   protocols: sentence<{ when: string; count: number }>(
     '{when} we had <b>{count, plural, =0 {no protocol} =1 {one protocol} other {<spelled>{count}</spelled> protocols}}</b> in force.',

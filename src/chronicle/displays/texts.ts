@@ -5,7 +5,7 @@ import type { Outcome } from '../dashboards/texts.ts';
 const wall = {
   title: 'Wall',
   year: sentence<{ outcome: Outcome; figure: string; amount: string; isYoung: boolean; received: string | undefined }>(
-    'We {isYoung, select, true {have reclaimed <b>{amount}</b> so far} other {reclaimed <b>{amount}</b> in a year}}{hasReceived, select, true {{outcome, select, kept {,} keptWeight {,} other { and}} got <b>{received}</b> from outsiders} other {}}{outcome, select, kept { and kept <b>{figure}</b> here} keptWeight {, and kept <b>{figure}</b> of the weight here} moreLeft {, and <b>more went out than came in</b>} passedOn {, and <b>{figure}</b> went to outsiders} other {}}.',
+    'We {isYoung, select, true {have reclaimed <b>{amount}</b> so far} other {reclaimed <b>{amount}</b> in a year}}{hasReceived, select, true {{outcome, select, kept {,} keptWeight {,} other { and}} got <b>{received}</b> from outsiders} other {}}{outcome, select, kept { and kept <b>{figure}</b> here} keptWeight {, and kept <b>{figure}</b> of the weight here} moreLeft {, and <b>more went out than came in</b>} passedOn {, and passed on <b>{figure}</b> to outsiders} other {}}.',
   ),
   updated: message<{ time: string }>('Updated {time}'),
   /** The browser fills in `ago`, such as `5 minutes ago`. */

@@ -51,7 +51,8 @@ export class RefusedRequestController {
   @ForLinkedPersons()
   @Describes(
     'List siphon attempts',
-    'The refused requests of outside parties, newest first. Members see them all, and a party sees its own.',
+    'The refused requests of outside parties, newest first. Members see them all, and a party sees its own. ' +
+      'Add `.csv` to the path for a spreadsheet.',
   )
   @Answers('RefusedRequest', namedRefusal, 'counted page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')

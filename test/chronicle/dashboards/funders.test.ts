@@ -92,7 +92,9 @@ describe('where it went', () => {
     expect(text).toContain('Passed on to outsiders 650 kg');
     expect(text).not.toContain('−1,350');
     expect((await figuresOf(APRIL)).custody).toMatchObject({ passedOn: '650', received: '2000', wentOut: '-1350' });
-    expect(await textOf(APRIL, visitor)).toContain('we got 2,000 kg from outsiders, and 650 kg went to outsiders.');
+    expect(await textOf(APRIL, visitor)).toContain(
+      'we got 2,000 kg from outsiders, and passed on 650 kg to outsiders.',
+    );
   });
 
   test('where more left than came in, the page says so and gives no share', async () => {

@@ -62,7 +62,7 @@ test.each([
     'In the last 12 months we reclaimed 40.5 tonnes and 200 litres , and kept 99% of the weight here.',
   ],
   [MARCH, 'In March 2147 we reclaimed 40.5 tonnes and kept 99% here.'],
-  [APRIL, 'In April 2147 we reclaimed 200 litres , and 50.3 kg went to outsiders.'],
+  [APRIL, 'In April 2147 we reclaimed 200 litres , and passed on 50.3 kg to outsiders.'],
   ['/dashboard?from=2147-01-01&to=2147-03-31', 'Last quarter we reclaimed 40.5 tonnes'],
   ['/dashboard?from=2147-03-20&to=2147-03-20', 'On 20 March 2147 we reclaimed 500 kg and kept 100% here.'],
   ['/dashboard?from=2147-03-05&to=2147-03-09', 'From 5 March to 9 March 2147 we took in no material .'],

@@ -162,7 +162,7 @@ describe('a report', () => {
   test('is previewed as visitors will read it, and the preview says what the charter keeps out', async () => {
     const { status, text, html } = await steward.send(NEW_REPORT, { ...typed, preview: '' });
     expect(status).toBe(200);
-    expect(text).toMatch(/This is a preview.*For the foundation Thank you\. In 2146 .*1,100 kg went to outsiders/);
+    expect(text).toMatch(/This is a preview.*For the foundation Thank you\. In 2146 .*passed on 1,100 kg to outsiders/);
     expect(text).toMatch(/\+ Other changes .*only if the charter publishes where material went/);
     expect(text).not.toMatch(/22%|3,500|Enter factors/);
     expect(await published()).toEqual([]);
@@ -226,7 +226,7 @@ test('a sold bicycle counts, and the share says that it goes by weight', async (
   const bicycles = await takeIn(await town.material('Bicycles'), pieces('4'));
   await town.does(town.kim, `POST /lots/${bicycles}/handovers`, { ...SALE, to: dealer, quantity: pieces('1') });
   expect(await textOf(today)).toMatch(
-    /we reclaimed 4 pieces , and 1 piece went to outsiders\..*Where it went Passed on to outsiders 1 piece/,
+    /we reclaimed 4 pieces , and passed on 1 piece to outsiders\..*Where it went Passed on to outsiders 1 piece/,
   );
   await takeIn(timber, kg(50));
   const text = await textOf(today);

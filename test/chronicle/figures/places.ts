@@ -93,7 +93,7 @@ export function inHeadline(html: string): Sighting[] {
   const told = {
     takenIn: /reclaimed (.*?)(?: so far| in a year| ?, | and kept| and got| ?\.(?!\d))/,
     received: /got (.*?) from outsiders/,
-    passedOn: /, and ([^a-z].*?) went to outsiders/,
+    passedOn: /, and passed on ([^a-z].*?) to outsiders/,
   };
   return Object.entries(told).flatMap(([measure, pattern]) => amountsIn(pattern.exec(text)?.[1] ?? '', measure));
 }

@@ -38,7 +38,7 @@ test('a member’s details are shown only to members', async () => {
   expect((await oren.open(page)).text).toMatch(/Mara is a member\. .*Let in by Zara/);
   expect((await hers.open(page)).text).toContain('This is what other members see about you. Go to your own page');
   const stranger = await new Browser(here.url).open(page);
-  expect([stranger.status, stranger.text.includes('Mara')]).toEqual([403, false]);
+  expect([stranger.status, stranger.text.includes('Mara')]).toEqual([303, false]);
 });
 
 test('members find her by part of her name, and visitors do not', async () => {

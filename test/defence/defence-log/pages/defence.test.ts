@@ -321,6 +321,7 @@ describe('the lists behind a dashboard’s figures', () => {
     const totalOf = async (query: string) =>
       (await town.reads<{ total: number }>(town.zara, `/refused-requests?protocol=not-the-mill${query}`)).total;
     expect([await totalOf(''), await totalOf('&outsiders=true')]).toEqual([1, 0]);
+    expect(await town.reads(town.zara, '/siphon-attempts?protocol=not-the-mill')).toEqual({ rows: [], total: 0 });
   });
 
   test('come from views that equal a rebuild', async () => {

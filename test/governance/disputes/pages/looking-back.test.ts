@@ -142,7 +142,8 @@ describe('a dispute', () => {
     expect((await zara.open(`/case-files/vote/${page.key}?with=names`)).text).toMatch(
       /Mara disputed this vote .* It went too fast\..*Zara answered .* corrected their text .* I counted twice\./,
     );
-    expect((await kim.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
+    for (const reader of [kim, new Browser(town.service.url)])
+      expect((await reader.open(`/case-files/vote/${page.key}?with=names`)).status).toBe(403);
   });
 
   test('is offered to those whom the vote concerns, who are told who could be drawn', async () => {
