@@ -1,5 +1,5 @@
 // Loads what the form for a council's vote offers.
-import { councilMajorityOf } from '#community';
+import { listCouncillors, councilMajorityOf } from '#community';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
@@ -12,10 +12,10 @@ import { listAgendaProposals } from '../../room/room.queries.ts';
 import { findItemTitle, isListedAt, textOf } from '../../sessions/minutes/minutes.queries.ts';
 import { itemsInMinutes } from '../../sessions/minutes/text.ts';
 import { requireSession } from '../../sessions/pages/subject.ts';
-import { listTimesHeld } from '../meeting.ts';
+import { listTimesHeld, whyCouncilTakesNoRecord } from '../meeting.ts';
 import { tableRejections } from '../rejections.ts';
 import { renderRevisedSince } from './revised-since.tsx';
-import { checkCouncilOf, findMeetingObstacle, isRecordable, loadCouncilOf, mayRecordAt } from './table-vote.ts';
+import { findMeetingObstacle, isRecordable, loadCouncilOf, mayRecordAt } from './table-vote.ts';
 
 const MAX_PROPOSALS = 30;
 
@@ -87,7 +87,7 @@ export async function loadRecording(visit: Visit) {
     obstacle:
       findMeetingObstacle(visit, tables, meeting.key) ??
       (mayRecordAt(visit, tables, meeting) ? undefined : tableRejections.MayNotRecordVote()) ??
-      (await checkCouncilOf(visit, meeting)),
+      whyCouncilTakesNoRecord(met, listCouncillors(visit.people, visit.now)),
   };
 }
 
