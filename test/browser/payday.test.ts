@@ -102,7 +102,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     await submit(ana, pt('Record the sale or gift'));
 
     await ana.goto(`${here.url}/brought`);
-    await ana.getByText(pt('Share out an amount')).click();
+    await follow(ana, pt('Share out an amount'));
     await inspect(ana, 'payday-form');
     await submit(ana, pt('Work out the shares'));
     await inspect(ana, 'payday-shares');
@@ -115,9 +115,7 @@ inBrowser('a cooperative of catadores', (browser) => {
       const text = (await sheet.innerText()).replaceAll(/\s+/g, ' ');
       expect(text.split('Material')[0]).toContain(reais(fetchedBy(own)));
       for (const load of own)
-        expect(text).toContain(
-          `${load[1]} ${String(load[2]).replace('.', ',')} kg ${reais(CENTS_PER_KG[load[1]])} ${reais(fetchedBy([load]))}`,
-        );
+        expect(text).toContain(`${load[1]} ${String(load[2]).replace('.', ',')} kg ${reais(fetchedBy([load]))}`);
     }
     await ana.emulateMedia({ media: 'screen' });
 

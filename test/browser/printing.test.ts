@@ -67,6 +67,10 @@ const PRINTOUTS: readonly { readonly kind: string; readonly path: string; readon
   { kind: 'a delivery note', path: '/sales/{sale}/note', of: ['/sales'] },
   { kind: 'what members brought', path: '/brought?from=2147-01-01&to=2147-12-31' },
   { kind: 'the members’ shares', path: '/brought?from=2147-01-01&to=2147-12-31&share=900&currency=EUR&method=weight' },
+  {
+    kind: 'shares by what was sold',
+    path: '/brought?from=2147-01-01&to=2147-12-31&share=900&currency=EUR&method=sold',
+  },
   { kind: 'the members’ statements', path: '/brought/statements?from=2147-12-01&to=2147-12-31' },
   { kind: 'the API reference', path: '/docs' },
 ];

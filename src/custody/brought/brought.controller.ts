@@ -2,7 +2,7 @@
 import { Controller, Get, Put } from '@nestjs/common';
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsIn, IsString, IsUUID } from 'class-validator';
-import { assertMembersOnly, communityView } from '#community';
+import { assertMembersOnly } from '#community';
 import { Names } from '#community/directory/names.service.ts';
 import {
   Acting,
@@ -13,6 +13,7 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  LogReader,
   Paging,
   parsePeriod,
   PeriodQuery,
@@ -25,15 +26,14 @@ import {
 import type { Unit, Viewer } from '#kernel';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
-import { ledgerView } from '../ledger/ledger.view.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
-import { salesView } from '../trade/sales.view.ts';
 import { CorrectBringer } from './bringer.commands.ts';
 import { listLoads, sumBrought } from './brought.queries.ts';
 import { BROUGHT, LOAD, LOAD_PARTIES } from './brought.schemas.ts';
 import { broughtView, CALENDAR } from './brought.view.ts';
 import { shareOut } from './sharing.queries.ts';
 import { parseSharingTerms, SharingQuery } from './sharing.schemas.ts';
+import type { Books } from './sold.ts';
 
 @DocsFrom(Paging, PeriodQuery)
 class LoadListing extends IntersectionType(Paging, PeriodQuery) {
@@ -64,6 +64,7 @@ export class BroughtController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly names: Names,
+    private readonly log: LogReader,
   ) {}
 
   @Get('brought')
@@ -81,11 +82,13 @@ export class BroughtController {
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
     const sums = (await runInSteps(sumBrought(tables, period))).map(addNames);
     if (!terms) return answer(position, { sums });
-    const then = { asOf: position, waitFor: position };
-    const { tables: ledger } = await this.views.read(ledgerView, then);
-    const { tables: people } = await this.views.read(communityView, then);
-    const { tables: sales } = await this.views.read(salesView, then);
-    const sharing = await runInSteps(shareOut(tables, { ledger, people, sales, viewer }, period, terms));
+    const books: Books = {
+      viewer,
+      position,
+      positionBefore: (time) => Math.min(this.log.positionAt(time - 1), position),
+      read: async (view, asOf) => (await this.views.read(view, { asOf, waitFor: asOf })).tables,
+    };
+    const sharing = await shareOut(books, period, terms);
     return answer(position, { sums, sharing });
   }
 

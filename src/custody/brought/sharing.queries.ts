@@ -1,16 +1,18 @@
 // Shares an amount of money among the members who brought material. Nothing is stored.
 import { addAmounts, ALL_TIME, defined, defineRejections, type Period, type Quantity, type Viewer } from '#kernel';
+import { runInSteps } from '#runtime';
 import { sumByUnit } from '../ledger/figures.queries.ts';
 import { decimalsOf, placesOf, roundProduct, type Money } from '../trade/money.ts';
 import { PRICE_AMOUNT } from '../trade/price.ts';
-import type { SalesTables } from '../trade/sales.queries.ts';
 import { apportion } from './apportion.ts';
 import { listLoads } from './brought.queries.ts';
 import type { BroughtTables, LoadRow } from './brought.view.ts';
 import { divideLoad, type Ownership } from './given.ts';
+import { readStockTables, scaleDues, workOutDues, type Books, type SoldSummary } from './sold.ts';
+import type { StockTables } from './stock-days.ts';
 import { EXACT_PRICE_PLACES, findUsualPrices, roundPrice } from './usual-prices.ts';
 
-export const SHARING_METHODS = ['value', 'weight', 'equally'] as const;
+export const SHARING_METHODS = ['sold', 'value', 'weight', 'equally'] as const;
 
 export interface SharingTerms extends Money {
   readonly method: (typeof SHARING_METHODS)[number];
@@ -41,6 +43,8 @@ export interface SharedAmount extends SharingTerms {
   readonly shares: readonly Share[];
   /** Only when sharing by value: what all counted loads are worth at the prices. */
   readonly worth?: string;
+  /** Only when sharing by what was sold. */
+  readonly sold?: SoldSummary;
   readonly leftOut: Readonly<Record<LeftOut, readonly Quantity[]>>;
 }
 
@@ -98,23 +102,23 @@ function assertPriced(materials: readonly string[], prices: ReadonlyMap<string, 
     throw sharingRejections.PriceNeeded({ materials: isWorthless ? materials : unpriced });
 }
 
-/**
- * There are no shares if no member gave us anything by weight. Run it with `runInSteps`.
- * @throws Rejection PriceNeeded
- */
-export function* shareOut(
-  tables: BroughtTables,
-  { sales, viewer, ...ownership }: Ownership & { readonly sales: SalesTables; readonly viewer: Viewer },
+/** There are no shares if no member gave us anything by weight. */
+function* shareByLoads(
+  tables: StockTables,
+  viewer: Viewer,
   period: Period | undefined,
   { amount, currency, method, prices: stated }: SharingTerms,
 ): Generator<void, SharedAmount> {
-  const { byMember, leftOut } = yield* weighGivenLoads(tables, ownership, period);
+  const { byMember, leftOut } = yield* weighGivenLoads(tables.brought, tables, period);
   const isByValue = method === 'value';
   const materials = [...new Set([...byMember.values()].flatMap((own) => [...own.keys()]))];
   const usual = isByValue
-    ? yield* findUsualPrices(sales, viewer, { period: period ?? ALL_TIME, currency, materials })
+    ? yield* findUsualPrices(tables.sales, viewer, { period: period ?? ALL_TIME, currency, materials })
     : [];
-  const prices = new Map([...usual, ...Object.entries(stated ?? {})]);
+  const prices = new Map([
+    ...Array.from(usual, ([material, { price }]) => [material, price] as const),
+    ...Object.entries(stated ?? {}),
+  ]);
   if (isByValue) assertPriced(materials, prices);
   const members = Array.from(byMember, ([member, own]) => {
     const lines = [...own]
@@ -127,7 +131,7 @@ export function* shareOut(
     // The order decides who gets an odd cent, so it must not depend on names or on the reader's language.
   }).toSorted((a, b) => Number(b.kilograms) - Number(a.kilograms) || (a.member < b.member ? -1 : 1));
   const places = decimalsOf(currency);
-  const weights = members.map(({ kilograms, worth }) => ({ value: worth, weight: kilograms, equally: '1' })[method]);
+  const weights = members.map(({ kilograms, worth }) => (method === 'equally' ? '1' : isByValue ? worth : kilograms));
   const amounts = apportion(amount, places, weights);
   const shares = members.map(({ member, kilograms, lines }, index): Share => {
     const own = amounts[index] ?? '0';
@@ -150,5 +154,22 @@ export function* shareOut(
     kilograms: sum(members.map(({ kilograms }) => kilograms)),
     shares,
     leftOut,
+  };
+}
+
+/** @throws Rejection PriceNeeded */
+export async function shareOut(books: Books, period: Period | undefined, terms: SharingTerms): Promise<SharedAmount> {
+  const { currency, method } = terms;
+  if (method !== 'sold') return runInSteps(shareByLoads(await readStockTables(books), books.viewer, period, terms));
+  const sold = await workOutDues(books, period ?? ALL_TIME, currency);
+  const shares = scaleDues(sold, terms).toSorted((a, b) => Number(b.kilograms) - Number(a.kilograms));
+  return {
+    amount: roundProduct([terms.amount], decimalsOf(currency)),
+    currency,
+    method,
+    kilograms: sum(shares.map(({ kilograms }) => kilograms)),
+    shares,
+    sold,
+    leftOut: { unweighed: [], keptByMembers: [], withoutMember: [] },
   };
 }

@@ -18,7 +18,7 @@ export class SharingQuery extends PeriodQuery {
   @IsString()
   readonly currency?: string | undefined;
 
-  @Doc('Whether to share by kilograms, which is the default, by what each material fetched, or equally.')
+  @Doc('By what was `sold`, by a price list (`value`), by `weight`, which is the default, or `equally`.')
   @Optional()
   @IsIn(SHARING_METHODS)
   readonly method?: SharingTerms['method'] | undefined;
@@ -75,6 +75,39 @@ const share = objectOf(
   },
 );
 
+const goods = objectOf({
+  material: text('The material’s code.'),
+  unit: { enum: FIGURE_UNITS, description: 'Kilograms, litres or pieces.' },
+  sold: text('How much of the member’s loads was sold, in any currency.'),
+  lost: text('The losses and gifts that these loads bore.'),
+  fetched: text('What they fetched in this currency.'),
+  waiting: text('How much still waited at the period’s end.'),
+});
+
+const due = objectOf({
+  member: uuid('The member’s id.'),
+  due: text('What the member’s loads fetched. Negative if they were paid too much earlier.'),
+  forEarlierLoads: text('The part of `due` for loads from before the period, which another method may have paid.'),
+  goods: listOf(goods, 'One for each material and unit.'),
+});
+
+const sold = objectOf({
+  period: { ...objectOf({ from: text('The first day.'), to: text('The last day.') }), description: 'The period.' },
+  due: text('What is due to all members. Each share is its `due`, scaled to `amount`. Unless above 0, there are none.'),
+  forNobody: text('The income from opening stock, finds, outsiders’ lots and loads that name no member.'),
+  returned: text('What returns took off the income.'),
+  unpriced: listOf(quantity, 'What left without a price.'),
+  otherCurrencies: listOf(
+    objectOf({ amount: text('An exact decimal.'), currency: text('The ISO 4217 code.') }),
+    'The income in other currencies, which are shared separately.',
+  ),
+  enteredUntil: {
+    type: ['string', 'null'],
+    description: 'If sales of the period were entered after its end, the last such day. They count in that period.',
+  },
+  members: listOf(due, 'Everybody whose loads were sold, or still wait.'),
+});
+
 export const SHARING = {
   ...objectOf(
     {
@@ -98,6 +131,7 @@ export const SHARING = {
         additionalProperties: text('A price per kilogram.'),
         description: 'The `prices` that you sent, by material.',
       },
+      sold: { ...sold, description: 'Only for `sold`. Entries count in the period in which they were entered.' },
       worth: text('Only for `value`: what all counted loads are worth at the prices.'),
     },
   ),

@@ -34,13 +34,17 @@ export const brought = {
     open: 'Share out an amount',
     change: 'Change the amount or the method',
     amount: 'Amount to share',
+    amountHint: 'If you take off costs, every share falls in proportion.',
     wrongAmount: message<{ example: string }>('Enter an amount above 0, such as {example}, with no further decimals.'),
     method: 'How is it shared?',
     prices: 'Price per kg',
-    pricesHint: 'Each is the average of this period’s sales, or else the last price. You can change them.',
+    pricesHint: 'Each is the average of this period’s sales, unless it says otherwise. You can change them.',
+    priceIn: message<{ material: string; currency: string }>('{material}, in {currency}'),
+    priceFrom: message<{ day: string }>('Not sold in this period. This is the price of {day}.'),
     noPrice: 'No sale gives a price for this. Enter one, or 0. A price above 0 lowers the other shares.',
     methods: {
-      value: 'By what each material fetched',
+      sold: 'By what was sold, oldest loads first',
+      value: 'By a price list',
       weight: 'By the kilograms that each member brought',
       equally: 'Equally among those who brought any',
     },
@@ -51,8 +55,11 @@ export const brought = {
     ),
     nobody: 'There are no shares: in this period, no member gave the community anything by weight.',
     how: {
+      sold: message<{ total: string; worth: string; part: string | undefined }>(
+        'Each material’s income goes to those who brought it, oldest loads first.{hasPart, select, true { Members’ loads fetched {worth}, and {total} is shared. So everybody gets {part} of what theirs fetched.} other {}}',
+      ),
       value: message<{ total: string; worth: string; part: string | undefined }>(
-        '{total} is shared by what each material fetched. At these prices, all loads together are worth {worth}.{hasPart, select, true { So everybody gets {part} of what their loads are worth.} other {}}',
+        '{total} is shared by a price list. At these prices, all loads together are worth {worth}.{hasPart, select, true { So everybody gets {part} of what their loads are worth.} other {}}',
       ),
       weight: message<{ total: string; kilograms: string; rate: string }>(
         '{total} is shared by weight, over {kilograms} in all. That is about {rate} per kg.',
@@ -60,6 +67,36 @@ export const brought = {
       equally: message<{ total: string; count: number }>(
         '{total} is shared equally among the members who brought anything by weight: {count} in all.',
       ),
+    },
+    sold: {
+      heading: sentence<{ total: string; when: string }>('<b>{total}</b> for what was sold {when}.'),
+      due: sentence<{ total: string; when: string }>('<b>{total}</b> is due to members for what was sold {when}.'),
+      nothingDue: message<{ when: string }>('Nothing is due to members for what was sold {when}.'),
+      includeInNext: 'Include this period in the next.',
+      debt: message<{ name: string; amount: string }>('{name} was paid {amount} too much earlier.'),
+      overpaid: 'Paid too much earlier: take it off the next payment.',
+      notOver: 'This period is not over, so the shares can still change.',
+      mustJoin:
+        'Start each period on the day after the last one ended. A gap is never paid, and an overlap is paid twice.',
+      enteredLate: message<{ day: string }>(
+        'Some of this period’s sales were entered later, up to {day}. They count in the period in which they were entered.',
+      ),
+      shareUntil: message<{ day: string }>('Share out up to {day}'),
+      earlier: message<{ amount: string }>(
+        '{amount} is for loads from before this period. If you shared by another method then, it may have been paid already.',
+      ),
+      ownEarlier: message<{ amount: string }>('{amount} of it for earlier loads'),
+      forNobody: message<{ amount: string }>(
+        'Not offered for sharing: {amount} from opening stock, finds, outsiders’ lots or loads that name no member.',
+      ),
+      returned: message<{ amount: string }>('Goods that came back count as never sold. That takes off {amount}.'),
+      unpriced: message<{ amount: string }>(
+        'No price was recorded for {amount}. It is paid for once its price is entered.',
+      ),
+      otherCurrency: message<{ amount: string }>('Sales also fetched {amount}. Each currency is shared separately.'),
+      shareIn: message<{ currency: string }>('Share out {currency}'),
+      share: message<{ when: string }>('Share for what was sold {when}'),
+      columns: { sold: 'Sold', lost: 'Lost or given away', fetched: 'Fetched', waiting: 'Still waits' },
     },
     mayChange: 'A correction is waiting for a second person. It may change what sales fetched, or these shares.',
     rounding: 'Shares are rounded up or down, so that they add up to the amount.',

@@ -49,6 +49,8 @@ export const salesTables = {
     },
     [['sale'], ['month'], ['month', 'isPricedOrWeighed']],
   ),
+  /** How much of a line had come back when its price was last set, if any had. Keyed by transfer. */
+  repriced: temporal({ returned: 'text' }),
   /** The sales that were made with `Sell`, and so are answered as a whole. */
   whole: temporal({}),
   /** The months that have sales. */

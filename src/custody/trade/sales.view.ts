@@ -197,7 +197,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 6,
+  version: 7,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -228,7 +228,8 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     OwnershipGivenUp: (event, rows) => passOwnership(event, event.data.community, rows),
     PriceSet(event, rows) {
       const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
-      const { price: formerPrice, unit, day, kind } = rows.line.require(transfer);
+      const { price: formerPrice, unit, day, kind, returned } = rows.line.require(transfer);
+      if (returned !== '0') rows.repriced.put(transfer, { returned });
       if (proposedBy) recordChange(rows, event, { transfer, proposedBy, formerPrice, price });
       if (proposedBy && !isPrivate) rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });

@@ -1,6 +1,8 @@
 // The spreadsheets of who brought what, and of the members' shares.
 import type { BroughtSum, SharedAmount } from '#custody';
+import { describeWhen } from '#custody/brought/pages/amounts.ts';
 import { describeLeftOut, describeMethod, listSharesByName } from '#custody/brought/pages/sharing.ts';
+import { listWarnings } from '#custody/brought/pages/sold-warnings.tsx';
 import { listLines } from '#custody/brought/pages/table.page.tsx';
 import type { WholeList } from '#http';
 import { unitName } from '#web/kit/amount.tsx';
@@ -32,17 +34,24 @@ function tabulateShares({ visit }: Columns, sharing: SharedAmount): Table {
   const rows = listSharesByName(visit, sharing);
   const column = columnOf<(typeof rows)[number]>;
   const currency = column(trade.columns.currency, 'text', () => sharing.currency);
-  const method = rows.length > 0 ? describeMethod(visit, sharing) : brought.sharing.nobody;
+  const { sold } = sharing;
+  const none = sold
+    ? brought.sharing.sold.nothingDue({ when: describeWhen(visit, sold.period) })
+    : brought.sharing.nobody;
+  const method = rows.length > 0 ? describeMethod(visit, sharing) : none;
+  const counted = sold ? brought.sharing.sold.columns.sold : brought.sharing.counted;
+  const warnings = sold ? listWarnings(visit, { ...sharing, sold }).map(({ text }) => text) : [];
+  if (rows.some(({ amount }) => Number(amount) < 0)) warnings.unshift(brought.sharing.sold.overpaid);
   return {
     title: brought.sharing.title,
     columns: [
       column(brought.member, 'text', ({ name }) => name),
-      summed(column(`${brought.sharing.counted} (${unitName(visit, 'KGM')})`, 'number', ({ kilograms }) => kilograms)),
+      summed(column(`${counted} (${unitName(visit, 'KGM')})`, 'number', ({ kilograms }) => kilograms)),
       currency,
       summed({ ...column(brought.sharing.share, 'number', ({ amount }) => amount), currency }),
     ],
     rows,
-    notes: [method, ...describeLeftOut(visit, sharing)],
+    notes: [method, ...warnings, ...describeLeftOut(visit, sharing)],
   };
 }
 

@@ -8,7 +8,7 @@ import { Field } from './form.tsx';
 
 export interface PickedPeriod {
   readonly period: Period;
-  /** Why the dates that were asked for cannot be shown. The last 30 days have then taken their place. */
+  /** Why the dates that were asked for cannot be shown. The usual period has then taken their place. */
   readonly wrongDates?: Rejection | undefined;
 }
 
@@ -24,11 +24,11 @@ export const listRecentMonths = ({ say }: Visit) =>
     return { period, name: say.monthAndYear(say.noonOn(period.from)), short: say.month(say.noonOn(period.from)) };
   });
 
-export function readPickedPeriod(visit: Visit): PickedPeriod {
+export function readPickedPeriod(visit: Visit, usual = last30Days(visit)): PickedPeriod {
   try {
-    return { period: parsePeriod(visit.query, visit.say.timeZone) ?? last30Days(visit) };
+    return { period: parsePeriod(visit.query, visit.say.timeZone) ?? usual };
   } catch (error) {
-    if (error instanceof Rejection) return { period: last30Days(visit), wrongDates: error };
+    if (error instanceof Rejection) return { period: usual, wrongDates: error };
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-// An amount is shared by what each material fetched.
+// An amount is shared by a price list.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { browserOf } from '../../support/plain-browser.ts';
@@ -84,12 +84,13 @@ test('an unsold material has its last price, and one that never had a price is a
   expect(refusal.body).toMatchObject({ details: { materials: [glass] } });
 
   const kim = await browserOf(town.service, town.kim.id);
-  const form = await kim.open(`/brought?${period}`);
+  const form = await kim.open(`/brought/sharing?${period}`);
   expect(form.html).toMatch(new RegExp(`name="price.${cans}"[^>]*value="7.50"`));
-  expect(form.text).toContain('Glass No sale gives a price for this');
+  expect(form.text).toMatch(/Cans, in BRL Not sold in this period. This is the price of \d+ \w+ \d{4}/);
+  expect(form.text).toContain('Glass, in BRL No sale gives a price for this');
   const send = (amount: string, ofCans: string, ofGlass: string) =>
     kim.open(
-      `/brought?${terms}&${new URLSearchParams({ amount, [`price.${cans}`]: ofCans, [`price.${glass}`]: ofGlass })}`,
+      `/brought/sharing?${terms}&${new URLSearchParams({ amount, [`price.${cans}`]: ofCans, [`price.${glass}`]: ofGlass })}`,
     );
   const { text } = await send('€100', '7.50 per t', '');
   for (const fault of ['Amount to share: “€” does not fit', 'Cans: “t” does not fit', 'Glass: Enter its price'])

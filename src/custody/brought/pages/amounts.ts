@@ -35,7 +35,7 @@ export const describeLoad = (visit: Visit, custody: CustodyTables, load: Amount)
 export const describeWhen = (visit: Visit, period: Period): string =>
   describePeriod(visit, period) ?? visit.words.custody.brought.ever;
 
-type Asked = LoadFilter & { readonly sharing?: SharingTerms | undefined };
+type Asked = LoadFilter & { readonly sharing?: SharingTerms | undefined; readonly currency?: string };
 
 export function broughtHref(visit: Visit, page: string, { period, sharing, ...filter }: Asked): string {
   const terms = sharing && { share: sharing.amount, currency: sharing.currency, method: sharing.method };

@@ -1,5 +1,5 @@
-// The pages of who brought what: the table, a figure's loads, and the statements.
-import { Rejection } from '#kernel';
+// The pages of who brought what: the table, a figure's loads, the shares and the statements.
+import { Rejection, type Period } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
@@ -12,34 +12,37 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { correctionsView } from '../../corrections/corrections.view.ts';
-import { salesView } from '../../trade/sales.view.ts';
 import { listLoads, sumBrought } from '../brought.queries.ts';
 import { broughtView, type BroughtTables } from '../brought.view.ts';
 import { shareOut, SHARING_METHODS } from '../sharing.queries.ts';
 import { parseSharingTerms } from '../sharing.schemas.ts';
+import { workOutDues } from '../sold.ts';
 import { broughtHref } from './amounts.ts';
 import { LoadsPage } from './loads.page.tsx';
-import { SharesPage } from './shares.page.tsx';
-import { loadProceeds, readTypedTerms, SharingForm } from './sharing.form.tsx';
+import { hasWaitingCorrections, SharesPage } from './shares.page.tsx';
+import { loadPrices, readTypedTerms, SharingPage, suggestPeriod } from './sharing.form.tsx';
+import { booksOf } from './sharing.ts';
 import { loadStatements, StatementsPage } from './statements.page.tsx';
 import { BroughtPage, type BroughtProps } from './table.page.tsx';
 
-async function loadBrought(visit: Visit): Promise<{ props: BroughtProps; tables: BroughtTables }> {
+async function loadBrought(visit: Visit, usual?: Period): Promise<{ props: BroughtProps; tables: BroughtTables }> {
   assertMembersOnly(visit.viewer);
   const tables = await visit.read(broughtView);
-  const picked = readPickedPeriod(visit);
+  const picked = readPickedPeriod(visit, usual);
   const sums = await runInSteps(sumBrought(tables, picked.period));
   return { props: { visit, custody: await visit.read(materialCustodyView), sums, ...picked }, tables };
 }
 
 /** Undefined unless the address names an amount. Nothing is shared for a period that nobody asked for. */
-async function loadSharing({ visit, period, wrongDates }: BroughtProps, tables: BroughtTables) {
-  const { people, viewer, query } = visit;
-  const { share, currency, prices } = query;
+function readTerms({ visit, wrongDates }: BroughtProps) {
+  const { share, currency, prices } = visit.query;
   const terms = parseSharingTerms({ share, currency, prices, method: parseChoice(visit, 'method', SHARING_METHODS) });
-  if (!terms || wrongDates) return undefined;
-  const sources = { ledger: await visit.read(ledgerView), sales: await visit.read(salesView), people, viewer };
-  return runInSteps(shareOut(tables, sources, period, terms));
+  return wrongDates ? undefined : terms;
+}
+
+async function loadSharing(props: BroughtProps) {
+  const terms = readTerms(props);
+  return terms && shareOut(booksOf(props.visit), props.period, terms);
 }
 
 @Controller('brought')
@@ -48,24 +51,21 @@ export class BroughtPages {
 
   @Page('')
   async table(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const { title } = visit.words.custody.brought;
-    const { props, tables } = await loadBrought(visit);
-    const { period, wrongDates, sums } = props;
-    const materials = sums.filter(({ member, unit }) => member !== null && unit === 'KGM');
-    const proceeds = await loadProceeds(visit, period, [...new Set(materials.map(({ material }) => material))]);
-    const { terms, faults } = readTypedTerms(visit, proceeds);
-    // What was typed is read by the reader's language. The new address means the same to everybody.
-    if (terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: terms }));
-    const sharing = await loadSharing(props, tables).catch((error: unknown) => {
+    try {
+      return await this.show(visit, visit.words.custody.brought.title, async (props, tables) => {
+        const sharing = await loadSharing(props);
+        if (sharing) return SharesPage({ ...props, sharing, mayChange: await hasWaitingCorrections(visit) });
+        return BroughtPage({ ...props, mayShare: tables.bringer.list({ limit: 1 }).rows.length > 0 });
+      });
+    } catch (error) {
       if (!(error instanceof Rejection) || error.name !== 'PriceNeeded') throw error;
-      faults.push(refusalText(visit, error));
-      return undefined;
-    });
-    const form = { visit, period, faults, proceeds };
-    const main = sharing
-      ? SharesPage({ ...form, sharing })
-      : BroughtPage({ ...props, form: materials.length > 0 ? SharingForm(form) : undefined });
-    return this.pages.show(visit, { title, main, status: wrongDates?.status ?? (faults.length > 0 ? 400 : 200) });
+      return this.showForm(visit, [refusalText(visit, error)]);
+    }
+  }
+
+  @Page('sharing')
+  sharing(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    return this.showForm(visit, []);
   }
 
   @Page('loads')
@@ -83,10 +83,26 @@ export class BroughtPages {
   statements(@Visiting() visit: Visit): Promise<Html> {
     return this.show(visit, visit.words.custody.brought.statements.title, async (props, tables) => {
       const ledger = await visit.read(ledgerView);
-      const page = await runInSteps(loadStatements(props, tables, ledger, visit.query['member'] || undefined));
+      const sharing = await loadSharing(props);
+      const only = visit.query['member'] || undefined;
+      const page = await runInSteps(loadStatements({ ...props, sharing }, tables, ledger, only));
       const corrections = await visit.read(correctionsView);
-      return StatementsPage({ ...props, page, corrections, sharing: await loadSharing(props, tables) });
+      return StatementsPage({ ...props, page, corrections, sharing });
     });
+  }
+
+  private async showForm(visit: Visit, refusals: readonly string[]): Promise<Html | SeeOther> {
+    const { props } = await loadBrought(visit, await suggestPeriod(visit));
+    const { period, wrongDates } = props;
+    const prices = await loadPrices(props);
+    const typed = readTypedTerms(visit, prices);
+    // What was typed is read by the reader's language. The new address means the same to everybody.
+    if (typed.terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: typed.terms }));
+    const faults = [...refusals, ...typed.faults];
+    const sold = await workOutDues(booksOf(visit), period, prices.currency);
+    const main = SharingPage({ ...props, prices, sold, faults, sharing: readTerms(props) });
+    const status = wrongDates?.status ?? (faults.length > 0 ? 400 : 200);
+    return this.pages.show(visit, { title: visit.words.custody.brought.sharing.open, main, status });
   }
 
   private async show(

@@ -5,10 +5,18 @@ import type { Visit } from '#web/visit.ts';
 import { PRICE_PLACES, roundProduct } from '../../trade/money.ts';
 import { formatAmounts, formatMoney } from '../../trade/pages/wording.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
+import type { Books } from '../sold.ts';
 import { nameBringer } from './bringers.ts';
 
 export const formatKilograms = (visit: Visit, amount: string): string =>
   formatExactQuantity(visit, { amount, unit: 'KGM' });
+
+export const booksOf = (visit: Visit): Books => ({
+  viewer: visit.viewer,
+  position: visit.position,
+  positionBefore: (time) => visit.positionBefore(time),
+  read: (view, position) => visit.atPosition(position).read(view),
+});
 
 export const listSharesByName = (visit: Visit, { shares }: SharedAmount) =>
   sortByName(shares.map((share) => ({ ...share, name: nameBringer(visit, share.member) })));
@@ -17,15 +25,16 @@ export const listSharesByName = (visit: Visit, { shares }: SharedAmount) =>
 export function describeMethod(visit: Visit, sharing: SharedAmount): string {
   const { how, rounding } = visit.words.custody.brought.sharing;
   const { amount, currency, method, kilograms, shares } = sharing;
-  const part = Number(amount) / Number(sharing.worth);
+  const worth = sharing.sold?.due ?? sharing.worth ?? '0';
+  const part = Number(amount) / Number(worth);
   const sentence = how[method]({
     total: formatMoney(visit, sharing),
     count: shares.length,
     part:
       part === 1 ? undefined : part.toLocaleString(visit.say.locale, { style: 'percent', maximumFractionDigits: 2 }),
-    worth: formatMoney(visit, { amount: sharing.worth ?? '0', currency }),
+    worth: formatMoney(visit, { amount: worth, currency }),
     kilograms: formatKilograms(visit, kilograms),
-    rate: formatMoney(visit, { amount: roundProduct([amount], PRICE_PLACES, kilograms), currency }),
+    rate: sharing.sold ? '' : formatMoney(visit, { amount: roundProduct([amount], PRICE_PLACES, kilograms), currency }),
   });
   return `${sentence} ${rounding}`;
 }

@@ -5,6 +5,7 @@ import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { paginate } from '#web/kit/pager.tsx';
 import { PeriodPicker } from '#web/kit/period-picker.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
@@ -16,10 +17,11 @@ import type { BroughtTables, LoadRow } from '../brought.view.ts';
 import { divideLoad } from '../given.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
 import { broughtHref, describeTotal, sumByMaterial } from './amounts.ts';
-import { findHeapOf } from './bringers.ts';
+import { findHeapOf, nameBringer } from './bringers.ts';
 import type { WithCorrections } from './loads.page.tsx';
 import { describeMethod, formatKilograms } from './sharing.ts';
-import { listLines, type BroughtProps } from './table.page.tsx';
+import { SoldShare } from './sold-share.tsx';
+import type { BroughtProps } from './table.page.tsx';
 
 interface Statement {
   readonly member: string;
@@ -33,16 +35,17 @@ type StatementsProps = BroughtProps & WithCorrections & { readonly sharing: Shar
 
 const STATEMENTS_PER_PAGE = 100;
 /** What an A4 page has room for, counted in loads. They are set in columns, so a line of totals displaces several. */
-const ROOM = { page: 132, total: 5, heading: 15, share: 21 };
+const ROOM = { page: 132, total: 5, heading: 15, share: 21, warnings: 24 };
 
 export function* loadStatements(
-  { visit, period, sums }: BroughtProps,
+  { visit, period, sums, sharing }: BroughtProps & Pick<StatementsProps, 'sharing'>,
   tables: BroughtTables,
   ledger: LedgerTables,
   only: string | undefined,
 ): Generator<void, Page<Statement>> {
-  const members = listLines(visit, sums).members.filter(({ id }) => (only ?? id) === id);
-  const page = paginate(visit, members, STATEMENTS_PER_PAGE);
+  const ids = new Set([...sums, ...(sharing?.sold?.members ?? [])].flatMap(({ member }) => member ?? []));
+  const members = [...ids].filter((id) => (only ?? id) === id).map((id) => ({ id, name: nameBringer(visit, id) }));
+  const page = paginate(visit, sortByName(members), STATEMENTS_PER_PAGE);
   const rows: Statement[] = [];
   for (const { id: member, name } of page.rows) {
     const loads = (yield* listLoads(tables, { member, period, limit: Infinity })).rows.toReversed();
@@ -135,10 +138,13 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
   const { say, community, words } = visit;
   const { statements } = words.custody.brought;
   const roomFor = (loads: readonly LoadRow[]) => loads.length + ROOM.total * sumByMaterial(custody, loads).length;
-  const isShared = sharing !== undefined && sharing.shares.length > 0;
+  const sold = sharing?.sold;
+  const isShared = sharing !== undefined && (sold !== undefined || sharing.shares.length > 0);
   const roomForKept = kept.length > 0 ? ROOM.heading + roomFor(kept) : 0;
-  const priced = findShare(sharing, member)?.materials?.length;
-  const roomForShare = (isShared ? ROOM.share : 0) + (priced ? ROOM.total * (priced + 1) : 0);
+  const priced = (sold?.members.find((due) => due.member === member)?.goods ?? findShare(sharing, member)?.materials)
+    ?.length;
+  const roomForShare =
+    (isShared ? ROOM.share : 0) + (sold ? ROOM.warnings : 0) + (priced ? ROOM.total * (priced + 1) : 0);
   const isListed = roomFor(handedIn) + roomForKept + roomForShare <= ROOM.page;
   const isStillOwned = kept.every(({ key }) => findHeapOf(custody, key)?.owner === member);
   const loads = new Map([...handedIn, ...kept].map((load) => [load.key, load]));
@@ -157,8 +163,11 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
         {community?.name} · {statements.one}
       </p>
       <h2>{name}</h2>
-      <p>{statements.period({ from, to: format(period.to === LAST_DAY ? today : period.to) })}</p>
-      {isShared && <OwnShare visit={visit} sharing={sharing} member={member} />}
+      {sold && sharing && <SoldShare visit={visit} sharing={{ ...sharing, sold }} member={member} />}
+      {(loads.size > 0 || !sold) && (
+        <p>{statements.period({ from, to: format(period.to === LAST_DAY ? today : period.to) })}</p>
+      )}
+      {isShared && !sold && <OwnShare visit={visit} sharing={sharing} member={member} />}
       <TotalsAndLoads {...props} loads={handedIn} isListed={isListed} />
       {kept.length > 0 && <h3>{isStillOwned ? statements.stillOwned({ name }) : statements.notGiven}</h3>}
       <TotalsAndLoads {...props} loads={kept} isListed={isListed} />

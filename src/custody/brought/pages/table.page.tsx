@@ -72,14 +72,20 @@ function BroughtTable({ visit, custody, period, sums }: BroughtProps) {
   );
 }
 
-export function BroughtPage({ form, ...props }: BroughtProps & { readonly form: VNode | undefined }) {
+export function BroughtPage({ mayShare, ...props }: BroughtProps & { readonly mayShare: boolean }) {
   const { visit, period, sums } = props;
   const { brought: words } = visit.words.custody;
   const when = describeWhen(visit, period);
+  // Income is not shared by the last 30 days, so only a period that was chosen is passed on.
+  const sharingHref = broughtHref(visit, '/sharing', { period: visit.query['from'] ? period : undefined });
+  const share = mayShare && <ButtonLink href={sharingHref}>{words.sharing.open}</ButtonLink>;
   const actions = (
     <>
+      {share}
       {sums.some(({ member }) => member !== null) && (
-        <ButtonLink href={broughtHref(visit, '/statements', { period })}>{words.statements.title}</ButtonLink>
+        <ButtonLink variant="secondary" href={broughtHref(visit, '/statements', { period })}>
+          {words.statements.title}
+        </ButtonLink>
       )}
       <More visit={visit}>
         <a href={broughtHref(visit, '.xlsx', { period })}>{visit.words.readable.spreadsheet}</a>
@@ -89,14 +95,13 @@ export function BroughtPage({ form, ...props }: BroughtProps & { readonly form: 
   return (
     <>
       {sums.length === 0 ? (
-        <Headline>{words.nothing({ when })}</Headline>
+        <Headline actions={share}>{words.nothing({ when })}</Headline>
       ) : (
         <Headline detail={words.how} actions={actions}>
           <Phrase of={words.heading({ sum: describeTotal(visit, sums), when })} />
         </Headline>
       )}
       <PeriodPicker {...props} />
-      {form}
       {sums.length > 0 && <BroughtTable {...props} />}
     </>
   );

@@ -114,7 +114,7 @@ test('a statement sets apart what the member owns, until she gives it up', async
   expect(await textOf('/brought/statements')).toContain('Total 17 kg');
 });
 
-test('the treasurer shares out what sales fetched, and the page, the statements and the workbook agree', async () => {
+test('the treasurer shares out an amount by weight, and the page, the statements and the workbook agree', async () => {
   const { mara, lee, oren, iva } = town;
   const lot = await takeIn(20, { broughtBy: mara.id });
   await takeIn(10, { broughtBy: lee.id });
@@ -123,10 +123,10 @@ test('the treasurer shares out what sales fetched, and the page, the statements 
   await takeIn(500, { provenance: 'Quay' });
   await sell(town, await town.party('external', 'Dealer'), { lot, price: brl('5') });
   const { html, text } = await kim.open('/brought');
-  expect(text).toContain('Share out an amount Sales fetched R$100.00');
-  expect(html).toMatch(/name="amount"[^>]* value="100.00"/);
+  expect(text).toContain('Share out an amount');
+  expect(html).toContain('href="/brought/sharing"');
 
-  const ask = (amount: string, more = '') => kim.open(`/brought?amount=${amount}&currency=BRL${more}`);
+  const ask = (amount: string, more = '') => kim.open(`/brought/sharing?amount=${amount}&currency=BRL${more}`);
   const shares = await kim.open((await ask('100.00')).location ?? '');
   const method = 'R$100.00 is shared by weight, over 30 kg in all. That is about R$3.3333 per kg.';
   expect(shares.text).toContain(method);
@@ -309,7 +309,10 @@ test('wrong addresses are explained, and open periods work', async () => {
     '?asOf=1': 200,
     '?share=1.005&currency=EUR': 400,
     '?share=1&currency=XXX': 400,
-    '?amount=1&currency=': 400,
+    '/sharing?amount=1&currency=': 400,
+    '?share=1&currency=EUR&method=sold&to=9999-12-31': 200,
+    '/sharing?from=soon': 400,
+    '/sharing?asOf=1': 200,
     '/statements?share=1&currency=EUR&method=x': 400,
     '?share=1&currency=EUR&from=2140-01-01&to=2140-01-02': 200,
     '.xlsx?share=1&currency=EUR&from=2140-01-01&to=2140-01-02': 200,

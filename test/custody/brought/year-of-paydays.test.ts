@@ -1,0 +1,261 @@
+// A year in a yard, with a payday every month. The test keeps its own notes, and works out each member's due from them.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { SharedAmount } from '#custody';
+import { addDays, stepAround, type Period } from '#kernel';
+import { seeded } from '../../bench/history.ts';
+import { SEED } from '../../support/seed.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
+import { cancel, correct, correctIntake, OWN, sell } from '../trade/selling.ts';
+import { duesByHand, type Note } from './dues-by-hand.ts';
+
+const CURRENCIES = ['BRL', 'USD'];
+const random = seeded(SEED);
+const between = (least: number, most: number) => least + Math.floor(random() * (most - least + 1));
+const pick = <T>(some: readonly T[]): T | undefined => some[between(0, some.length - 1)];
+
+interface Lot {
+  readonly id: string;
+  readonly goods: string;
+  amount: number;
+  /** Set while its intake can be corrected simply. */
+  load?: Note | undefined;
+}
+
+interface Sale {
+  readonly path: string;
+  readonly lot: Lot;
+  readonly note: Note;
+  price?: { readonly amount: string; readonly currency: string; readonly per: string };
+}
+
+let town: TownWithYard;
+let dealer: string;
+let members: TownWithYard['mara'][];
+const codes: Record<string, string> = {};
+const notes: Note[] = [];
+const stock: Lot[] = [];
+const sales: Sale[] = [];
+
+beforeAll(async () => {
+  town = await openTownWithYard({ timeZone: 'UTC' });
+  dealer = await town.party('external', 'Dealer');
+  members = [town.mara, town.lee, await town.member('Noor'), await town.member('Pia')];
+  for (const name of ['mixed', 'cans', 'paper', 'oil']) codes[name] = await town.material(name);
+  await town.does(town.zara, `PUT /facilities/${town.loom}`, { type: 'bioloom', state: 'in-use' });
+});
+afterAll(() => town.close());
+
+const today = () => town.in({}).slice(0, 10);
+const unitOf = (goods: string) => (goods === 'oil' ? 'LTR' : 'KGM');
+const quantityOf = (goods: string, amount: number) => ({ amount: String(amount), unit: unitOf(goods) });
+const drop = <T>(all: T[], one: T) => all.splice(all.indexOf(one), 1);
+
+function note(kind: Note['kind'], goods: string, amount: number, more: Partial<Note> = {}): Note {
+  notes.push({ day: today(), kind, goods, amount, ...more });
+  return notes.at(-1)!;
+}
+
+function takeIn(goods: string, amount: number, more: object): Promise<string> {
+  const { community: owner, place } = town;
+  const load = { material: codes[goods], quantity: quantityOf(goods, amount), provenance: 'Street', confirmed: true };
+  return town.makes(town.kim, 'POST /intakes', { ...load, owner, custodian: owner, place, ...more });
+}
+
+async function bring(daysAgo = 0, member = pick([...members, undefined])?.id) {
+  const [goods, amount, day] = [pick(Object.keys(codes))!, between(20, 200), addDays(today(), -daysAgo)];
+  const late = daysAgo > 0 && { occurredAt: `${day}T12:00:00Z` };
+  const id = await takeIn(goods, amount, { broughtBy: member, ...late });
+  stock.push({ id, goods, amount, load: note('in', goods, amount, { member, day }) });
+}
+
+function priceSale(sale: Pick<Sale, 'note' | 'price'>): void {
+  const { note: own, price } = sale;
+  own.money = price && { currency: price.currency, amount: Math.round(own.kept! * Number(price.amount) * 100) / 100 };
+}
+
+const makePrice = (goods: string) => ({
+  amount: (between(30, 900) / 100).toFixed(2),
+  currency: random() < 0.2 ? 'USD' : 'BRL',
+  per: unitOf(goods),
+});
+
+/** Does it to a lot in stock, if there is one that fits. */
+const onLot = (fits: (lot: Lot) => unknown, act: (lot: Lot) => Promise<unknown>) => async () => {
+  const lot = pick(stock.filter(fits));
+  return lot ? act(lot).then(() => true) : false;
+};
+
+const onSale = (fits: (sale: Sale) => unknown, act: (sale: Sale) => Promise<unknown>) => async () => {
+  const sale = pick(sales.slice(-12).filter(fits));
+  return sale ? act(sale).then(() => true) : false;
+};
+
+const isSorted = ({ goods }: Lot) => goods !== 'mixed';
+
+const sellLot = onLot(isSorted, async (lot) => {
+  const price = random() < 0.85 ? makePrice(lot.goods) : undefined;
+  const path = await sell(town, dealer, { lot: lot.id, price });
+  const sale = { path, lot, note: note('sale', lot.goods, lot.amount, { kept: lot.amount }), ...(price && { price }) };
+  priceSale(sale);
+  sales.push(sale);
+  lot.load = undefined;
+  drop(stock, lot);
+});
+
+const ACTS: Record<string, () => Promise<unknown>> = {
+  lateLoad: () => bring(between(3, 25)),
+  lateWeight: onLot(
+    ({ load, goods }) => load && goods !== 'oil',
+    (lot) => correctIntake(town, lot.id, (lot.amount = lot.load!.amount = lot.amount + between(1, 9))),
+  ),
+  async lateName() {
+    const [lot, member] = [pick(stock.filter(({ load }) => load))!, pick(members)!.id];
+    if (!lot || lot.load!.member === member) return false;
+    lot.load!.member = member;
+    return town.does(town.kim, `PUT /lots/${lot.id}/bringer`, { member });
+  },
+  latePrice: onSale(Boolean, async (sale) => {
+    const price = makePrice(sale.lot.goods);
+    if (price.amount === sale.price?.amount) return;
+    await correct(town, sale.path, { lot: sale.lot.id, price });
+    priceSale(Object.assign(sale, { price }));
+  }),
+  buyersScale: onSale(
+    ({ lot }) => lot.amount > 10,
+    async (sale) => {
+      sale.lot.amount = sale.note.kept = sale.lot.amount - between(1, 3);
+      await correct(town, sale.path, { lot: sale.lot.id, arrived: quantityOf(sale.lot.goods, sale.lot.amount) });
+      priceSale(sale);
+    },
+  ),
+  cancellation: onSale(Boolean, async (sale) => {
+    await cancel(town, sale.path);
+    stock.push({ ...sale.lot, amount: sale.note.amount });
+    drop(notes, sale.note);
+    drop(sales, sale);
+  }),
+  return: onSale(
+    ({ lot }) => lot.amount > 10,
+    async (sale) => {
+      const { community: to, place } = town;
+      await town.does(town.kim, `POST /lots/${sale.lot.id}/handovers`, { to, passes: OWN, place });
+      Object.assign(sale.note, { amount: sale.note.amount - sale.lot.amount, kept: 0, money: undefined });
+      stock.push(sale.lot);
+      drop(sales, sale);
+    },
+  ),
+  drying: onLot(
+    ({ goods, amount }) => goods === 'paper' && amount > 10,
+    async (lot) => {
+      const { amount } = note('loss', lot.goods, between(1, 5));
+      await town.does(town.kim, `POST /lots/${lot.id}/write-offs`, {
+        cause: 'lost',
+        quantity: kg(amount),
+        reason: 'Dried',
+      });
+      Object.assign(lot, { amount: lot.amount - amount, load: undefined });
+    },
+  ),
+  gift: onLot(isSorted, async (lot) => {
+    await sell(town, dealer, { lot: lot.id, price: { amount: '0', per: 'line' } });
+    note('sale', lot.goods, lot.amount, { kept: 0 });
+    drop(stock, lot);
+  }),
+  sorting: onLot(
+    (lot) => !isSorted(lot),
+    async (lot) => {
+      const products = { cans: Math.floor(lot.amount / 5), paper: Math.floor(lot.amount / 2) };
+      const offer = await town.makes(town.kim, `POST /lots/${lot.id}/offers`, { to: town.loom, passes: 'custody' });
+      await town.does(town.kim, `POST /lots/${lot.id}/offers/${offer}/acceptance`);
+      const run = await town.makes(town.kim, 'POST /runs', {
+        facility: town.loom,
+        inputs: [{ lot: lot.id }],
+        outputs: [
+          ...Object.entries(products).map(([goods, amount]) => ({ material: codes[goods], quantity: kg(amount) })),
+          { material: codes['mixed'], quantity: kg(lot.amount - products.cans - products.paper), operation: 'D1' },
+        ],
+      });
+      note('run', lot.goods, lot.amount, { products });
+      drop(stock, lot);
+      const { outputs } = await town.reads<{ outputs: { lot: string }[] }>(town.kim, `/runs/${run}`);
+      for (const [n, [goods, amount]] of Object.entries(products).entries())
+        stock.push({ id: outputs[n]!.lot, goods, amount });
+    },
+  ),
+  /** She loses some of it, and then keeps the rest or gives it to the community. */
+  async membersOwnLot() {
+    const { mara } = town;
+    const id = await takeIn('paper', 50, { broughtBy: mara.id, owner: mara.id });
+    await town.does(town.kim, `POST /lots/${id}/write-offs`, { cause: 'lost', quantity: kg(20), reason: 'Rain' });
+    if (random() < 0.4) return;
+    await town.does(mara, `POST /lots/${id}/relinquishment`);
+    note('in', 'paper', 30, { member: mara.id });
+    stock.push({ id, goods: 'paper', amount: 30 });
+  },
+  async outsidersLot() {
+    const id = await town.lot(codes['cans']!, 40, { owner: dealer, custodian: dealer });
+    await town.does(town.kim, `POST /lots/${id}/handovers`, { to: town.community, passes: OWN, place: town.place });
+    note('in', 'cans', 40);
+    stock.push({ id, goods: 'cans', amount: 40 });
+  },
+};
+
+async function share({ from, to }: Period, currency: string) {
+  const asked = `/brought?from=${from}&to=${to}&share=1000&currency=${currency}&method=sold`;
+  const { sharing } = await town.reads<{ sharing: SharedAmount }>(town.kim, asked);
+  const { enteredUntil: _, ...sold } = sharing.sold!;
+  return { ...sharing, sold };
+}
+
+async function renewKimsSeat(): Promise<void> {
+  const terms = { scope: ['requests', 'transfers'], until: town.in({ days: 300 }) };
+  const { body } = await town.zara.posts(`/parties/${town.loom}/invitations`, terms);
+  await town.kim.accepts(body.invitation, body.code, 'Kim');
+}
+
+const cents = (amount: string | number) => Math.round(Number(amount) * 100);
+const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
+
+test('over a year, nothing is paid twice or never, and a closed month never changes', async () => {
+  await town.passes({ days: 30 });
+  const everybody = members.map(({ id }) => id);
+  const leaver = members.at(-1)!;
+  const played = new Set<string>();
+  const closed: [Period, string, Awaited<ReturnType<typeof share>>][] = [];
+  const paid = new Map<string, number>();
+  const pay = (key: string, amount: string) => paid.set(key, (paid.get(key) ?? 0) + cents(amount));
+  for (let months = 0; months < 12; months += 1) {
+    const month = stepAround(today(), 'month');
+    if (months === 6) await town.does(members.pop()!, 'POST /membership/resignation');
+    for (const one of [town.kim, town.zara, ...members])
+      Object.assign(one, { token: (await town.does(one, 'POST /tokens')).body['token'] });
+    if (months === 6) await renewKimsSeat();
+    while (today() <= month.to) {
+      for (let loads = between(1, 3); loads > 0; loads -= 1) await bring();
+      for (let lines = between(0, 3); lines > 0; lines -= 1) await sellLot();
+      for (let acts = 3; acts > 0; acts -= 1) {
+        const name = pick(Object.keys(ACTS))!;
+        if ((await ACTS[name]!()) !== false) played.add(name);
+      }
+      await town.passes({ days: between(3, 7) });
+    }
+    for (const currency of CURRENCIES) {
+      const sharing = await share(month, currency);
+      closed.push([month, currency, sharing]);
+      const { sold, shares } = sharing;
+      for (const { member, due } of sold.members) pay(`${member} ${currency}`, due);
+      pay(`nobody ${currency}`, sold.forNobody);
+      expect(sum(shares.map(({ amount }) => cents(amount)))).toBe(Number(sold.due) > 0 ? 100_000 : 0);
+
+      const byHand = duesByHand(notes, currency);
+      const sofar = [...everybody, 'nobody'].map((who) => [who, paid.get(`${who} ${currency}`) ?? 0] as const);
+      // Each day's sales are divided in whole cents.
+      for (const [who, total] of sofar) expect(Math.abs(total - cents(byHand.get(who) ?? 0))).toBeLessThan(15);
+      const income = sum(notes.map(({ money }) => (money?.currency === currency ? cents(money.amount) : 0)));
+      expect(sum(sofar.map(([, total]) => total))).toBe(income);
+    }
+  }
+  for (const [month, currency, then] of closed) expect(await share(month, currency)).toEqual(then);
+  expect([...played].toSorted()).toEqual(Object.keys(ACTS).toSorted());
+  expect(paid.get(`${leaver.id} BRL`)).toBeGreaterThan(0);
+}, 240_000);
