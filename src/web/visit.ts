@@ -16,7 +16,7 @@ import {
 import { documentariesView, listFixedReports, type DocumentaryTables, type ReportRow } from '#chronicle/documentaries';
 import { materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
-import { phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
+import { applyAnswers, phoneOf, readCookie, submittedFieldsOf, type SharedPhone } from '#http';
 import {
   instantOf,
   maySee,
@@ -127,7 +127,9 @@ export class Visit {
     this.path = request.url.replace(/\?.*/s, '');
     // If a query parameter is repeated, use its first value.
     this.query = Object.fromEntries(
-      Object.entries(request.query).map(([name, value]) => [name, Array.isArray(value) ? value[0] : value]),
+      applyAnswers(
+        Object.entries(request.query).map(([name, value]) => [name, Array.isArray(value) ? value[0] : value]),
+      ),
     );
     this.params = request.params;
     this.refused = refused;

@@ -39,7 +39,7 @@ inBrowser('a count of stock', (browser) => {
     await shows(kim, 'how much is there?');
     expect(await kim.locator('main').innerHTML()).not.toMatch(/8,43[78]|magnets/);
 
-    await kim.getByLabel('glass').fill('7,650');
+    await kim.getByLabel('glass').fill('7650');
     await kim.getByLabel('copper').fill('a lot');
     await kim.getByLabel('textile').fill('64');
     await kim.getByRole('button', { name: 'Record the count' }).click();

@@ -38,10 +38,10 @@ inBrowser('handing over', (browser) => {
     await kim.locator('.headline .more summary').click();
     await follow(kim, 'Hand it over');
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
-    await kim.getByLabel('Amount to hand over').fill('123,000');
+    await kim.getByLabel('Amount to hand over').fill('123000');
     await lends(kim);
     await kim.getByRole('alert').waitFor();
-    await kim.getByLabel('Amount to hand over').fill('12,300');
+    await kim.getByLabel('Amount to hand over').fill('12300');
     await lends(kim);
     await kim.getByText('offered it to Mara').waitFor();
 
@@ -53,6 +53,10 @@ inBrowser('handing over', (browser) => {
     const buffer = await mara.locator('.load-scale').screenshot();
     await mara.getByLabel('Take a photo').setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer });
     await mara.getByText('The file is ready').waitFor();
+    await shows(mara, 'Accept 10,200 kg');
+    await press(mara, 'Accept 10,200 kg');
+    await mara.getByRole('radio', { name: '11400' }).check();
+    await mara.getByRole('radio', { name: '1200' }).check();
     await shows(mara, 'Accept 10,200 kg');
     await press(mara, 'Accept 10,200 kg');
     await mara.getByText('You have not said why').waitFor();

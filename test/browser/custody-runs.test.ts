@@ -41,7 +41,7 @@ inBrowser('a Bioloom', (browser) => {
     await follow(kim, 'Loom');
     await kim.locator('.headline .more summary').click();
     await follow(kim, 'Edit details');
-    await kim.getByLabel('Capacity').fill('1,000');
+    await kim.getByLabel('Capacity').fill('1000');
     await kim.getByLabel('Pellets').check();
     await shows(kim, 'Closing is final');
     await press(kim, 'Save');

@@ -231,7 +231,9 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     const zara = await phoneOf('Zara', sale);
     await zara.getByText('Enter the buyer’s weights').click();
     await lineOf(zara, 'PET').getByLabel('Buyer’s scale').fill('271.5');
-    await lineOf(zara, 'Cardboard').getByLabel('Buyer’s scale').fill('1,198');
+    await lineOf(zara, 'Cardboard').getByLabel('Buyer’s scale').fill('1.198');
+    await zara.getByRole('button', { name: 'Record weights and prices' }).click();
+    await pick(zara, '1198');
     await sees(zara, 'Total R$1,135.20');
     await inspect(zara, 'trade-weights');
     await submit(zara, 'Record weights and prices');

@@ -80,7 +80,7 @@ describe('a load', () => {
 
 test('a vehicle that is weighed again has one tare, which only the yard can change', async () => {
   const first = await town.makes(town.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1800) });
-  await (await browserOf(town.service, town.lee.id)).send('/tares', { name: 'cart 4 ', mass: '1,840' });
+  await (await browserOf(town.service, town.lee.id)).send('/tares', { name: 'cart 4 ', mass: '1840' });
   expect(await rows('/tares')).toMatchObject([{ name: 'cart 4', amount: '1840' }]);
   expect(await answerTo(town.kim, `POST /tares/${first}/removal`)).toContain('NoSuchTare');
   expect(await answerTo(town.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');

@@ -44,7 +44,7 @@ const TYPED = {
   size: 'large',
   covered: 'on',
   from: '2147-07-01T09:30',
-  'load.amount': '1.250,5',
+  'load.amount': '1250,5',
   'load.unit': 'TNE',
   driver: KIM.id,
   [`crew.${KIM.id}`]: 'on',
@@ -88,7 +88,7 @@ function expectFilledIn(html: string) {
   expect(html).toMatch(/value="large"[^>]*checked/);
   expect(html).toMatch(/name="covered" checked/);
   expect(html).toContain('value="2147-07-01T09:30"');
-  expect(html).toContain('value="1.250,5"');
+  expect(html).toContain('value="1250,5"');
   expect(html).toMatch(/value="TNE" selected/);
   expect(html).toMatch(/name="driver"[^>]*checked[^>]*>Kim/);
   expect(html).toContain(`name="crew.${KIM.id}" checked`);

@@ -31,6 +31,10 @@ export function roundProduct(factors: readonly string[], places: number, divisor
 
 export const PRICE_PLACES = 4;
 
+/** A price for a whole line is a sum of money, so `1.250` can only be 1250 in most currencies. */
+export const placesOfPrice = (currency: string | undefined, per: string | undefined): number =>
+  currency && per === 'line' ? decimalsOf(currency) : PRICE_PLACES;
+
 const formats = new Map<string, Intl.NumberFormat>();
 
 /** `R$1,135.20`. A price keeps its further decimals: `R$0.415`. */

@@ -131,6 +131,8 @@ export type { Hints, RefusedCall } from './problems/hints.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseJsonBody } from './requests/body.ts';
 export {
+  answerFieldOf,
+  applyAnswers,
   formToBody,
   NAME_ANSWER,
   OPENED_OVER,

@@ -13,10 +13,13 @@ const fetchDocument = (url: string) =>
     request.send();
   });
 
+const isSent = ({ type, checked }: HTMLInputElement): boolean => type !== 'radio' || checked;
+
 function enablePreview(form: HTMLFormElement): void {
   const parts = [...form.querySelectorAll<HTMLElement>('[data-preview]')];
-  const fields = [...form.querySelectorAll<HTMLInputElement>('#arrived, #refused')];
-  const amountsAsQuery = (): string => new URLSearchParams(fields.map(({ name, value }) => [name, value])).toString();
+  const fields = [...form.querySelectorAll<HTMLInputElement>('#arrived, #refused, [name^="amount-means-"]')];
+  const amountsAsQuery = (): string =>
+    new URLSearchParams(fields.filter(isSent).map(({ name, value }) => [name, value])).toString();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function refreshPreview(): Promise<void> {

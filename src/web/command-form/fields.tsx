@@ -1,12 +1,19 @@
 // The kinds of form field that a command's properties map to, and how each is rendered and parsed.
 import type { VNode } from 'preact';
-import { ApiSchemas, type JsonSchema } from '#http';
+import { ApiSchemas, edgeRejections, type JsonSchema } from '#http';
 import { instantOf, UNITS, type Quantity } from '#kernel';
 import { publicWhenOf, type PublicWhen } from '#validation';
-import { formatExactNumber, unitName } from '../kit/amount.tsx';
+import {
+  type AmountRules,
+  formatExactNumber,
+  readAmount,
+  rulesOfUnit,
+  toAmountField,
+  unitName,
+} from '../kit/amount.tsx';
 import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
 import { MAX_LISTED, type Named } from '../kit/members.ts';
-import { marksOfUnit, parseAmount } from '../kit/typed-amount.ts';
+import { parseAmount } from '../kit/typed-amount.ts';
 import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
 
@@ -123,18 +130,25 @@ export const dayKind: FieldKind = {
   read: textKind.read,
 };
 
-const readAmount = createTextReader((typed, { say }) => parseAmount(typed, say.language));
+/** @throws Rejection MalformedRequest, if the amount can be read in two ways */
+function readAmountField(typed: TypedValues, name: string, visit: Visit, rules: AmountRules = {}): string | undefined {
+  const text = typed.get(name)?.trim();
+  const amount = text ? readAmount(visit, name, text, rules) : undefined;
+  if (typeof amount !== 'object') return amount;
+  if (amount.question) throw edgeRejections.MalformedRequest({ problems: [amount] });
+  return text;
+}
 
 /** For an exact number without a unit to choose. */
 export const decimalKind: FieldKind = {
   Input: ({ field, initial }) => (
     <Field
       {...field}
-      value={typeof initial === 'string' ? formatExactNumber(field.visit, initial) : ''}
+      value={typeof initial === 'string' ? toAmountField(field.visit, initial) : ''}
       inputMode="decimal"
     />
   ),
-  read: readAmount,
+  read: readAmountField,
   inWords: (value, visit) => formatExactNumber(visit, String(value)),
 };
 
@@ -145,20 +159,14 @@ const quantityKind: FieldKind = {
     const units = UNITS.map((one) => [one, unitName(visit, one)] as const);
     return (
       <>
-        <Field
-          {...field}
-          name={`${name}.amount`}
-          value={amount && formatExactNumber(visit, amount)}
-          inputMode="decimal"
-        />
+        <Field {...field} name={`${name}.amount`} value={amount && toAmountField(visit, amount)} inputMode="decimal" />
         <Select visit={visit} name={`${name}.unit`} label={visit.words.form.unit} value={unit} options={units} />
       </>
     );
   },
   read(typed, name, visit) {
     const unit = UNITS.find((one) => one === typed.get(`${name}.unit`));
-    const read = createTextReader((text, { say }) => parseAmount(text, say.language, unit && marksOfUnit(unit)));
-    const amount = read(typed, `${name}.amount`, visit);
+    const amount = readAmountField(typed, `${name}.amount`, visit, unit && rulesOfUnit(visit, unit));
     return amount === undefined ? undefined : { amount, unit };
   },
 };

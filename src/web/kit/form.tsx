@@ -13,6 +13,8 @@ import { AuthorField, PhoneContext } from './author.tsx';
 export interface FieldProblem extends PropertyProblem {
   /** The unit or sign that was typed beside a number, and the one that the field takes. */
   readonly foreign?: { readonly mark: string; readonly own: string };
+  /** Set if a typed amount can be read in two ways. Each answer's value can be read in only one. */
+  readonly question?: Readonly<{ typed: string; field: string; answers: ChoiceProps['options'] }>;
 }
 
 export const problemsOf = (rejection: Rejection | undefined): readonly FieldProblem[] =>
@@ -42,10 +44,11 @@ const isTypedNegative = ({ refused }: Visit, property: string): boolean =>
 
 export function describeProblem(
   visit: Visit,
-  { code = 'other', property, foreign, [CONSTRAINT]: constraint }: FieldProblem,
+  { code = 'other', property, foreign, question, [CONSTRAINT]: constraint }: FieldProblem,
 ): string {
   const { words, say } = visit;
   const { faults, form } = words;
+  if (question) return form.twoReadings(question);
   if (foreign) return form.foreignMark(foreign);
   if (NOT_A_NUMBER.includes(code) && isTypedNegative(visit, property)) return form.negative;
   if (!constraint) return faults[code] ?? faults.other;
@@ -58,6 +61,15 @@ export function describeProblem(
 export function fieldErrorOf(visit: Visit, property: string): string | undefined {
   const problem = validationProblemsOf(visit).find((one) => one.property === property);
   return problem && describeProblem(visit, problem);
+}
+
+/** Offers the readings of an amount, under its field. No answer is required, because the person may type it again. */
+export function AmountAnswers({ visit, name }: Pick<FieldProps, 'visit' | 'name'>) {
+  const question = validationProblemsOf(visit).find(({ property }) => property === name)?.question;
+  if (!question) return null;
+  return (
+    <Radios visit={visit} name={question.field} label={visit.words.form.whichReading} options={question.answers} />
+  );
 }
 
 /** A POST form with its own idempotency key, so that a double tap has only one effect. */
@@ -185,6 +197,7 @@ export function Field({
           {typed}
         </textarea>
       )}
+      <AmountAnswers visit={visit} name={name} />
     </div>
   );
 }
@@ -258,6 +271,7 @@ export function FieldGroup({
       <legend>{label}</legend>
       {notes}
       {children}
+      <AmountAnswers visit={visit} name={name} />
     </fieldset>
   );
 }

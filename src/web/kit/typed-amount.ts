@@ -14,6 +14,9 @@ const UNIT_MARKS: Readonly<Record<Unit, string>> = {
 /** What people write beside an amount in this unit. */
 export const marksOfUnit = (unit: Unit): string[] => UNIT_MARKS[unit].split(' ');
 
+/** Pieces are whole. */
+export const decimalsOfUnit = (unit: Unit): number => (unit === 'H87' ? 0 : Infinity);
+
 const WHOLE = { minimumFractionDigits: 0, maximumFractionDigits: 0 };
 
 /** What people write beside an amount in this currency, such as `R$`, `BRL` and `reais`. */
@@ -38,31 +41,55 @@ export const marksOfPrice = (currency: string | undefined, per: string | undefin
   ...(per && per in UNIT_MARKS ? ['per', 'pro', 'por', 'o', ...marksOfUnit(per as Unit)] : []),
 ];
 
+/** The words and signs that may stand beside a number. */
+export type Marks = readonly string[];
+
 const BESIDE_NUMBER = /^([^\d.,+\-−–]*)([\d.,](?:[\d\s.,'’]*\d)?[.,]?)([^\d+\-−–]*)$/;
+/** A full stop between letters and a number, as in `Rs.50` and `Rs. 50`. */
+const STOP_AFTER_LETTERS = /([\p{L}\p{M}])\.(\s*\d)/u;
+const NOTATIONS = [
+  /^([1-9]\d{0,2}(?:,\d{3})+|\d*)(?:\.(\d{1,9}))?$/,
+  /^([1-9]\d{0,2}(?:\.\d{3})+|\d*)(?:,(\d{1,9}))?$/,
+];
 
 /** Splits `R$ 2,10/kg` into its number, and the first word or sign beside it that is not the field's own. */
-export function splitAmount(typed: string, own: readonly string[]): { number: string; foreign: string | undefined } {
-  const [, before = '', number = typed, after = ''] = BESIDE_NUMBER.exec(typed.replace(/m3\s*$/i, 'm³')) ?? [];
+export function splitAmount(typed: string, own: Marks): { number: string; foreign: string | undefined } {
+  const text = typed.replace(/m3\s*$/i, 'm³').replace(STOP_AFTER_LETTERS, '$1 $2');
+  const [, before = '', number = typed, after = ''] = BESIDE_NUMBER.exec(text) ?? [];
   const marks = `${before} ${after}`.split(/[\s/.]+/).filter(Boolean);
   return { number, foreign: marks.find((mark) => !own.includes(mark.toLowerCase())) };
 }
 
-/**
- * Returns the amount as a plain decimal string, or undefined if the text is not a number. `1,250` and `1.250` are
- * ambiguous, so they are read in the way that the reader's language formats numbers.
- * @param own the words and signs that may stand beside the number
- */
-export function parseAmount(typed: string, language: string, own: readonly string[] = []): string | undefined {
-  const { number, foreign } = splitAmount(typed, own);
-  if (foreign !== undefined) return undefined;
-  const text = number.trim().replace(/(\d)[\s'’](?=\d{3}(?!\d))/g, '$1');
-  const readings = [
-    /^([1-9]\d{0,2}(?:,\d{3})+|\d*)(?:\.(\d{1,9}))?$/,
-    /^([1-9]\d{0,2}(?:\.\d{3})+|\d*)(?:,(\d{1,9}))?$/,
-  ];
-  if ((0.5).toLocaleString(language).includes(',')) readings.reverse();
-  const [found, grouped = '', fraction] = readings.map((reading) => reading.exec(text)).find(Boolean) ?? [];
+function readNumber(text: string, notation: RegExp): string[] {
+  const [found, grouped = '', fraction] = notation.exec(text.trim().replace(/(\d)[\s'’](?=\d{3}(?!\d))/g, '$1')) ?? [];
   const whole = grouped.replace(/\D/g, '').replace(/^0+/, '') || '0';
-  if (!found || whole.length > 15) return undefined;
-  return fraction === undefined ? whole : `${whole}.${fraction}`;
+  if (!found || whole.length > 15) return [];
+  return [fraction === undefined ? whole : `${whole}.${fraction}`];
 }
+
+/**
+ * Everything that the text can mean, as plain decimal strings. `1.250` is 1.25 or 1250, and `Rs.50` is 50 or 0.50.
+ * The reading that is usual in the reader's language comes first.
+ * @param decimals a reading with more decimals than this is dropped, unless there is no other
+ */
+export function listReadings(typed: string, language: string, own: Marks = [], decimals = Infinity): string[] {
+  const { number, foreign } = splitAmount(typed, own);
+  if (foreign !== undefined) return [];
+  const numbers = /^\d/.test(STOP_AFTER_LETTERS.exec(typed)?.[2] ?? '') ? [number, `.${number}`] : [number];
+  const notations = (0.5).toLocaleString(language).includes(',') ? [...NOTATIONS].reverse() : NOTATIONS;
+  const all = [...new Set(numbers.flatMap((one) => notations.flatMap((notation) => readNumber(one, notation))))];
+  const fitting = all.filter((one) => (one.split('.')[1] ?? '').length <= decimals);
+  return fitting.length > 0 ? fitting : all.slice(0, 1);
+}
+
+/**
+ * The usual reading, for previews, whole numbers and the yard. Other fields ask, through `readAmount`. Undefined if the
+ * text is not a number, and for `kg.50`, which has no usual reading.
+ */
+export function parseAmount(typed: string, language: string, own?: Marks, decimals?: number): string | undefined {
+  const readings = listReadings(typed, language, own, decimals);
+  return readings.length > 1 && STOP_AFTER_LETTERS.test(typed) ? undefined : readings[0];
+}
+
+export const parseAmountIn = (unit: Unit, typed: string, language: string): string | undefined =>
+  parseAmount(typed, language, marksOfUnit(unit), decimalsOfUnit(unit));

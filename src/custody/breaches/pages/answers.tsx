@@ -1,6 +1,6 @@
 // What the reader can do about a report.
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { formatExactNumber } from '#web/kit/amount.tsx';
+import { toAmountField } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { convert } from '#kernel';
@@ -84,7 +84,7 @@ export function ReportAgainButton({ visit, custody, breach }: BreachProps) {
     const { amount } = convert(line.quantity, custody.lot.require(line.lot).unit);
     return [
       ...toLineFields(visit, line, currency),
-      [fieldOf(line.lot, 'amount'), formatExactNumber(visit, amount)],
+      [fieldOf(line.lot, 'amount'), toAmountField(visit, amount)],
       [fieldOf(line.lot, 'purpose'), line.purpose ?? ''],
     ];
   });

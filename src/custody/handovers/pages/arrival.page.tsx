@@ -4,9 +4,10 @@ import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { loanOfLot, type CustodyTables, type LoanTables, type TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/refused.tsx';
-import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
+import { AmountField, formatExactQuantity, toAmountField, unitName } from '#web/kit/amount.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
-import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
+import { AmountAnswers, fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
+import { parseAmountIn } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/actions.ts';
 import { describeOwner } from '../../lots/pages/naming.ts';
@@ -41,13 +42,13 @@ function previewArrival({ visit, transfer }: ArrivalPageProps): {
   const { load: words, arrival } = visit.words.custody.handovers;
   const offered = quantityOf(transfer);
   const giver = visit.name(transfer.from);
+  // The live preview asks nothing, and takes the usual reading.
+  const textOf = (name: string) => {
+    const usual = parseAmountIn(offered.unit, visit.query[name] ?? '', visit.say.language);
+    return usual ? toAmountField(visit, usual) : typedValueOf(visit, name);
+  };
   try {
-    const amounts = parseArrivalAmounts(
-      visit,
-      transfer,
-      typedValueOf(visit, 'arrived'),
-      typedValueOf(visit, 'refused'),
-    );
+    const amounts = parseArrivalAmounts(visit, transfer, textOf('arrived'), textOf('refused'));
     const { arrived, refused, difference } = checkArrivalAmounts(offered, amounts);
     const load = breakDownLoad(transfer, arrived.amount, refused?.amount);
     const outcomes = {
@@ -77,7 +78,7 @@ function ArrivedAmountField({ visit, transfer }: ArrivalPageProps) {
         <input
           id="arrived"
           name="arrived"
-          value={typedValueOf(visit, 'arrived') ?? formatExactNumber(visit, offered.amount)}
+          value={typedValueOf(visit, 'arrived') ?? toAmountField(visit, offered.amount)}
           inputMode="decimal"
           autocomplete="off"
           required
@@ -179,6 +180,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
       <RefusalNotice visit={visit} refusal={refusal} labels={labels} />
       <PostForm id="arrival" action={`/transfers/${transfer.key}/arrival`} onBehalfOf={onBehalfOf(visit, transfer.to)}>
         <ArrivedAmountField {...seen} />
+        <AmountAnswers visit={visit} name="arrived" />
         <p class="load-says">
           {offerInWords(visit, tables, transfer)}{' '}
           <b id="headline" role="status" data-preview>

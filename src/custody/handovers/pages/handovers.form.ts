@@ -7,7 +7,8 @@ import { MATERIAL_CODE } from '../../lot-state/material-code.commands.ts';
 import type { TransferRow } from '#custody';
 import { AMOUNT, compare, defined, isPositive, UNITS, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { formatExactNumber, parseTypedQuantity } from '#web/kit/amount.tsx';
+import { readAll } from '#web/kit/all-faults.ts';
+import { toAmountField, parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
@@ -95,14 +96,12 @@ export function parseArrivalAmounts(
   refused: string | undefined,
 ) {
   const { amount, unit } = offer;
-  const part = refused ? parseTypedQuantity(visit, 'refused', refused, unit) : undefined;
-  return defined({
-    arrived:
-      arrived && arrived !== formatExactNumber(visit, amount)
-        ? parseTypedQuantity(visit, 'arrived', arrived, unit)
-        : undefined,
-    refused: part && isPositive(part) ? part : undefined,
+  const isEdited = arrived && arrived !== toAmountField(visit, amount);
+  const typed = readAll({
+    arrived: () => (isEdited ? parseTypedQuantity(visit, 'arrived', arrived, unit) : undefined),
+    part: () => (refused ? parseTypedQuantity(visit, 'refused', refused, unit) : undefined),
   });
+  return defined({ arrived: typed.arrived, refused: typed.part && isPositive(typed.part) ? typed.part : undefined });
 }
 
 export function toAcceptOfferCommand(visit: Visit, offer: TransferRow, filled: FilledArrival): AcceptOffer {

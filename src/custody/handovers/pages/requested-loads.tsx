@@ -1,7 +1,7 @@
 // Shows a request that is met in several loads: the loads sent so far, the amount still wanted, and what to offer next.
 import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
 import { compare, convert, dimensionOf, isPositive, type Quantity, quantityOf, subtract } from '#kernel';
-import { formatExactNumber, formatExactQuantity } from '#web/kit/amount.tsx';
+import { toAmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -57,7 +57,7 @@ export function suggestNextLoad(seen: RequestedLoadsProps, lot: LotRow): NextLoa
 /** The form for selling this lot, with the request's party and the amount that is still wanted. */
 export function sellPathFor(seen: RequestedLoadsProps, lot: LotRow): string {
   const { wanted } = suggestNextLoad(seen, lot);
-  const amount = wanted && compare(wanted, quantityOf(lot)) < 0 ? formatExactNumber(seen.visit, wanted.amount) : '';
+  const amount = wanted && compare(wanted, quantityOf(lot)) < 0 ? toAmountField(seen.visit, wanted.amount) : '';
   return sellPathOf(seen.request.party, lot.key, amount);
 }
 

@@ -5,7 +5,7 @@ import { ANY_OUTSIDER, custodyRejections, type LotRow, materialCustodyView } fro
 import { defined, isUuid, quantity, UNITS, instantOf } from '#kernel';
 import type { CommandExecutor } from '#runtime';
 import { NEW_OPTION } from '#web/kit/form.tsx';
-import { marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
+import { parseAmountIn } from '#web/kit/typed-amount.ts';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLocalTime } from '#web/formats.ts';
@@ -34,7 +34,7 @@ interface PlannedLine {
 function readPlannedHandover(visit: Visit, to: string, { row, fields: query }: PlannedLine) {
   const { now, say } = visit;
   const unit = UNITS.find((one) => one === query['unit']) ?? row.unit;
-  const amount = parseAmount(query['amount'] ?? '', say.language, marksOfUnit(unit));
+  const amount = parseAmountIn(unit, query['amount'] ?? '', say.language);
   const passes = PASSES.find((one) => one === query['passes']) ?? 'custody';
   const part = amount === undefined ? undefined : quantity(amount, unit);
   const typedTime = isKeeper(visit) ? parseLocalTime(visit.query['when'] ?? '', say.timeZone) : undefined;

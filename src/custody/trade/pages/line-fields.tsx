@@ -1,7 +1,7 @@
 // The fields that the forms for selling and for correcting share.
 import type { ComponentChildren } from 'preact';
 import { convert, type Quantity } from '#kernel';
-import { formatExactNumber, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
+import { formatExactNumber, formatExactQuantity, toAmountField, unitName } from '#web/kit/amount.tsx';
 import { Field, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
@@ -9,15 +9,7 @@ import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { formatLotName } from '../../lots/pages/naming.ts';
 import { basesFor, valueAt, type Price } from '../price.ts';
 import { findLocalCurrency, listCurrencies } from './currencies.ts';
-import {
-  fieldOf,
-  isAmbiguous,
-  joinPriceFields,
-  typedIn,
-  typedOnLine,
-  type PricedLine,
-  type FiguresToCheck,
-} from './lines.form.ts';
+import { fieldOf, joinPriceFields, typedIn, typedOnLine, type PricedLine, type FiguresToCheck } from './lines.form.ts';
 import { describePrice, materialNameOf } from './wording.ts';
 
 interface LineProps {
@@ -69,11 +61,9 @@ export const LineChoice = ({ lot, isChosen, title, detail, children }: ChoicePro
   </div>
 );
 
-/** Writes a price so that it can be read in only one way. */
-export function toPriceField({ say }: Visit, { amount }: Pick<Price, 'amount'>): string {
-  const text = amount.replace('.', say.decimal(0.5).charAt(1));
-  return isAmbiguous(text) || /[.,]\d$/.test(text) ? `${text}0` : text;
-}
+/** Writes 2.1 as `2.10`. */
+export const toPriceField = (visit: Visit, { amount }: Pick<Price, 'amount'>): string =>
+  toAmountField(visit, amount.replace(/\.\d$/, '$&0'));
 
 interface PriceProps extends LineProps {
   readonly price: Price | null | undefined;

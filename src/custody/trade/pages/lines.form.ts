@@ -2,15 +2,16 @@
 import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { IntersectionType } from '@nestjs/mapped-types';
 import { IsObject, IsString, IsUUID } from 'class-validator';
-import { edgeRejections, malformedField, notFound } from '#http';
+import { malformedField, notFound } from '#http';
 import { defined, quantityOf, type Quantity, type Unit } from '#kernel';
 import { Optional } from '#validation';
-import { amountProblem, parseTypedQuantity } from '#web/kit/amount.tsx';
-import { marksOfPrice, parseAmount, splitAmount } from '#web/kit/typed-amount.ts';
+import { parseTypedAmount, parseTypedQuantity } from '#web/kit/amount.tsx';
+import { marksOfPrice, splitAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { lotById, type LotRow, materialCustodyView } from '#custody';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
+import { placesOfPrice } from '../money.ts';
 import { basesFor, CURRENCIES, type Price, PRICE_AMOUNT, type PriceBasis, valueAt } from '../price.ts';
 import { tradeRejections } from '../rejections.ts';
 import type { SalesTables } from '../sales.queries.ts';
@@ -83,10 +84,11 @@ type Basis = Readonly<{ currency: string | undefined; per: PriceBasis | undefine
 export function parseTypedPrice(visit: Visit, property: string, typed: string, { currency, per }: Basis): string {
   const { say, words } = visit;
   const name = [currency, per && words.custody.trade.price.per[per]].filter(Boolean).join(' ');
-  const own = marksOfPrice(currency, per, say.language);
-  const amount = parseAmount(typed, say.language, own);
-  if (amount !== undefined && PRICE_AMOUNT.test(amount)) return amount;
-  throw edgeRejections.MalformedRequest({ problems: [amountProblem(property, typed, own, name, 'price')] });
+  const marks = marksOfPrice(currency, per, say.language);
+  const decimals = placesOfPrice(currency, per);
+  const amount = parseTypedAmount(visit, property, typed, { name, marks, decimals, code: 'price' });
+  if (!PRICE_AMOUNT.test(amount)) throw malformed(property, 'price');
+  return amount;
 }
 
 /** @throws Rejection MalformedRequest */
@@ -103,9 +105,6 @@ function parseLinePrice(visit: Visit, lot: string, unit: Unit): Price | undefine
   if (!currency) throw malformed('currency', 'missing');
   return { amount, currency, per };
 }
-
-/** `1.250` is one and a quarter to some people, and over a thousand to others. */
-export const isAmbiguous = (typed: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(splitAmount(typed, []).number);
 
 export interface PricedLine {
   readonly lot: string;
@@ -133,11 +132,7 @@ export async function assertFiguresChecked(visit: Visit, all: readonly PricedLin
   const sales = await visit.read(salesView);
   const typed = ({ lot }: PricedLine) =>
     (['amount', 'price', 'per'] as const).map((one) => typedOnLine(visit, lot, one) ?? '');
-  const lines = all.filter((line) => {
-    const [amount, price] = typed(line).map(isAmbiguous);
-    // An amount that is read a thousand times too high seldom fits the lot, so only a low one is in doubt.
-    return price || (amount && Number(line.quantity.amount) < 1000) || isFarFromLastPrice(sales, line);
-  });
+  const lines = all.filter((line) => isFarFromLastPrice(sales, line));
   const checked = String(lines.map((line) => [line.lot, ...typed(line)].join(' ')).toSorted());
   if (lines.length > 0 && checked !== typedIn(visit, 'checked'))
     throw tradeRejections.FigureInDoubt({ lines, checked } satisfies FiguresToCheck);

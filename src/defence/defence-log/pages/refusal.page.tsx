@@ -19,7 +19,7 @@ import { findPartySpokenFor } from '#history/cases';
 import { newCasePath } from '#history/cases/pages/subject.ts';
 import { type LotRow } from '#custody';
 import { convert, readsCommunity } from '#kernel';
-import { formatExactNumber } from '#web/kit/amount.tsx';
+import { toAmountField } from '#web/kit/amount.tsx';
 import { AlreadyLeftButton, mayReport, toFieldsOfHandover } from '#custody/breaches/pages/already-left.tsx';
 
 interface Props {
@@ -137,7 +137,7 @@ function IfItLeft({ visit, row, lot, breach }: BlockedOfferProps) {
       </p>
     );
   if (row.passes === 'custody' || !mayReport(visit, row.intendedReceiver, [lot])) return null;
-  const line = toFieldsOfHandover(row.lot, formatExactNumber(visit, convert(row, lot.unit).amount));
+  const line = toFieldsOfHandover(row.lot, toAmountField(visit, convert(row, lot.unit).amount));
   return <AlreadyLeftButton visit={visit} fields={{ ...line, to: row.intendedReceiver, attempts: row.key }} />;
 }
 

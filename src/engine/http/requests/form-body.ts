@@ -33,6 +33,19 @@ export const OPENED_OVER = 'opened-over';
 /** Fields with this prefix say what a typed name means. They are not part of the command either. */
 export const NAME_ANSWER = 'name-means-';
 
+const AMOUNT_ANSWER = 'amount-means-';
+
+/** The field that says what a typed amount means. It names the text, so an answer lapses if that is typed anew. */
+export const answerFieldOf = (name: string, typed: string): string => `${AMOUNT_ANSWER}${name}=${typed.trim()}`;
+
+/** Puts each answer in the place of the amount that it is about, as if it had been typed there. */
+export function applyAnswers(fields: readonly (readonly [string, string])[]): (readonly [string, string])[] {
+  const sent = new Map(fields);
+  return fields
+    .filter(([name]) => !name.startsWith(AMOUNT_ANSWER))
+    .map(([name, text]) => [name, sent.get(answerFieldOf(name, text)) ?? text]);
+}
+
 const MAX_FIELDS = 2_000;
 const DEEPEST = 8;
 
@@ -113,7 +126,7 @@ export const pinFieldOf = (request: FastifyRequest, name: (typeof PIN_FIELDS)[nu
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
 export function applyFormToRequest(request: FastifyRequest, sent: readonly (readonly [string, string])[]): Fields {
   request[PINS] ??= new Map(sent.filter(isPinField));
-  const entries = sent.filter((field) => !isPinField(field));
+  const entries = applyAnswers(sent.filter((field) => !isPinField(field)));
   // An empty field is left, so that a form that is kept knows to ask for the new PIN again.
   if (request[PINS].has('new-pin')) entries.push(['new-pin', '']);
   request[TYPED] = entries;

@@ -53,7 +53,7 @@ test('the form opens with the present values for the unit in its address, and th
   const { position } = (await enter(crates, 'H87', '1234.000000009')).body;
   expect((await openForm(crates, '?unit=TNE')).fields).toMatchObject({ unit: 'KGM', amount: '7' });
   const { fields, send } = await openForm(crates, '?unit=H87');
-  expect(fields).toMatchObject({ unit: 'H87', amount: '1,234.000000009', source });
+  expect(fields).toMatchObject({ unit: 'H87', amount: '1234.000000009', source });
 
   await send({ amount: '0' });
   expect((await zara.open(LIST)).text).toMatch(/Crates Avoids 7 kg CO₂e per kilogram.* Avoids 0 kg CO₂e per piece/);

@@ -39,22 +39,6 @@ test('a community that has sold nothing has no tab or line for sales, and one wi
 
 describe('the form', () => {
   test.each([
-    ['en', '1.250', 'R$12.50'],
-    ['en', '1,250', 'R$12,500.00'],
-    ['de', '1.250', '12.500,00 R$'],
-  ])('in %s shows “%s” back as %s before it is recorded', async (language, price, value) => {
-    const reader = Object.assign(new Browser(town.url, { 'accept-language': language }), { cookie: kim.cookie });
-    const lot = await town.lot(await town.material(), 10);
-    const asked = await send(lineFields(lot, { price }), reader);
-    expect([asked.status, asked.text]).toEqual([422, expect.stringContaining(value)]);
-    const checked = hidden(asked.html, 'checked');
-    expect((await send({ ...lineFields(lot, { price: '2.250' }), checked }, reader)).status).toBe(422);
-    expect(await textOf((await send({ ...lineFields(lot, { price }), checked }, reader)).location, reader)).toContain(
-      value,
-    );
-  });
-
-  test.each([
     [{ price: '2.5.0' }, {}, 'Glass : Enter a number with up to four decimals'],
     [{ price: '2.12345' }, {}, 'up to four decimals'],
     [{ price: '2' }, { currency: '' }, 'Currency :'],
@@ -65,14 +49,12 @@ describe('the form', () => {
     expect(html).toContain(`value="${Object.values(fields)[0]}"`);
   });
 
-  test.each([
-    [{ amount: '1.200' }, 'Glass, 1.2 kg.'],
-    [{ price: '0.65', per: 'TNE' }, 'Price: R$0.65 per t, which makes R$1.30.'],
-  ])('asks before it records %j, after a sale at 650 a tonne', async (typed, reading) => {
+  test('asks before it records 0.65 a tonne, after a sale at 650', async () => {
+    const typed = { price: '0.65', per: 'TNE' };
     const lot = await town.lot(await town.material(), 2001);
     await sell(town, dealer, { lot, quantity: kg(1), price: brl('650', 'TNE') });
     const { text, html } = await send(lineFields(lot, typed));
-    expect(text).toContain(reading);
+    expect(text).toContain('Price: R$0.65 per t, which makes R$1.30.');
     expect((await send({ ...lineFields(lot, typed), checked: hidden(html, 'checked') })).status).toBe(303);
   });
 

@@ -7,7 +7,7 @@ import { loadProtectedMaterialsHint } from '#custody/lots/pages/protected.ts';
 import { Acting, Command, ForLinkedPersons, ForRoles, notFound, SeeOther, type Html } from '#http';
 import { commandIdOfRequest, defined, derivedId, quantityOf } from '#kernel';
 import { Forms } from '#web/forms.ts';
-import { formatExactNumber } from '#web/kit/amount.tsx';
+import { toAmountField } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -106,7 +106,7 @@ export class SortingPages {
       assertRunFits({ material: heap.material, quantity: quantity ?? quantityOf(heap) }, run, facility);
 
     const seen = { visit, facility, custody: await visit.read(materialCustodyView) };
-    const amount = quantity && formatExactNumber(visit, quantity.amount);
+    const amount = quantity && toAmountField(visit, quantity.amount);
     const supply = { facility: facility.facility, lot: heap.key, ...defined({ amount, when: filled.when }) };
     const bringing = { ...acting, commandId: supplyCommandId(acting.commandId) };
     const isThere = heap.custodian === facility.facility;

@@ -1,7 +1,7 @@
 // Shows each line's value and the total while they are typed, so that a price per tonne is not taken for one per kilogram.
 import type { Unit } from '#kernel';
-import { marksOfPrice, marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
-import { decimalsOf, formatMoneyIn, roundProduct } from '../../money.ts';
+import { marksOfPrice, parseAmount, parseAmountIn } from '#web/kit/typed-amount.ts';
+import { decimalsOf, formatMoneyIn, placesOfPrice, roundProduct } from '../../money.ts';
 
 const total = document.getElementById('total');
 const form = total?.closest('form');
@@ -11,14 +11,21 @@ const inputIn = (line: Element, field: string, state = '') =>
   line.querySelector<HTMLInputElement>(`[name$=".${field}"]${state}`);
 const isShown = (element: HTMLElement): boolean => element.offsetParent !== null;
 
+/** What was typed, or the reading of it that has been chosen. */
+function textOf(input: HTMLInputElement | null): string | undefined {
+  const typed = input?.value.trim();
+  const answer = input?.parentElement?.querySelector<HTMLInputElement>(':checked');
+  return answer?.name.endsWith(`=${typed}`) ? answer.value : typed;
+}
+
 /** Undefined without a price, and null if a figure cannot be read. */
 function valueOf(line: HTMLElement, currency: string): string | null | undefined {
-  const [typedAmount, typedPrice] = ['amount', 'price'].map((field) => inputIn(line, field)?.value.trim());
+  const [typedAmount, typedPrice] = ['amount', 'price'].map((field) => textOf(inputIn(line, field)));
+  const unit = line.dataset['unit'] as Unit;
   const per = inputIn(line, 'per', ':checked');
-  const amount = typedAmount
-    ? parseAmount(typedAmount, locale, marksOfUnit(line.dataset['unit'] as Unit))
-    : line.dataset['amount'];
-  const price = typedPrice && parseAmount(typedPrice, locale, marksOfPrice(currency, per?.value, locale));
+  const amount = typedAmount ? parseAmountIn(unit, typedAmount, locale) : line.dataset['amount'];
+  const marks = marksOfPrice(currency, per?.value, locale);
+  const price = typedPrice && parseAmount(typedPrice, locale, marks, placesOfPrice(currency, per?.value));
   if (!amount || (typedPrice && !price)) return null;
   const factor = per?.dataset['factor'];
   return price ? roundProduct(factor ? [price, amount, factor] : [price], decimalsOf(currency)) : undefined;

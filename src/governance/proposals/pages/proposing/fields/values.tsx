@@ -1,8 +1,7 @@
 // Inputs for single values: text, numbers, dates, choices, durations and quantities.
 import { instantOf, msOfDuration, type Duration, type Instant, type Quantity, type Unit } from '#kernel';
-import { amountProblem, unitName } from '#web/kit/amount.tsx';
+import { readAmount, rulesOfUnit, toAmountField, unitName } from '#web/kit/amount.tsx';
 import { Field, FieldGroup, Select } from '#web/kit/form.tsx';
-import { marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
 import { parseLocalTime } from '#web/formats.ts';
 import { fieldPath, type Input, type Sheet } from './sheet.ts';
 
@@ -217,21 +216,16 @@ export const durationInput = (sheet: Sheet, asked: FieldSpec): Input<Duration> =
 
 export const quantityInput = (sheet: Sheet, asked: FieldSpec, units: readonly Unit[]): Input<Quantity> => ({
   fill: ({ amount, unit }, at) => [
-    // Use the reader's decimal mark: in German, "1.250" would mean 1250.
-    [fieldPath(at, 'amount'), amount.replace('.', sheet.visit.say.number(0.5).charAt(1))],
+    [fieldPath(at, 'amount'), toAmountField(sheet.visit, amount)],
     [fieldPath(at, 'unit'), unit],
   ],
   read(at) {
     const typed = sheet.get(fieldPath(at, 'amount')).trim();
     const unit = units.find((one) => one === sheet.get(fieldPath(at, 'unit')));
     if (typed === '' || !unit) return sheet.addError(at, asked.label, 'missing');
-    const amount = parseAmount(typed, sheet.visit.say.language, marksOfUnit(unit));
-    if (unit === 'H87' && amount?.includes('.')) return sheet.addError(at, asked.label, 'isInt');
-    if (amount !== undefined) return { amount, unit };
-    return sheet.addProblem({
-      ...amountProblem(at, typed, marksOfUnit(unit), unitName(sheet.visit, unit)),
-      label: asked.label,
-    });
+    const amount = readAmount(sheet.visit, fieldPath(at, 'amount'), typed, rulesOfUnit(sheet.visit, unit));
+    if (typeof amount !== 'string') return sheet.addProblem({ ...amount, property: at, label: asked.label });
+    return unit === 'H87' && amount.includes('.') ? sheet.addError(at, asked.label, 'isInt') : { amount, unit };
   },
   show: (at) => (
     <AmountWithUnit sheet={sheet} asked={asked} at={at} units={units.map((one) => [one, unitName(sheet.visit, one)])} />
