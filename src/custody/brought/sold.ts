@@ -96,7 +96,7 @@ function listOtherIncome(start: Earnings, end: Earnings, asked: string): Money[]
   });
 }
 
-export async function workOutDues(books: Books, period: Period, currency: string): Promise<SoldSummary> {
+async function compareEarnings(books: Books, period: Period, currency: string): Promise<SoldSummary> {
   const { viewer } = books;
   const present = await readStockTables(books);
   const timeZone = readTimeZone(present.ledger);
@@ -126,6 +126,16 @@ export async function workOutDues(books: Books, period: Period, currency: string
     enteredUntil: enteredUntil > period.to ? enteredUntil : null,
     members,
   };
+}
+
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** One at a time, because each holds all loads in memory. */
+export function workOutDues(books: Books, period: Period, currency: string): Promise<SoldSummary> {
+  const work = () => compareEarnings(books, period, currency);
+  const turn = lastTurn.then(work, work);
+  lastTurn = turn;
+  return turn;
 }
 
 /** Scales every due, also a negative one, so that the shares add up to the amount. There are none if nothing is due. */

@@ -35,7 +35,6 @@ export const brought = {
     change: 'Change the amount or the method',
     amount: 'Amount to share',
     amountHint: 'If you take off costs, every share falls in proportion.',
-    wrongAmount: message<{ example: string }>('Enter an amount above 0, such as {example}, with no further decimals.'),
     method: 'How is it shared?',
     prices: 'Price per kg',
     pricesHint: 'Each is the average of this period’s sales, unless it says otherwise. You can change them.',

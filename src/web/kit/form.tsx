@@ -64,8 +64,12 @@ export function fieldErrorOf(visit: Visit, property: string): string | undefined
 }
 
 /** Offers the readings of an amount, under its field. No answer is required, because the person may type it again. */
-export function AmountAnswers({ visit, name }: Pick<FieldProps, 'visit' | 'name'>) {
-  const question = validationProblemsOf(visit).find(({ property }) => property === name)?.question;
+export function AmountAnswers({
+  visit,
+  name,
+  problems = validationProblemsOf(visit),
+}: Pick<FieldProps, 'visit' | 'name'> & { readonly problems?: readonly FieldProblem[] }) {
+  const question = problems.find(({ property }) => property === name)?.question;
   if (!question) return null;
   return (
     <Radios visit={visit} name={question.field} label={visit.words.form.whichReading} options={question.answers} />

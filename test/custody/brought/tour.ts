@@ -2,6 +2,7 @@
 import { kg } from '../../support/town-builders.ts';
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
+import { brl, correct, OWN, sell } from '../trade/selling.ts';
 
 export const brought: YardTour = {
   sight: { BringerCorrected: MEMBERS },
@@ -21,6 +22,12 @@ export const brought: YardTour = {
     await does(kim, `POST /lots/${lot}/corrections`, { quantity: kg(12) });
     await does(kim, `PUT /lots/${lot}/source`, { provenance: 'The quay' });
     for (const body of [{ member: lee.id }, {}, { member: mara.id }]) await does(kim, `PUT /lots/${lot}/bringer`, body);
+    const dealer = await town.party('external', 'Alder Metals');
+    const sold = await makes(kim, 'POST /intakes', load);
+    const sale = await sell(town, dealer, { lot: sold, price: brl('42', 'line') });
+    await does(kim, `POST /lots/${sold}/handovers`, { to: community, passes: OWN, place, quantity: kg(1) });
+    await correct(town, sale, { lot: sold, price: brl('40', 'line') });
+    await reads(mara, '/brought?share=40&currency=BRL&method=sold');
     for (const path of ['/brought', '/brought?share=100&currency=EUR', '/brought/loads']) await reads(mara, path);
   },
 };

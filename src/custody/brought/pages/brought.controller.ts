@@ -59,13 +59,13 @@ export class BroughtPages {
       });
     } catch (error) {
       if (!(error instanceof Rejection) || error.name !== 'PriceNeeded') throw error;
-      return this.showForm(visit, [refusalText(visit, error)]);
+      return this.showForm(visit, refusalText(visit, error));
     }
   }
 
   @Page('sharing')
   sharing(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    return this.showForm(visit, []);
+    return this.showForm(visit);
   }
 
   @Page('loads')
@@ -91,17 +91,16 @@ export class BroughtPages {
     });
   }
 
-  private async showForm(visit: Visit, refusals: readonly string[]): Promise<Html | SeeOther> {
+  private async showForm(visit: Visit, refusal?: string): Promise<Html | SeeOther> {
     const { props } = await loadBrought(visit, await suggestPeriod(visit));
     const { period, wrongDates } = props;
     const prices = await loadPrices(props);
-    const typed = readTypedTerms(visit, prices);
+    const { terms, problems } = readTypedTerms(visit, prices);
     // What was typed is read by the reader's language. The new address means the same to everybody.
-    if (typed.terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: typed.terms }));
-    const faults = [...refusals, ...typed.faults];
+    if (terms && !wrongDates) return new SeeOther(broughtHref(visit, '', { period, sharing: terms }));
     const sold = await workOutDues(booksOf(visit), period, prices.currency);
-    const main = SharingPage({ ...props, prices, sold, faults, sharing: readTerms(props) });
-    const status = wrongDates?.status ?? (faults.length > 0 ? 400 : 200);
+    const main = SharingPage({ ...props, prices, sold, problems, refusal, sharing: readTerms(props) });
+    const status = wrongDates?.status ?? (refusal || problems.length > 0 ? 400 : 200);
     return this.pages.show(visit, { title: visit.words.custody.brought.sharing.open, main, status });
   }
 

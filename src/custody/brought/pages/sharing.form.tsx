@@ -2,16 +2,25 @@
 import { malformedField } from '#http';
 import { dayOf, type Period, Rejection, stepAround } from '#kernel';
 import { runInSteps } from '#runtime';
-import { readEach } from '#web/kit/all-faults.ts';
+import { readAll, readEach } from '#web/kit/all-faults.ts';
+import { parseTypedAmount, toAmountField } from '#web/kit/amount.tsx';
 import { AsOfField } from '#web/kit/as-of-field.tsx';
-import { describeProblem, Field, type FieldProblem, problemsOf, Radios, Select } from '#web/kit/form.tsx';
+import {
+  AmountAnswers,
+  describeProblem,
+  Field,
+  type FieldProblem,
+  problemsOf,
+  Radios,
+  Select,
+} from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { listRecentMonths, PeriodPicker } from '#web/kit/period-picker.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { parseChoice } from '#web/kit/query.ts';
-import { marksOfCurrency, parseAmount, splitAmount } from '#web/kit/typed-amount.ts';
+import { marksOfCurrency } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
-import { decimalsOf, roundProduct, type Money } from '../../trade/money.ts';
+import { decimalsOf } from '../../trade/money.ts';
 import { findLocalCurrency, findUsualCurrency, listCurrencies } from '../../trade/pages/currencies.ts';
 import { toPriceField } from '../../trade/pages/line-fields.tsx';
 import { parseTypedPrice } from '../../trade/pages/lines.form.ts';
@@ -29,47 +38,51 @@ import type { BroughtProps } from './table.page.tsx';
 
 type PriceList = Awaited<ReturnType<typeof loadPrices>>;
 
-const priceFieldOf = (material: string): string => `price.${material}`;
-
-/** Without thousands separators, so that it is easy to edit. */
-const toFieldValue = ({ say }: Visit, { amount, currency }: Money): string =>
-  roundProduct([amount], decimalsOf(currency)).replace('.', say.decimal(0.5).charAt(1));
+const PRICE_FIELD = 'price.';
 
 /** A price that was left as suggested is not passed on, so that the exact average is used. */
 function readTypedPrices(visit: Visit, { materials, usualPrices }: PriceList, currency: string): Prices {
   const changed = readEach(materials, (material) => {
-    const typed = visit.query[priceFieldOf(material)]?.trim();
-    if (!typed) throw malformedField(material, 'a price is missing', 'noPrice');
-    const price = roundPrice(parseTypedPrice(visit, material, typed, { currency, per: 'KGM' }));
+    const name = PRICE_FIELD + material;
+    const typed = visit.query[name]?.trim();
+    if (!typed) throw malformedField(name, 'a price is missing', 'noPrice');
+    const price = roundPrice(parseTypedPrice(visit, name, typed, { currency, per: 'KGM' }));
     const usual = usualPrices.get(material)?.price;
     return usual !== undefined && roundPrice(usual) === price ? [] : [[material, price] as const];
   });
   return Object.fromEntries(changed.flat());
 }
 
-/** Has neither terms nor faults unless the form was sent. */
-export function readTypedTerms(visit: Visit, list: PriceList): { terms?: SharingTerms; faults: string[] } {
-  const { query, words, say } = visit;
-  const { sharing } = words.custody.brought;
-  const { amount: typed, currency = '' } = query;
-  if (typed === undefined) return { faults: [] };
-  if (!CURRENCIES.includes(currency))
-    return { faults: [`${words.custody.trade.columns.currency}: ${words.faults.missing}`] };
+function readShared(visit: Visit, typed: string, currency: string): string {
+  if (!CURRENCIES.includes(currency)) throw malformedField('currency', 'currency is missing', 'missing');
+  const rules = {
+    name: currency,
+    marks: marksOfCurrency(currency, visit.say.language),
+    decimals: decimalsOf(currency),
+  };
+  const amount = parseTypedAmount(visit, 'amount', typed, rules);
+  if (!canBeShared({ amount, currency })) throw malformedField('amount', 'amount cannot be paid', 'payable');
+  return amount;
+}
+
+/** Has neither terms nor problems unless the form was sent. */
+export function readTypedTerms(
+  visit: Visit,
+  list: PriceList,
+): { terms?: SharingTerms; problems: readonly FieldProblem[] } {
+  const { amount: typed, currency = '' } = visit.query;
+  if (typed === undefined) return { problems: [] };
   const method = parseChoice(visit, 'method', SHARING_METHODS) ?? 'weight';
-  const own = marksOfCurrency(currency, say.language);
-  const terms = { amount: parseAmount(typed, say.language, own) ?? '', currency, method };
-  const { foreign: mark } = splitAmount(typed, own);
-  const example = toFieldValue(visit, { amount: '1234.5', currency });
-  const why = mark ? words.form.foreignMark({ mark, own: currency }) : sharing.wrongAmount({ example });
-  const faults = canBeShared(terms) ? [] : [`${sharing.amount}: ${why}`];
   try {
-    const prices = method === 'value' ? readTypedPrices(visit, list, currency) : undefined;
-    return faults.length > 0 ? { faults } : { terms: { ...terms, prices }, faults };
+    const { amount, prices } = readAll({
+      amount: () => readShared(visit, typed, currency),
+      prices: () =>
+        method === 'value' && CURRENCIES.includes(currency) ? readTypedPrices(visit, list, currency) : undefined,
+    });
+    return { terms: { amount, currency, method, prices }, problems: [] };
   } catch (error) {
     if (!(error instanceof Rejection)) throw error;
-    const describe = (one: FieldProblem) =>
-      `${materialNameOf(visit, { material: one.property })}: ${describeProblem(visit, one)}`;
-    return { faults: [...faults, ...problemsOf(error).map(describe)] };
+    return { problems: problemsOf(error) };
   }
 }
 
@@ -99,10 +112,11 @@ interface Props extends BroughtProps {
   readonly sold: SoldSummary;
   /** The terms that are being changed. */
   readonly sharing: SharingTerms | undefined;
-  readonly faults: readonly string[];
+  readonly problems: readonly FieldProblem[];
+  readonly refusal: string | undefined;
 }
 
-function MaterialPrices({ visit, sharing, prices: { materials, usualPrices, currency } }: Props) {
+function MaterialPrices({ visit, sharing, problems, prices: { materials, usualPrices, currency } }: Props) {
   const words = visit.words.custody.brought.sharing;
   const rows = materials.map((material) => ({ material }));
   const stated = new Map(Object.entries(sharing?.prices ?? {}));
@@ -111,21 +125,24 @@ function MaterialPrices({ visit, sharing, prices: { materials, usualPrices, curr
       <legend>{words.prices}</legend>
       <span class="hint">{words.pricesHint}</span>
       {sortByMaterial(visit, rows).map((row) => {
-        const name = priceFieldOf(row.material);
+        const name = PRICE_FIELD + row.material;
         const usual = usualPrices.get(row.material);
         const price = stated.get(row.material) ?? usual?.price;
         const day = !stated.has(row.material) && usual?.day && visit.say.dayAndYear(visit.say.noonOn(usual.day));
         const material = materialNameOf(visit, row);
         return (
-          <Field
-            visit={visit}
-            name={name}
-            label={currency ? words.priceIn({ material, currency }) : material}
-            hint={day ? words.priceFrom({ day }) : price === undefined ? words.noPrice : undefined}
-            value={visit.query[name] ?? (price && toPriceField(visit, { amount: roundPrice(price) }))}
-            inputMode="decimal"
-            autocomplete="off"
-          />
+          <>
+            <Field
+              visit={visit}
+              name={name}
+              label={currency ? words.priceIn({ material, currency }) : material}
+              hint={day ? words.priceFrom({ day }) : price === undefined ? words.noPrice : undefined}
+              value={visit.query[name] ?? (price && toPriceField(visit, { amount: roundPrice(price) }))}
+              inputMode="decimal"
+              autocomplete="off"
+            />
+            <AmountAnswers visit={visit} name={name} problems={problems} />
+          </>
         );
       })}
     </fieldset>
@@ -133,7 +150,7 @@ function MaterialPrices({ visit, sharing, prices: { materials, usualPrices, curr
 }
 
 export function SharingPage(props: Props) {
-  const { visit, period, sold, sharing, faults } = props;
+  const { visit, period, sold, sharing, problems, refusal } = props;
   const { query } = visit;
   const { brought, trade } = visit.words.custody;
   const { sharing: words } = brought;
@@ -141,6 +158,11 @@ export function SharingPage(props: Props) {
   const due = Number(sold.due) > 0 ? { amount: sold.due, currency } : undefined;
   const money = sharing ?? due;
   const when = describeWhen(visit, period);
+  const labels: Record<string, string> = { amount: words.amount, currency: trade.columns.currency };
+  const labelOf = (name: string) => labels[name] ?? materialNameOf(visit, { material: name.slice(PRICE_FIELD.length) });
+  const faults = refusal
+    ? [refusal]
+    : problems.map((one) => `${labelOf(one.property)}: ${describeProblem(visit, one)}`);
   const months = listRecentMonths(visit).map(({ period: month, ...names }) => ({
     ...names,
     path: broughtHref(visit, '/sharing', { period: month }),
@@ -176,11 +198,12 @@ export function SharingPage(props: Props) {
           name="amount"
           label={words.amount}
           hint={words.amountHint}
-          value={query['amount'] ?? (money && toFieldValue(visit, money))}
+          value={query['amount'] ?? (money && toAmountField(visit, money.amount))}
           inputMode="decimal"
           autocomplete="off"
           required
         />
+        <AmountAnswers visit={visit} name="amount" problems={problems} />
         <Select
           visit={visit}
           name="currency"

@@ -158,9 +158,10 @@ test('the treasurer shares out an amount by weight, and the page, the statements
     'Iva 1 kg R$33.33 Lee 10 kg R$33.33 Mara 20 kg R$33.34',
   );
   for (const typed of ['1.234,50', '1,234.50', '1 234,50'])
-    expect((await ask(typed)).location).toContain('share=1234.50&');
-  for (const typed of ['1.250', '0', '-5', ''])
-    expect(await ask(typed)).toMatchObject({ status: 400, text: expect.stringContaining('such as 1234.50') });
+    expect((await ask(typed)).location).toContain('share=1234.5&');
+  expect((await ask('1.250')).location).toContain('share=1250&');
+  for (const typed of ['1.2505', '0', '-5', ''])
+    expect(await ask(typed)).toMatchObject({ status: 400, text: expect.stringContaining('Amount to share: ') });
 });
 
 test('a member’s own load earns a share once she gives it to the community, but not if she sells it herself', async () => {

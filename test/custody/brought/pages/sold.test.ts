@@ -155,3 +155,16 @@ test('the loads of the next sale bear a loss together, and a statement shows it'
   expect(shares).toContain('Lee 50 kg R$50.00 Mara 50 kg R$50.00');
   expect(statements).toContain('Sold Lost or given away Fetched Paper 50 kg 50 kg R$50.00');
 });
+
+test('the form asks what an amount or a price with two readings means', async () => {
+  await bring(paper, 10, town.mara);
+  const typed = `/brought/sharing?currency=NPR&method=value&amount=Rs.50&price.${paper}=1.250`;
+  const { html, text } = await open(typed);
+  expect(text).toMatch(/Which do you mean\? 50 0.5 .*Which do you mean\? 1.25 .* 1250/);
+  const answers = Array.from(html.matchAll(/name="([^"]+)"[^>]* value="(50|1250)"/g), ([, name, value]) => [
+    name!,
+    value!,
+  ]);
+  const { location } = await open(`${typed}&${new URLSearchParams(answers)}`);
+  expect(decodeURIComponent(location!)).toMatch(/share=50&.*:1250$/);
+});
