@@ -49,16 +49,19 @@ export class Earnings {
   returned = '0';
   readonly unpriced = new Map<string, Goods & { readonly amount: number }>();
   private readonly queues = new Map<string, Goods & { readonly queue: Queue }>();
+  private readonly asked: Asked;
 
-  constructor(private readonly asked: Asked) {}
+  constructor(asked: Asked) {
+    this.asked = asked;
+  }
 
   /** Run it with `runInSteps`. */
   *count(tables: StockTables): Generator<void, this> {
     for (const [day, { changes, runs, sold }] of yield* readStockDays(tables, this.asked.viewer)) {
-      for (const change of changes) {
-        yield;
-        if (change.amount < 0) this.queueOf(change).lose(-change.amount);
-        else this.queueOf(change).add({ ...change, day });
+      for (const loss of changes.filter(({ amount }) => amount < 0)) this.queueOf(loss).lose(-loss.amount);
+      for (const { member, amount, isFind, ...goods } of changes.filter((one) => one.amount > 0)) {
+        const queue = this.queueOf(goods);
+        yield queue.add({ day, member, amount: isFind ? queue.regain(amount) : amount });
       }
       for (const run of runs) yield this.passOn(run, day);
       const goodsOf = ({ material, unit }: SaleLine) => ({ material, unit: inBaseUnit({ amount: '0', unit }).unit });

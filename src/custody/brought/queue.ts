@@ -32,7 +32,14 @@ export class Queue {
     this.loss += amount;
   }
 
-  /** Loads of later days must not bear a loss from before they came. */
+  /** A find first makes good the losses that nobody has borne yet, as when a theft is recovered. Returns the rest. */
+  regain(amount: number): number {
+    const regained = Math.min(amount, this.loss);
+    this.loss -= regained;
+    return amount - regained;
+  }
+
+  /** No more can be lost than was there. */
   endDay(): void {
     if (this.loss > 0) this.loss = Math.min(this.loss, totalOf(this.list()));
   }

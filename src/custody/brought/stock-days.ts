@@ -7,7 +7,7 @@ import type { ProductionTables } from '../runs/production.view.ts';
 import type { Figures } from '../runs/recording/run.ts';
 import { readSoldLines, type SaleLine, type SalesTables } from '../trade/sales.queries.ts';
 import type { BroughtTables } from './brought.view.ts';
-import { listGivenParts, type Ownership } from './given.ts';
+import type { Ownership } from './given.ts';
 import { NOBODY } from './queue.ts';
 
 /** The views at one log position. */
@@ -19,9 +19,11 @@ export interface StockTables extends Ownership {
 
 export type Goods = Pick<Quantity, 'unit'> & { readonly material: string };
 
+/** What came in or, if it is negative, was lost. */
+type Change = Goods & { readonly member: string; readonly amount: number; readonly isFind?: boolean };
+
 interface StockDay {
-  /** What came in or, if it is negative, was lost. */
-  readonly changes: (Goods & { readonly member: string; readonly amount: number })[];
+  readonly changes: Change[];
   readonly runs: Figures[];
   readonly sold: SaleLine[];
 }
@@ -48,6 +50,25 @@ function* sumChange(tables: StockTables, asked: Goods & { readonly day: Day; rea
   return GAINS.some((gain) => gain === asked.measure) ? sum : -sum;
 }
 
+/** What members passed on to us of their own, as corrected. One who got a price for it has been paid already. */
+function* listMembersGifts({ ledger, people, sales }: StockTables): Generator<void, [Day, Change][]> {
+  const isOurs = isOurPartyInView(people);
+  const givers = new Set([...ledger.account.scan()].flatMap(({ owner, given }) => (given === '0' ? [] : owner)));
+  const gifts: [Day, Change][] = [];
+  for (const party of [...givers].filter((one) => !isOurs(one) && !ledger.outsider.get(one)))
+    for (const { entry } of ledger.mention.scan({ party })) {
+      yield;
+      const { day, since, lot, material, unit, balance, formerOwner, owner, corrects } = ledger.entry.require(entry);
+      if (!day || formerOwner !== party || !isOurs(owner) || corrects || sales.returning.get(String(since))) continue;
+      const later = [...ledger.amendment.scan({ lot })].filter((one) => one.entry < since && one.since > since);
+      const amount = later.reduce((sum, one) => sum + Number(one.amount), Number(balance));
+      const sale = sales.entry.get(String(since));
+      const isPaid = sale && sales.line.require(sale.transfer).price?.currency !== undefined;
+      gifts.push([day, { material, unit, amount, member: isPaid ? NOBODY : party }]);
+    }
+  return gifts;
+}
+
 /** Earliest first. Run it with `runInSteps`. */
 export function* readStockDays(tables: StockTables, viewer: Viewer): Generator<void, [Day, StockDay][]> {
   const { brought, ledger, production, sales } = tables;
@@ -57,22 +78,29 @@ export function* readStockDays(tables: StockTables, viewer: Viewer): Generator<v
     days.set(day, found);
     return found;
   };
-  for (const load of brought.load.scan()) {
+  const isOurs = isOurPartyInView(tables.people);
+  for (const { day, owner, material, unit, member, amount } of brought.load.scan()) {
     yield;
-    const { material, unit } = load;
-    for (const { day, amount } of load.day ? listGivenParts(tables, load, { lessLosses: true }) : [])
-      if (day) on(day).changes.push({ material, unit, member: load.member ?? NOBODY, amount: Number(amount) });
+    if (day && isOurs(owner))
+      on(day).changes.push({ material, unit, member: member ?? NOBODY, amount: Number(amount) });
   }
+  for (const [day, change] of yield* listMembersGifts(tables)) on(day).changes.push(change);
   for (const day of listDaysWithEntries(ledger))
     for (const { material, unit, ...sums } of Array.from(ledger.sum.scan({ span: day })))
       for (const measure of OTHER_MEASURES.filter((one) => sums[one] !== '0')) {
         const amount = yield* sumChange(tables, { day, measure, unit, material });
-        on(day).changes.push({ material, unit, member: NOBODY, amount });
+        on(day).changes.push({
+          material,
+          unit,
+          member: NOBODY,
+          amount,
+          isFind: measure !== 'openingStock' && measure !== 'received',
+        });
       }
   const runs = [];
   for (const run of production.run.scan()) {
     yield;
-    if (run.state !== 'struck-out' && isOurPartyInView(tables.people)(run.owner)) runs.push(run);
+    if (run.state !== 'struck-out' && isOurs(run.owner)) runs.push(run);
   }
   const timeZone = readTimeZone(ledger);
   for (const run of runs.toSorted((a, b) => msOf(a.at) - msOf(b.at) || recordedAt(tables, a) - recordedAt(tables, b))) {

@@ -71,7 +71,7 @@ export const brought = {
       heading: sentence<{ total: string; when: string }>('<b>{total}</b> for what was sold {when}.'),
       due: sentence<{ total: string; when: string }>('<b>{total}</b> is due to members for what was sold {when}.'),
       nothingDue: message<{ when: string }>('Nothing is due to members for what was sold {when}.'),
-      includeInNext: 'Include this period in the next.',
+      includeInNext: message<{ day: string }>('Include this period in the next: start that one on {day} too.'),
       debt: message<{ name: string; amount: string }>('{name} was paid {amount} too much earlier.'),
       overpaid: 'Paid too much earlier: take it off the next payment.',
       notOver: 'This period is not over, so the shares can still change.',
@@ -86,11 +86,11 @@ export const brought = {
       ),
       ownEarlier: message<{ amount: string }>('{amount} of it for earlier loads'),
       forNobody: message<{ amount: string }>(
-        'Not offered for sharing: {amount} from opening stock, finds, outsiders’ lots or loads that name no member.',
+        'Not offered for sharing: {amount} from opening stock, finds, lots that we bought or got from outside, or loads that were not entered with a member’s name by the period’s end.',
       ),
       returned: message<{ amount: string }>('Goods that came back count as never sold. That takes off {amount}.'),
       unpriced: message<{ amount: string }>(
-        'No price was recorded for {amount}. It is paid for once its price is entered.',
+        'No price was recorded for {amount}. It is paid for in the period in which its price is entered.',
       ),
       otherCurrency: message<{ amount: string }>('Sales also fetched {amount}. Each currency is shared separately.'),
       shareIn: message<{ currency: string }>('Share out {currency}'),

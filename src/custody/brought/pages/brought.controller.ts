@@ -87,7 +87,7 @@ export class BroughtPages {
       const only = visit.query['member'] || undefined;
       const page = await runInSteps(loadStatements({ ...props, sharing }, tables, ledger, only));
       const corrections = await visit.read(correctionsView);
-      return StatementsPage({ ...props, page, corrections, sharing });
+      return StatementsPage({ ...props, page, corrections, sharing, mayChange: await hasWaitingCorrections(visit) });
     });
   }
 

@@ -1,6 +1,6 @@
 // The form that asks for an amount to share out. It only reads, so it is sent with GET.
 import { malformedField } from '#http';
-import { dayOf, type Period, Rejection, stepAround } from '#kernel';
+import { addAmounts, dayOf, type Period, Rejection, stepAround } from '#kernel';
 import { runInSteps } from '#runtime';
 import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { parseTypedAmount, toAmountField } from '#web/kit/amount.tsx';
@@ -156,6 +156,7 @@ export function SharingPage(props: Props) {
   const { sharing: words } = brought;
   const { currency } = props.prices;
   const due = Number(sold.due) > 0 ? { amount: sold.due, currency } : undefined;
+  const income = { amount: addAmounts(sold.due, sold.forNobody), currency };
   const money = sharing ?? due;
   const when = describeWhen(visit, period);
   const labels: Record<string, string> = { amount: words.amount, currency: trade.columns.currency };
@@ -173,7 +174,13 @@ export function SharingPage(props: Props) {
       <p class="when">
         <a href={broughtHref(visit, '', { period })}>{brought.title}</a>
       </p>
-      <Headline>
+      <Headline
+        detail={
+          Number(sold.forNobody) > 0 && (
+            <Phrase of={trade.report.fetched({ when, total: formatMoney(visit, income) })} />
+          )
+        }
+      >
         {due ? (
           <Phrase of={words.sold.due({ total: formatMoney(visit, due), when })} />
         ) : (

@@ -1,5 +1,5 @@
 // What could make a share by what was sold wrong. The form, the shares, the statements and the workbook all say it.
-import { addAmounts, dayOf, type Day } from '#kernel';
+import { addAmounts, dayOf, FIRST_DAY, type Day } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { formatAmounts, formatMoney } from '../../trade/pages/wording.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
@@ -30,8 +30,9 @@ export function listWarnings(visit: Visit, sharing: Sold, own?: readonly Due[]):
   const dues = own ?? sold.members;
   const money = (amount: string) => ({ amount: formatMoney(visit, { amount, currency }) });
   const earlier = formatEarlierPart(visit, sharing, dues);
+  const format = (day: Day) => visit.say.day(visit.say.noonOn(day));
   const describeLateEntries = (to: Day): Warning => {
-    const day = visit.say.day(visit.say.noonOn(to));
+    const day = format(to);
     const href = broughtHref(visit, '/sharing', { period: { ...period, to }, currency });
     return { text: words.enteredLate({ day }), link: { text: words.shareUntil({ day }), href } };
   };
@@ -39,7 +40,6 @@ export function listWarnings(visit: Visit, sharing: Sold, own?: readonly Due[]):
     words.debt({ name: nameBringer(visit, member), ...money(due.slice(1)) });
   const isNothingDue = Number(sold.due) <= 0;
   const warnings = [
-    isNothingDue && words.includeInNext,
     ...dues.map((one) => isNothingDue && Number(one.due) < 0 && describeDebt(one)),
     period.to >= dayOf(visit.say.now, visit.say.timeZone) && words.notOver,
     enteredUntil && describeLateEntries(enteredUntil),
@@ -50,24 +50,23 @@ export function listWarnings(visit: Visit, sharing: Sold, own?: readonly Due[]):
       text: words.otherCurrency({ amount: formatMoney(visit, other) }),
       link: { text: words.shareIn(other), href: broughtHref(visit, '/sharing', { period, currency: other.currency }) },
     })),
-    Number(sold.forNobody) !== 0 && words.forNobody(money(sold.forNobody)),
-    words.mustJoin,
+    Number(sold.forNobody) > 0 && words.forNobody(money(sold.forNobody)),
+    isNothingDue && period.from !== FIRST_DAY ? words.includeInNext({ day: format(period.from) }) : words.mustJoin,
   ];
   return warnings.flatMap((one) => (one ? [typeof one === 'string' ? { text: one } : one] : []));
 }
 
-export const Warnings = ({ of }: { readonly of: readonly Warning[] }) =>
-  of.length === 0 ? null : (
-    <ul class="share-warnings">
-      {of.map(({ text, link }) => (
-        <li>
-          {text}{' '}
-          {link && (
-            <a class="no-print" href={link.href}>
-              {link.text}
-            </a>
-          )}
-        </li>
-      ))}
-    </ul>
-  );
+export const Warnings = ({ of }: { readonly of: readonly Warning[] }) => (
+  <ul class="share-warnings">
+    {of.map(({ text, link }) => (
+      <li>
+        {text}{' '}
+        {link && (
+          <a class="no-print" href={link.href}>
+            {link.text}
+          </a>
+        )}
+      </li>
+    ))}
+  </ul>
+);

@@ -31,7 +31,8 @@ interface Statement {
   readonly kept: readonly LoadRow[];
 }
 
-type StatementsProps = BroughtProps & WithCorrections & { readonly sharing: SharedAmount | undefined };
+type StatementsProps = BroughtProps &
+  WithCorrections & { readonly sharing: SharedAmount | undefined; readonly mayChange: boolean };
 
 const STATEMENTS_PER_PAGE = 100;
 /** What an A4 page has room for, counted in loads. They are set in columns, so a line of totals displaces several. */
@@ -172,7 +173,10 @@ function StatementSheet({ member, name, handedIn, kept, sharing, ...props }: Sta
       {kept.length > 0 && <h3>{isStillOwned ? statements.stillOwned({ name }) : statements.notGiven}</h3>}
       <TotalsAndLoads {...props} loads={kept} isListed={isListed} />
       {corrected.length > 0 && <p>{words.custody.corrections.changed({ change: corrected.join('; ') })}.</p>}
-      <p class="soft">{statements.asOf({ day: format(today) })}</p>
+      <p class="soft">
+        {statements.asOf({ day: format(today) })}{' '}
+        {isShared && props.mayChange && words.custody.brought.sharing.mayChange}
+      </p>
     </section>
   );
 }

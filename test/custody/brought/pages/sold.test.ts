@@ -4,7 +4,7 @@ import { stepAround } from '#kernel';
 import { browserOf } from '../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { linesOf, sheetsOf } from '../../../support/workbook.ts';
-import { brl, correct, OWN, sell } from '../../trade/selling.ts';
+import { brl, correct, correctIntake, OWN, sell } from '../../trade/selling.ts';
 
 let town: TownWithYard;
 let dealer: string;
@@ -167,4 +167,31 @@ test('the form asks what an amount or a price with two readings means', async ()
   ]);
   const { location } = await open(`${typed}&${new URLSearchParams(answers)}`);
   expect(decodeURIComponent(location!)).toMatch(/share=50&.*:1250$/);
+});
+
+test('goods that are stolen and recovered are paid for in full', async () => {
+  const lot = await bring(paper, 100, town.mara);
+  const theft = { cause: 'taken', quantity: kg(100), reason: 'The fence was cut' };
+  await town.does(town.kim, `POST /lots/${lot}/write-offs`, theft);
+  await town.passes({ days: 1 });
+  await town.does(town.kim, `POST /lots/${lot}/recoveries`, { quantity: kg(100) });
+  await sellAt(lot, '10');
+  expect((await payday()).shares).toContain('Mara 100 kg R$1,000.00');
+});
+
+test('of a member’s own lot, what she gives counts, as corrected, and what she sells to us does not', async () => {
+  const { kim, mara, lee, community, does, makes } = town;
+  const given = await bring(paper, 100, mara, { owner: mara.id });
+  await does(kim, `POST /lots/${given}/write-offs`, { cause: 'lost', quantity: kg(20), reason: 'Rain' });
+  await does(kim, `POST /lots/${given}/finds`, { quantity: kg(5), reason: 'Behind the press' });
+  await does(mara, `POST /lots/${given}/relinquishment`);
+  await correctIntake(town, given, 104);
+  const bought = await town.ownLot(copper, lee, '10');
+  const sale = await makes(lee, 'POST /sales', { to: community, lines: [{ lot: bought, price: brl('8') }] });
+  await does(kim, `POST /sales/${sale}/acceptance`);
+  await town.passes({ days: 1 });
+  await bring(paper, 50, lee);
+  for (const lot of [given, bought]) await sellAt(lot, '10');
+  const { shares } = await payday();
+  expect(shares).toMatch(/Not offered for sharing: R\$100.00.*Lee 0 kg R\$0.00 Mara 89 kg R\$890.00/);
 });
