@@ -32,7 +32,7 @@ export class Queue {
     this.loss += amount;
   }
 
-  /** A find first makes good the losses that nobody has borne yet, as when a theft is recovered. Returns the rest. */
+  /** A find first makes good the losses that nobody has borne yet, as when a heap is counted again. Returns the rest. */
   regain(amount: number): number {
     const regained = Math.min(amount, this.loss);
     this.loss -= regained;

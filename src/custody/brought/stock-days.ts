@@ -1,8 +1,9 @@
 // Reads what happened to the stock of the community and its facilities, day by day. Members' own lots are left out.
 import { isOurPartyInView } from '#community';
-import { ALL_TIME, countingDayOf, msOf, type Day, type Quantity, type Viewer } from '#kernel';
+import { ALL_TIME, countingDayOf, isNegative, msOf, type Day, type Quantity, type Viewer } from '#kernel';
 import { listDaysWithEntries, readTimeZone } from '../ledger/calendar.rows.ts';
 import { GAINS, STOCK_CHANGES, type StockChange } from '../ledger/figures.ts';
+import type { LedgerEntryRow } from '../ledger/ledger.view.ts';
 import type { ProductionTables } from '../runs/production.view.ts';
 import type { Figures } from '../runs/recording/run.ts';
 import { readSoldLines, type SaleLine, type SalesTables } from '../trade/sales.queries.ts';
@@ -32,22 +33,30 @@ interface StockDay {
 const OTHER_MEASURES = STOCK_CHANGES.filter((measure) => !['takenIn', 'made', 'passedOn'].includes(measure));
 
 /** Whether a run or a sale accounts for the entry: a run's input and rejects, a buyer's scale, or a return. */
-function isAccountedFor({ ledger, sales }: StockTables, position: number): boolean {
-  const { run, lot } = ledger.entry.require(`${position}.0`);
-  const key = String(position);
+function isAccountedFor({ ledger, sales }: StockTables, { run, lot, since }: LedgerEntryRow): boolean {
+  const key = String(since);
   return Boolean(run ?? ledger.reject.get(lot) ?? sales.entry.get(key) ?? sales.returning.get(key));
 }
 
-/** The sum of a day's entries for one measure, with their corrections. Negative for a loss. */
-function* sumChange(tables: StockTables, asked: Goods & { readonly day: Day; readonly measure: StockChange }) {
+/** Goods that are recovered count as never stolen, so they go to the day of their lot's last theft. */
+function findDayOfTheft({ ledger }: StockTables, { lot, since }: LedgerEntryRow): Day | null | undefined {
+  const thefts = [...ledger.entry.scan({ lot })].filter((one) => one.kind === 'taken' && isNegative(one));
+  return thefts.findLast((one) => one.since <= since && one.corrects === null)?.day;
+}
+
+/** Sums a day's entries for one measure, with their corrections, by the day on which they count here. */
+function* sumChanges(tables: StockTables, asked: Goods & { readonly day: Day; readonly measure: StockChange }) {
   const isOurs = isOurPartyInView(tables.people);
-  let sum = 0;
+  const sign = GAINS.some((gain) => gain === asked.measure) ? 1 : -1;
+  const sums = new Map<Day, number>();
   for (const { datedBy, amount } of tables.ledger.contribution.scan(asked)) {
     yield;
-    const { owner } = tables.ledger.entry.require(`${datedBy}.0`);
-    if (isOurs(owner) && !isAccountedFor(tables, datedBy)) sum += Number(amount);
+    const entry = tables.ledger.entry.require(`${datedBy}.0`);
+    if (!isOurs(entry.owner) || isAccountedFor(tables, entry)) continue;
+    const day = (asked.measure === 'stolen' && findDayOfTheft(tables, entry)) || asked.day;
+    sums.set(day, (sums.get(day) ?? 0) + sign * Number(amount));
   }
-  return GAINS.some((gain) => gain === asked.measure) ? sum : -sum;
+  return sums;
 }
 
 /** What members passed on to us of their own, as corrected. One who got a price for it has been paid already. */
@@ -88,14 +97,9 @@ export function* readStockDays(tables: StockTables, viewer: Viewer): Generator<v
   for (const day of listDaysWithEntries(ledger))
     for (const { material, unit, ...sums } of Array.from(ledger.sum.scan({ span: day })))
       for (const measure of OTHER_MEASURES.filter((one) => sums[one] !== '0')) {
-        const amount = yield* sumChange(tables, { day, measure, unit, material });
-        on(day).changes.push({
-          material,
-          unit,
-          member: NOBODY,
-          amount,
-          isFind: measure !== 'openingStock' && measure !== 'received',
-        });
+        const isFind = measure !== 'openingStock' && measure !== 'received';
+        for (const [countsOn, amount] of yield* sumChanges(tables, { day, measure, unit, material }))
+          on(countsOn).changes.push({ material, unit, member: NOBODY, amount, isFind });
       }
   const runs = [];
   for (const run of production.run.scan()) {

@@ -75,8 +75,9 @@ export const brought = {
       debt: message<{ name: string; amount: string }>('{name} was paid {amount} too much earlier.'),
       overpaid: 'Paid too much earlier: take it off the next payment.',
       notOver: 'This period is not over, so the shares can still change.',
-      mustJoin:
-        'Start each period on the day after the last one ended. A gap is never paid, and an overlap is paid twice.',
+      mustJoin: message<{ day: string }>(
+        'Start the next period on {day}. A gap is never paid, and an overlap is paid twice.',
+      ),
       enteredLate: message<{ day: string }>(
         'Some of this period’s sales were entered later, up to {day}. They count in the period in which they were entered.',
       ),

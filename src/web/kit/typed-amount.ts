@@ -32,6 +32,7 @@ export function marksOfCurrency(currency: string, language: string): string[] {
       );
     });
   const marks = (['symbol', 'narrowSymbol', 'code', 'name'] as const).flatMap(write);
+  if (currency === 'INR') marks.push('rs');
   return marks.some((mark) => mark.endsWith('$')) ? [...marks, '$'] : marks;
 }
 

@@ -1,5 +1,5 @@
 // What could make a share by what was sold wrong. The form, the shares, the statements and the workbook all say it.
-import { addAmounts, dayOf, FIRST_DAY, type Day } from '#kernel';
+import { addAmounts, addDays, dayOf, FIRST_DAY, LAST_DAY, type Day } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { formatAmounts, formatMoney } from '../../trade/pages/wording.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
@@ -51,7 +51,9 @@ export function listWarnings(visit: Visit, sharing: Sold, own?: readonly Due[]):
       link: { text: words.shareIn(other), href: broughtHref(visit, '/sharing', { period, currency: other.currency }) },
     })),
     Number(sold.forNobody) > 0 && words.forNobody(money(sold.forNobody)),
-    isNothingDue && period.from !== FIRST_DAY ? words.includeInNext({ day: format(period.from) }) : words.mustJoin,
+    isNothingDue && period.from !== FIRST_DAY
+      ? words.includeInNext({ day: format(period.from) })
+      : period.to !== LAST_DAY && words.mustJoin({ day: format(addDays(period.to, 1)) }),
   ];
   return warnings.flatMap((one) => (one ? [typeof one === 'string' ? { text: one } : one] : []));
 }

@@ -78,7 +78,7 @@ test('copper is paid for in the month in which it is sold, also to somebody who 
     /Mara Share for what was sold in \w+ \d+ R\$0.00 .*Still waits Copper R\$0.00 10 kg/,
   );
   expect(first.shares).not.toMatch(/not over|before this period/);
-  expectEverywhere(first, 'A gap is never paid');
+  expectEverywhere(first, 'Start the next period on 1 ');
 
   await sellAt(lot, '38');
   await nextMonth();
@@ -169,13 +169,14 @@ test('the form asks what an amount or a price with two readings means', async ()
   expect(decodeURIComponent(location!)).toMatch(/share=50&.*:1250$/);
 });
 
-test('goods that are stolen and recovered are paid for in full', async () => {
+test('goods that are stolen are paid for in full, even if they are recovered after the rest was sold', async () => {
   const lot = await bring(paper, 100, town.mara);
-  const theft = { cause: 'taken', quantity: kg(100), reason: 'The fence was cut' };
-  await town.does(town.kim, `POST /lots/${lot}/write-offs`, theft);
-  await town.passes({ days: 1 });
-  await town.does(town.kim, `POST /lots/${lot}/recoveries`, { quantity: kg(100) });
+  const theft = { cause: 'taken', quantity: kg(40), reason: 'The fence was cut' };
+  const taken = await town.makes(town.kim, `POST /lots/${lot}/write-offs`, theft);
   await sellAt(lot, '10');
+  await town.passes({ days: 1 });
+  await town.does(town.kim, `POST /lots/${taken}/recoveries`, { quantity: kg(40) });
+  await sellAt(taken, '10');
   expect((await payday()).shares).toContain('Mara 100 kg R$1,000.00');
 });
 
@@ -194,4 +195,13 @@ test('of a member’s own lot, what she gives counts, as corrected, and what she
   for (const lot of [given, bought]) await sellAt(lot, '10');
   const { shares } = await payday();
   expect(shares).toMatch(/Not offered for sharing: R\$100.00.*Lee 0 kg R\$0.00 Mara 89 kg R\$890.00/);
+});
+
+test('what is found again makes a loss good', async () => {
+  const lot = await bring(paper, 100, town.mara);
+  await town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'lost', quantity: kg(40), reason: 'Not there' });
+  await town.passes({ days: 1 });
+  await town.does(town.kim, `POST /lots/${lot}/finds`, { quantity: kg(40), reason: 'Behind the press' });
+  await sellAt(lot, '10');
+  expect((await payday()).shares).toContain('Mara 100 kg R$1,000.00');
 });
