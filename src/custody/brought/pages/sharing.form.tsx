@@ -149,8 +149,27 @@ function MaterialPrices({ visit, sharing, problems, prices: { materials, usualPr
   );
 }
 
+function Faults({ visit, problems, refusal }: Props) {
+  const {
+    brought: { sharing: words },
+    trade,
+  } = visit.words.custody;
+  const labels: Record<string, string> = { amount: words.amount, currency: trade.columns.currency };
+  const labelOf = (name: string) => labels[name] ?? materialNameOf(visit, { material: name.slice(PRICE_FIELD.length) });
+  const faults = refusal
+    ? [refusal]
+    : problems.map((one) => `${labelOf(one.property)}: ${describeProblem(visit, one)}`);
+  return faults.length === 0 ? null : (
+    <div class="wrong" role="alert" id="mend" tabindex={-1} autofocus>
+      {faults.map((fault) => (
+        <p>{fault}</p>
+      ))}
+    </div>
+  );
+}
+
 export function SharingPage(props: Props) {
-  const { visit, period, sold, sharing, problems, refusal } = props;
+  const { visit, period, sold, sharing, problems } = props;
   const { query } = visit;
   const { brought, trade } = visit.words.custody;
   const { sharing: words } = brought;
@@ -159,11 +178,6 @@ export function SharingPage(props: Props) {
   const income = { amount: addAmounts(sold.due, sold.forNobody), currency };
   const money = sharing ?? due;
   const when = describeWhen(visit, period);
-  const labels: Record<string, string> = { amount: words.amount, currency: trade.columns.currency };
-  const labelOf = (name: string) => labels[name] ?? materialNameOf(visit, { material: name.slice(PRICE_FIELD.length) });
-  const faults = refusal
-    ? [refusal]
-    : problems.map((one) => `${labelOf(one.property)}: ${describeProblem(visit, one)}`);
   const months = listRecentMonths(visit).map(({ period: month, ...names }) => ({
     ...names,
     path: broughtHref(visit, '/sharing', { period: month }),
@@ -192,13 +206,7 @@ export function SharingPage(props: Props) {
         <AsOfField visit={visit} />
         <input type="hidden" name="from" value={period.from} />
         <input type="hidden" name="to" value={period.to} />
-        {faults.length > 0 && (
-          <div class="wrong" role="alert" id="mend" tabindex={-1} autofocus>
-            {faults.map((fault) => (
-              <p>{fault}</p>
-            ))}
-          </div>
-        )}
+        <Faults {...props} />
         <Warnings of={listWarnings(visit, { sold, currency })} />
         <Field
           visit={visit}
