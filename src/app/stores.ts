@@ -6,6 +6,7 @@ import { ALARM_VIEWS } from '#personal/alerts';
 import { listBackups } from './backups/backup-files.ts';
 import { areBackupsGone } from './backups/last-backup.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
+import { addLaterKeys } from './early-keys.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
 import { errorCodeOf, patience, SimulatedClock, systemClock, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
@@ -130,6 +131,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
         '--clock simulated needs a new log; the cluster has one under this name. Give another --namespace',
       ]);
     const secrets = openSecretsDirectory(config.secrets, { create: isFresh, onKeyReplaced: observer.keyReplaced });
+    addLaterKeys(log, config.secrets);
     for (const purpose of KEY_PURPOSES) secrets.key(purpose);
     const viewsParts = {
       directory: config.data,

@@ -25,6 +25,7 @@ import {
   REPLACED_KEY_SUFFIX,
 } from '#runtime';
 import type { Config } from '../config.ts';
+import { lacksOnlyLaterKeys } from '../early-keys.ts';
 import {
   backupNameOf,
   copyDurably,
@@ -97,7 +98,7 @@ export async function backUpAll(
       if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
     }
     const keys = join(draft, 'secrets');
-    const fault = toFault(damaged, findPeopleWithoutKeys(log, keys), findFaultyServiceKeys(keys), config.secrets);
+    const fault = toFault(damaged, findPeopleWithoutKeys(log, keys), findFaultyServiceKeys(log, keys), config.secrets);
     if (fault) await writeFile(join(draft, FAULTS), `${fault.message}\n`, { mode: 0o600, flush: true });
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
@@ -231,7 +232,10 @@ function findPeopleWithoutKeys(file: string, keys: string): string[] {
 }
 
 /** Reads each key as a starting service would. */
-function findFaultyServiceKeys(keys: string): string[] {
+function findFaultyServiceKeys(file: string, keys: string): string[] {
+  const log = openLogReader(file);
+  const mayLackKeys = lacksOnlyLaterKeys(log, keys);
+  log.close();
   const secrets = openSecretsDirectory(keys, { create: false });
   return KEY_PURPOSES.flatMap((purpose) => {
     try {
@@ -240,7 +244,7 @@ function findFaultyServiceKeys(keys: string): string[] {
       return existsSync(join(keys, 'service', marker)) ? [`${purpose}.key (then delete ${marker})`] : [];
     } catch (error) {
       if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged)) throw error;
-      return [`${purpose}.key`];
+      return mayLackKeys && error instanceof KeyMissing ? [] : [`${purpose}.key`];
     }
   });
 }
