@@ -218,16 +218,27 @@ configs:
       }
   balancer:
     content: |
-      upstream biolithic {
+      upstream reads {
         server replica1:2147 max_fails=1 fail_timeout=2s;
         server replica2:2147 max_fails=1 fail_timeout=2s;
         keepalive 64;
+      }
+      # Commands go to one replica while it is up. Two that compete for the same lot would leave void events in the store.
+      upstream commands {
+        server replica1:2147 max_fails=1 fail_timeout=30s;
+        server replica2:2147 max_fails=0 backup;
+        keepalive 64;
+      }
+      map $$request_method $$replicas {
+        default commands;
+        GET reads;
+        HEAD reads;
       }
       server {
         listen 80;
         client_max_body_size 64m;
         location / {
-          proxy_pass http://biolithic;
+          proxy_pass http://$$replicas;
           proxy_http_version 1.1;
           proxy_set_header Connection "";
           # With its port: a form from an older browser is accepted only if its Origin names this host.
@@ -236,7 +247,8 @@ configs:
           proxy_set_header X-Forwarded-For $$remote_addr;
           # The live feed is a stream of its own length.
           proxy_buffering off;
-          proxy_read_timeout 1h;
+          # After this much silence, a replica counts as frozen. The feed sends a heartbeat every 15 seconds.
+          proxy_read_timeout 90s;
           # A replica that is not ready says 503; the other one may be. Commands carry an Idempotency-Key, so sending one again is safe.
           proxy_next_upstream error timeout http_503 non_idempotent;
         }

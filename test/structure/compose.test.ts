@@ -47,3 +47,10 @@ test('the cluster’s links lead to the balancer, which passes on the host with 
 test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))('%s is restarted even if it exits with code 0', (_, { restart }) => {
   expect(restart).toBe('unless-stopped');
 });
+
+test('the balancer sends commands to one replica while it is up, and gives up on a frozen one within two minutes', () => {
+  const [commands] = /upstream commands \{[^}]*\}/.exec(text)!;
+  expect(commands.match(/server .*;/g)!.filter((server) => !server.endsWith(' backup;'))).toHaveLength(1);
+  expect(text).toMatch(/default commands;\s+GET reads;/);
+  expect(Number(/proxy_read_timeout (\d+)s;/.exec(text)?.[1])).toBeLessThanOrEqual(120);
+});

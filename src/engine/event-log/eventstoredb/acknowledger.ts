@@ -153,7 +153,9 @@ export class Acknowledger {
     const localRevision = (): number => toRevisionNumber(this.lastRevisionOf(stream)) + this.copy.countSkipped(stream);
     if (refusal.kind === 'deleted' || (actual < toRevisionNumber(expected) && actual < localRevision())) {
       this.onShorter();
-      throw new LogUnavailable(`stream ${stream} is deleted or shorter in the cluster than in the local copy`, 'none');
+      const what =
+        refusal.kind === 'deleted' ? 'deleted in the cluster' : 'shorter in the cluster than in the local copy';
+      throw new LogUnavailable(`stream ${stream} is ${what}`, 'none');
     }
     // If this fails, the wait below times out.
     this.onLonger(stream).then(

@@ -72,7 +72,9 @@ async function readOwnEvent(
     const found = await collectEvents(client.readStream(stream, options), READ_TIMEOUT);
     return found.findLast(({ event }) => event && !isForeign(event) && event.revision <= revision + skipped)?.event;
   } catch (error) {
-    if (error instanceof StreamNotFoundError || error instanceof StreamDeletedError) throw gone('is deleted');
+    // A rollback and a soft delete look alike.
+    if (error instanceof StreamNotFoundError) return undefined;
+    if (error instanceof StreamDeletedError) throw gone('is deleted');
     throw error;
   }
 }
