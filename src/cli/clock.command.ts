@@ -17,7 +17,7 @@ function readClockFacts(config: Config) {
     const [founding] = log.readStream(CHARTER_STREAM, { limit: 1 });
     const { timeZone = 'UTC' }: { readonly timeZone?: string } = founding?.data ?? {};
     const hasOwnClock = readClockKind(log) === 'system' && log.kind === 'log';
-    return { timeZone, lastRun: hasOwnClock ? readLastRun(config.data, log) : undefined };
+    return { timeZone, lastRun: hasOwnClock && founding ? readLastRun(config.data, log) : undefined };
   } finally {
     log.close();
   }
@@ -43,7 +43,10 @@ export function addConfirmDateCommand(program: Command): void {
     .action((date: string, _: unknown, command: Command) => {
       const config = readCommandConfig(command, LOG_OPTIONS);
       const { timeZone, lastRun } = readClockFacts(config);
-      if (!lastRun) return printLine('There is nothing to confirm: this is a replica, or its clock is simulated.');
+      if (!lastRun)
+        return printLine(
+          'There is nothing to confirm: no community is founded, this is a replica, or its clock is simulated.',
+        );
       const now = systemClock.now();
       const today = dayOf(now, timeZone);
       if (date !== today) {

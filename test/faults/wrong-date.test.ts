@@ -129,7 +129,7 @@ test('beyond the bounds, nothing is written until the time is right, and the vot
     expect(logged).toContain(said);
 });
 
-test('only health and assets answer, and a refused form keeps what was typed', async () => {
+test('only health, metrics and assets answer, and a refused form keeps what was typed', async () => {
   clock.jump(400 * DAY);
   const page = await pagesOf(member).open('/yard');
   expect(page).toMatchObject({ status: 503, text: expect.stringMatching(/Its clock says .+ It last ran on/) });
@@ -137,6 +137,7 @@ test('only health and assets answer, and a refused form keeps what was typed', a
   const statusOf = async (path: string) => (await fetch(service.url + path)).status;
   const paths = [style, '/health/live', '/feed', '/openapi.json', '/sign-in', '/nowhere'];
   expect(await Promise.all(paths.map(statusOf))).toEqual([200, 200, 503, 503, 503, 503]);
+  expect(await (await fetch(`${service.url}/metrics`)).text()).toMatch(/^biolithic_ready 0$/m);
   const text = 'A long comment that nobody would like to type a second time.';
   const refused = await pagesOf(member).send(`/proposals/${vote}/comments`, { text });
   expect(refused).toMatchObject({ status: 503, text: expect.stringContaining(text) });
@@ -156,6 +157,7 @@ test('after a long pause a steward types the date, and what fell due meanwhile i
   await restartAfterJump(Date.now() - clock.now());
   const today = dayOf(clock.now(), ZONE);
   expect((await pagesOf(steward).open('/')).text).toContain('Confirm the date');
+  expect((await pagesOf(member).open('/')).text).toContain('but not on a shared phone');
   expect((await pagesOf(member).send('/confirm-date', { today })).status).toBe(403);
   const mistyped = await pagesOf(steward).send('/confirm-date', { today: '2020-01-01' });
   expect(mistyped).toMatchObject({
@@ -220,4 +222,23 @@ test('a note that cannot be written stops nothing', async () => {
   await restartAfterJump(366 * DAY);
   await isReady();
   expect(logged).toContain('cannot be noted');
+});
+
+test('a service without a community does not wait, but is guarded once it has one', async () => {
+  const empty = temporaryDirectory();
+  const own = new SteeredClock(instantOf(Date.now()));
+  writeRunNote(empty.path, own.now() - 35 * DAY);
+  const here = await startTestService({ data: empty.path, clock: own });
+  try {
+    expect(await biolithic('status', '--data', empty.path)).not.toMatchObject({
+      stdout: expect.stringContaining('Clock'),
+    });
+    const founded = await TestTown.found(here, QUICK_RULES);
+    here.service.clockKeeper?.look();
+    own.jump(35 * DAY);
+    await founded.refuses('ClockUntrusted', founded.oren, 'GET /members');
+  } finally {
+    await here.close();
+    empty.remove();
+  }
 });

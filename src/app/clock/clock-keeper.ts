@@ -1,4 +1,5 @@
 // Holds a single service's clock to its last run: notes the time every hour, and picks up a confirmation of the date.
+import { CHARTER_STREAM } from '#community';
 import type { Logger } from '#engine/http/opening';
 import type { LogReader } from '#event-log';
 import type { ClockConfirmation } from '#http';
@@ -12,7 +13,7 @@ const NOTE_EVERY_MS = msOfDuration({ hours: 1 });
 
 interface Parts {
   readonly config: Pick<Config, 'data'>;
-  readonly log: Pick<LogReader, 'head' | 'readAll'>;
+  readonly log: Pick<LogReader, 'head' | 'readAll' | 'streamHead'>;
   readonly clock: Clock;
   readonly clockWatch: ClockWatch;
   readonly logger: Logger;
@@ -28,12 +29,15 @@ export class ClockKeeper implements ClockConfirmation {
   private notedAt = -Infinity;
   /** Why the service waits, as last logged. */
   private reason: string | undefined;
+  /** Until a community is founded, there is nothing to protect. */
+  private isGuarding: boolean;
 
   constructor(parts: Parts, readTimeZone: () => string) {
     this.parts = parts;
     this.readTimeZone = readTimeZone;
     this.known = readRunNote(parts.config.data);
-    parts.clockWatch.resumeFrom(readLastRun(parts.config.data, parts.log));
+    this.isGuarding = parts.log.streamHead(CHARTER_STREAM) !== undefined;
+    if (this.isGuarding) parts.clockWatch.resumeFrom(readLastRun(parts.config.data, parts.log));
   }
 
   start(): void {
@@ -63,7 +67,12 @@ export class ClockKeeper implements ClockConfirmation {
   }
 
   look(): void {
-    const { clock, clockWatch, logger } = this.parts;
+    const { clock, clockWatch, log, logger } = this.parts;
+    if (!this.isGuarding) {
+      if (log.streamHead(CHARTER_STREAM) === undefined) return;
+      this.isGuarding = true;
+      clockWatch.resumeFrom({ at: clock.now() });
+    }
     if (!clockWatch.trusted()) this.adoptNewNote();
     const reason = this.describeDoubt();
     if (reason !== undefined && reason !== this.reason)

@@ -27,6 +27,7 @@ export const intake = {
     online: ['What’s coming in?', 'What’s going out?'],
     offline: ['Keep going.', 'Nothing is lost.'],
     noNetwork: message<{ time: string }>('No network since {time}'),
+    clockInDoubt: 'The service’s clock may be wrong. Tell a steward.',
     confirm: message<{ goods: string; receiver: string }>('Your confirmation is needed: {goods} for {receiver}.'),
     look: 'Take a look',
   },

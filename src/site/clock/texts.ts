@@ -8,7 +8,7 @@ export const clockDoubt = {
   ifWrong: 'If the clock is wrong',
   correct: 'Ask whoever runs the service to set the machine’s clock. A minute later, the service goes on by itself.',
   ifRight: 'If the clock is right',
-  stewardCan: 'A steward who is still signed in can confirm the date on this page.',
+  stewardCan: 'A steward who is still signed in can confirm the date on this page, but not on a shared phone.',
   operatorCan: 'Whoever runs the service can confirm it with this command:',
   today: 'Today’s date',
   todayHint: 'Look at your phone or a calendar. Whatever fell due before this date then ends, for good.',

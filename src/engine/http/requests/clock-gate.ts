@@ -4,7 +4,7 @@ import type { ClockDoubt, ClockWatch } from '#runtime';
 
 export const CONFIRM_DATE_PATH = '/confirm-date';
 
-const ALWAYS_OPEN = /^\/(health|assets)\//;
+const ALWAYS_OPEN = /^\/(health\/|assets\/|metrics$)/;
 
 /** Only then may a steward confirm it. An earlier date would revive sign-ins and terms of office that have ended. */
 export const isLaterDate = ({ now, lastRan }: ClockDoubt): boolean => now > lastRan;

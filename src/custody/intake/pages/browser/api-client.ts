@@ -11,6 +11,9 @@ const PHOTO_TIMEOUT_MS = 180_000;
 const BAD_CONTENT = [400, 413, 415, 422];
 const FINAL = [...BAD_CONTENT, 403, 404, 409];
 
+/** The service answers, but takes nothing until its clock has been checked. */
+export class ClockInDoubt extends Error {}
+
 /**
  * `yard` is undefined if no member is signed in.
  * @param waiting the other people whose entries wait on this phone
@@ -23,6 +26,7 @@ export async function fetchYard(waiting: readonly string[]): Promise<{
   const query = waiting.length > 0 ? `?waiting=${waiting.join()}` : '';
   const answer = await fetch(`/yard${query}`, { headers: REFRESH, signal: timeLimit(TIMEOUT_MS) });
   const html = await answer.text();
+  if (answer.status === 503 && html.includes('class="clock-doubt"')) throw new ClockInDoubt();
   if (!answer.ok || !isOwnPage(html)) throw new Error(`the yard did not answer: ${answer.status}`);
   const json = new RegExp(`id="${YARD_DATA}">([^<]+)`).exec(html)?.[1];
   return { yard: json === undefined ? undefined : (JSON.parse(json) as Yard), html, headers: answer.headers };

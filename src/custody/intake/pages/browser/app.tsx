@@ -140,7 +140,7 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   }
   const offlineSince = outbox.connection === 'offline' ? outbox.yard.now : undefined;
   return (
-    <YardHomeScreen {...listing} offlineSince={offlineSince}>
+    <YardHomeScreen {...listing} offlineSince={offlineSince} isClockInDoubt={outbox.isClockInDoubt}>
       <LostEntries {...props} yard={outbox.yard} />
       <LeftBehindEntries {...props} yard={outbox.yard} />
       <OutboxEntries {...props} yard={outbox.yard} />

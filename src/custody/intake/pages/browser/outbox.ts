@@ -12,7 +12,7 @@ import { forgetCopiesExcept } from '#web/browser/copy.ts';
 import { newIdempotencyKey } from '#web/browser/new-key.ts';
 import { cacheYardPage } from './copy.ts';
 import { isHeldUp } from './expected.ts';
-import { fetchYard, sendEntry } from './api-client.ts';
+import { ClockInDoubt, fetchYard, sendEntry } from './api-client.ts';
 import { StoreTimeout, type EntryStore } from './store.ts';
 import { unsentKeyOf } from '#web/browser/phone/requests.ts';
 import { showStaleness, STALE_HEADER } from '#web/browser/staleness.ts';
@@ -46,6 +46,8 @@ export class Outbox {
   /** The unrecorded entries that belong to other users of this phone. */
   ofOthers: readonly Entry[] = [];
   connection: 'online' | 'offline' | 'signed-out' = 'online';
+  /** Set if it is offline only because the service waits for its clock. */
+  isClockInDoubt = false;
   opensOffline = true;
   isStoreBlocked = false;
   /** If false, the browser may delete the entries, as Safari does after seven days without a visit. */
@@ -181,6 +183,7 @@ export class Outbox {
       this.isDue = false;
       await this.syncOnce().catch((error: unknown) => {
         console.info('The yard will try again.', error);
+        this.isClockInDoubt = error instanceof ClockInDoubt;
         if (error instanceof StoreTimeout) this.isStoreBlocked = true;
         else if (this.connection === 'online') this.connection = 'offline';
       });

@@ -49,9 +49,10 @@ const SellTile = ({ words, isOffline }: { readonly words: YardWords['home']; rea
 /** `children` is the list of entries stored on this phone. */
 export function YardHomeScreen({
   offlineSince,
+  isClockInDoubt,
   children,
   ...listing
-}: Listing & { offlineSince?: number | undefined; children?: ComponentChildren }) {
+}: Listing & { offlineSince?: number | undefined; isClockInDoubt?: boolean; children?: ComponentChildren }) {
   const { yard, say } = listing;
   const { home: words, title, takeIn, offer, scan, lots, matters, tares } = say.words;
   const [lead, point] = offlineSince === undefined ? words.online : words.offline;
@@ -72,7 +73,10 @@ export function YardHomeScreen({
         <b>
           {title}: {yard.keeper.name}
         </b>
-        <span role="status">{offlineSince !== undefined && words.noNetwork({ time: say.time(offlineSince) })}</span>
+        <span role="status">
+          {offlineSince !== undefined &&
+            (isClockInDoubt ? words.clockInDoubt : words.noNetwork({ time: say.time(offlineSince) }))}
+        </span>
         <AlarmLink say={say} />
       </div>
       <h1 class="yard-say" tabindex={-1}>
