@@ -65,7 +65,11 @@ export function createMailRunner({
     mail,
     clock,
     site,
-    written,
+    written(attempt, isOutage) {
+      written(isOutage ? 'unavailable' : attempt.outcome);
+      if (isOutage || attempt.outcome === 'sent') return;
+      logger.warn({ reason: 'cause' in attempt ? attempt.cause : attempt.error.message }, 'an email was not taken');
+    },
     // Only one process writes to a local log, so it needs no replica id.
     ...(config.eventLog === 'sqlite' ? {} : { replica: run }),
   });
@@ -86,9 +90,13 @@ export function createMailRunner({
   });
   return {
     means: mail.kind,
+    isDown: () => postman.outage.cause !== undefined,
     async send(letter) {
       try {
-        return await mail.send(letter);
+        const delivery = await mail.send(letter);
+        if (delivery.outcome === 'sent') postman.outage.noteSent();
+        else logger.warn({ reason: delivery.cause }, 'an email was not taken');
+        return delivery;
       } catch (error) {
         logger.warn({ reason: errorMessageOf(error) }, 'a letter could not be sent');
         throw error;

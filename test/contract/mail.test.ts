@@ -101,6 +101,8 @@ describe('a server’s reply', () => {
       '550 5.1.1 <sender@quay.example>: Recipient address rejected': 'refused',
       '552 5.2.2 over quota': 'deferred',
       '554 no': 'deferred',
+      '550 Sender verify failed': 'deferred',
+      '550 5.7.1 <strict@quay.example> takes no mail from <town@quay.example>': 'deferred',
       '550 5.2.1 disabled': 'refused',
       '550 no such user': 'deferred',
       '551 not local': 'deferred',
@@ -119,7 +121,7 @@ describe('a server’s reply', () => {
   test.each([
     '550 5.1.0 <town@quay.example>: Sender address rejected: User unknown in virtual mailbox table',
     '550 5.1.1 <town@quay.example>: Sender address rejected: undeliverable address',
-    '550 Sender verify failed',
+    '550 5.1.1 Absender town@quay.example unbekannt.',
   ])('about the sender is not blamed on the mailbox: %s', async (said) => {
     const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
     server.answers.set('innocent@quay.example', said);
@@ -174,7 +176,9 @@ test('every connection greets with the name of the public host', async () => {
 });
 
 test('a refusal after DATA never proves that a mailbox is gone', async () => {
-  expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([{ outcome: 'deferred', cause: '550 5.1.1' }]);
+  expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([
+    { outcome: 'deferred', cause: '550 5.1.1', isAfterText: true },
+  ]);
 });
 
 test('a non-ASCII address needs a server with SMTPUTF8, unless only its domain is non-ASCII', async () => {

@@ -18,6 +18,8 @@ export interface SmtpServer {
   readonly answers: Map<string, string>;
   /** Drops open connections, and tells new ones to try again later. */
   busy: boolean;
+  /** The rejection of every email at one stage: `MAIL`, `RCPT`, or `.` for after its text. */
+  readonly refusals: Map<'MAIL' | 'RCPT' | '.', string>;
   close(): Promise<void>;
 }
 
@@ -34,6 +36,7 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
   const taken: Taken[] = [];
   const greetings: string[] = [];
   const answers = new Map<string, string>();
+  const refusals: SmtpServer['refusals'] = new Map(afterData === undefined ? [] : [['.', afterData]]);
   const sockets = new Set<Socket>();
   const state = { busy: false };
   const serve = (socket: Socket): void => {
@@ -49,11 +52,12 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
       if (verb === 'EHLO') greetings.push(text.slice(5));
       if (verb === 'RCPT') {
         to = /<(.*)>/.exec(text)?.[1] ?? '';
-        say(answers.get(to) ?? '250 2.1.5 ok');
+        say(refusals.get('RCPT') ?? answers.get(to) ?? '250 2.1.5 ok');
       } else if (verb === 'DATA') {
         inData = true;
         say('354 go on');
-      } else if (verb === 'QUIT') socket.end('221 2.0.0 bye\r\n');
+      } else if (verb === 'MAIL') say(refusals.get('MAIL') ?? '250 2.1.0 ok');
+      else if (verb === 'QUIT') socket.end('221 2.0.0 bye\r\n');
       else if (verb === 'EHLO' && offersUtf8) say('250-tests\r\n250 SMTPUTF8');
       else say(verb === 'EHLO' ? '250 tests' : '250 2.0.0 ok');
     };
@@ -67,8 +71,8 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
         if (!inData) line(text);
         else {
           inData = false;
-          if (afterData === undefined) taken.push({ to, message: text.replaceAll('\r\n', '\n') });
-          say(afterData ?? '250 2.0.0 taken');
+          if (!refusals.has('.')) taken.push({ to, message: text.replaceAll('\r\n', '\n') });
+          say(refusals.get('.') ?? '250 2.0.0 taken');
         }
       }
     });
@@ -81,6 +85,7 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
     taken,
     greetings,
     answers,
+    refusals,
     get busy() {
       return state.busy;
     },

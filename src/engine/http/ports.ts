@@ -117,6 +117,8 @@ export abstract class ExampleCast {
 export abstract class Post {
   /** With `file`, letters are only written to a directory and reach nobody. */
   abstract readonly means: Mail['kind'];
+  /** Whether emails are waiting because the server takes none. Only the replica that sends them knows. */
+  abstract isDown(): boolean;
   /** @throws MailUnavailable when no letter can be sent now */
   abstract send(letter: Letter): Promise<Delivery>;
 }

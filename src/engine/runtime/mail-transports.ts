@@ -133,7 +133,7 @@ class SmtpMail implements Mail {
       await (await this.getTransport()).sendMail(toNodemailerMessage(letter, this.from));
       return { outcome: 'sent' };
     } catch (error) {
-      return classifyFailure(error as SmtpFailure);
+      return classifyFailure(error as SmtpFailure, this.from, letter.to);
     }
   }
 
@@ -233,18 +233,23 @@ function describeOutage({ code, message, response, command }: SmtpFailure, statu
   return message;
 }
 
+const ADDRESS = /[^\s<>"']+@[^\s<>"':;,]*[^\s<>"':;,.]/g;
+
 /** @throws MailUnavailable if the failure does not concern this particular letter */
-function classifyFailure(failure: SmtpFailure): Delivery {
+function classifyFailure(failure: SmtpFailure, from: string, to: string): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
   if (!responseCode && UNUSABLE_LETTER_CODES.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
-  // Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. An address may contain any word.
-  const said = response.replaceAll(/\S*@\S*/g, '');
-  if (/\bsender (address rejected|verify failed)/i.test(said))
+  // Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. They then name the sender alone.
+  const named = new Set(response.toLowerCase().match(ADDRESS));
+  const isNamed = (address: string): boolean => named.has(address.toLowerCase().match(ADDRESS)?.at(-1) ?? '');
+  if (responseCode && (command === 'MAIL FROM' || (command === 'RCPT TO' && isNamed(from) && !isNamed(to))))
     throw new SenderRefused(`the server refused the sender (${cause}); check from= in the mail URL`);
   if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
   // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
-  const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced) && !/\bsender\b/i.test(said);
-  return { outcome: isGone ? 'refused' : 'deferred', cause };
+  if (command === 'DATA') return { outcome: 'deferred', cause, isAfterText: true };
+  // In doubt, the address stays in use.
+  const maySaySender = /\bsender\b/i.test(response.replaceAll(ADDRESS, ''));
+  return { outcome: responseCode >= 500 && provesNoMailbox(enhanced) && !maySaySender ? 'refused' : 'deferred', cause };
 }

@@ -24,7 +24,7 @@ export type Delivery =
   /** The mailbox does not exist, so retrying is pointless. */
   | { readonly outcome: 'refused'; readonly cause: string }
   /** Retry later: the mailbox is full, or the server is busy or rejects this kind of letter. */
-  | { readonly outcome: 'deferred'; readonly cause: string };
+  | { readonly outcome: 'deferred'; readonly cause: string; readonly isAfterText?: true };
 
 export interface Mail {
   /** The transport's name, as recorded in events. */

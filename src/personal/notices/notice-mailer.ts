@@ -19,12 +19,12 @@ import {
   type Secrets,
   type Submission,
   type Views,
-  SenderRefused,
 } from '#runtime';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressNotice, type NoticeTables } from './addressing.ts';
 import type { ReachTables } from './alarm-reach.ts';
 import { composeNoticeEmail, type SiteInfo } from './letters.ts';
+import { MailOutage, type Attempt } from './mail-outage.ts';
 import type { HoldPost, RecordNotice } from './notice.commands.ts';
 import {
   ENDINGS,
@@ -50,8 +50,8 @@ export interface NoticeMailerParts {
   readonly clock: Clock;
   /** The base URL for links, without a trailing slash. */
   readonly site: { readonly url: string };
-  /** Called with the outcome of each email. */
-  readonly written?: (outcome: 'sent' | 'refused' | 'deferred' | 'unavailable') => void;
+  /** Called for each email that was tried. */
+  readonly written?: (attempt: Attempt, isOutage: boolean) => void;
   /** A unique id for this process, used for the lease on sending email. Absent if there are no other replicas. */
   readonly replica?: string;
 }
@@ -104,6 +104,7 @@ const countAttempts = ({ sent, failed, deferred }: Round): number => sent + fail
 const hasNoAttempts = (round: Round): boolean => countAttempts(round) === 0;
 
 export class NoticeMailer {
+  readonly outage: MailOutage;
   private readonly parts: NoticeMailerParts;
   private stopping = false;
   private heldUntil = 0;
@@ -111,6 +112,7 @@ export class NoticeMailer {
 
   constructor(parts: NoticeMailerParts) {
     this.parts = parts;
+    this.outage = new MailOutage(parts.mail);
   }
 
   /** Required by the executor's interface. The mailer needs no command object, so it returns the body unchanged. */
@@ -234,15 +236,12 @@ export class NoticeMailer {
       )
         return { ...round, left: { owed: from } };
       const written = await Promise.all(persons.map((person) => this.sendTo(person, owed, about, tables)));
-      const tried = written.filter(({ outcome }) => outcome !== 'nowhere');
-      for (const { outcome } of written) if (outcome !== 'nowhere') this.parts.written?.(outcome);
-      const [first] = tried;
-      if (
-        first?.outcome === 'unavailable' &&
-        tried.every(({ outcome }) => outcome === 'unavailable') &&
-        (first.error instanceof SenderRefused || !(await this.parts.mail.works()))
-      ) {
-        if (hasNoAttempts(round)) throw first.error;
+      const tried = written.filter((one) => one.outcome !== 'nowhere');
+      const isFirst = round.sent === 0 && owed.after === undefined;
+      const outage = await this.outage.judge(tried, isFirst, owed.tries !== undefined);
+      for (const one of tried) this.parts.written?.(one, outage !== undefined);
+      if (outage) {
+        if (hasNoAttempts(round)) throw outage;
         return { ...round, left: { owed: from, due: this.instantAfter(OUTAGE_RETRY_DELAY) } };
       }
       persons.forEach((person, index) => this.tallyResult(round, owed, person, written[index] as SendResult, tables));

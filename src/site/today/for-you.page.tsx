@@ -31,10 +31,20 @@ interface Props {
   readonly live: ComponentChildren;
   /** Whether to warn that the service cannot send email. */
   readonly noEmail: boolean;
+  readonly isMailDown: boolean;
   /** The reader's address, if it has yet to be confirmed. */
   readonly unconfirmed: string | undefined;
   readonly backup: BackupStatus | undefined;
 }
+
+const MailDown = ({ visit: { words } }: Pick<Props, 'visit'>) => (
+  <section class="tip">
+    <h2>{words.today.mailDown.title}</h2>
+    <p>
+      {words.today.mailDown.ask} <a href="/my-page/notices#test">{words.today.mailDown.test}</a>
+    </p>
+  </section>
+);
 
 const StartSomething = ({ visit }: Pick<Props, 'visit'>) => (
   <More visit={visit} label={visit.words.today.start}>
@@ -93,6 +103,7 @@ export function ForYou(props: Props) {
           visit.viewer.member && count > 0 && <StartSomething visit={visit} />,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
+          props.isMailDown && <MailDown visit={visit} />,
           ...(backup ? renderBackupWarnings({ visit, ...backup }) : []),
           isNewsFirst && newsSection,
           renderWelcome(visit),

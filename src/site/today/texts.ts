@@ -175,6 +175,11 @@ export const today = {
     },
   },
   allProtocols: 'All protocols',
+  mailDown: {
+    title: 'Emails are not going out',
+    ask: 'The mail server takes none, so tell members about open votes yourself. Ask the person who runs the service to check its mail settings. Emails that still matter go out once that is mended.',
+    test: 'Check with a test email',
+  },
   backup: {
     recent: message<{ when: string }>('Last full backup: {when}.'),
     old: message<{ days: number }>('The last full backup is {days} days old'),

@@ -131,6 +131,7 @@ export class TodayPages {
       steps: await nextSteps(visit, tables),
       live: await renderRunningLivePages(visit),
       noEmail: this.example === undefined && shouldWarnOfNoMail(this.post.means, viewer),
+      isMailDown: viewer.roles.includes('steward') && this.post.isDown(),
       unconfirmed: await this.unconfirmed(visit),
       backup: viewer.roles.includes('steward') ? await this.backups?.status() : undefined,
     });

@@ -320,7 +320,7 @@ export async function openToyService({
     evidenceLimit: new EvidenceLimit(1024),
     publicUrl: { url: 'http://toy.example' },
     outbound: new Outbound({ permitted: [] }),
-    post: { means: 'file', send: () => Promise.resolve({ outcome: 'sent' }) },
+    post: { means: 'file', isDown: () => false, send: () => Promise.resolve({ outcome: 'sent' }) },
   });
   edge = await openEdge(
     { module: ToyModule, imports: [http, NotesModule] },

@@ -65,7 +65,7 @@ describe('given a mail server', () => {
     expect(got(address)).toEqual(['confirmation', 'vote-opens', 'vote-closes', 'result']);
   });
 
-  test('when the server is down as a vote opens, then she is notified once it is back, or gets only the closing reminder if that is too late', async () => {
+  test('when the server is down as a vote opens, then she is notified once it is back, even on the vote’s last day', async () => {
     const before = got(address).length;
     server.busy = true;
     await votes('second');
@@ -80,7 +80,7 @@ describe('given a mail server', () => {
     await town.passes({ days: 6, hours: 1 });
     server.busy = false;
     await town.passes({ hours: 1 });
-    expect(got(address).slice(then)).toEqual(['vote-closes']);
+    expect(got(address).slice(then).toSorted()).toEqual(['vote-closes', 'vote-opens']);
     await town.passes({ days: 1 });
   });
 
