@@ -1,4 +1,4 @@
-// The README's "Found one alone", step by step, in the engine of Safari and over plain HTTP.
+// "Found one alone" from docs/start.md, step by step, in the engine of Safari and over plain HTTP.
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 import { begin, type Running } from '../cli/biolithic.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
