@@ -190,7 +190,8 @@ export const bench: Bench = {
     };
     // A first round each, not counted: compilers warm up, tokens are verified once.
     await interleaved(1, contenders);
-    against('votes', 'Durable votes', 'requests/s', ['at least', 10], await interleaved(rounds, contenders));
+    // No target: only our side checks a token, the roll and the charter.
+    against('votes', 'Durable votes', 'requests/s', undefined, await interleaved(rounds, contenders));
 
     const probe = await Probe.of(ours.port, voters, TOWN);
     const times = quick ? 4 : 8;
