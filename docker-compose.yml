@@ -7,7 +7,7 @@
 #
 # Every BIOLITHIC_ setting in .env reaches the service, except the three under x-container. An upgrade replaces this file, so put any other
 # change into docker-compose.override.yml.
-# The last two set-ups are for trying things out on one machine: the nodes talk without TLS. docs/operations.md says what to change for production.
+# The last two set-ups are for trying things out on one machine: the nodes talk without TLS. docs/eventstoredb.md says what to change for production.
 
 x-biolithic: &biolithic
   build: .
@@ -35,7 +35,7 @@ x-biolithic-environment: &biolithic-environment
   BIOLITHIC_BACKUPS: ${BIOLITHIC_BACKUPS:-/data/backups}
 
 x-eventstoredb: &eventstoredb
-  # docs/operations.md says which versions have been tried.
+  # docs/eventstoredb.md says which versions have been tried.
   image: ${ESDB_IMAGE:-eventstore/eventstore:23.10.8-bookworm-slim}
   # Not on-failure: a deposed leader exits with code 0, and must be started again.
   restart: unless-stopped

@@ -1,5 +1,5 @@
 // Creates the accounts `biolithic` and `reports` on an EventStoreDB cluster, and closes our streams to all others.
-// It REPLACES the whole cluster's default rights. Read "Accounts" in docs/operations.md first.
+// It REPLACES the whole cluster's default rights. Read "Accounts" in docs/eventstoredb.md first.
 import { EventStoreDBClient, jsonEvent } from '@eventstore/db-client';
 import { readFileSync } from 'node:fs';
 const { LEADER, ADMIN_PASSWORD, SERVICE_PASSWORD, REPORTS_PASSWORD, NODE_EXTRA_CA_CERTS: CA } = process.env;

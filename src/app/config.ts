@@ -262,7 +262,7 @@ export function formatOptionsHelp(): string {
     .join('\n');
 }
 
-/** The options as a Markdown table, for the operations manual. It leaves out the variables, which follow the flags. */
+/** The options as a Markdown table, for docs/reference.md. It leaves out the variables, which follow the flags. */
 export function formatOptionsTable(): string {
   const escapeCell = (text: string) => text.replaceAll('|', '\\|');
   const rows = entries.map(

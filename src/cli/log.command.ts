@@ -68,7 +68,7 @@ async function compareLocalCopyWithCluster(config: Config): Promise<void> {
     if (difference)
       throw new Failure(
         'CopyDiffers',
-        `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Keep this copy, and see "If the cluster loses events" in the operations manual`,
+        `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Keep this copy, and see "If the cluster loses events" in docs/eventstoredb.md`,
       );
     const checked = progress.end(compared);
     printLine(
@@ -93,7 +93,7 @@ async function checkClusterLinks(config: Config): Promise<void> {
   if (fault !== undefined)
     throw new Failure(
       'LinksDiffer',
-      `${stream} is wrong: ${fault}. The log itself is whole; see "The stream of links" in the operations manual`,
+      `${stream} is wrong: ${fault}. The log itself is whole; see "The stream of links" in docs/eventstoredb.md`,
     );
   printLine(
     unlinked === 0

@@ -19,20 +19,20 @@ const source = filesIn('src', '.ts').map(read).join('\n');
 /** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
 
-test('the operations manual lists every option', () => {
-  expect(read('docs/operations.md')).toContain(formatOptionsTable());
+test('docs/reference.md lists every option', () => {
+  expect(read('docs/reference.md')).toContain(formatOptionsTable());
 });
 
-test('the operations manual names every command of the command line', () => {
+test('docs/reference.md names every command of the command line', () => {
   const commands = [...source.matchAll(/\.command\('([a-z]+)'\)/g)].map(([, name]) => name ?? '');
   expect(commands.length).toBeGreaterThan(5);
-  const named = codeIn(read('docs/operations.md'))
+  const named = codeIn(read('docs/reference.md'))
     .filter((code) => code.startsWith('biolithic '))
     .map((code) => code.split(' '));
   expect(commands.filter((name) => !named.some((words) => words.includes(name)))).toEqual([]);
 });
 
-test('the operations manual explains exactly the metrics that the program has', () => {
+test('docs/reference.md explains exactly the metrics that the program has', () => {
   const metrics = new Metrics();
   metrics.registerGauges({
     logPosition: () => 0,
@@ -48,7 +48,7 @@ test('the operations manual explains exactly the metrics that the program has', 
     .getMetricsAsArray()
     .map(({ name }) => name)
     .filter((name) => !/^biolithic_(process|nodejs)_/.test(name));
-  const explained = codeIn(read('docs/operations.md')).flatMap(
+  const explained = codeIn(read('docs/reference.md')).flatMap(
     (code) => /^(biolithic_[a-z_]+[a-z])(?:\{.*\})?$/.exec(code)?.[1] ?? [],
   );
   expect([...new Set(explained)].toSorted()).toEqual(own.toSorted());

@@ -33,7 +33,7 @@ const WRITE_TIMEOUT = 10_000;
 /** How long stopping waits for the last round, in ms. */
 const LAST_ROUND = 1_000;
 
-const SEE_THE_MANUAL = 'see "The stream of links" in the operations manual';
+const SEE_THE_MANUAL = 'see "The stream of links" in docs/eventstoredb.md';
 
 export interface LinkerOptions {
   /** The user of the connection string, if it names one. */

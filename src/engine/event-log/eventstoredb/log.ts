@@ -45,7 +45,7 @@ export interface EventStoreDbLimits {
 /** How long the cluster may be unreachable before the status says so, in ms. */
 const BLIP = 1_000;
 
-const KEEP_THE_COPY = 'keep the local copy, and see "If the cluster loses events" in the operations manual';
+const KEEP_THE_COPY = 'keep the local copy, and see "If the cluster loses events" in docs/eventstoredb.md';
 
 export class EventStoreDbLog implements EventLog {
   readonly namespace: string;
