@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
 import { readRecorded } from '#site/reference/start/recorded.ts';
-import { NEW_COMMUNITY, SHELL_FUNCTIONS } from '#site/reference/start/setup.ts';
+import { NEW_COMMUNITY } from '#site/reference/start/setup.ts';
 import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
@@ -54,11 +54,13 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
     expect(programOutput.slice(-2)).toEqual([`2000-01-01 ${'█'.repeat(40)} 4960`, 'On record: glass-cullet']);
 
     const program = read('test/client/first.ts').trimEnd();
+    const helpers = read('examples/helpers.sh').trimEnd();
     if (process.env['BIOLITHIC_TEST_RECORD'])
-      writeFileSync(fileAt(RECORDED), `${JSON.stringify({ responses, program }, undefined, 2)}\n`);
+      writeFileSync(fileAt(RECORDED), `${JSON.stringify({ responses, program, helpers }, undefined, 2)}\n`);
     const recorded = readRecorded();
     expect(withoutRandomness(recorded.responses)).toEqual(withoutRandomness(responses));
     expect(recorded.program).toBe(program);
+    expect(recorded.helpers).toBe(helpers);
 
     const page = await (await fetch(`${service.url}/docs`)).text();
     const routes = CHAPTERS.flatMap(({ steps }) => steps).map(({ route }) => route);
@@ -66,13 +68,14 @@ shellTest('“Start here” shows the real responses and program (BIOLITHIC_TEST
   }),
 );
 
-shellTest('“Start here” also finds yesterday on the system clock, which has no route', () =>
+shellTest('“Start here” also works with only an address, a token and pasted helpers, on the system clock', () =>
   withService('system', async (service) => {
     const step = CHAPTERS.flatMap(({ steps }) => steps).find(({ id }) => id === 'yesterday');
     const { zara } = await TestTown.found(service);
     const yesterday = () => new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
     const before = yesterday();
-    const printed = await runInBash(`${SHELL_FUNCTIONS}\nMEMBER=${zara.token}\n${step?.script}\nlast .rows`, service);
+    const lines = [`cd /; URL=${service.url} MEMBER=${zara.token}`, readRecorded().helpers, step?.script, 'last .rows'];
+    const printed = await runInBash(lines.join('\n'), service);
     expect([before, yesterday()].map((day) => `${day}\n[]\n`)).toContain(printed);
   }),
 );

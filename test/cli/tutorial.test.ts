@@ -1,11 +1,12 @@
 // docs/tutorial.md, pasted into bash beside an empty trial.
-import { readFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { NEW_COMMUNITY, SHELL_FUNCTIONS } from '#site/reference/start/setup.ts';
+import { LOAD_HELPERS, NEW_COMMUNITY, VARIABLES } from '#site/reference/start/setup.ts';
 import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { runInBash, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { withTrial } from './biolithic.ts';
+import { begin, BIN } from './biolithic.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const tutorial = read('docs/tutorial.md');
@@ -15,8 +16,12 @@ const blocksOf = (text: string, language: string): string =>
 /** How long a token is valid, and the progress of a slow rebuild. */
 const ASIDES = /^(Valid until|Building) .*\n/gm;
 
-/** What the service does by itself can come between two steps, so positions may differ. */
-const withoutPositions = (output: string): string => output.replace(/^\d+ /gm, '# ');
+/** Ids and times differ in each run. So can positions, since the service does some things by itself. */
+const withoutWhatVaries = (output: string): string =>
+  output
+    .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'ID')
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME')
+    .replace(/("position": ?)\d+/g, '$1#');
 
 /** Puts … in the place of whatever the tutorial leaves out, so that a failure shows the lines that differ. */
 function shortenLike(shown: string, printed: string): string {
@@ -25,40 +30,81 @@ function shortenLike(shown: string, printed: string): string {
   return new RegExp(`^${pattern.join('\n[^]+\n')}$`).test(printed) ? shown : printed;
 }
 
-shellTest('the tutorial prints what it shows and no error, and checks a file without a service', async () => {
-  const data = temporaryDirectory();
-  const projection = `${data.path}/refused.mts`;
-  const [online = '', offline = '', ...restarts] = tutorial
-    .replaceAll(' refused.mts', ` ${projection}`)
-    .split(/Stop the trial with Ctrl-C|Start the trial again/);
+/** Stands in for the checkout or the package, because other tests may write to the real one meanwhile. */
+function copyProject(to: string): void {
+  cpSync(new URL('../../examples', import.meta.url), join(to, 'examples'), { recursive: true });
+  mkdirSync(join(to, 'bin'));
+  symlinkSync(BIN, join(to, 'bin/biolithic'));
+}
+
+const filesIn = (cwd: string): string[] =>
+  globSync(['**', '**/.*'], { cwd }).map((file) => `${file} ${statSync(join(cwd, file)).mtimeMs}`);
+
+/** Pastes the tutorial into bash in `cwd`, with `work` for /tmp/tutorial, and returns what it prints. */
+async function follow(text: string, cwd: string, work: string): Promise<string> {
+  const moved = text.replaceAll('/tmp/tutorial', work);
+  const [empty = '', withFile = ''] = [...moved.matchAll(/^ {4}npm start -- (.*)$/gm)].map(([, flags]) => flags);
+  const [online = '', offline = '', ...restarts] = moved.split(/Stop the trial|Start the trial again/);
+  const shell = join(work, 'shell.sh');
+  const save = `{ declare -p ROOT PATH key reply MEMBER; declare -f; echo "cd $PWD"; } > ${shell}`;
+
+  const paste = (lines: string, url: string) =>
+    runInBash(`exec 2>&1\ncd ${cwd}\n${lines}`, { url, data: join(work, 'data') });
+  const goOn = (part: string, url: string) => paste(`source ${shell}\nURL=${url}\n${blocksOf(part, 'sh')}`, url);
+  let url = '';
+  async function whileRunning(flags: string, use: () => Promise<string>): Promise<string> {
+    const trial = begin(['start', ...flags.split(' '), '--port', '0'], { cwd });
+    try {
+      [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
+      return await use();
+    } finally {
+      trial.interrupt();
+      await trial.ended;
+    }
+  }
+
+  let printed = await whileRunning(empty, () => paste(blocksOf(online, 'sh') + save, url));
+  printed += await goOn(offline, url);
+  for (const part of restarts) printed += await whileRunning(withFile, () => goOn(part, url));
+  return printed.replace(ASIDES, '');
+}
+
+const [, INSTALLED = ''] = /with the installed package: (.*)/.exec(tutorial) ?? [];
+
+shellTest.each([
+  ['a checkout', '.', tutorial],
+  ['a project with the package', 'node_modules/biolithic', tutorial.replace('ROOT=$PWD ', `${INSTALLED} `)],
+])('in %s, the tutorial prints what it shows and no error, and leaves no file there', async (_, root, text) => {
+  const place = temporaryDirectory();
   try {
-    const variables = `${data.path}/variables.sh`;
-    const script = blocksOf(online, 'sh').replace('/tmp/tutorial', data.path);
-    let url = '';
-    const run = (lines: string) => runInBash(`exec 2>&1\n${lines}`, { url, data: data.path });
-    const first = await withTrial(data.path, (address) => {
-      url = address;
-      return run(`${script}\ndeclare -p PATH key file reply MEMBER > ${variables}; declare -f >> ${variables}`);
-    });
-    const goOn = (part: string) => run(`source ${variables}\nURL=${url}\n${blocksOf(part, 'sh')}`);
-    let last = await goOn(offline);
-    for (const part of restarts)
-      last += await withTrial(data.path, (address) => ((url = address), goOn(part)), ['--projection', projection]);
-    const printed = (first + last).replace(ASIDES, '');
-    const shown = withoutPositions(blocksOf(tutorial, 'text'));
-    expect(shortenLike(shown, withoutPositions(printed))).toBe(shown);
+    const project = join(place.path, 'project');
+    copyProject(join(project, root));
+    const before = filesIn(project);
+
+    const printed = await follow(text, project, join(place.path, 'tutorial'));
+
+    const shown = withoutWhatVaries(blocksOf(tutorial, 'text'));
+    expect(shortenLike(shown, withoutWhatVaries(printed))).toBe(shown);
+    expect(filesIn(project)).toEqual(before);
   } finally {
-    data.remove();
+    place.remove();
   }
 });
 
-test('the tutorial has the functions, the founding and the commands of “Start here”', () => {
-  expect(tutorial).toContain(SHELL_FUNCTIONS);
-  expect(read('examples/found-rivermouth.sh')).toContain(NEW_COMMUNITY.script);
+test('the first request is plain curl with its whole response, and the tutorial defines no function', () => {
+  const [, request = '', response = ''] = /^```sh\n(curl .*?)^```\n```text\n(.*?)^```/ms.exec(tutorial) ?? [];
+  expect(tutorial.indexOf(request)).toBeLessThan(tutorial.indexOf(LOAD_HELPERS));
+  expect(response).not.toContain('…');
+  expect(JSON.parse(response)).toMatchObject({ events: [{ type: 'ProposalDrafted' }] });
+  expect(blocksOf(tutorial, 'sh')).not.toMatch(/^\w+\(\) \{/m);
+});
 
-  const squeeze = (script: string): string => script.replace(/\\\n|\s/g, '');
+test('the tutorial has the setup and the commands of “Start here”', () => {
+  for (const lines of [VARIABLES, NEW_COMMUNITY.script, LOAD_HELPERS]) expect(tutorial).toContain(lines);
+
+  const squeeze = (script: string): string => script.replace(/\\\n|\s|\/tmp\//g, '');
   const steps = squeeze(CHAPTERS.flatMap((chapter) => chapter.steps.map(({ script }) => script)).join(''));
-  const commands = tutorial.match(/^api \$\w+ (POST|PUT) [^|]+/gm) ?? [];
+  const commands = tutorial.match(/^curl -sS \$URL\/proposals [^`]+|^api \$\w+ (POST|PUT) [^|]+/gm) ?? [];
   expect(commands).toHaveLength(7);
   expect(commands.filter((command) => !steps.includes(squeeze(command)))).toEqual([]);
 });

@@ -3,9 +3,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { test } from '@jest/globals';
-import { SHELL_FUNCTIONS, type Setup } from '#site/reference/start/setup.ts';
+import { LOAD_HELPERS, VARIABLES, type Setup } from '#site/reference/start/setup.ts';
 import { CHAPTERS } from '#site/reference/start/steps.ts';
 import { CHILD_ENV } from './child-env.ts';
+import { temporaryDirectory } from './temporary.ts';
 
 interface Served {
   readonly url: string;
@@ -34,12 +35,16 @@ const BREAK = '--next-step--';
 /** Follows "Start here" from top to bottom. Returns what each step prints, and what the typed program prints. */
 export async function followStartHere(setup: Setup, service: Served) {
   const steps = CHAPTERS.flatMap((chapter) => chapter.steps);
+  const [first, second, ...rest] = steps.map(({ script }) => script);
+  const files = temporaryDirectory();
   const scripts = [
-    `${SHELL_FUNCTIONS}\n${setup.script}`,
-    ...steps.map(({ script }) => script),
+    `${VARIABLES}\n${setup.script}`,
+    first?.replaceAll('/tmp/', `${files.path}/`),
+    `${LOAD_HELPERS}\n${second}`,
+    ...rest,
     `"${process.execPath}" test/client/first.ts`,
   ];
-  const printed = await runInBash(scripts.join(`\necho ${BREAK}\n`), service);
+  const printed = await runInBash(scripts.join(`\necho ${BREAK}\n`), service).finally(() => files.remove());
   const [, ...parts] = printed.split(BREAK).map((part) => part.trim());
   return {
     responses: Object.fromEntries(steps.map(({ id }, index) => [id, parts[index] ?? ''])),

@@ -6,6 +6,8 @@ interface Recorded {
   readonly responses: Readonly<Record<string, string>>;
   /** The text of test/client/first.ts. */
   readonly program: string;
+  /** The text of examples/helpers.sh, which the image does not have. */
+  readonly helpers: string;
 }
 
 export const readRecorded = (): Recorded =>

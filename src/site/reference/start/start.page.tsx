@@ -5,7 +5,7 @@ import type { Reference } from '../reference.ts';
 import { NamingTable } from './naming.tsx';
 import { readRecorded } from './recorded.ts';
 import { Response } from './response.tsx';
-import { EXAMPLE_TOWN, NEW_COMMUNITY, SHELL_FUNCTIONS, type Setup } from './setup.ts';
+import { EXAMPLE_TOWN, LOAD_HELPERS, NEW_COMMUNITY, VARIABLES, type Setup } from './setup.ts';
 import { CHAPTERS, type Step } from './steps.ts';
 
 const recorded = readRecorded();
@@ -33,6 +33,7 @@ export const StartHere = ({ reference }: { readonly reference: Reference }) => (
         {steps.map((step) => (
           <StepEntry step={step} reference={reference} />
         ))}
+        {id === 'propose' && <LoadHelpers />}
       </section>
     ))}
     <TypedClient />
@@ -55,32 +56,44 @@ const GetTokens = () => (
     </p>
     <p>
       Start the example town with <code>{EXAMPLE_TOWN.start}</code>, or with <code>npx biolithic start --example</code>{' '}
-      if you installed the package. Open bash in the same folder, and paste these two functions. They need curl and jq.
-      Every command needs an{' '}
-      <a href="/docs/shared#Idempotency-Key">
-        <code>Idempotency-Key</code>
-      </a>
-      , which makes it safe to resend.
+      if you installed the package. Open bash in the same folder. You also need curl and jq.
     </p>
-    <pre>{SHELL_FUNCTIONS}</pre>
-    <p>
-      Get the tokens of a member, a steward and an outsider. In a real community, you get your own on My page, under
-      More → Tokens for your own programs.
-    </p>
+    <pre>{VARIABLES}</pre>
+    <p>Get the tokens of a member, a steward and an outsider.</p>
     <pre>{scriptOf(EXAMPLE_TOWN)}</pre>
     <details>
       <summary>Or found a new community</summary>
       <p>
-        Start it with <code>{NEW_COMMUNITY.start}</code>. Paste the two functions, and then this. A service on a
-        simulated clock cannot be restarted: delete its data to begin again.
+        Start it with <code>{NEW_COMMUNITY.start}</code>. Set the three variables above, and then paste this. A service
+        on a simulated clock cannot be restarted: delete its data to begin again.
       </p>
       <pre>{scriptOf(NEW_COMMUNITY)}</pre>
     </details>
-    <p>
-      The steps below work in both. The responses are from the new community, and <code>jq</code> shortens the long
-      ones.
-    </p>
+    <details>
+      <summary>Or use a service that somebody else runs</summary>
+      <p>
+        Get your token on My page, under More → Tokens for your own programs. Set <code>MEMBER</code> to it, and{' '}
+        <code>URL</code> to the service’s address. Some steps need a steward, an outsider or the operator. In a real
+        community, whatever you send stays on record.
+      </p>
+    </details>
+    <p>The responses are from the new community. The first is whole, and jq shortens some of the others.</p>
   </section>
+);
+
+const LoadHelpers = () => (
+  <>
+    <p>
+      From here on, two helpers save typing. <code>api TOKEN METHOD PATH</code> is the same curl command, with a new{' '}
+      <a href="/docs/shared#Idempotency-Key">key</a> each time. <code>last .id</code> picks a value from its last
+      response.
+    </p>
+    <pre>{LOAD_HELPERS}</pre>
+    <details>
+      <summary>If you do not have that file, paste its text</summary>
+      <pre>{recorded.helpers}</pre>
+    </details>
+  </>
 );
 
 function StepEntry({ step, reference }: { readonly step: Step; readonly reference: Reference }) {

@@ -7,7 +7,7 @@ export interface Step {
   readonly route: string;
   /** Backquotes mark code. */
   readonly text: string;
-  /** Bash that uses the functions and tokens of setup.ts. */
+  /** Bash that uses the tokens of setup.ts. All but the first step also use examples/helpers.sh. */
   readonly script: string;
   /** Whether the page hides the response until the reader opens it. */
   readonly isFolded?: true;
@@ -24,9 +24,15 @@ const PROPOSE: readonly Step[] = [
     id: 'draft',
     route: 'ProposalController.draft',
     text:
-      'The member drafts a protocol that keeps glass from outsiders. A command responds once it is durable and in ' +
-      'effect, with its `events`, their `position` in the log and the `id` of what it created.',
-    script: `api $MEMBER POST /proposals -d '{
+      'The member drafts a protocol that keeps glass from outsiders. Every command needs an `Idempotency-Key` of its ' +
+      'own, which you choose. If you send it again with that key, you get the same response, and no second draft. ' +
+      'The response comes once the command is durable and in effect. It has the `events`, their `position` in the ' +
+      'log and the `id` of the new proposal.',
+    script: `curl -sS $URL/proposals -o /tmp/draft.json \\
+  -H "Authorization: Bearer $MEMBER" \\
+  -H 'Content-Type: application/json' \\
+  -H 'Idempotency-Key: my-first-proposal' \\
+  -d '{
   "title": "Glass stays here",
   "prose": "We need it for the greenhouses.",
   "measure": {
@@ -39,14 +45,18 @@ const PROPOSE: readonly Step[] = [
       "parties": "all-external"
     }]
   }
-}' | jq 'del(.events[].data)'
-proposal=$(last .id)`,
+}'
+jq . /tmp/draft.json
+proposal=$(jq -r .id /tmp/draft.json)`,
   },
+];
+
+const CALL: readonly Step[] = [
   {
     id: 'submit',
     isFolded: true,
     route: 'ProposalController.submit',
-    text: 'She submits it.',
+    text: 'The member submits her draft.',
     script: 'api $MEMBER POST /proposals/$proposal/submission',
   },
   {
@@ -249,6 +259,7 @@ api $MEMBER GET "/proposals?asOf=$yesterday&limit=1" |
 
 export const CHAPTERS: readonly Chapter[] = [
   { id: 'propose', title: 'Propose', steps: PROPOSE },
+  { id: 'call', title: 'Call the vote', steps: CALL },
   { id: 'vote', title: 'Vote', steps: VOTE },
   { id: 'defend', title: 'Be refused, and report sabotage', steps: DEFEND },
   { id: 'watch', title: 'Watch custody', steps: WATCH },
