@@ -225,7 +225,7 @@ configs:
       }
       # Commands go to one replica while it is up. Two that compete for the same lot would leave void events in the store.
       upstream commands {
-        server replica1:2147 max_fails=1 fail_timeout=30s;
+        server replica1:2147 max_fails=1 fail_timeout=5s;
         server replica2:2147 max_fails=0 backup;
         keepalive 64;
       }
@@ -249,6 +249,8 @@ configs:
           proxy_buffering off;
           # After this much silence, a replica counts as frozen. The feed sends a heartbeat every 15 seconds.
           proxy_read_timeout 90s;
+          # Phones give up sooner than that, which would otherwise hide a frozen replica.
+          proxy_ignore_client_abort on;
           # A replica that is not ready says 503; the other one may be. Commands carry an Idempotency-Key, so sending one again is safe.
           proxy_next_upstream error timeout http_503 non_idempotent;
         }

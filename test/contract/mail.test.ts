@@ -125,7 +125,10 @@ describe('a server’s reply', () => {
   ])('about the sender is not blamed on the mailbox: %s', async (said) => {
     const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
     server.answers.set('innocent@quay.example', said);
-    await expect(mail.send(letter({ to: 'innocent@quay.example' }))).rejects.toThrow('refused the sender');
+    expect(await mail.send(letter({ to: 'innocent@quay.example' }))).toMatchObject({
+      outcome: 'deferred',
+      mayBeGeneral: true,
+    });
     mail.close();
   });
 
@@ -177,7 +180,7 @@ test('every connection greets with the name of the public host', async () => {
 
 test('a refusal after DATA never proves that a mailbox is gone', async () => {
   expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([
-    { outcome: 'deferred', cause: '550 5.1.1', isAfterText: true },
+    { outcome: 'deferred', cause: '550 5.1.1', mayBeGeneral: true },
   ]);
 });
 

@@ -241,14 +241,14 @@ function classifyFailure(failure: SmtpFailure, from: string, to: string): Delive
   if (!responseCode && UNUSABLE_LETTER_CODES.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
+  if (responseCode && command === 'MAIL FROM')
+    throw new SenderRefused(`the server refused the sender (${cause}); check from= in the mail URL`);
+  if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
   // Postfix and Exim refuse a sender only at RCPT TO, some with a mailbox's code. They then name the sender alone.
   const named = new Set(response.toLowerCase().match(ADDRESS));
   const isNamed = (address: string): boolean => named.has(address.toLowerCase().match(ADDRESS)?.at(-1) ?? '');
-  if (responseCode && (command === 'MAIL FROM' || (command === 'RCPT TO' && isNamed(from) && !isNamed(to))))
-    throw new SenderRefused(`the server refused the sender (${cause}); check from= in the mail URL`);
-  if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
   // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
-  if (command === 'DATA') return { outcome: 'deferred', cause, isAfterText: true };
+  if (command === 'DATA' || (isNamed(from) && !isNamed(to))) return { outcome: 'deferred', cause, mayBeGeneral: true };
   // In doubt, the address stays in use.
   const maySaySender = /\bsender\b/i.test(response.replaceAll(ADDRESS, ''));
   return { outcome: responseCode >= 500 && provesNoMailbox(enhanced) && !maySaySender ? 'refused' : 'deferred', cause };

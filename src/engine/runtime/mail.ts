@@ -24,7 +24,12 @@ export type Delivery =
   /** The mailbox does not exist, so retrying is pointless. */
   | { readonly outcome: 'refused'; readonly cause: string }
   /** Retry later: the mailbox is full, or the server is busy or rejects this kind of letter. */
-  | { readonly outcome: 'deferred'; readonly cause: string; readonly isAfterText?: true };
+  | {
+      readonly outcome: 'deferred';
+      readonly cause: string;
+      /** Set if the server refused the text, or named the sender. It may then refuse everybody's. */
+      readonly mayBeGeneral?: true;
+    };
 
 export interface Mail {
   /** The transport's name, as recorded in events. */

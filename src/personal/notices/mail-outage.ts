@@ -3,19 +3,23 @@ import { MailUnavailable, SenderRefused, type Delivery, type Mail } from '#runti
 
 export type Attempt = Delivery | { readonly outcome: 'unavailable'; readonly error: MailUnavailable };
 
-/** The enhanced status codes (RFC 3463) that are about a mailbox, and our own reasons not to try an address. */
-const ABOUT_ONE_MAILBOX = /^(\D|\d+ \d\.2\.)/;
+/** The enhanced status codes (RFC 3463) that are about one recipient, and our own reasons not to try an address. */
+const ABOUT_ONE_MAILBOX = /^(\D|\d+ \d\.(2\.\d+|1\.[123])$)/;
 
-/** A refusal of one person's address says nothing about the others. A refusal of the text does. */
-function findCommonRefusal(attempts: readonly Attempt[]): MailUnavailable | undefined {
-  const refusals = attempts.flatMap((one) =>
-    one.outcome === 'deferred' && !ABOUT_ONE_MAILBOX.test(one.cause) ? one : [],
+type Refusal = Extract<Delivery, { outcome: 'deferred' }>;
+
+/** `first`: nobody has got this notice yet. `later`: some have. `retry`: these people were refused before. */
+type Stage = 'first' | 'later' | 'retry';
+
+const listRefusals = (attempts: readonly Attempt[]): Refusal[] =>
+  attempts.flatMap((one) =>
+    one.outcome === 'deferred' && (one.mayBeGeneral || !ABOUT_ONE_MAILBOX.test(one.cause)) ? one : [],
   );
-  const [first] = refusals;
-  if (!first || refusals.length < attempts.length || (refusals.length === 1 && !first.isAfterText)) return undefined;
-  return new MailUnavailable(
-    `the server refuses every email (${first.cause}); check from= in the mail URL, and the account`,
-  );
+
+/** How many refusals with the same cause show an outage. Fewer may be trouble with those people's addresses. */
+function countNeeded({ mayBeGeneral }: Refusal, stage: Stage): number {
+  if (mayBeGeneral) return stage === 'first' ? 1 : 2;
+  return stage === 'retry' ? Infinity : 2;
 }
 
 export class MailOutage {
@@ -36,17 +40,24 @@ export class MailOutage {
   /**
    * Takes note of a batch, and says why it must wait, if it must. Refused first tries do not wait, so that they cannot
    * hold up the people after them.
-   * @param isFirst whether these are the first emails of their notice
    */
-  async judge(attempts: readonly Attempt[], isFirst: boolean, isRetry: boolean): Promise<MailUnavailable | undefined> {
-    const [first] = attempts;
-    if (attempts.some(({ outcome }) => outcome === 'sent')) this.noteSent();
-    if (first?.outcome === 'unavailable' && attempts.every(({ outcome }) => outcome === 'unavailable'))
-      return first.error instanceof SenderRefused || !(await this.mail.works())
-        ? (this.cause = first.error)
-        : undefined;
-    // A retry goes only to those who were refused before, so it proves little, unless we know nothing else.
-    if (isRetry ? !this.hasSent : isFirst) this.cause = findCommonRefusal(attempts) ?? this.cause;
-    return isRetry && first && attempts.every(({ outcome }) => outcome === 'deferred') ? this.cause : undefined;
+  async judge(attempts: readonly Attempt[], stage: Stage): Promise<MailUnavailable | undefined> {
+    if (attempts.some(({ outcome }) => outcome === 'sent')) return void this.noteSent();
+    const error = attempts.find((one) => one.outcome === 'unavailable')?.error;
+    if (error && (error instanceof SenderRefused || !(await this.mail.works()))) {
+      this.cause = error;
+      return error;
+    }
+    const refusals = listRefusals(attempts);
+    // After a restart, retries may be all that we know of the server.
+    const known = this.hasSent ? stage : 'first';
+    const common = refusals.find(
+      (one) => refusals.filter(({ cause }) => cause === one.cause).length >= countNeeded(one, known),
+    );
+    if (common)
+      this.cause = new MailUnavailable(
+        `the server refuses every email (${common.cause}); check from= in the mail URL, and the account`,
+      );
+    return stage === 'retry' && refusals.length > 0 ? this.cause : undefined;
   }
 }

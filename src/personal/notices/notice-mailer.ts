@@ -237,8 +237,8 @@ export class NoticeMailer {
         return { ...round, left: { owed: from } };
       const written = await Promise.all(persons.map((person) => this.sendTo(person, owed, about, tables)));
       const tried = written.filter((one) => one.outcome !== 'nowhere');
-      const isFirst = round.sent === 0 && owed.after === undefined;
-      const outage = await this.outage.judge(tried, isFirst, owed.tries !== undefined);
+      const stage = round.sent === 0 && owed.after === undefined ? 'first' : 'later';
+      const outage = await this.outage.judge(tried, owed.tries === undefined ? stage : 'retry');
       for (const one of tried) this.parts.written?.(one, outage !== undefined);
       if (outage) {
         if (hasNoAttempts(round)) throw outage;

@@ -49,7 +49,8 @@ async function openVoteAndWaitADay(): Promise<void> {
 test.each([
   ['MAIL', '553 5.1.8 dominio desconhecido'],
   ['RCPT', '554 5.7.1 Zugriff verweigert'],
-  ['.', '554 Message rejected'],
+  ['RCPT', '550 5.1.1 <town@quay.example>: Absender unbekannt'],
+  ['.', '554 5.2.252 Message rejected'],
 ] as const)(
   'refused at %s, emails wait, stewards and the output say so, and they go out after the mend',
   async (stage, reply) => {
@@ -67,12 +68,25 @@ test.each([
   },
 );
 
-test('one refused address is no outage, but the output says that an email was not taken', async () => {
-  server.answers.set('mara@quay.example', '554 5.7.1 denied by policy');
+test('a full mailbox does not hide an outage', async () => {
+  server.answers.set('mara@quay.example', '552 5.2.2 full');
+  server.refusals.set('.', '554 Message rejected');
   await openVoteAndWaitADay();
-  expect(logged).toMatch(/"reason":"554 5.7.1".*an email was not taken/);
-  expect(await todayOf(town.zara)).not.toContain(WARNING);
-  server.answers.clear();
-  await town.passes({ hours: 1 });
+  expect(await todayOf(town.zara)).toContain(WARNING);
+  server.refusals.clear();
+  await town.passes({ minutes: 5 });
   expect(listToldOfVote()).toEqual(['noor@quay.example']);
 });
+
+test.each(['denied by policy', 'mail from town@quay.example is blocked'])(
+  'one refused address is no outage, but the output says that an email was not taken: %s',
+  async (reply) => {
+    server.answers.set('mara@quay.example', `554 5.7.1 ${reply}`);
+    await openVoteAndWaitADay();
+    expect(logged).toMatch(/"reason":"554 5.7.1".*an email was not taken/);
+    expect(await todayOf(town.zara)).not.toContain(WARNING);
+    server.answers.clear();
+    await town.passes({ hours: 1 });
+    expect(listToldOfVote()).toEqual(['noor@quay.example']);
+  },
+);
