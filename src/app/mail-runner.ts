@@ -68,7 +68,8 @@ export function createMailRunner({
     written(attempt, isOutage) {
       written(isOutage ? 'unavailable' : attempt.outcome);
       if (isOutage || attempt.outcome === 'sent') return;
-      logger.warn({ reason: 'cause' in attempt ? attempt.cause : attempt.error.message }, 'an email was not taken');
+      const own = 'cause' in attempt ? attempt.cause : attempt.error.message;
+      logger.warn({ reason: postman.outage.cause?.message ?? own }, 'an email was not taken');
     },
     // Only one process writes to a local log, so it needs no replica id.
     ...(config.eventLog === 'sqlite' ? {} : { replica: run }),
