@@ -58,7 +58,7 @@ export const readStockTables = async (books: Books, position = books.position): 
 
 const sum = (amounts: readonly string[]): string => amounts.reduce(addAmounts, '0');
 const unsigned = (amount: string): string => amount.replace('-', '');
-const toAmount = (amount: number): string => String(Number(amount.toFixed(3)) || 0);
+const toAmount = (amount: number): string => String(Number(amount.toFixed(6)) || 0);
 
 /** Like `roundProduct`, but the first factor may be negative. */
 export function roundSigned([first = '0', ...rest]: readonly string[], currency: string, divisor = '1'): string {

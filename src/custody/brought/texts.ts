@@ -55,7 +55,7 @@ export const brought = {
     nobody: 'There are no shares: in this period, no member gave the community anything by weight.',
     how: {
       sold: message<{ total: string; worth: string; part: string | undefined }>(
-        'Each material’s income goes to those who brought it, oldest loads first.{hasPart, select, true { Members’ loads fetched {worth}, and {total} is shared. So everybody gets {part} of what theirs fetched.} other {}}',
+        'Each material’s income goes to those who brought it, oldest loads first. Loads of the same day share it in proportion.{hasPart, select, true { Members’ loads fetched {worth}, and {total} is shared. So everybody gets {part} of what theirs fetched.} other {}}',
       ),
       value: message<{ total: string; worth: string; part: string | undefined }>(
         '{total} is shared by a price list. At these prices, all loads together are worth {worth}.{hasPart, select, true { So everybody gets {part} of what their loads are worth.} other {}}',

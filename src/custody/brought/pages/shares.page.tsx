@@ -15,7 +15,7 @@ import { salesView } from '../../trade/sales.view.ts';
 import type { SharedAmount } from '../sharing.queries.ts';
 import type { Due } from '../sold.ts';
 import { broughtHref, describeWhen } from './amounts.ts';
-import { describeLeftOut, describeMethod, formatKilograms, listSharesByName } from './sharing.ts';
+import { describeLeftOut, describeMethod, formatKilograms, listSharesByName, roundPart } from './sharing.ts';
 import { formatEarlierPart, listWarnings, Warnings } from './sold-warnings.tsx';
 
 interface Props {
@@ -38,7 +38,7 @@ export async function hasWaitingCorrections(visit: Visit): Promise<boolean> {
 /** What was sold counts in any unit. */
 function formatCounted(visit: Visit, kilograms: string, dues: readonly Due[] = []): string {
   const sold = dues.flatMap(({ goods }) => goods.map(({ sold: amount, unit }) => ({ amount, unit })));
-  return formatAmounts(visit, sumByUnit(sold)) || formatKilograms(visit, kilograms);
+  return formatAmounts(visit, sumByUnit(sold).map(roundPart)) || formatKilograms(visit, kilograms);
 }
 
 function ShareTable({ visit, period, sharing }: Props) {

@@ -1,4 +1,5 @@
 // Says how an amount was shared. The page, the statements and the workbook use the same sentences.
+import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
@@ -10,6 +11,12 @@ import { nameBringer } from './bringers.ts';
 
 export const formatKilograms = (visit: Visit, amount: string): string =>
   formatExactQuantity(visit, { amount, unit: 'KGM' });
+
+/** Parts of a sale are rounded only for reading, so that their total is the weight that was sold. */
+export const roundPart = ({ amount, unit }: Quantity): Quantity => ({
+  amount: String(Number(Number(amount).toFixed(3))),
+  unit,
+});
 
 export const booksOf = (visit: Visit): Books => ({
   viewer: visit.viewer,

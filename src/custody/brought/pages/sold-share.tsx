@@ -6,7 +6,7 @@ import { formatMoney, materialNameOf, sortByMaterial } from '../../trade/pages/w
 import type { SharedAmount } from '../sharing.queries.ts';
 import type { SoldGoods, SoldSummary } from '../sold.ts';
 import { describeWhen } from './amounts.ts';
-import { describeMethod } from './sharing.ts';
+import { describeMethod, roundPart } from './sharing.ts';
 import { listWarnings, Warnings } from './sold-warnings.tsx';
 
 interface Props {
@@ -25,7 +25,8 @@ export function SoldShare({ visit, sharing, member }: Props) {
   const when = describeWhen(visit.withFullDates(), sold.period);
   const amountOf = (figure: 'sold' | 'lost' | 'waiting') => ({
     heading: words.columns[figure],
-    of: ({ unit, [figure]: part }: SoldGoods) => part !== '0' && formatExactQuantity(visit, { amount: part, unit }),
+    of: ({ unit, [figure]: part }: SoldGoods) =>
+      part !== '0' && formatExactQuantity(visit, roundPart({ amount: part, unit })),
   });
   return (
     <div class="own-share">

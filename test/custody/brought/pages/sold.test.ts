@@ -205,3 +205,10 @@ test('what is found again makes a loss good', async () => {
   await sellAt(lot, '10');
   expect((await payday()).shares).toContain('Mara 100 kg R$1,000.00');
 });
+
+test('the weights of the shares add up to what was sold', async () => {
+  const lot = await bring(paper, 100, town.mara);
+  for (const member of [town.lee, town.kim]) await bring(paper, 100, member);
+  await sellAt(lot, '3');
+  expect((await payday()).shares).toContain('Mara 33.333 kg R$100.00 Total 100 kg R$300.00');
+});
