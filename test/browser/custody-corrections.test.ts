@@ -31,7 +31,6 @@ inBrowser('correcting an entry', (browser) => {
   test('12,500,000 kg become 12.5 in a few taps', async () => {
     const lot = await town.lot(await town.material(), 12_500_000, { owner: town.mara.id });
     const kim = await opens(town.kim, `/lots/${lot}`);
-    await kim.locator('.headline .more summary').click();
     await follows(kim, 'Correct an entry');
     await kim.getByLabel('The right amount').fill('12.5');
     await sees(kim, '12,500,000 kg');
@@ -102,7 +101,6 @@ inBrowser('correcting an entry', (browser) => {
     const lot = await town.lot(await town.material(), 100);
     await town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(80) });
     const kim = await opens(town.kim, `/lots/${lot}`);
-    await kim.locator('.headline .more summary').click();
     await follows(kim, 'Correct an entry');
     await sees(kim, 'Which entry is wrong?');
     await sees(kim, 'Door to door · ');

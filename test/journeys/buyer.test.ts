@@ -167,7 +167,7 @@ test('she is warned of a kept material, and a ruling shows wherever her attempt 
     expect([page, await textOf(zara, page)]).toEqual([page, expect.stringMatching(/upheld/)]);
   expect(await textOf(rana, '/')).toContain('Complaint upheld');
   expect(await textOf(rana, `/parties/${meridian}`)).toContain('upheld a complaint about one siphon attempt');
-  expect(await textOf(rana, `/refused-requests/${refusal}`)).toContain('still counts towards a lockout');
+  expect(await textOf(rana, `/refused-requests/${refusal}`)).toContain('It stays on record');
   expect(await download(zara, '/refused-requests.xlsx')).toContain('Complaint upheld');
   expect(await download(zara, '/dashboard.xlsx')).toContain('Complaint upheld');
   expect(await town.reads(zara, `/refused-requests/${refusal}`)).toMatchObject({ upheldIn: path.slice(7) });

@@ -140,7 +140,6 @@ export const parties = {
   holds: 'What it holds',
   lots: 'See the lots',
   asked: 'What it asked for',
-  askedRefused: 'Everything it asked for was refused.',
   allAsked: 'All its requests',
   attempts: 'Its siphon attempts',
 

@@ -1,6 +1,6 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
 import { eligibleConfirmers, listActiveHolders, type CommunityTables } from '#community';
-import { maySee, type Viewer } from '#kernel';
+import { maySee, type Quantity, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
@@ -118,4 +118,10 @@ export const possibleConfirmersOf = (
 export function findArrivalEntry({ arrival, entry }: CorrectionTables, transfer: string): EntryRow | undefined {
   const row = arrival.get(transfer);
   return row && entry.get(String(row.entry));
+}
+
+/** What the receiver said had arrived, if that has been corrected since. Does no access control. */
+export function findOriginalArrival(tables: CorrectionTables, transfer: string): Quantity | undefined {
+  const entry = findArrivalEntry(tables, transfer);
+  return entry && tables.original.get(entry.key);
 }

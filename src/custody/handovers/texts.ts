@@ -117,6 +117,7 @@ export const handovers = {
     open: 'What you can ask for',
     seeRecord: 'See what is on record, or dispute it',
     keptOption: message<{ material: string }>('{material} (kept here)'),
+    outOfStock: message<{ material: string }>('{material} (out of stock)'),
     kept: message<{ materials: string; rules: string }>('Kept here by {rules}: {materials}.'),
     onRecord: 'You can still ask for that. The request is refused, and goes on record as a siphon attempt.',
     choose: 'Choose a lot. You can then sell all of it or a part.',

@@ -28,6 +28,7 @@ export const trade = {
     unit: 'Unit',
     sent: 'Sent',
     arrived: 'Buyer’s scale',
+    correctedTo: 'Corrected to',
     refused: 'Refused',
     amount: 'Amount',
     given: 'Given away',

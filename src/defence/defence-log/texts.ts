@@ -46,12 +46,13 @@ export const defence = {
   report: { title: 'Report something', attempt: 'Report a siphon attempt' },
   upheld: {
     mark: 'Complaint upheld',
-    says: 'The judges upheld a complaint about this refusal. It stays on record, and still counts towards a lockout.',
+    says: 'The judges upheld a complaint about this refusal. It stays on record.',
+    counts: 'It still counts towards a lockout.',
     see: 'Read the ruling',
   },
   kept: {
     upheld: message<{ count: number }>(
-      'The judges upheld a complaint about {count, plural, =1 {one siphon attempt. It still counts} other {{count} siphon attempts. They still count}} towards a lockout.',
+      'The judges upheld a complaint about {count, plural, =1 {one siphon attempt} other {{count} siphon attempts}}.',
     ),
     none: message<{ days: number }>('No attempt to get our material was recorded in the last {days} days.'),
     reported: 'Reported by members',
@@ -148,7 +149,7 @@ export const defence = {
   rule: { protocol: 'The protocol:', barrier: 'The barrier:' },
   checkCount: 'Check the count',
   instead: 'What you can ask for',
-  nothingElse: 'Nothing at the moment: the rules in force keep every material here.',
+  nothingElse: 'Nothing at the moment: we have nothing in stock that the rules let you have.',
   wrongRule: 'If you disagree',
   wrongRuleNext: 'Talk to a member. Any member can propose an exception, and all of them vote on it.',
   seen: 'Members can see that you asked.',

@@ -1,5 +1,13 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
-import { lotNumberOf, type CustodyTables, type HeapTables, type LoanTables, type MaterialRow } from '#custody';
+import {
+  lotNumberOf,
+  type CorrectionTables,
+  type CustodyTables,
+  type HeapTables,
+  type LoanTables,
+  type MaterialRow,
+  type SalesTables,
+} from '#custody';
 import type { CountedMinutes, GovernanceTables, PollTables, SessionTables } from '#governance';
 import type { Row } from '#http';
 import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
@@ -32,6 +40,8 @@ export interface Lookups {
   readonly custody: CustodyTables;
   readonly heaps: HeapTables;
   readonly loans: LoanTables;
+  readonly corrections: CorrectionTables;
+  readonly sales: SalesTables;
   readonly governance: GovernanceTables;
   readonly sessions: SessionTables;
   readonly polls: PollTables;

@@ -1,20 +1,21 @@
 // Spreadsheet columns for the lists of stock, movements, handovers and production.
 import {
   ACCOUNTED,
+  findOriginalArrival,
   INCOMING,
   isMixed,
   ledgerView,
-  salesView,
   type Balance,
   type Balances,
   type MovementRow,
   isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { add, type Quantity, type Unit, readsCommunity } from '#kernel';
+import { add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import { describeLaterWeight, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
+import { findLaterSteps } from '#custody/trade/pages/later-steps.ts';
 import { BROUGHT_LISTS } from './brought.lists.ts';
 import { optional, summed, type Column, type Columns, type Row } from './columns.ts';
 import type { ListSheet, ListSheets } from './list.ts';
@@ -55,8 +56,8 @@ async function movementKindColumn({ text, visit, lookups: { custody } }: Columns
   });
 }
 
-async function ledgerAccountColumns(make: Columns): Promise<Column[]> {
-  const sales = await make.visit.read(salesView);
+function ledgerAccountColumns(make: Columns): Column[] {
+  const { sales } = make.lookups;
   const { custody, dashboards, spreadsheets } = make.visit.words;
   const names = { ...custody.ledger.kinds, taken: dashboards.measures.stolen };
   const opening = make.column('number', 'found', ({ openingStock }) => openingStock !== '0' && openingStock);
@@ -200,6 +201,27 @@ const movementColumns = async (make: Columns): Promise<Column[]> => [
 const arrivalColumns = (make: Columns): Column[] =>
   ['arrived', 'accepted', 'refused'].flatMap((name) => make.quantity(name));
 
+/** What the receiver accepted, and who changed it. Left out if no row's amount was corrected. */
+function correctedArrivalColumns(make: Columns): Column[] {
+  const { custody, corrections, sales } = make.lookups;
+  function findOriginallyAccepted({ key }: Row): Quantity | undefined {
+    const arrived = findOriginalArrival(corrections, String(key));
+    if (!arrived) return undefined;
+    const { refused, unit } = custody.transfer.require(String(key));
+    return subtract(arrived, { amount: refused ?? '0', unit });
+  }
+  function describeCorrections(row: Row): string {
+    const steps = findOriginallyAccepted(row)
+      ? findLaterSteps(make.visit, corrections, sales, String(row['key'])).steps
+      : [];
+    return steps.flatMap(({ text, isOfPrice }) => (isOfPrice ? [] : text)).join('; ');
+  }
+  return [
+    ...make.quantity('originallyAccepted', findOriginallyAccepted),
+    make.text('corrections', describeCorrections),
+  ].map(optional);
+}
+
 const transferColumns = (make: Columns): Column[] => [
   make.date('offeredAt'),
   make.lot(),
@@ -216,9 +238,14 @@ const transferColumns = (make: Columns): Column[] => [
   make.date('settledAt'),
   make.date('occurredAt', ({ state, arrivedAt, settledAt }) => state === 'accepted' && (arrivedAt ?? settledAt)),
   ...loanTransferColumns(make),
+  ...correctedArrivalColumns(make),
 ];
 
-const nestedTransferColumns = (make: Columns): Column[] => [...arrivalColumns(make), ...loanTransferColumns(make)];
+const nestedTransferColumns = (make: Columns): Column[] => [
+  ...arrivalColumns(make),
+  ...loanTransferColumns(make),
+  ...correctedArrivalColumns(make),
+];
 
 /** A factor's `amount` and `unit` are no quantity, so they must not get the usual columns for kilograms and litres. */
 function factorColumns(make: Columns): Column[] {

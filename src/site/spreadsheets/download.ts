@@ -1,5 +1,5 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
-import { heapsView, loansView, materialCustodyView } from '#custody';
+import { correctionsView, heapsView, loansView, materialCustodyView, salesView } from '#custody';
 import { pollsView, protocolStatusView, sessionsView, type CountedMinutes } from '#governance';
 import type { SessionDocuments } from '#governance/sessions/documents.service.ts';
 import { describeTermsOfVotes } from '#governance/sessions/pages/minutes/terms.ts';
@@ -67,15 +67,18 @@ async function createColumnBuilder(
   headings: Words,
   minutes: Lookups['minutes'] = new Map(),
 ): Promise<Columns> {
-  const [custody, heaps, loans, governance, sessions, polls] = await Promise.all([
+  const [custody, heaps, loans, corrections, sales, governance, sessions, polls] = await Promise.all([
     visit.read(materialCustodyView),
     visit.read(heapsView),
     visit.read(loansView),
+    visit.read(correctionsView),
+    visit.read(salesView),
     visit.read(protocolStatusView),
     visit.read(sessionsView),
     visit.read(pollsView),
   ]);
-  return new Columns(visit, { custody, heaps, loans, governance, sessions, polls, minutes }, samples, headings);
+  const lookups = { custody, heaps, loans, corrections, sales, governance, sessions, polls, minutes };
+  return new Columns(visit, lookups, samples, headings);
 }
 
 async function layOutList(make: Columns, { route, pages }: WholeList): Promise<Workbook> {

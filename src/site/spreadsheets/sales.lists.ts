@@ -1,5 +1,5 @@
 // The treasurer's workbook: every sold line, and the tables of the Sales tab.
-import { altersFigure, listChangesOfLine, type MaterialTotal, type SaleLine, salesView, sumSales } from '#custody';
+import { altersFigure, listChangesOfLine, type MaterialTotal, type SaleLine, sumSales } from '#custody';
 import { sortByMaterial } from '#custody/trade/pages/wording.ts';
 import { casesView, listCases } from '#history/cases';
 import type { WholeList } from '#http';
@@ -62,10 +62,9 @@ function lateColumns(make: Columns): Column[] {
 async function loadAftermathColumns(make: Columns): Promise<Column[]> {
   const { visit } = make;
   const column = columnsFor<SaleLine>(make);
-  const sales = await visit.read(salesView);
   const cases = await visit.read(casesView);
   const describeChanges = (line: SaleLine) =>
-    listChangesOfLine(sales, visit.viewer, line.key)
+    listChangesOfLine(make.lookups.sales, visit.viewer, line.key)
       .filter(altersFigure)
       .map((change) => summariseChange(visit, [line], change));
   const describeDisputes = ({ key: subject }: SaleLine) =>

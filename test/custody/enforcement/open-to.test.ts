@@ -1,7 +1,7 @@
 // Which materials an outside party can ask for under the protocols and barriers in force.
 import { expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent } from '#community';
-import { listRequestableMaterials } from '#custody';
+import { findRefusingRules } from '#custody';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { mandatesView } from '#governance/mandates/mandates.view.ts';
 import { after } from '#kernel';
@@ -10,14 +10,11 @@ import { InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 test('a party can get the materials that no protocol or barrier keeps from it', async () => {
   const town = await InMemoryTown.found();
   for (const name of ['meridian', 'aurelia']) await town.party(name, 'external');
-  const open = (party: string, days = 0) =>
-    listRequestableMaterials(
-      idOf(party),
-      ['biosilk', 'pet-flakes'],
-      town.tables(protocolStatusView),
-      town.tables(mandatesView),
-      after(MIDSUMMER, { days }),
-    );
+  function open(party: string, days = 0) {
+    const now = after(MIDSUMMER, { days });
+    const refusing = findRefusingRules(idOf(party), town.tables(protocolStatusView), town.tables(mandatesView), now);
+    return ['biosilk', 'pet-flakes'].filter((material) => refusing(material).length === 0);
+  }
   expect(open('meridian')).toEqual(['biosilk', 'pet-flakes']);
   await town.enact('silk-stays', silkStays({ exceptions: [idOf('aurelia')] }));
   expect([open('meridian'), open('aurelia')]).toEqual([['pet-flakes'], ['biosilk', 'pet-flakes']]);

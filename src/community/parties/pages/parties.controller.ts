@@ -12,8 +12,7 @@ import {
   StrikeOffAffiliate,
 } from '../party.commands.ts';
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
-import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
-import { renderKeptSoFar } from '#defence/defence-log/pages/kept.tsx';
+import { loadRefusalsOf } from '#defence/defence-log/pages/kept.tsx';
 import { protocolStatusView } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, runInSteps, SeeOther, type Html } from '#http';
 import { matchesSearch } from '#engine/kernel/search';
@@ -161,7 +160,6 @@ export class PartyPages {
     const { viewer } = visit;
     const custody = await visit.read(materialCustodyView);
     const governance = await visit.read(protocolStatusView);
-    const defence = await visit.read(defenceLogView);
     const asked = { custodian: party };
     return {
       custody,
@@ -171,8 +169,7 @@ export class PartyPages {
           ? undefined
           : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
       requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
-      refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
-      kept: renderKeptSoFar(visit, defence, party),
+      ...(await loadRefusalsOf(visit, party, RECENT_REQUESTS_SHOWN)),
       ...(await renderPartySections(visit, party)),
     };
   }

@@ -18,6 +18,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
+import type { Line } from '#defence/defence-log/pages/lately.ts';
 import { partySummaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -46,8 +47,8 @@ export interface Dealings {
   readonly loans: VNode;
   /** Newest first. */
   readonly requests: readonly RequestRow[];
-  /** Whether a protocol has ever refused one of the party's requests. */
-  readonly refused: boolean;
+  /** The latest requests that a rule refused. */
+  readonly refusals: readonly Line[];
   /** How often it was refused, if ever. */
   readonly kept: VNode | undefined;
   /** The rendered section on the reports that the party has filed or must still file, if there are any. */
@@ -204,32 +205,28 @@ function HoldingsSection({ visit, party: { party }, dealings: { holds } }: Deali
 function RequestsSection({
   visit,
   party: { party },
-  dealings: { custody, governance, requests, refused },
+  dealings: { custody, governance, requests, refusals },
 }: DealingsProps) {
-  if (requests.length === 0 && !refused) return null;
+  if (requests.length + refusals.length === 0) return null;
   const { parties: words } = visit.words;
+  const others = requests.map((row) => ({
+    title: describeRequestedMaterial(visit, custody, row),
+    href: `/requests/${row.key}`,
+    detail: [describeRequestOutcome(visit, governance, row), ', ', visit.say.day(row.requestedAt)],
+    at: row.requestedAt,
+  }));
+  const lines = [...refusals, ...others].toSorted((a, b) => b.at.localeCompare(a.at));
+  const attemptsPath = readsCommunity(visit.viewer) ? partySummaryPath(party) : `/refused-requests?party=${party}`;
   return (
     <Section title={words.asked}>
-      {requests.length === 0 ? (
-        <p>{words.askedRefused}</p>
-      ) : (
-        <List>
-          {requests.map((row) => (
-            <ListItem
-              title={describeRequestedMaterial(visit, custody, row)}
-              href={visit.to(`/requests/${row.key}`)}
-              detail={
-                <>
-                  {describeRequestOutcome(visit, governance, row)}, {visit.say.day(row.requestedAt)}
-                </>
-              }
-            />
-          ))}
-        </List>
-      )}
+      <List>
+        {lines.map(({ title, href, detail }) => (
+          <ListItem title={title} href={visit.to(href)} detail={detail} />
+        ))}
+      </List>
       <p class="foot">
         <a href={visit.to(`/requests?party=${party}`)}>{words.allAsked}</a>
-        {refused && readsCommunity(visit.viewer) && <a href={visit.to(partySummaryPath(party))}>{words.attempts}</a>}
+        {refusals.length > 0 && <a href={visit.to(attemptsPath)}>{words.attempts}</a>}
       </p>
     </Section>
   );

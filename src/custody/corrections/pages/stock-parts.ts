@@ -48,17 +48,19 @@ export const correctionsParts: StockParts = {
   async onLot(visit, { key: lot }, custody) {
     const { viewer } = visit;
     const tables = await visit.read(correctionsView);
-    const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(visit, tables, row));
+    const entries = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(visit, tables, row));
+    const [entry, another] = entries;
+    // A load's weight is what the yard corrects most often.
+    const isBeside = entries.some(({ cause }) => cause === 'intake');
     const found = [{ lot }, { bookedOn: lot }].flatMap(
       (where) => findCorrections(tables, viewer, where, { limit: MAX_ON_A_LOT }).rows,
     );
     const waiting = findCorrections(tables, viewer, { state: 'waiting' }, { limit: MAX_WAITING }).rows;
     found.push(...waiting.filter((row) => wasMergedInto(custody, row.lot, lot)));
     const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
+    const text = visit.words.custody.corrections.correct;
     return {
-      links: entry
-        ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }]
-        : [],
+      links: entry ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text, isBeside }] : [],
       notice: WaitingCorrections({ visit, custody, rows }),
       section: CorrectionsOfLot({ visit, custody, rows }),
     };

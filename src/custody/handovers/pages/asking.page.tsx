@@ -12,7 +12,7 @@ import { UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import { isOutsider } from '#web/kit/members.ts';
 import { Section } from '#web/kit/section.tsx';
-import { listMaterialsOpenTo, MaterialList } from '../../enforcement/pages/open-materials.tsx';
+import { listMaterialsFor, MaterialList } from '../../enforcement/pages/open-materials.tsx';
 import { loadKeepingRules, quoteTitles } from '../../enforcement/pages/warnings.ts';
 import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
@@ -38,11 +38,14 @@ const MAX_LOTS = 50;
 export async function loadMaterialChoices(visit: Visit) {
   const findRules = await loadKeepingRules(visit);
   const parties = partiesViewerRequestsFor(visit).filter((party) => isOutsider(visit, party));
-  const open = (await Promise.all(parties.map((party) => listMaterialsOpenTo(visit, party)))).flat();
+  const answers = (await Promise.all(parties.map((party) => listMaterialsFor(visit, party)))).flat();
   const catalogue = sortByName(catalogueOf(await visit.read(materialCustodyView), { limit: MAX_MATERIALS }).rows);
   return catalogue.map(({ key: code, name }) => {
-    const isOpen = open.some((one) => one.code === code);
-    return { code, name, isOpen, keptBy: isOpen || parties.length === 0 ? [] : findRules(code) };
+    const hers = answers.filter((one) => one.code === code);
+    const allowed = hers.find(({ refusedBy }) => refusedBy.length === 0);
+    const refusing = allowed ? [] : hers.flatMap(({ refusedBy }) => refusedBy);
+    const keptBy = findRules(code).filter(({ id }) => refusing.includes(id));
+    return { code, name, keptBy, isOpen: allowed?.isInStock === true, isOutOfStock: allowed?.isInStock === false };
   });
 }
 
@@ -67,9 +70,10 @@ export function RequestMaterialPage({ visit, choices, refusal }: AskingProps) {
   const words = visit.words.custody.handovers.asking;
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
   const open = choices.filter(({ isOpen }) => isOpen);
-  const options = choices.map(
-    ({ code, name, keptBy }) => [code, keptBy.length > 0 ? words.keptOption({ material: name }) : name] as const,
-  );
+  const options = choices.map(({ code, name, keptBy, isOutOfStock }): [string, string] => {
+    if (isOutOfStock) return [code, words.outOfStock({ material: name })];
+    return [code, keptBy.length > 0 ? words.keptOption({ material: name }) : name];
+  });
   const form = parties.length > 0 && (
     <RequestForm visit={visit} action="/requests" as={parties}>
       <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />

@@ -9,7 +9,7 @@ export interface Link {
   readonly text: string;
   /** The first such link is the main button of a lot's page. The others go under More. */
   readonly isMain?: boolean;
-  /** Shown as a second button, beside the main one. */
+  /** Shown as a secondary button, beside the main one. */
   readonly isBeside?: boolean;
   /** A button that posts an empty form to `href`. It is never shown under More. */
   readonly isPosted?: boolean;

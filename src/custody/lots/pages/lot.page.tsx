@@ -169,7 +169,7 @@ const SecondButton = ({ href, text, isPosted }: Link) =>
     </ButtonLink>
   );
 
-/** One main button, and the rest under More. */
+/** One main button, the common actions beside it, and the rest under More. */
 function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps) {
   const links: Link[] = visit.isPast ? [] : parts.flatMap((part) => part.links ?? []);
   const handOver = { href: `/lots/${row.key}/handover`, text: visit.words.materials.offer.title, isMain: true };
@@ -180,7 +180,7 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
   ];
   const buttons = parts.some(({ hasMainButton }) => hasMainButton) ? [] : all;
   const main = buttons.find(({ isMain }) => isMain);
-  const second = buttons.find(({ isBeside }) => isBeside);
+  const beside = buttons.filter(({ isBeside }) => isBeside);
   // Answering a request comes first, and has its own button.
   const isAsked = actions?.permissions.offer.may && actions.requests.some(({ state }) => state === 'open');
   // A lot that has never changed hands gives a mediator nothing to judge, unless somebody disputes it.
@@ -193,11 +193,13 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
           {main.text}
         </ButtonLink>
       )}
-      {second && <SecondButton {...second} />}
+      {beside.map((link) => (
+        <SecondButton {...link} />
+      ))}
       <WhatChanged visit={visit} about={row.key} />
       <More visit={visit}>
         {all
-          .filter((link) => link !== main && link !== second && !link.isPosted)
+          .filter((link) => link !== main && !beside.includes(link) && !link.isPosted)
           .map(({ href, text }) => (
             <a href={href}>{text}</a>
           ))}

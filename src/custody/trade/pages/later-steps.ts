@@ -2,33 +2,47 @@
 import type { Instant, Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findArrivalEntry, findCorrections } from '../../corrections/corrections.queries.ts';
+import {
+  findArrivalEntry,
+  findCorrections,
+  findOriginalArrival,
+  type CorrectionTables,
+} from '../../corrections/corrections.queries.ts';
 import { correctionsView } from '../../corrections/corrections.view.ts';
 import { describeCorrectors } from '../../corrections/pages/corrections.ts';
-import { altersFigure, listChangesOfLine } from '../sales.queries.ts';
+import { altersFigure, listChangesOfLine, type SalesTables } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { describeChange } from './changes.tsx';
 
 export interface LaterSteps {
   /** What the receiver said had arrived, if that has changed. */
   readonly original: Quantity | undefined;
-  readonly steps: readonly { readonly at: Instant; readonly text: string }[];
+  readonly steps: readonly { readonly at: Instant; readonly text: string; readonly isOfPrice: boolean }[];
 }
 
-export async function loadLaterSteps(visit: Visit, transfer: string): Promise<LaterSteps> {
+export const loadLaterSteps = async (visit: Visit, transfer: string): Promise<LaterSteps> =>
+  findLaterSteps(visit, await visit.read(correctionsView), await visit.read(salesView), transfer);
+
+export function findLaterSteps(
+  visit: Visit,
+  corrections: CorrectionTables,
+  sales: SalesTables,
+  transfer: string,
+): LaterSteps {
   const { viewer } = visit;
   const words = visit.words.custody.corrections;
-  const corrections = await visit.read(correctionsView);
-  const sales = await visit.read(salesView);
   const entry = findArrivalEntry(corrections, transfer);
-  const original = entry && corrections.original.get(entry.key);
-  const toStep = (at: Instant, change: string, proposedBy: string, confirmedBy: string | null) => ({
+  const original = findOriginalArrival(corrections, transfer);
+  const toStep = (at: Instant, change: string, proposedBy: string, confirmedBy: string | null, isOfPrice = false) => ({
     at,
+    isOfPrice,
     text: `${words.changed({ change })}. ${describeCorrectors(visit, proposedBy, confirmedBy)}`,
   });
   if (sales.line.get(transfer)) {
     const changes = listChangesOfLine(sales, viewer, transfer).filter(altersFigure);
-    const steps = changes.map((one) => toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy));
+    const steps = changes.map((one) =>
+      toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy, !one.arrived),
+    );
     return { original, steps };
   }
   const made = entry

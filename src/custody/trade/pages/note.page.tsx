@@ -34,7 +34,8 @@ export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
 
 type NoteProps = SaleProps & { readonly names: Awaited<ReturnType<typeof loadNamesOfNote>> };
 
-export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes, cancellation, names }: NoteProps) {
+export function DeliveryNotePage(props: NoteProps) {
+  const { visit, custody, sale, to, lines: all, changes, cancellation, names, replacedWeights } = props;
   const { say, community } = visit;
   const { note: words, columns } = visit.words.custody.trade;
   const lines = all.filter(isOnNote);
@@ -87,7 +88,7 @@ export function DeliveryNotePage({ visit, custody, sale, to, lines: all, changes
               heading: visit.words.spreadsheets.headings.wasteCode,
               of: ({ material }) => custody.material.get(material)?.wasteCode,
             },
-            ...amountColumns(visit),
+            ...amountColumns(visit, replacedWeights),
             ...(showsPrices ? priceColumns(visit, lines) : []),
           ]}
         />

@@ -71,12 +71,13 @@ function SaleHeadline(props: SaleProps) {
   );
 }
 
-function Lines({ visit, lines, cancellation }: SaleProps) {
+function Lines({ visit, lines, cancellation, replacedWeights }: SaleProps) {
   const { trade, handovers } = visit.words.custody;
   const differences = [
     ...sumShortfalls(lines).map((sum) => trade.less({ amount: formatExactQuantity(visit, sum) })),
     ...sumSurpluses(lines).map((sum) => trade.more({ amount: formatExactQuantity(visit, sum) })),
   ];
+  const differenceName = replacedWeights.size > 0 ? visit.words.spreadsheets.headings.difference : trade.difference;
   const states = { ...handovers.overview.outcomes, offered: trade.sale.waiting };
   function renderName({ key, lot, material, state }: SaleLine) {
     const name = nameLine(visit, lines, { lot, material });
@@ -96,14 +97,14 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
         rows={lines}
         columns={[
           { heading: trade.columns.material, of: renderName },
-          ...amountColumns(visit),
+          ...amountColumns(visit, replacedWeights),
           { heading: trade.columns.returned, of: formatReturned },
           ...priceColumns(visit, lines),
         ]}
       />
       <SaleTotal visit={visit} lines={lines} />
       {differences.length > 0 && !cancellation && (
-        <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>
+        <p class="quote">{`${differenceName}: ${visit.say.list(differences)}`}</p>
       )}
     </section>
   );

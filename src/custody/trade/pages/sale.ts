@@ -1,16 +1,29 @@
 // Loads what a sale's pages show.
 import { assertMembersOnly } from '#community';
-import { correctionsView, correctorsOf, materialCustodyView } from '#custody';
+import { correctionsView, correctorsOf, materialCustodyView, type CustodyTables } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
 import { displacesCorrection } from '../../lot-state/remedy.ts';
-import { saleById } from '../sales.queries.ts';
+import { saleById, type SaleShown } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { findBreachOfSale } from '../../breaches/breaches.queries.ts';
 import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { isSold } from './lines.tsx';
-import { type Instant } from '#kernel';
+import { compare, type Instant, type Quantity } from '#kernel';
+
+/** The weights that the buyer entered herself and that a correction has replaced, by line. */
+async function loadReplacedWeights(visit: Visit, custody: CustodyTables, { to, lines, changes }: SaleShown) {
+  const weights = new Map<string, Quantity>();
+  for (const { key, arrived, unit } of lines) {
+    const first = changes.find(({ transfer, was, sent }) => transfer === key && was && !sent);
+    if (!first?.was || custody.transfer.get(key)?.enteredFor?.includes(to)) continue;
+    const before = await visit.atPosition(first.since - 1).read(salesView);
+    const isReplaced = compare(first.was, { amount: arrived ?? '0', unit }) !== 0;
+    if (isReplaced && before.line.get(key)?.isWeighed) weights.set(key, first.was);
+  }
+  return weights;
+}
 
 /** @throws Rejection NotFound */
 export async function loadSale(visit: Visit) {
@@ -19,13 +32,15 @@ export async function loadSale(visit: Visit) {
   const sales = await visit.read(salesView);
   const shown = saleById(sales, visit.viewer, id) ?? notFound('sale', id);
   const corrections = await visit.read(correctionsView);
+  const custody = await visit.read(materialCustodyView);
   const lots = shown.lines.map(({ lot }) => lot);
   return {
     visit,
     sales,
     correctorsFor: (proposedBy: string) => correctorsOf(visit.people, corrections, proposedBy, lots, 'sale'),
     breach: findBreachOfSale(await loadBreachSources(visit), id),
-    custody: await visit.read(materialCustodyView),
+    custody,
+    replacedWeights: await loadReplacedWeights(visit, custody, shown),
     governance: await visit.read(protocolStatusView),
     ...shown,
   };

@@ -5,7 +5,15 @@ import { addDays, dayOf, maySee, type Period } from '#kernel';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { countUpheldRequests } from '../defence-log.queries.ts';
-import { countDeniedOffers, countRefusedRequests, type DefenceTables } from '../index.ts';
+import {
+  countDeniedOffers,
+  countRefusedRequests,
+  defenceLogView,
+  listRefusedRequests,
+  type DefenceTables,
+} from '../index.ts';
+import { loadSummaryNames } from '../../siphoning/pages/summary-names.ts';
+import { describeRefusedRequest } from './lately.ts';
 
 export const RECENT_DAYS = 30;
 
@@ -39,4 +47,13 @@ export function renderKeptSoFar(visit: Visit, defence: DefenceTables, party: str
   });
   const total = kept.total({ count, times: say.number(count), party: visit.name(party) });
   return <Phrase of={[total, ' ', ...parts, ' ', rulings ?? '']} />;
+}
+
+/** For a party's page: how often it was refused, and its latest refused requests. */
+export async function loadRefusalsOf(visit: Visit, party: string, limit: number) {
+  const defence = await visit.read(defenceLogView);
+  const names = await loadSummaryNames(visit);
+  const { rows } = listRefusedRequests(defence, visit.viewer, { party, limit });
+  const refusals = rows.map((row) => describeRefusedRequest(visit, names, row));
+  return { kept: renderKeptSoFar(visit, defence, party), refusals };
 }

@@ -31,6 +31,8 @@ interface Props {
 interface RefusalProps extends Props {
   readonly row: RefusedRequest;
   readonly cases: VNode | undefined;
+  /** Whether it counts towards a lockout. */
+  readonly counts: boolean;
   /** The material's name, as used within a sentence. */
   readonly stuff: string;
   /** The materials that the party could request instead. Undefined unless the viewer acts for that party. */
@@ -82,7 +84,7 @@ function AlternativesToRefusedRequest({ visit, instead }: { readonly visit: Visi
   );
 }
 
-export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: RefusalProps) {
+export function RefusalPage({ visit, row, stuff, what, rules, cases, counts, instead }: RefusalProps) {
   const { defence, materials } = visit.words;
   const party = visit.name(row.party);
   const barred = rules[0] && rules.every((one) => one.barsByName) && materials.refused.barredBuyer({ name: party });
@@ -95,7 +97,8 @@ export function RefusalPage({ visit, row, stuff, what, rules, cases, instead }: 
       <p class="soft">{visit.say.moment(row.at)}</p>
       {row.upheldIn !== null && (
         <p class="wait">
-          {defence.upheld.says} <a href={visit.to(`/cases/${row.upheldIn}`)}>{defence.upheld.see}</a>
+          {defence.upheld.says} {counts && defence.upheld.counts}{' '}
+          <a href={visit.to(`/cases/${row.upheldIn}`)}>{defence.upheld.see}</a>
         </p>
       )}
       <div class={instead ? 'two' : 'lead'}>

@@ -29,7 +29,7 @@ import {
 } from '../index.ts';
 import { describeRefusedRequest, findOnlyOwnParty, describeBlockedOffer } from './lately.ts';
 import { BlockedOfferPage, RefusalPage } from './refusal.page.tsx';
-import { loadBlockingRules, type RuleShown } from './refusal.ts';
+import { countsTowardsLockout, loadBlockingRules, type RuleShown } from './refusal.ts';
 import { BlockedOffersPage, SiphonAttemptsPage } from './refusals.page.tsx';
 
 const ROWS = 10;
@@ -98,6 +98,7 @@ export class RefusalPages {
       what: describeMaterialAmount(visit, custody, row),
       rules: await loadRulesOfRefusal(visit, id),
       cases: await renderRefusalCases(visit, row),
+      counts: await countsTowardsLockout(visit, row),
       instead: viewer.parties.includes(row.party) ? await listMaterialsOpenTo(visit, row.party) : undefined,
     });
     return this.pages.show(visit, {

@@ -8,6 +8,7 @@ import { PATTERN_KINDS, type Entry, type PatternWithEntries, type ReportedAttemp
 import { WaysToRaiseBarrier } from '#governance/mandates/pages/barrier-ways.tsx';
 import { mayPropose, newProposalPath } from '#governance/proposals/pages/proposing/links.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryPath, type SummaryNames } from './summary-names.ts';
@@ -31,21 +32,22 @@ interface Props {
   readonly reports: Page<ReportedAttempt>;
 }
 
-function PartyMaterialsSection({ visit, summary: { materials, party, affiliates, refused } }: Props) {
+function PartyMaterialsSection({ visit, summary: { materials, party, affiliates, asked, refused } }: Props) {
   const { say, words } = visit;
   const { siphoning } = words;
+  // A dealer without an account cannot ask, and zeros would suggest that it never tried.
+  const figures = asked > 0 ? (['asked', 'refused'] as const) : [];
   return (
     <Section id="materials" title={siphoning.byMaterial}>
       <table class="by-material">
         <thead>
           <tr>
             <td />
-            <th scope="col" class="n">
-              {siphoning.asked}
-            </th>
-            <th scope="col" class="n">
-              {siphoning.refused}
-            </th>
+            {figures.map((figure) => (
+              <th scope="col" class="n">
+                {siphoning[figure]}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -61,8 +63,9 @@ function PartyMaterialsSection({ visit, summary: { materials, party, affiliates,
                   </small>
                 )}
               </th>
-              <td class="n">{say.number(one.asked)}</td>
-              <td class="n">{say.number(one.refused)}</td>
+              {figures.map((figure) => (
+                <td class="n">{say.number(one[figure])}</td>
+              ))}
             </tr>
           ))}
         </tbody>
@@ -199,15 +202,17 @@ function ProtectionFold(props: Props) {
   );
 }
 
-function PartyHeadline({ visit, kept, summary: { party, affiliates, materials, asked, refused, trend } }: Props) {
+function PartyHeadline({ visit, kept, summary }: Props) {
+  const { party, affiliates, materials, asked, refused, reports, trend } = summary;
   const { say, words } = visit;
   const { siphoning } = words;
   const figures = { refusedCount: refused, refused: say.number(refused), askedCount: asked, asked: say.number(asked) };
   const detail = (
     <>
       {kept}
-      {materials.length === 0 && siphoning.noDealings}
+      {materials.length + reports === 0 && siphoning.noDealings}
       {asked > 0 && siphoning.refusedOf(figures)}{' '}
+      {reports > 0 && <Phrase of={siphoning.reports.counted({ count: reports, times: say.number(reports) })} />}{' '}
       {affiliates.length > 0 && siphoning.includes({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })}
       {refused > 0 && (
         <>

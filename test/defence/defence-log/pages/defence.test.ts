@@ -27,6 +27,7 @@ beforeAll(async () => {
   await town.addsMaterial('silk');
   await town.addsMaterial('glass');
   lot = await town.ownLot('silk', town.oren, '80');
+  await town.ownLot('glass', town.oren, '10');
   meridian = await town.party('external', 'Meridian');
   rana = await town.representative(meridian, 'Rana');
   const other = await town.representative(await town.party('external', 'Aurelia'), 'Arno');
