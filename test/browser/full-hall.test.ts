@@ -70,7 +70,7 @@ inBrowser('a full hall', (browser) => {
     await sees(bea.page, 'Save the receipt');
 
     const joao = await phoneAt(a.joao.id, `/sessions/${session}`);
-    await joao.page.getByRole('radio', { name: 'Yes' }).check();
+    for (const { page } of [joao, caio]) await page.getByRole('radio', { name: 'Yes' }).check();
     await a.town.does(a.dina, 'POST /incidents', { kind: 'heat' });
     for (const { page } of [rosa, joao]) await page.locator('div:has(> .incident-banner) + .in-room').waitFor();
     expect(await joao.page.getByRole('radio', { name: 'Yes' }).isChecked()).toBe(true);
@@ -78,6 +78,11 @@ inBrowser('a full hall', (browser) => {
     await rosa.page.getByRole('link', { name: 'Back to the meeting' }).click();
     await sees(rosa.page, 'Music');
     await caio.page.locator('main a[href^="/incidents/"]').first().waitFor();
+    expect(await caio.page.locator('#ballot :checked').count()).toBe(1);
+    expect(
+      await caio.page.getByRole('link', { name: 'Help', exact: true }).and(caio.page.locator('.btn')).count(),
+    ).toBe(1);
+    await inspect(caio.page, 'hall-alarm-today');
     const links = await caio.page
       .locator('main a')
       .evaluateAll((all) => all.map((one) => one.getAttribute('href') ?? ''));

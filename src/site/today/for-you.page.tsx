@@ -19,6 +19,7 @@ import { describeFounding } from './founding.ts';
 import type { NextStep } from './guide.ts';
 import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.tsx';
 import { Greeting, ToDoList } from './to-do.page.tsx';
+import type { ToDo } from './to-do.ts';
 import { renderOutsideAudit } from './audit.page.tsx';
 import { renderRestoreNotice } from '#community/restores/pages/restore-notice.tsx';
 
@@ -67,13 +68,16 @@ function renderHeadline(visit: Visit, count: number, hasChecklist: boolean) {
 
 const hasAlarm = ({ toDos }: ForYouShown): boolean => toDos.some(({ task }) => task.urgency === 'alarm');
 
-const leadsWithRoom = ({ room, shown }: Props): boolean => room.isLive && !hasAlarm(shown);
+/** Whether the vote at the top of the page, with the alarms above it, already says all that this row would. */
+function isInLead({ isLive, lead, leadPath }: RoomOnToday, { task, others, report }: ToDo): boolean {
+  if (!isLive || !lead) return false;
+  if (task.kind === 'incidents') return others.length === 0 && !report;
+  return task.kind === 'ballots' && task.href === leadPath;
+}
 
 function renderToDosAndAllClear(props: Props) {
   const { visit, shown, room } = props;
-  const listed = leadsWithRoom(props)
-    ? shown.toDos.filter(({ task }) => task.kind !== 'ballots' || task.href !== room.leadPath)
-    : shown.toDos;
+  const listed = shown.toDos.filter((toDo) => !isInLead(room, toDo));
   const toDos = listed.length > 0 && <ToDoList visit={visit} toDos={listed} notes={shown.notes} />;
   const allClear = renderEntries(visit, visit.words.incidents.allClear, shown.allClear);
   const restored = renderRestoreNotice(visit, 'everything');
@@ -125,7 +129,7 @@ export function ForYou(props: Props) {
   const mark = visit.refused ? undefined : 'in-place';
   return (
     <>
-      <div data-live={mark}>{leadsWithRoom(props) && room.lead}</div>
+      <div data-live={mark}>{room.lead}</div>
       <div data-live={mark}>{page}</div>
     </>
   );
