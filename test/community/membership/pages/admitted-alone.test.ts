@@ -37,6 +37,14 @@ test('the other stewards see whom a colleague admitted alone: on Today, and at t
   expect(await reads(town.oren, await admitProposal())).toContain('New on the roll Zara let Eva in,');
 });
 
+test('many new voters are counted, and their names are folded away', async () => {
+  town = await openTown();
+  for (const name of ['Ana', 'Bea', 'Caio', 'Dina', 'Eva', 'Rui']) await town.member(name);
+  const { html, text } = await (await browserOf(town.service, town.oren.id)).open(await admitProposal());
+  expect(text).toContain('Zara let 6 new members in, without a second steward Ana, Bea, Caio, Dina, Eva and Rui');
+  expect(html.replace(/<details class="folded">.*?<\/details>/gs, '')).not.toContain('Dina');
+});
+
 test('nobody is named if the charter asks for two stewards', async () => {
   town = await openTown({ rules: { admission: 2, roleMinimum: { steward: 2 } } });
   const ana = await town.member('Ana');
