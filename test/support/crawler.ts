@@ -83,6 +83,33 @@ async function open(url: URL, cookie: string): Promise<Seen> {
   return { kind, shape: shapeOf(kind, html), html, is, fault };
 }
 
+/** Opens one link of each name, starting from Today. `substitute` can choose a cheaper address. */
+export async function* followLinks(origin: string, cookie: string, substitute: (url: URL) => URL) {
+  const queue = [{ address: '/', from: '', taps: 0 }];
+  const followed = new Set<string>();
+  const opened = new Set<string>();
+  const shapes = new Set<string>();
+  for (let link; (link = queue.sort((a, b) => a.taps - b.taps).shift());) {
+    const { address, taps } = link;
+    if (opened.has(address)) continue;
+    opened.add(address);
+    const url = substitute(new URL(address, origin));
+    const seen = await open(url, cookie);
+    yield { ...link, url, seen };
+    const { kind, shape, html } = seen;
+    // Every page exists at every moment, so the crawl stays in the present.
+    if (seen.is !== 'page' || shapes.has(shape) || kind.includes('asOf')) continue;
+    shapes.add(shape);
+    const inSight = new Set(linksIn(unfolded(html)));
+    const inFrame = new Set(linksIn(html.slice(0, html.indexOf('<main'))));
+    for (const next of linksIn(html)) {
+      const name = nameOfLink(next, seen, inFrame.has(next));
+      if (!followed.has(name)) queue.push({ address: next, from: kind, taps: taps + (inSight.has(next) ? 1 : 2) });
+      followed.add(name);
+    }
+  }
+}
+
 export interface Crawl {
   /** Each as `kind: fault`. */
   readonly faults: string[];
@@ -99,31 +126,12 @@ export class Crawler {
   async crawl(page: Page, reader: string): Promise<Crawl> {
     const { origin } = new URL(page.url());
     const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
-    const queue = [{ address: '/', from: '', taps: 0 }];
-    const followed = new Set<string>();
-    const opened = new Set<string>();
-    const shapes = new Set<string>();
     const found: Crawl = { faults: [], taps: new Map() };
-    for (let link; (link = queue.sort((a, b) => a.taps - b.taps).shift());) {
-      const { address, from, taps } = link;
-      if (opened.has(address)) continue;
-      opened.add(address);
-      const url = this.cheapest(new URL(address, origin));
-      const seen = await open(url, cookie);
-      const { kind, shape, html } = seen;
+    for await (const { address, from, taps, url, seen } of followLinks(origin, cookie, (one) => this.cheapest(one))) {
+      const { kind } = seen;
       if (!found.taps.has(kind)) found.taps.set(kind, taps);
       const faults = seen.fault ?? (await this.lookAt(page, url, seen, reader));
       found.faults.push(...[faults].flat().map((fault) => `${kind}: ${fault} (${address}, from ${from})`));
-      // Every page exists at every moment, so the crawl stays in the present.
-      if (seen.is !== 'page' || shapes.has(shape) || kind.includes('asOf')) continue;
-      shapes.add(shape);
-      const inSight = new Set(linksIn(unfolded(html)));
-      const inFrame = new Set(linksIn(html.slice(0, html.indexOf('<main'))));
-      for (const next of linksIn(html)) {
-        const name = nameOfLink(next, seen, inFrame.has(next));
-        if (!followed.has(name)) queue.push({ address: next, from: kind, taps: taps + (inSight.has(next) ? 1 : 2) });
-        followed.add(name);
-      }
     }
     return found;
   }

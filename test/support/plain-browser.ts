@@ -22,14 +22,14 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&#39;': "'",
 };
 
-const textOf = (html: string): string =>
-  html
-    .replace(UNTOLD, ' ')
-    // Not `+`, which overflows the stack on an enclosed photo once V8 has stopped optimising patterns in a long run.
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/&\w+;|&#39;/g, (entity) => ENTITIES[entity] ?? entity)
-    .replace(/\s+/g, ' ')
-    .trim();
+export const decodeEntities = (html: string): string =>
+  html.replace(/&\w+;|&#39;/g, (entity) => ENTITIES[entity] ?? entity);
+
+// Not `+`, which overflows the stack on an enclosed photo once V8 has stopped optimising patterns in a long run.
+const TAG = /<[^>]*>/g;
+
+export const textOf = (html: string): string =>
+  decodeEntities(html.replace(UNTOLD, ' ').replace(TAG, ' ')).replace(/\s+/g, ' ').trim();
 
 export class Browser {
   /** The cookie that the service set, or '' once it is cleared. */

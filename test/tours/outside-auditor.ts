@@ -5,6 +5,7 @@ import { catalogue } from '#registry.ts';
 import { SYSTEM_ACTOR } from '#kernel';
 import type { Contract } from '../support/contract.ts';
 import type { Townsperson } from '../support/person.ts';
+import type { ServiceHere } from '../support/service.ts';
 import { bearer } from '../support/sse.ts';
 import { join, type Invitation, type TestTown } from '../support/town.ts';
 
@@ -21,12 +22,22 @@ export async function inviteReader(town: TestTown, party: string, name: string):
   return join(town.url, body as Invitation, name);
 }
 
-/** Writes what a vote would. After the tours, too many members have no sign-in for a quorum. */
-export async function makeAuditorForADay(town: TestTown, { id: person }: Townsperson): Promise<void> {
+/** After the tours, too many members have no sign-in for a quorum. */
+export async function makeAuditorForADay(town: TestTown, { id }: Townsperson): Promise<void> {
   await town.passes({});
-  const { log } = town.service.service.stores;
+  await makeAuditor(town.service, id, town.in({ days: 1 }), randomUUID());
+}
+
+/** Writes what a vote would. */
+export async function makeAuditor(
+  { service }: ServiceHere,
+  person: string,
+  until: string,
+  proposal: string,
+): Promise<void> {
+  const { log } = service.stores;
   const stream = memberStream(person);
-  const data = { person, role: 'auditor', until: town.in({ days: 1 }), proposal: randomUUID() };
+  const data = { person, role: 'auditor', until, proposal };
   await log.append({
     stream,
     expected: log.streamHead(stream)?.revision ?? 'none',

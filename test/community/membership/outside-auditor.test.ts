@@ -125,3 +125,15 @@ test('if she joins during her term, it runs out as before', async () => {
   await town.passes({ days: 61 });
   expect((await town.reads(eva, `/members/${eva.id}`))['roles']).toEqual(['member']);
 });
+
+test('she is asked neither to answer an alarm nor to take over a task that is overdue', async () => {
+  const fay = await inviteReader(town, city, 'Fay');
+  await town.decides(grantTo(fay));
+  const incident = `/incidents/${await town.makes(town.iva, 'POST /incidents', { kind: 'leak' })}`;
+  const task = await town.makes(town.iva, `POST ${incident}/tasks`, { title: 'Fetch sand' });
+  await town.does(town.iva, `POST ${incident}/tasks/${task}/taking`, { minutes: 30 });
+  await town.passes({ hours: 1 });
+  expect(await textOf(town.oren, '/')).toContain('Fetch sand');
+  expect(await textOf(fay, '/')).toContain('nothing is waiting for you');
+  expect(await textOf(fay, incident)).toContain('Fetch sand');
+});

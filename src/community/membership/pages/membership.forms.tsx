@@ -23,6 +23,7 @@ const renderLoansOfLeaver = (visit: Visit, person = '') =>
 
 /** Offers an election for each role that the reader is about to give up. */
 export function renderSuccessorOffers(visit: Visit, roles: readonly Office[]) {
+  if (!visit.viewer.member) return [];
   const { successor } = visit.words.standing.member;
   return roles.map((role) => (
     <p class="acts">

@@ -7,6 +7,7 @@ import { List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
+import { handlesMaterial } from '../../lots/pages/handled-parties.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
 import { WaitingList } from '../../lots/pages/waiting.tsx';
 
@@ -22,7 +23,7 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
     <>
       <Headline
         detail={rows.length === 0 && words.none}
-        actions={!visit.isPast && <ButtonLink href="/containers/new">{words.pack.title}</ButtonLink>}
+        actions={handlesMaterial(visit) && <ButtonLink href="/containers/new">{words.pack.title}</ButtonLink>}
       >
         <Phrase of={words.heading()} />
       </Headline>

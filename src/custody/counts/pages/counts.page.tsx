@@ -7,6 +7,7 @@ import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
+import { handlesMaterial } from '../../lots/pages/handled-parties.ts';
 import { WhenField } from '#web/kit/backdate-field.tsx';
 
 interface Counts {
@@ -45,7 +46,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
         <Phrase of={words.heading()} />
       </Headline>
       <div class="two">
-        {!visit.isPast && <StartCountForm visit={visit} places={places} />}
+        {handlesMaterial(visit) && <StartCountForm visit={visit} places={places} />}
         {rows.length > 0 && (
           <Section title={words.all}>
             <List>

@@ -14,6 +14,10 @@ export const partiesReaderActsFor = (visit: Visit): string[] => [
   ]),
 ];
 
+/** Whether there can be any lots that the reader may pack or count. A member can hold her own. */
+export const handlesMaterial = (visit: Visit): boolean =>
+  !visit.isPast && (visit.viewer.member || partiesReaderActsFor(visit).length > 0);
+
 /**
  * The facilities that have no representative, so their tasks fall to the keepers. Empty unless the reader is a keeper.
  */

@@ -119,7 +119,7 @@ interface ListProps {
 
 export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps) {
   const { response: words } = visit.words;
-  const isLive = incident.state === 'open' && !visit.isPast;
+  const isLive = incident.state === 'open' && !visit.isPast && visit.viewer.member;
   const ordered = tasks.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return (
     <Section id="tasks" class="who-does-what" title={words.title}>

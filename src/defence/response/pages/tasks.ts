@@ -30,7 +30,7 @@ function toTodayTask(visit: Visit, task: TaskRow): Task | undefined {
 }
 
 export const responseTasks: ReadTasks = async (visit) => {
-  if (visit.isPast) return [];
+  if (visit.isPast || !visit.viewer.member) return [];
   const { rows } = listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' });
   if (rows.length === 0) return [];
   const tables = await visit.read(responseView);
