@@ -63,7 +63,7 @@ export const refusedRow = rowOf(
     upheldIn: {
       type: ['string', 'null'],
       format: 'uuid',
-      description: 'Id of the dispute that the party won about it, if any. It still counts, also towards a lockout.',
+      description: 'Id of the dispute that the party won about it, if any. It still counts, also towards any lockout.',
     },
   },
 );
