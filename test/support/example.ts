@@ -4,12 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { readConfig } from '#app/config.ts';
-import { Operator } from '#cli/operator.ts';
-import { ServiceClient } from '#cli/service-client.ts';
-import { readExample } from '#cli/story/example.ts';
 import { begin, type Running } from '../cli/biolithic.ts';
-import { temporaryDirectory } from './temporary.ts';
 
 export const startExample = (data: string): Running =>
   begin(['start', '--example', '--data', data, '--port', '0', '--log-level', 'error']);
@@ -37,25 +32,6 @@ export async function copyExample(directory: string): Promise<void> {
   while (!existsSync(finished)) await sleep(200);
   if (!existsSync(join(made, 'example', 'example.json'))) throw new Error('another suite failed to make the example');
   cpSync(made, directory, { recursive: true });
-}
-
-/** Serves a copy of the example. */
-export async function openExample() {
-  const files = temporaryDirectory();
-  const data = join(files.path, 'example');
-  await copyExample(files.path);
-  const running = startExample(data);
-  const url = (await running.seen(/^Open (http:\S+)\/ /))[1] as string;
-  const operator = new Operator(readConfig(['--data', data], {}), new ServiceClient(url));
-  const tokens: Record<string, string> = {};
-  for (const { key, person } of readExample(data)?.cast ?? [])
-    tokens[key] = (await operator.requestTokenFor(person, `token-${key}`)).token;
-  async function close(): Promise<void> {
-    running.interrupt();
-    await running.ended;
-    files.remove();
-  }
-  return { url, tokens, close };
 }
 
 /** Picks a person in the example's bar. */

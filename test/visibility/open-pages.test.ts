@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { listRoutes } from '#engine/http/openapi/api-routes.ts';
-import { openExample } from '../support/example.ts';
+import { openExample } from '../support/open-example.ts';
 import { Browser } from '../support/plain-browser.ts';
 import { exportedTo } from '../support/published.ts';
 import { startTestService } from '../support/service.ts';

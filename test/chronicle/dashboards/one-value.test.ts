@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Dashboard, SinceTheVote } from '#chronicle/dashboards';
 import { wordsIn } from '#site/words.ts';
-import { openExample } from '../../support/example.ts';
+import { openExample } from '../../support/open-example.ts';
 
 type Figures = Record<string, number>;
 
