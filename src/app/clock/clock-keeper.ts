@@ -69,7 +69,8 @@ export class ClockKeeper implements ClockConfirmation {
   look(): void {
     const { clock, clockWatch, log, logger } = this.parts;
     if (!this.isGuarding) {
-      if (log.streamHead(CHARTER_STREAM) === undefined) return;
+      // Resuming would accept a jump that came since the founding.
+      if (log.streamHead(CHARTER_STREAM) === undefined || !clockWatch.trusted()) return;
       this.isGuarding = true;
       clockWatch.resumeFrom({ at: clock.now() });
     }
