@@ -251,12 +251,13 @@ describe('a notice', () => {
   const vote = (kind: NoticeKind, since: string, now: string, ...more: readonly Past<Event>[]) =>
     addressNotice({ kind, subject: P, since }, tables(...invoting, ...more), now);
 
-  test('of a vote goes to people who can still vote and have not; after an outage of hours only the reminder is sent', () => {
+  test('of a vote goes to people who can still vote and have not, even after an outage that lasts until its last day', () => {
     expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(NOOR)).toBe(true);
     expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(STRANGER)).toBe(false);
     expect(vote('vote-opens', OPENS, OPENS, cast(NOOR, 'yes'))?.concerns?.(NOOR)).toBe(false);
     expect(vote('vote-opens', OPENS, after(OPENS, { days: 2 }))).toBeDefined();
-    expect(vote('vote-opens', OPENS, after(OPENS, { days: 6, hours: 1 }))).toBeUndefined();
+    expect(vote('vote-opens', OPENS, after(OPENS, { days: 6, hours: 1 }))).toBeDefined();
+    expect(vote('vote-opens', OPENS, CLOSES)).toBeUndefined();
     expect(vote('vote-closes', after(OPENS, { days: 6 }), after(OPENS, { days: 6, hours: 1 }))).toBeDefined();
     expect(vote('vote-closes', after(OPENS, { days: 6 }), CLOSES)).toBeUndefined();
     expect(
