@@ -42,7 +42,7 @@ describe('a weight that keepers correct', () => {
       const id = await town.makes(town.kim, `POST ${sale}/corrections`, { lines: [{ lot, ...change }] });
       await town.does(town.lee, `POST ${sale}/corrections/${id}/confirmation`);
     }
-    return { bea, sale, correct };
+    return { bea, lot, sale, correct };
   }
 
   test('is marked in the list of handovers, after the other columns and beside her own figure', async () => {
@@ -84,11 +84,20 @@ describe('a weight that keepers correct', () => {
     expect(await textOf(bea, `${sale}/note`)).not.toContain('Corrected to');
   });
 
-  test('is her scale’s if she entered none herself', async () => {
+  test('is not her scale’s either if she accepted without weighing', async () => {
     const { bea, sale, correct } = await buy('Dogwood');
     await correct({ arrived: kg(490) });
     await correct({ arrived: kg(495) });
-    expect(await textOf(bea, `${sale}/note`)).toMatch(/Sent Buyer’s scale (?!Corrected).* 500 kg 495 kg/);
+    expect(await textOf(bea, `${sale}/note`)).toMatch(/^(?!.*Buyer’s scale).*Sent Corrected to .* 500 kg 495 kg/);
+  });
+
+  test('is not marked in the list if only the load was corrected', async () => {
+    const { bea, lot } = await buy('Ebony');
+    const { rows } = await town.reads<{ rows: { entry: number }[] }>(town.kim, `/lots/${lot}/entries`);
+    const change = { entry: rows.at(-1)?.entry, quantity: kg(480) };
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, change);
+    await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
+    expect(await download(bea, '/transfers.csv')).toMatch(/Accepted \(kg\)(?![^]*Originally)/);
   });
 });
 
@@ -144,7 +153,7 @@ describe('a refusal', () => {
     expect(await textOf(town.rana, `/parties/${party}`)).not.toContain('Refused');
   });
 
-  test('that she disputed and won counts towards a lockout only where a clause has one', async () => {
+  test('that she disputed and won counts towards a lockout only where a clause has one, and only for its period', async () => {
     const [zinc, lead] = [await beRefused('Zinc'), await beRefused('Lead')];
     const closes = { attempts: 3, within: { days: 7 }, lasting: { days: 7 } };
     await town.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [lead.material], closes }]);
@@ -152,7 +161,10 @@ describe('a refusal', () => {
     await lead.ask();
     for (const path of [await winDispute(zinc.bea), `/parties/${zinc.party}`])
       expect(await textOf(zinc.bea, path)).toMatch(/^(?!.*lockout).*upheld a complaint/);
-    expect(await textOf(lead.bea, await winDispute(lead.bea))).toContain('still counts towards a lockout');
+    const won = await winDispute(lead.bea);
+    expect(await textOf(lead.bea, won)).toContain('still counts towards a lockout');
+    await town.passes({ days: 7 });
+    expect(await textOf(lead.bea, won)).toMatch(/^(?!.*lockout).*upheld a complaint/);
   });
 });
 

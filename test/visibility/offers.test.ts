@@ -69,8 +69,9 @@ const turnOf = ({ action }: FilledForm): number => FINAL.findIndex((end) => acti
 const EXCUSED = [
   /^post \/verify: 422 .*This is not a case file/,
   /^post \/requests: 422 .*Protocol: Waste Sovereignty/,
-  // An earlier form has changed the lot.
-  /^post \/(lots|transfers|containers)\S*: 409 /,
+  // Earlier forms have accepted that offer, and offered the lot to somebody else.
+  /^post \/lots\/:\/offers\/:\/refusal: 409 .*This offer is not open/,
+  /^post \/containers: 409 .*This lot is already on offer/,
 ];
 
 const mainOf = (html: string): string => html.slice(html.indexOf('<main'));

@@ -11,7 +11,7 @@ import {
   isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
+import { compare, add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import { describeLaterWeight, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
@@ -205,10 +205,12 @@ const arrivalColumns = (make: Columns): Column[] =>
 function correctedArrivalColumns(make: Columns): Column[] {
   const { custody, corrections, sales } = make.lookups;
   function findOriginallyAccepted({ key }: Row): Quantity | undefined {
-    const arrived = findOriginalArrival(corrections, String(key));
-    if (!arrived) return undefined;
-    const { refused, unit } = custody.transfer.require(String(key));
-    return subtract(arrived, { amount: refused ?? '0', unit });
+    const original = findOriginalArrival(corrections, String(key));
+    if (!original) return undefined;
+    const { arrived, refused, unit } = custody.transfer.require(String(key));
+    // A corrected load changes the later entries of its lot, but not what a handover's row says.
+    if (compare(original, { amount: arrived ?? '0', unit }) === 0) return undefined;
+    return subtract(original, { amount: refused ?? '0', unit });
   }
   function describeCorrections(row: Row): string {
     const steps = findOriginallyAccepted(row)

@@ -18,13 +18,17 @@ export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>
   sumMoney(lines.map(({ price, sent, unit }) => valueAt(price, { amount: sent, unit })));
 
 /** A weight that the buyer entered stays under her scale, and its correction goes beside it. */
-export function amountColumns(visit: Visit, replacedWeights: ReadonlyMap<string, Quantity>): Column<SaleLine>[] {
+export function amountColumns(
+  visit: Visit,
+  replacedWeights: ReadonlyMap<string, Quantity | undefined>,
+): Column<SaleLine>[] {
   const { columns } = visit.words.custody.trade;
   const format = (amount: string | null, { unit }: SaleLine) =>
     amount !== null && formatExactQuantity(visit, { amount, unit });
   function formatBuyersWeight(line: SaleLine) {
+    if (!replacedWeights.has(line.key)) return line.isWeighed && format(line.arrived, line);
     const own = replacedWeights.get(line.key);
-    return own ? formatExactQuantity(visit, own) : line.isWeighed && format(line.arrived, line);
+    return own && formatExactQuantity(visit, own);
   }
   return [
     { heading: columns.sent, of: (line) => format(line.sent, line) },

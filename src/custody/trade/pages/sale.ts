@@ -12,15 +12,15 @@ import { loadBreachSources } from '../../breaches/pages/sources.ts';
 import { isSold } from './lines.tsx';
 import { compare, type Instant, type Quantity } from '#kernel';
 
-/** The weights that the buyer entered herself and that a correction has replaced, by line. */
+/** The lines that the buyer accepted herself and that a correction has changed, each with her weight if she gave one. */
 async function loadReplacedWeights(visit: Visit, custody: CustodyTables, { to, lines, changes }: SaleShown) {
-  const weights = new Map<string, Quantity>();
+  const weights = new Map<string, Quantity | undefined>();
   for (const { key, arrived, unit } of lines) {
     const first = changes.find(({ transfer, was, sent }) => transfer === key && was && !sent);
     if (!first?.was || custody.transfer.get(key)?.enteredFor?.includes(to)) continue;
     const before = await visit.atPosition(first.since - 1).read(salesView);
     const isReplaced = compare(first.was, { amount: arrived ?? '0', unit }) !== 0;
-    if (isReplaced && before.line.get(key)?.isWeighed) weights.set(key, first.was);
+    if (isReplaced) weights.set(key, before.line.get(key)?.isWeighed ? first.was : undefined);
   }
   return weights;
 }
