@@ -84,11 +84,27 @@ describe('a weight that keepers correct', () => {
     expect(await textOf(bea, `${sale}/note`)).not.toContain('Corrected to');
   });
 
+  test('is not called a difference at her scale on the handover’s page', async () => {
+    const { bea, sale, correct } = await buy('Damson', 470);
+    const [handover = ''] = /\/transfers\/[^"]+\/arrival/.exec((await pageOf(bea, sale)).html) ?? [];
+    expect(await textOf(bea, handover)).toContain('Difference at the buyer’s scale 30 kg');
+    await correct({ arrived: kg(495) });
+    expect(await textOf(bea, handover)).toMatch(/^(?!.*buyer’s scale).*Difference 5 kg.*accepted 470 kg/);
+  });
+
   test('is not her scale’s either if she accepted without weighing', async () => {
     const { bea, sale, correct } = await buy('Dogwood');
     await correct({ arrived: kg(490) });
     await correct({ arrived: kg(495) });
     expect(await textOf(bea, `${sale}/note`)).toMatch(/^(?!.*Buyer’s scale).*Sent Corrected to .* 500 kg 495 kg/);
+  });
+
+  test('has a form that advises only keepers to cancel the sale', async () => {
+    const { bea, lot } = await buy('Elder', 470);
+    const { rows } = await town.reads<{ rows: { entry: number }[] }>(bea, `/lots/${lot}/entries`);
+    const form = `/lots/${lot}/entries/${rows[0]?.entry}`;
+    expect(await textOf(bea, form)).toMatch(/^(?!.*cancel the sale).*Correct the amount/);
+    expect(await textOf(town.kim, form)).toContain('cancel the sale');
   });
 
   test('is not marked in the list if only the load was corrected', async () => {

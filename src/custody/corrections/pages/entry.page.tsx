@@ -22,7 +22,7 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
         <CheckedSalesField visit={visit} />
         <AmountField visit={visit} name="amount" label={words.amount} unit={entry.unit} required />
         <Field visit={visit} name="reason" label={words.reason} autocomplete="off" />
-        {entry.cause === 'arrival' && <p class="consequence">{words.lowerArrival}</p>}
+        {entry.cause === 'arrival' && visit.viewer.member && <p class="consequence">{words.lowerArrival}</p>}
         <div class="acts">
           <button class="btn wide">{words.save}</button>
         </div>

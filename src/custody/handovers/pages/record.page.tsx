@@ -1,5 +1,5 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
-import { convert } from '#kernel';
+import { compare, convert } from '#kernel';
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { viewerActsFor, type SaleLine } from '#custody';
@@ -122,6 +122,14 @@ function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
 }
 
+/** Once keepers have changed what the buyer accepted herself, the difference is no longer that of her scale. */
+function nameDifference({ visit: { words }, transfer: { arrived, unit, enteredFor, to }, later }: RecordPageProps) {
+  const isChanged = later.original && compare(later.original, { amount: arrived ?? '0', unit }) !== 0;
+  return isChanged && !enteredFor?.includes(to)
+    ? words.spreadsheets.headings.difference
+    : words.custody.trade.difference;
+}
+
 /**
  * Normally shows an accepted handover. It also shows the error when somebody submits a form for an offer that has
  * already ended.
@@ -165,7 +173,12 @@ export function RecordPage(seen: RecordPageProps) {
         />
         {transfer.state === 'accepted' && (
           <>
-            <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
+            <LoadBar
+              visit={visit}
+              material={transfer.material}
+              load={load}
+              differenceName={line && nameDifference(seen)}
+            />
             {seen.later.original && seen.later.steps.length > 0 && <p class="wait">{words.corrected}</p>}
             <DifferenceResponse {...seen} />
             <div class="lead">
