@@ -77,7 +77,8 @@ const EXCUSED = [
 const mainOf = (html: string): string => html.slice(html.indexOf('<main'));
 
 /** Such a page opens, only to say that the reader may not do it. */
-const lacksItsForm = (path: string, html: string): boolean => path.endsWith('/new') && !mainOf(html).includes('<form');
+const lacksItsForm = (path: string, html: string): boolean =>
+  !mainOf(html).includes('<form') && (path.endsWith('/new') || /(<h1[^>]*|class="big")>Only members/.test(html));
 
 async function tryEverything(person: string) {
   const reader = await browserOf(here, person);

@@ -166,6 +166,12 @@ describe('while decisions are kept to members', () => {
     await town.refuses('DecisionsArePrivate', town.anybody, `GET /proposals/${resolution}`);
   });
 
+  test('an outside party is not offered the list of proposals, but an expelled member is', async () => {
+    const homeOf = async ({ id }: Somebody) => (await (await browserOf(town.service, id)).open('/protocols')).html;
+    expect(await homeOf(town.merle)).not.toContain('href="/proposals"');
+    expect(await homeOf(expelled)).toContain('href="/proposals"');
+  });
+
   test('the charter, a protocol in force and a quoted result stay public, but not the vote on the protocol', async () => {
     expect(await town.reads(town.anybody, '/community')).toMatchObject({ rules: { privateDecisions: true } });
     expect(await town.reads(town.anybody, '/protocols/copper/file')).toMatchObject({

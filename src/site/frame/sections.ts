@@ -38,8 +38,9 @@ const isMember = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 const isKnown = (viewer: Viewer): boolean => viewer.linked;
 const isMemberOrParty = (viewer: Viewer): boolean => isMember(viewer) || viewer.parties.length > 0;
 const readsDecisions = (viewer: Viewer): boolean => maySee(viewer, [{ decision: '' }]);
-/** Under private decisions, somebody on a roll still reads that proposal. */
-const readsSomeDecisions = (viewer: Viewer): boolean => isKnown(viewer) || readsDecisions(viewer);
+/** Under private decisions, a former member still reads the proposals whose roll they were on. A buyer reads none. */
+const readsSomeDecisions = (viewer: Viewer): boolean =>
+  readsDecisions(viewer) || (isKnown(viewer) && viewer.parties.length === 0);
 const holds = (role: Role) => (viewer: Viewer) => viewer.roles.includes(role);
 
 const lots = any(materialCustodyView, 'lot');

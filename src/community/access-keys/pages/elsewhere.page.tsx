@@ -81,7 +81,7 @@ function WebsiteSection({ visit, origin }: Omit<Props, 'keys'>) {
       <h3 class="apart">{website.whatIsPublic}</h3>
       {settings.map(([rule, sentence]) => (
         <p>
-          {sentence} {!visit.isPast && <a href={`/charter/rules/${rule}`}>{website.change}</a>}
+          {sentence} {visit.viewer.member && !visit.isPast && <a href={`/charter/rules/${rule}`}>{website.change}</a>}
         </p>
       ))}
     </Section>
