@@ -26,10 +26,13 @@ async function taps(browser: Browser, label: string, kind: string): Promise<stri
   return location;
 }
 
+const untilEmailed = (path: string, names: RegExp) =>
+  until(async () => names.test((await mara.open(path)).text), 'the emails, which follow the alarm');
+
 test('without an emergency plan, an injury alarm shows 112 first, and can be taken back if it was a mistake', async () => {
   expect((await mara.open('/')).html).toContain('href="/alarm"');
   const path = await taps(mara, '/alarm', 'hurt');
-  await until(async () => (await mara.open(path)).text.includes('Oren and Zara'), 'the emails, which follow the alarm');
+  await untilEmailed(path, /Oren and Zara/);
   const { text, html } = await mara.open(path);
   expect(text).toMatch(/Call 112 now.*Injury.*Stay with the injured person.*email: Iva, Kim, Lee, Oren and Zara/);
   expect(html).not.toContain(`${path}/closure`);
@@ -79,6 +82,7 @@ test('a plan says what to do and whom to call, and the incident stays at the top
 
   const path = await taps(mara, label, 'leak');
   const opened = await town.head();
+  await untilEmailed(path, /email: [^.]*Lee/);
   const { text, html } = await mara.open(path);
   expect(text).toMatch(
     /Leak or gas at East yard.*Do not touch what is leaking.*Close the <red> valve.*Call Lee.*or email: [^.]*Lee/,
@@ -155,6 +159,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
 
   await mara.send(`${path}/place`, { place: ':new', newPlace: 'east yard' });
   expect((await mara.open(path)).location).toBe(there);
+  await untilEmailed(there, /email: [^.]*Lee/);
   const { text, html } = await kim.open(there);
   expect(text).toMatch(/Call 112 now.*Injury and leak or gas at East yard.*Close the <red> valve/);
   expect(text).toMatch(
