@@ -1,6 +1,6 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
 import { eligibleConfirmers, listActiveHolders, type CommunityTables } from '#community';
-import { maySee, type Quantity, type Viewer } from '#kernel';
+import { compare, maySee, type Quantity, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
@@ -125,3 +125,9 @@ export function findOriginalArrival(tables: CorrectionTables, transfer: string):
   const entry = findArrivalEntry(tables, transfer);
   return entry && tables.original.get(entry.key);
 }
+
+/** Whether a handover now says that another amount arrived. A correction can also bring the original back. */
+export const isArrivalReplaced = (
+  original: Quantity,
+  { arrived, unit }: { readonly arrived: string | null; readonly unit: Quantity['unit'] },
+): boolean => compare(original, { amount: arrived ?? '0', unit }) !== 0;

@@ -2,6 +2,7 @@
 import {
   ACCOUNTED,
   findOriginalArrival,
+  isArrivalReplaced,
   INCOMING,
   isMixed,
   ledgerView,
@@ -11,7 +12,7 @@ import {
   isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { compare, add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
+import { add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import { describeLaterWeight, isWeightOfSale } from '#custody/recorded-handovers/pages/handover-options.ts';
@@ -207,10 +208,10 @@ function correctedArrivalColumns(make: Columns): Column[] {
   function findOriginallyAccepted({ key }: Row): Quantity | undefined {
     const original = findOriginalArrival(corrections, String(key));
     if (!original) return undefined;
-    const { arrived, refused, unit } = custody.transfer.require(String(key));
+    const transfer = custody.transfer.require(String(key));
     // A corrected load changes the later entries of its lot, but not what a handover's row says.
-    if (compare(original, { amount: arrived ?? '0', unit }) === 0) return undefined;
-    return subtract(original, { amount: refused ?? '0', unit });
+    if (!isArrivalReplaced(original, transfer)) return undefined;
+    return subtract(original, { amount: transfer.refused ?? '0', unit: transfer.unit });
   }
   function describeCorrections(row: Row): string {
     const steps = findOriginallyAccepted(row)

@@ -1,5 +1,5 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
-import { compare, convert } from '#kernel';
+import { convert } from '#kernel';
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../../lot-state/tolerance.ts';
 import { viewerActsFor, type SaleLine } from '#custody';
@@ -20,6 +20,7 @@ import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../../enforcement/pages/refusal.page.tsx';
 import { describeLoanHandover } from '../../loans/pages/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../../recorded-handovers/pages/recorded-on-behalf.ts';
+import { isArrivalReplaced } from '../../corrections/corrections.queries.ts';
 import type { LaterSteps } from '../../trade/pages/later-steps.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
@@ -123,9 +124,9 @@ function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
 }
 
 /** Once keepers have changed what the buyer accepted herself, the difference is no longer that of her scale. */
-function nameDifference({ visit: { words }, transfer: { arrived, unit, enteredFor, to }, later }: RecordPageProps) {
-  const isChanged = later.original && compare(later.original, { amount: arrived ?? '0', unit }) !== 0;
-  return isChanged && !enteredFor?.includes(to)
+function nameDifference({ visit: { words }, transfer, later }: RecordPageProps) {
+  const isChanged = later.original && isArrivalReplaced(later.original, transfer);
+  return isChanged && !transfer.enteredFor?.includes(transfer.to)
     ? words.spreadsheets.headings.difference
     : words.custody.trade.difference;
 }

@@ -9,18 +9,20 @@ import { saleById, type SaleShown } from '../sales.queries.ts';
 import { salesView } from '../sales.view.ts';
 import { findBreachOfSale } from '../../breaches/breaches.queries.ts';
 import { loadBreachSources } from '../../breaches/pages/sources.ts';
+import { isArrivalReplaced } from '../../corrections/corrections.queries.ts';
 import { isSold } from './lines.tsx';
-import { compare, type Instant, type Quantity } from '#kernel';
+import type { Instant, Quantity } from '#kernel';
 
 /** The lines that the buyer accepted herself and that a correction has changed, each with her weight if she gave one. */
 async function loadReplacedWeights(visit: Visit, custody: CustodyTables, { to, lines, changes }: SaleShown) {
   const weights = new Map<string, Quantity | undefined>();
-  for (const { key, arrived, unit } of lines) {
+  for (const line of lines) {
+    const { key } = line;
     const first = changes.find(({ transfer, was, sent }) => transfer === key && was && !sent);
-    if (!first?.was || custody.transfer.get(key)?.enteredFor?.includes(to)) continue;
+    if (!first?.was || !isArrivalReplaced(first.was, line) || custody.transfer.get(key)?.enteredFor?.includes(to))
+      continue;
     const before = await visit.atPosition(first.since - 1).read(salesView);
-    const isReplaced = compare(first.was, { amount: arrived ?? '0', unit }) !== 0;
-    if (isReplaced) weights.set(key, before.line.get(key)?.isWeighed ? first.was : undefined);
+    weights.set(key, before.line.get(key)?.isWeighed ? first.was : undefined);
   }
   return weights;
 }
