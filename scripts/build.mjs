@@ -19,7 +19,7 @@ import { fileURLToPath } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
 import { transformFile } from '@swc/core';
 import { build } from 'esbuild';
-import { intake } from '#custody/intake/texts.ts';
+import { intake } from '#web/pages/custody/intake/texts.ts';
 import { LANGUAGES, LOCALES, packTexts } from '#messages';
 import { generateProjectionTypes } from './projection-types.mjs';
 
@@ -154,7 +154,7 @@ function bundleYard(out, language) {
   const texts = packTexts('custody.intake', intake, language);
   return build({
     ...FOR_BROWSERS,
-    entryPoints: [join(src, 'custody/intake/pages/browser/yard.island.ts')],
+    entryPoints: [join(src, 'web/pages/custody/intake/browser/yard.island.ts')],
     outfile: join(out, `yard-${language}.island.js`),
     define: { YARD_TEXTS: JSON.stringify(texts), YARD_LOCALE: JSON.stringify(LOCALES[language]) },
     alias: { '@formatjs/icu-messageformat-parser': '@formatjs/icu-messageformat-parser/no-parser.js' },
@@ -167,9 +167,9 @@ async function bundleAssets(out) {
     /^[a-z\d-]+\.(island|worker)\.tsx?$/.test(name),
   );
   const entries = [
-    'site/assets/style.css',
-    'site/reference/api-reference.css',
-    'custody/trade/pages/browser/prices.island.ts',
+    'web/site/assets/style.css',
+    'web/site/reference/api-reference.css',
+    'web/pages/custody/trade/browser/prices.island.ts',
     ...scripts.map((name) => `web/browser/${name}`),
   ];
   await build({
@@ -190,8 +190,8 @@ async function bundleAssets(out) {
   copyFileSync(join(font, 'LICENSE'), join(out, 'font-licence.txt'));
   copyFileSync(join(dirname(require.resolve('qr')), 'LICENSE'), join(out, 'qr-reader-licence.txt'));
   copyFileSync(join(root, 'node_modules/@hpke/dhkem-x25519/LICENSE'), join(out, 'x25519-licence.txt'));
-  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'site/assets') }))
-    copyFileSync(join(src, 'site/assets', name), join(out, name));
+  for (const name of globSync('*.{svg,webmanifest}', { cwd: join(src, 'web/site/assets') }))
+    copyFileSync(join(src, 'web/site/assets', name), join(out, name));
 
   for (const name of readdirSync(out)) {
     if (/\.(css|js|svg)$/.test(name))

@@ -74,7 +74,7 @@ import { ErasureModule } from '#personal/erasure/erasure.module.ts';
 import { LeaversModule } from '#personal/leavers/leavers.module.ts';
 import { MyPageModule } from '#personal/my-page/my-page.module.ts';
 import { NoticesModule } from '#personal/notices/notices.module.ts';
-import { SiteModule } from '#site/site.module.ts';
+import { SiteModule } from '#web/site/site.module.ts';
 import { RestoresModule } from '#community/restores/restores.module.ts';
 
 /**

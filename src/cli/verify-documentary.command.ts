@@ -21,7 +21,7 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
   const checked = await checkBundle(files, key, catalogue);
   if ('alterations' in checked) throw alterationsToFailure(checked.alterations);
   // Loaded on demand, because few commands need the pages' texts.
-  const { summariseBundle: accountOf } = await import('#chronicle/documentaries/pages');
+  const { summariseBundle: accountOf } = await import('#web/pages/chronicle/documentaries');
   const { heading, lists } = accountOf(checked);
   printLine(`The documentary is genuine. All ${formatNumber(checked.files)} files are as they were signed.\n`);
   for (const line of heading) printLine(stripControlCharacters(line));

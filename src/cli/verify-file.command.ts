@@ -73,7 +73,7 @@ async function verifyFile(path: string, { key, receipt, proofs }: Options): Prom
   const { summary, excerpt } = verifyCaseFile(await readUpToLimit(path), formatPublicKey(key), catalogue);
   const ofReceipt = receipt === undefined ? [] : [checkReceipt(String(await readUpToLimit(receipt)), excerpt, key)];
   // Loaded on demand, because few commands need the pages' texts.
-  const { buildCaseFileReport: reportOf } = await import('#history/case-files/pages');
+  const { buildCaseFileReport: reportOf } = await import('#web/pages/history/case-files');
   const report = rejectIfUnreadable(() => reportOf(summary, 'en'));
   const lists = {
     Outcome: report.outcome,

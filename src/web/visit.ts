@@ -34,7 +34,7 @@ import { matchAcceptedLanguage, type Language } from '#messages';
 import { runtimeRejections, type ReaderOf, type Tables, type View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
 import { Formats } from './formats.ts';
-import { wordsIn, type Words } from '#site/words.ts';
+import { wordsIn, type Words } from '#web/site/words.ts';
 
 export type { Words };
 

@@ -2,7 +2,7 @@
 // another request waits meanwhile.
 import { randomUUID } from 'node:crypto';
 import { text } from 'node:stream/consumers';
-import { MAX_LETTERS } from '#community/register/pages/letters.ts';
+import { MAX_LETTERS } from '#web/pages/community/register/letters.ts';
 import { type Bench, sized } from './harness.ts';
 import { AS_PAGE, prepareHeavyTown } from './heavy-town.ts';
 import { COMMUNITY } from './history.ts';

@@ -1,6 +1,6 @@
 // A guardian stops a decision from its page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 import type { Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';

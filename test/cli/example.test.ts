@@ -12,7 +12,7 @@ import { EventChecker } from '../support/event-checker.ts';
 import { journey } from '../support/journey.ts';
 import type { ApiDescription } from '../support/openapi.ts';
 import { exportedTo, type Published } from '../support/published.ts';
-import { EXAMPLE_TOWN } from '#site/reference/start/setup.ts';
+import { EXAMPLE_TOWN } from '#web/site/reference/start/setup.ts';
 import { Person, told } from '../support/person.ts';
 import { copyExample, startExample } from '../support/example.ts';
 import { followStartHere, shellTest } from '../support/shell.ts';

@@ -1,9 +1,9 @@
 // The shell examples that the manual and the API reference offer print what they say they print.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
-import { readRecorded } from '#site/reference/start/recorded.ts';
-import { NEW_COMMUNITY } from '#site/reference/start/setup.ts';
-import { CHAPTERS } from '#site/reference/start/steps.ts';
+import { readRecorded } from '#web/site/reference/start/recorded.ts';
+import { NEW_COMMUNITY } from '#web/site/reference/start/setup.ts';
+import { CHAPTERS } from '#web/site/reference/start/steps.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { followStartHere, runInBash, shellTest } from '../support/shell.ts';
 import { TestTown } from '../support/town.ts';
@@ -24,7 +24,7 @@ shellTest('council-tour.sh prints what it says', () =>
   }),
 );
 
-const RECORDED = 'src/site/reference/start/recorded.json';
+const RECORDED = 'src/web/site/reference/start/recorded.json';
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 const HASH = /[0-9a-f]{64}/;
 const REQUEST = /urn:biolithic:request:[\w-]+/;

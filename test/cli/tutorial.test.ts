@@ -2,8 +2,8 @@
 import { cpSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { LOAD_HELPERS, NEW_COMMUNITY, VARIABLES } from '#site/reference/start/setup.ts';
-import { CHAPTERS } from '#site/reference/start/steps.ts';
+import { LOAD_HELPERS, NEW_COMMUNITY, VARIABLES } from '#web/site/reference/start/setup.ts';
+import { CHAPTERS } from '#web/site/reference/start/steps.ts';
 import { runInBash, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { begin, BIN } from './biolithic.ts';

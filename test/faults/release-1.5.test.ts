@@ -1,7 +1,7 @@
 // `release-1.5.json.br` has the files of several towns as 1.5.0 left them. Never write it again.
 import { expect, test } from '@jest/globals';
 import { verifyCaseFile } from '#history/case-files';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import { catalogue } from '#registry.ts';
 import { readSample, runTownsOn } from './stored-towns.ts';
 

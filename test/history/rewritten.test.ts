@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { checkBundle, filesInZip, type CheckedBundle } from '#chronicle/documentaries/bundle';
-import { summariseBundle } from '#chronicle/documentaries/pages/proven.ts';
+import { summariseBundle } from '#web/pages/chronicle/documentaries/proven.ts';
 import { parsePublicKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../support/case-file.ts';

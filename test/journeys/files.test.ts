@@ -1,7 +1,7 @@
 // What people wrote, as it goes into files and comes out of them.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { buildWorkbook } from '#site/spreadsheets/workbook.ts';
-import { wordsIn } from '#site/words.ts';
+import { buildWorkbook } from '#web/site/spreadsheets/workbook.ts';
+import { wordsIn } from '#web/site/words.ts';
 import type { Visit } from '#web/visit.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';

@@ -1,8 +1,8 @@
 // A community gets its own country's defaults, types amounts as it writes them, and finds its usual proposals.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { marksOfPrice, marksOfUnit, parseAmount } from '#web/kit/typed-amount.ts';
-import { findEmergencyNumbers } from '#defence/incidents/pages/emergency-numbers.ts';
-import { findLocalCurrency } from '#custody/trade/pages/currencies.ts';
+import { findEmergencyNumbers } from '#web/pages/defence/incidents/emergency-numbers.ts';
+import { findLocalCurrency } from '#web/pages/custody/trade/currencies.ts';
 import { privateBuyersOf } from '#community';
 import type { Visit } from '#web/visit.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';

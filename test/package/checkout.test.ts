@@ -104,21 +104,21 @@ describe('a build', () => {
   beforeEach(() => {
     symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
     for (const file of [
-      'site/assets/style.css',
-      'site/assets/icon.svg',
-      'site/assets/yard.webmanifest',
+      'web/site/assets/style.css',
+      'web/site/assets/icon.svg',
+      'web/site/assets/yard.webmanifest',
       'web/browser/a.island.ts',
-      'custody/intake/pages/browser/yard.island.ts',
-      'custody/trade/pages/browser/prices.island.ts',
-      'site/reference/api-reference.css',
+      'web/pages/custody/intake/browser/yard.island.ts',
+      'web/pages/custody/trade/browser/prices.island.ts',
+      'web/site/reference/api-reference.css',
     ])
       write(`src/${file}`);
     // The build packs the yard's texts for each language.
     for (const path of [
       'src/engine/messages',
       'src/locales',
-      'src/custody/intake/texts.ts',
-      'src/custody/intake/event.texts.ts',
+      'src/web/pages/custody/intake/texts.ts',
+      'src/web/pages/custody/intake/event.texts.ts',
     ])
       cpSync(join(root, path), join(checkout, path), { recursive: true });
     // The real one loads every event. .ci/package checks its output.

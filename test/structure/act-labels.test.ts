@@ -1,7 +1,7 @@
 // My page lists what a person did by each event's label. An event that nobody has labelled would silently be missing.
 import { expect, test } from '@jest/globals';
 import { catalogue } from '#registry.ts';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
 
 const { acts } = eventTextsOf(wordsIn('en'));

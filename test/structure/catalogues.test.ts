@@ -6,7 +6,7 @@ import { parseSync } from '@swc/core';
 import { englishCatalogue } from '#app/english-catalogue.ts';
 import { declaredRejections } from '#kernel';
 import { LANGUAGES, parsePattern, readCatalogue, type Catalogue, type Language, type ParsedPattern } from '#messages';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 
 /** These translate every text. Any other language may be partial. */
 const COMPLETE: readonly Language[] = ['de', 'pt', 'pt-BR'];

@@ -23,7 +23,7 @@ const WITHOUT_A_FORM: Record<string, string[]> = {
 };
 
 const src = fileURLToPath(new URL('../../src/', import.meta.url));
-const source = globSync('{web,**/pages}/**/*.{ts,tsx}', { cwd: src })
+const source = globSync('web/**/*.{ts,tsx}', { cwd: src })
   .map((file) => readFileSync(src + file, 'utf8'))
   .join('\n');
 

@@ -1,14 +1,14 @@
 // The API reference can say what every event means.
 import { expect, test } from '@jest/globals';
 import { EventCatalogue } from '#kernel';
-import { describeEventsForApi } from '#site/meanings';
-import { HANDWRITTEN_MEANINGS } from '#site/meanings/written.ts';
+import { describeEventsForApi } from '#web/site/meanings';
+import { HANDWRITTEN_MEANINGS } from '#web/site/meanings/written.ts';
 import { catalogue } from '#registry.ts';
 
 const unexplained = (events: EventCatalogue): string[] =>
   describeEventsForApi(events).types.flatMap(({ name, meaning }) => (meaning ? [] : [name]));
 
-test('every event has a sentence in the record, or a line in src/site/meanings/written.ts', () => {
+test('every event has a sentence in the record, or a line in src/web/site/meanings/written.ts', () => {
   expect(unexplained(catalogue)).toEqual([]);
 });
 

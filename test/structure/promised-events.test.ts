@@ -5,7 +5,7 @@ import type { Schema } from '#engine/http/openapi/api-schemas.ts';
 import { EventCatalogue, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toPublishedEvent } from '#runtime';
-import { readDataSchemas, withoutProperties } from '#site/meanings/data-schemas.ts';
+import { readDataSchemas, withoutProperties } from '#web/site/meanings/data-schemas.ts';
 
 type Schemas = Readonly<Record<string, Schema>>;
 

@@ -14,7 +14,7 @@ import { PINS_FILE, projectLogs, recordPins } from './view-hashes/pins.ts';
 function recordEvents(): void {
   const schemas = generateEventSchemas();
   const formats = withFingerprint(readFormats(), EVENT_FORMAT, fingerprintOf(schemas));
-  writeFileSync(new URL('../../src/site/meanings/event-schemas.json', import.meta.url), schemas);
+  writeFileSync(new URL('../../src/web/site/meanings/event-schemas.json', import.meta.url), schemas);
   writeFileSync(FORMATS_FILE, `${JSON.stringify(formats, undefined, 2)}\n`);
   console.error(`Recorded the events’ schemas, and the fingerprint of format ${EVENT_FORMAT}.`);
 }

@@ -3,8 +3,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { test } from '@jest/globals';
-import { LOAD_HELPERS, VARIABLES, type Setup } from '#site/reference/start/setup.ts';
-import { CHAPTERS } from '#site/reference/start/steps.ts';
+import { LOAD_HELPERS, VARIABLES, type Setup } from '#web/site/reference/start/setup.ts';
+import { CHAPTERS } from '#web/site/reference/start/steps.ts';
 import { CHILD_ENV } from './child-env.ts';
 import { temporaryDirectory } from './temporary.ts';
 

@@ -1,5 +1,5 @@
 // Three founders with the settings of "A small group", each in their own browser.
-import { PRESETS } from '#community/founding/pages/presets.ts';
+import { PRESETS } from '#web/pages/community/founding/presets.ts';
 import { browserOf } from './plain-browser.ts';
 import { openTown } from './town-builders.ts';
 

@@ -7,7 +7,7 @@ import { listApiRoutes } from '#engine/http/openapi/api-routes.ts';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
-import { findUnfinishedSentences } from '../history/record/unfinished.ts';
+import { findUnfinishedSentences } from '../web/pages/history/record/unfinished.ts';
 import { amiss, Contract } from '../support/contract.ts';
 import { journey } from '../support/journey.ts';
 import { endsTokens, openIn, type ApiDescription } from '../support/openapi.ts';

@@ -3,8 +3,8 @@
 import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { NameIndex } from '#community/directory/name-index.service.ts';
 import { GROUPS } from '#web/finder.ts';
-import { parseQuery } from '#site/search/query.ts';
-import { wordsIn } from '#site/words.ts';
+import { parseQuery } from '#web/site/search/query.ts';
+import { wordsIn } from '#web/site/words.ts';
 import { journey } from '../support/journey.ts';
 import { Browser, browserOf, type PageSeen } from '../support/plain-browser.ts';
 import { charterNow, positionOf } from '../support/requests.ts';

@@ -9,7 +9,7 @@ import { toValidatedCommand } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { FormPage } from '#web/command-form/form.page.tsx';
-import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
+import { loadProposalSubject } from '#web/pages/governance/proposals/subjects.ts';
 import { IsInstant, IsText, Nested, Optional, PublicText } from '#validation';
 import { publicNoteFor } from '#web/kit/public-note.tsx';
 import { reader } from './reader.ts';

@@ -1,7 +1,7 @@
 // Two people send the same form. The slower one reads that it is done, and by whom.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { declaredRejections } from '#kernel';
-import { MOVED_ON } from '#history/record/pages/overtaken.ts';
+import { MOVED_ON } from '#web/pages/history/record/overtaken.ts';
 import type { Somebody } from '../support/person.ts';
 import { browserOf, type PageSeen } from '../support/plain-browser.ts';
 import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';

@@ -5,12 +5,12 @@ import { StoriesModule } from '#chronicle/stories/stories.module.ts';
 import { DocumentariesController } from './documentaries.controller.ts';
 import * as handlers from './documentary.handlers.ts';
 import { documentariesRegistry } from './index.ts';
-import { DocumentaryPages } from './pages/documentaries.controller.ts';
-import { Documentaries } from './pages/documentaries.service.ts';
-import { documentaryForms } from './pages/documentary.forms.tsx';
-import { DocumentaryDownloadController } from './pages/download.controller.ts';
+import { DocumentaryPages } from '#web/pages/chronicle/documentaries/documentaries.controller.ts';
+import { Documentaries } from '#web/pages/chronicle/documentaries/documentaries.service.ts';
+import { documentaryForms } from '#web/pages/chronicle/documentaries/documentary.forms.tsx';
+import { DocumentaryDownloadController } from '#web/pages/chronicle/documentaries/download.controller.ts';
 import { provideTasks } from '#web/provide-tasks.ts';
-import { reportTasks } from './pages/tasks.ts';
+import { reportTasks } from '#web/pages/chronicle/documentaries/tasks.ts';
 
 @Module(
   featureModule({

@@ -5,8 +5,8 @@ import { liveRegistry } from './index.ts';
 import { LiveController } from './live.controller.ts';
 import * as handlers from './live.handlers.ts';
 import { LiveReports } from './live.service.ts';
-import { LivePages } from './pages/live.controller.ts';
-import { liveForms } from './pages/live.forms.ts';
+import { LivePages } from '#web/pages/chronicle/live/live.controller.ts';
+import { liveForms } from '#web/pages/chronicle/live/live.forms.ts';
 
 @Module(
   featureModule({

@@ -5,9 +5,9 @@ import { MediaLibrary } from './library.service.ts';
 import { MediaController } from './media.controller.ts';
 import * as handlers from './medium.handlers.ts';
 import { MediaUploads } from './uploads.service.ts';
-import { MediaPages } from './pages/media.controller.ts';
-import { MediumForms } from './pages/medium-forms.ts';
-import { describeForm } from './pages/medium.forms.ts';
+import { MediaPages } from '#web/pages/chronicle/media/media.controller.ts';
+import { MediumForms } from '#web/pages/chronicle/media/medium-forms.ts';
+import { describeForm } from '#web/pages/chronicle/media/medium.forms.ts';
 
 @Module(
   featureModule({

@@ -6,8 +6,8 @@ import { neighboursRegistry } from './index.ts';
 import * as handlers from './neighbour.handlers.ts';
 import { Neighbourhood } from './neighbourhood.service.ts';
 import { NeighboursController } from './neighbours.controller.ts';
-import { NeighbourPages, removingForm } from './pages/neighbours.controller.ts';
-import { neighboursTasks } from './pages/tasks.ts';
+import { NeighbourPages, removingForm } from '#web/pages/chronicle/neighbours/neighbours.controller.ts';
+import { neighboursTasks } from '#web/pages/chronicle/neighbours/tasks.ts';
 
 @Module(
   featureModule({

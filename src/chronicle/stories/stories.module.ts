@@ -7,11 +7,11 @@ import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
 import { StoryResolver } from './story-resolver.service.ts';
 import * as handlers from './story.handlers.ts';
-import { finder } from './pages/finder.ts';
-import { StoryPages } from './pages/stories.controller.ts';
-import { storyForms } from './pages/story.forms.ts';
-import { StoryWritingPages } from './pages/writing.controller.ts';
-import { withdrawnPictureTasks } from './pages/tasks.ts';
+import { finder } from '#web/pages/chronicle/stories/finder.ts';
+import { StoryPages } from '#web/pages/chronicle/stories/stories.controller.ts';
+import { storyForms } from '#web/pages/chronicle/stories/story.forms.ts';
+import { StoryWritingPages } from '#web/pages/chronicle/stories/writing.controller.ts';
+import { withdrawnPictureTasks } from '#web/pages/chronicle/stories/tasks.ts';
 
 @Module(
   featureModule({

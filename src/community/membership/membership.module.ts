@@ -7,11 +7,11 @@ import { MemberController, PartyController } from './membership.controller.ts';
 import * as handlers from './membership.handlers.ts';
 import { RoleController } from './role.controller.ts';
 import { MembershipController, StrikingController, SuspensionOfMemberController } from './standing.controller.ts';
-import { finder } from './pages/finder.ts';
-import { MemberStandingPages } from './pages/member.controller.ts';
-import { MemberPages } from './pages/members.controller.ts';
-import { membershipForms } from './pages/membership.forms.tsx';
-import { SuspensionPages } from './pages/suspension.controller.ts';
+import { finder } from '#web/pages/community/membership/finder.ts';
+import { MemberStandingPages } from '#web/pages/community/membership/member.controller.ts';
+import { MemberPages } from '#web/pages/community/membership/members.controller.ts';
+import { membershipForms } from '#web/pages/community/membership/membership.forms.tsx';
+import { SuspensionPages } from '#web/pages/community/membership/suspension.controller.ts';
 
 @Module(
   featureModule({

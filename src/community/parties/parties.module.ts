@@ -5,9 +5,9 @@ import { PartyCorrectionController } from './correcting.controller.ts';
 import * as correctingHandlers from './correcting.handlers.ts';
 import { partiesRegistry } from './index.ts';
 import * as partiesHandlers from './parties.handlers.ts';
-import { finder } from './pages/finder.ts';
-import { PartyPages } from './pages/parties.controller.ts';
-import { partyForms } from './pages/party.forms.ts';
+import { finder } from '#web/pages/community/parties/finder.ts';
+import { PartyPages } from '#web/pages/community/parties/parties.controller.ts';
+import { partyForms } from '#web/pages/community/parties/party.forms.ts';
 
 @Module(
   featureModule({

@@ -15,13 +15,13 @@ import { SignInRenewals } from './sign-in-renewals.service.ts';
 import { Standing } from './standing.service.ts';
 import { TokenController } from './token.controller.ts';
 import { Tokens } from './tokens.service.ts';
-import { AccountPages } from './pages/account.controller.ts';
-import { InvitationPages } from './pages/invitations.controller.ts';
-import { JoiningPages } from './pages/joining.controller.ts';
-import { RelinkingPages } from './pages/relinking.controller.ts';
-import { SignInMailer } from './pages/sign-in-mailer.ts';
-import { SignInPages } from './pages/sign-in.controller.ts';
-import { peopleTasks } from './pages/tasks.ts';
+import { AccountPages } from '#web/pages/community/people/account.controller.ts';
+import { InvitationPages } from '#web/pages/community/people/invitations.controller.ts';
+import { JoiningPages } from '#web/pages/community/people/joining.controller.ts';
+import { RelinkingPages } from '#web/pages/community/people/relinking.controller.ts';
+import { SignInMailer } from '#web/pages/community/people/sign-in-mailer.ts';
+import { SignInPages } from '#web/pages/community/people/sign-in.controller.ts';
+import { peopleTasks } from '#web/pages/community/people/tasks.ts';
 
 /** Global, because the engine's guard injects `Renewals` with `@Optional()`, and would silently do without it. */
 @Global()

@@ -9,11 +9,11 @@ import { RegisterController } from './register.controller.ts';
 import * as handlers from './register.handlers.ts';
 import { REGISTER_KEY } from './register.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
-import { ClaimPages } from './pages/claim.controller.ts';
-import { ImportPages } from './pages/import.controller.ts';
-import { LetterPages } from './pages/letters.controller.ts';
-import { RegisterPages } from './pages/register.controller.ts';
-import { registerTasks } from './pages/tasks.ts';
+import { ClaimPages } from '#web/pages/community/register/claim.controller.ts';
+import { ImportPages } from '#web/pages/community/register/import.controller.ts';
+import { LetterPages } from '#web/pages/community/register/letters.controller.ts';
+import { RegisterPages } from '#web/pages/community/register/register.controller.ts';
+import { registerTasks } from '#web/pages/community/register/tasks.ts';
 
 /** Creates the one index of names that all routes share. */
 const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>

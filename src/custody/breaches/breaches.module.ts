@@ -5,8 +5,8 @@ import { LotsModule } from '../lots/lots.module.ts';
 import * as handlers from './breach.handlers.ts';
 import { BreachController } from './breaches.controller.ts';
 import { breachesRegistry } from './index.ts';
-import { BreachPages } from './pages/breaches.controller.ts';
-import { ReportBreachPages } from './pages/report.controller.ts';
+import { BreachPages } from '#web/pages/custody/breaches/breaches.controller.ts';
+import { ReportBreachPages } from '#web/pages/custody/breaches/report.controller.ts';
 
 @Module(
   featureModule({

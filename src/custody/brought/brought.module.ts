@@ -4,8 +4,8 @@ import { DirectoryModule } from '#community/directory/directory.module.ts';
 import * as handlers from './bringer.handlers.ts';
 import { BroughtController } from './brought.controller.ts';
 import { broughtRegistry } from './index.ts';
-import { bringerForm } from './pages/bringer.form.ts';
-import { BroughtPages } from './pages/brought.controller.ts';
+import { bringerForm } from '#web/pages/custody/brought/bringer.form.ts';
+import { BroughtPages } from '#web/pages/custody/brought/brought.controller.ts';
 
 @Module(
   featureModule({

@@ -5,7 +5,7 @@ import { LotsModule } from '../lots/lots.module.ts';
 import { ContainerController } from './container.controller.ts';
 import * as handlers from './container.handlers.ts';
 import { containersRegistry } from './index.ts';
-import { ContainerPages } from './pages/container.controller.ts';
+import { ContainerPages } from '#web/pages/custody/containers/container.controller.ts';
 
 @Module(
   featureModule({

@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { CorrectionsController } from './corrections.controller.ts';
 import * as handlers from './corrections.handlers.ts';
 import { correctionsRegistry } from './index.ts';
-import { CorrectionPages } from './pages/corrections.controller.ts';
+import { CorrectionPages } from '#web/pages/custody/corrections/corrections.controller.ts';
 
 @Module(
   featureModule({

@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { StockCountController } from './count.controller.ts';
 import * as handlers from './count.handlers.ts';
 import { countsRegistry } from './index.ts';
-import { StockCountPages } from './pages/count.controller.ts';
+import { StockCountPages } from '#web/pages/custody/counts/count.controller.ts';
 
 @Module(
   featureModule({

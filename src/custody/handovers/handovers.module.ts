@@ -6,7 +6,7 @@ import * as differenceHandlers from './difference.handlers.ts';
 import { handoversRegistry } from './index.ts';
 import { ArrivalPhotosController } from './photos.controller.ts';
 import * as photosHandlers from './photos.handlers.ts';
-import { HandoverPages } from './pages/handovers.controller.ts';
+import { HandoverPages } from '#web/pages/custody/handovers/handovers.controller.ts';
 
 @Module(
   featureModule({

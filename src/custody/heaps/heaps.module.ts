@@ -5,8 +5,8 @@ import { HeapsController } from './heaps.controller.ts';
 import * as handlers from './heaps.handlers.ts';
 import { heapsRegistry } from './index.ts';
 import { TheftController } from './theft.controller.ts';
-import { HeapPages } from './pages/heaps.controller.ts';
-import { PlacePages } from './pages/places.controller.ts';
+import { HeapPages } from '#web/pages/custody/heaps/heaps.controller.ts';
+import { PlacePages } from '#web/pages/custody/heaps/places.controller.ts';
 
 @Module(
   featureModule({

@@ -4,8 +4,8 @@ import { LotsModule } from '../lots/lots.module.ts';
 import { intakeRegistry } from './index.ts';
 import { IntakeController } from './intake.controller.ts';
 import * as handlers from './intake.handlers.ts';
-import { YardListPages } from './pages/lists.controller.ts';
-import { YardPages } from './pages/yard.controller.ts';
+import { YardListPages } from '#web/pages/custody/intake/lists.controller.ts';
+import { YardPages } from '#web/pages/custody/intake/yard.controller.ts';
 
 @Module(
   featureModule({

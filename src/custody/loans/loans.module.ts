@@ -5,7 +5,7 @@ import { LotsModule } from '../lots/lots.module.ts';
 import { loansRegistry } from './index.ts';
 import { LoanController } from './loan.controller.ts';
 import * as handlers from './loan.handlers.ts';
-import { LoanPages } from './pages/loan.controller.ts';
+import { LoanPages } from '#web/pages/custody/loans/loan.controller.ts';
 
 @Module(
   featureModule({

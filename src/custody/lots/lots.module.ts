@@ -10,13 +10,13 @@ import * as lotsHandlers from './lots.handlers.ts';
 import { MaterialController } from './material.controller.ts';
 import { RequestController } from './request.controller.ts';
 import { TransferController } from './transfer.controller.ts';
-import { finder } from './pages/finder.ts';
-import { InlineRegistration } from './pages/inline-registration.ts';
-import { IntakePages } from './pages/intake.controller.ts';
-import { LotPages } from './pages/lot.controller.ts';
-import { RequestPages } from './pages/requests.controller.ts';
-import { StockPages } from './pages/stock.controller.ts';
-import { materialsTasks } from './pages/tasks.ts';
+import { finder } from '#web/pages/custody/lots/finder.ts';
+import { InlineRegistration } from '#web/pages/custody/lots/inline-registration.ts';
+import { IntakePages } from '#web/pages/custody/lots/intake.controller.ts';
+import { LotPages } from '#web/pages/custody/lots/lot.controller.ts';
+import { RequestPages } from '#web/pages/custody/lots/requests.controller.ts';
+import { StockPages } from '#web/pages/custody/lots/stock.controller.ts';
+import { materialsTasks } from '#web/pages/custody/lots/tasks.ts';
 
 @Module(
   featureModule({

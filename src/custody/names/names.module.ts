@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { namesRegistry } from './index.ts';
 import { CustodyNamesController } from './name.controller.ts';
 import * as handlers from './name.handlers.ts';
-import { materialNameForm, placeNameForm, sourceForm } from './pages/name.forms.ts';
+import { materialNameForm, placeNameForm, sourceForm } from '#web/pages/custody/names/name.forms.ts';
 import * as partyHandlers from './party.handlers.ts';
 
 @Module(

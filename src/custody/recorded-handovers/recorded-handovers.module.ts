@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { LotsModule } from '../lots/lots.module.ts';
 import { SaleController } from './recorded-handover.controller.ts';
 import * as handlers from './recorded-handover.handlers.ts';
-import { SalePages } from './pages/return.controller.ts';
+import { SalePages } from '#web/pages/custody/recorded-handovers/return.controller.ts';
 
 @Module(
   featureModule({

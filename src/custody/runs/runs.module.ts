@@ -7,12 +7,12 @@ import { runsRegistry } from './index.ts';
 import { RunController } from './recording/run.controller.ts';
 import * as runHandlers from './recording/run.handlers.ts';
 import { YieldsController } from './yields/yields.controller.ts';
-import { FacilityPages } from './pages/facilities/facility.controller.ts';
-import { FacilitySupply } from './pages/facilities/supplying.ts';
-import { RunPages } from './pages/recording/run.controller.ts';
-import { RunRecording } from './pages/recording/run-recording.ts';
-import { SortingPages } from './pages/sorting/sorting.controller.ts';
-import { YieldPages } from './pages/yields/yields.controller.ts';
+import { FacilityPages } from '#web/pages/custody/runs/facilities/facility.controller.ts';
+import { FacilitySupply } from '#web/pages/custody/runs/facilities/supplying.ts';
+import { RunPages } from '#web/pages/custody/runs/recording/run.controller.ts';
+import { RunRecording } from '#web/pages/custody/runs/recording/run-recording.ts';
+import { SortingPages } from '#web/pages/custody/runs/sorting/sorting.controller.ts';
+import { YieldPages } from '#web/pages/custody/runs/yields/yields.controller.ts';
 
 @Module(
   featureModule({

@@ -5,7 +5,7 @@ import { ticketsRegistry } from './index.ts';
 import { TicketFileController } from './ticket-file.controller.ts';
 import * as handlers from './ticket-file.handlers.ts';
 import { TicketUploads } from './ticket-uploads.service.ts';
-import { TicketFilePages } from './pages/tickets.controller.ts';
+import { TicketFilePages } from '#web/pages/custody/tickets/tickets.controller.ts';
 
 @Module(
   featureModule({

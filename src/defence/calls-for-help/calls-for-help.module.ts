@@ -5,10 +5,10 @@ import * as handlers from './call.handlers.ts';
 import { CallsController } from './calls.controller.ts';
 import { callsForHelpRegistry } from './index.ts';
 import { CallLinkController } from './link.controller.ts';
-import { callForms } from './pages/call.forms.ts';
-import { CallPages } from './pages/calls.controller.ts';
-import { CallLinkPages } from './pages/link.controller.ts';
-import { callTasks } from './pages/tasks.ts';
+import { callForms } from '#web/pages/defence/calls-for-help/call.forms.ts';
+import { CallPages } from '#web/pages/defence/calls-for-help/calls.controller.ts';
+import { CallLinkPages } from '#web/pages/defence/calls-for-help/link.controller.ts';
+import { callTasks } from '#web/pages/defence/calls-for-help/tasks.ts';
 
 @Module(
   featureModule({

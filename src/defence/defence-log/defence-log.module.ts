@@ -8,8 +8,8 @@ import { DefenceLogController, DeniedOfferController, RefusedRequestController }
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
 import { RefusalController } from './refusal.controller.ts';
-import { DefenceOverviewPages } from './pages/overview.controller.ts';
-import { RefusalPages } from './pages/refusals.controller.ts';
+import { DefenceOverviewPages } from '#web/pages/defence/defence-log/overview.controller.ts';
+import { RefusalPages } from '#web/pages/defence/defence-log/refusals.controller.ts';
 
 @Module(
   featureModule({

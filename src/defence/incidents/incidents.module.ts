@@ -5,15 +5,21 @@ import { provideFinder } from '#web/finder.ts';
 import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { incidentsRegistry } from './index.ts';
-import { AlarmFacts } from './pages/alarm-facts.ts';
-import { finder } from './pages/finder.ts';
-import { AlarmPages } from './pages/alarm.controller.ts';
-import { closureForm, correctionForms, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
-import { IncidentPages } from './pages/incidents.controller.ts';
-import { LocationPages } from './pages/location.controller.ts';
-import { emergencyNumberTasks, incidentsTasks } from './pages/tasks.ts';
-import { theftLinkForms, TheftPages } from './pages/theft.controller.ts';
-import { IncidentScreen } from './pages/incident-screen.ts';
+import { AlarmFacts } from '#web/pages/defence/incidents/alarm-facts.ts';
+import { finder } from '#web/pages/defence/incidents/finder.ts';
+import { AlarmPages } from '#web/pages/defence/incidents/alarm.controller.ts';
+import {
+  closureForm,
+  correctionForms,
+  emergencyNumberForm,
+  falseAlarmForm,
+  planForm,
+} from '#web/pages/defence/incidents/incident.forms.ts';
+import { IncidentPages } from '#web/pages/defence/incidents/incidents.controller.ts';
+import { LocationPages } from '#web/pages/defence/incidents/location.controller.ts';
+import { emergencyNumberTasks, incidentsTasks } from '#web/pages/defence/incidents/tasks.ts';
+import { theftLinkForms, TheftPages } from '#web/pages/defence/incidents/theft.controller.ts';
+import { IncidentScreen } from '#web/pages/defence/incidents/incident-screen.ts';
 
 @Module(
   featureModule({

@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import * as handlers from './gate.handlers.ts';
 import { networkRegistry } from './index.ts';
 import { NetworkController } from './network.controller.ts';
-import { NetworkPages } from './pages/network.controller.ts';
+import { NetworkPages } from '#web/pages/defence/network/network.controller.ts';
 
 @Module(
   featureModule({

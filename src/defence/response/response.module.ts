@@ -5,8 +5,8 @@ import { HoldsController } from './holds.controller.ts';
 import { responseRegistry } from './index.ts';
 import { ResponseController } from './response.controller.ts';
 import * as handlers from './response.handlers.ts';
-import { responseForms } from './pages/response.forms.ts';
-import { responseTasks } from './pages/tasks.ts';
+import { responseForms } from '#web/pages/defence/response/response.forms.ts';
+import { responseTasks } from '#web/pages/defence/response/tasks.ts';
 
 @Module(
   featureModule({

@@ -6,11 +6,11 @@ import { IncidentsModule } from '#defence/incidents/incidents.module.ts';
 import { sabotageRegistry } from './index.ts';
 import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
-import { SabotageListPages } from './pages/list.controller.ts';
-import { ReportSabotagePages } from './pages/report-sabotage.controller.ts';
-import { reportForms } from './pages/report.forms.ts';
-import { sabotageTasks } from './pages/tasks.ts';
-import { SabotageReportPages } from './pages/report.controller.ts';
+import { SabotageListPages } from '#web/pages/defence/sabotage/list.controller.ts';
+import { ReportSabotagePages } from '#web/pages/defence/sabotage/report-sabotage.controller.ts';
+import { reportForms } from '#web/pages/defence/sabotage/report.forms.ts';
+import { sabotageTasks } from '#web/pages/defence/sabotage/tasks.ts';
+import { SabotageReportPages } from '#web/pages/defence/sabotage/report.controller.ts';
 
 @Module(
   featureModule({

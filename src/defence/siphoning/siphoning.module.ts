@@ -4,8 +4,8 @@ import { siphoningRegistry } from './index.ts';
 import * as handlers from './report.handlers.ts';
 import { ReportedAttemptsController, SummariesController } from './siphoning.controller.ts';
 import { Trends } from './trends.service.ts';
-import { reportForm, withdrawalForm } from './pages/report.forms.ts';
-import { SiphoningPages } from './pages/siphoning.controller.ts';
+import { reportForm, withdrawalForm } from '#web/pages/defence/siphoning/report.forms.ts';
+import { SiphoningPages } from '#web/pages/defence/siphoning/siphoning.controller.ts';
 
 @Module(
   featureModule({

@@ -4,7 +4,7 @@ import { CarriedController } from './carried.controller.ts';
 import { CheckingController } from './checking.controller.ts';
 import * as handlers from './counting.handlers.ts';
 import { countingRegistry } from './index.ts';
-import { CountPages } from './pages/count.controller.ts';
+import { CountPages } from '#web/pages/governance/counting/count.controller.ts';
 import { TallyOverTimeController } from './tally-over-time.controller.ts';
 
 @Module(

@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { DelegateController, DelegationController } from './delegation.controller.ts';
 import * as handlers from './delegation.handlers.ts';
 import { delegationRegistry } from './index.ts';
-import { DelegationPages } from './pages/delegation.controller.ts';
+import { DelegationPages } from '#web/pages/governance/delegation/delegation.controller.ts';
 
 @Module(
   featureModule({

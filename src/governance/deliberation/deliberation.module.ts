@@ -10,12 +10,12 @@ import { CommentController } from './comment.controller.ts';
 import * as handlers from './deliberation.handlers.ts';
 import { deliberationRegistry } from './index.ts';
 import { ProtocolHistoryController, RevisionController } from './texts.controller.ts';
-import { AmendmentPages } from './pages/amendment.controller.ts';
-import { AttachmentPages } from './pages/attachments.controller.ts';
-import { commentForms } from './pages/comment.forms.tsx';
-import { CommentPages, CommentReader } from './pages/comments.controller.ts';
-import { takeBackForm } from './pages/taking-back.tsx';
-import { sponsorshipTasks } from './pages/tasks.ts';
+import { AmendmentPages } from '#web/pages/governance/deliberation/amendment.controller.ts';
+import { AttachmentPages } from '#web/pages/governance/deliberation/attachments.controller.ts';
+import { commentForms } from '#web/pages/governance/deliberation/comment.forms.tsx';
+import { CommentPages, CommentReader } from '#web/pages/governance/deliberation/comments.controller.ts';
+import { takeBackForm } from '#web/pages/governance/deliberation/taking-back.tsx';
+import { sponsorshipTasks } from '#web/pages/governance/deliberation/tasks.ts';
 
 @Module(
   featureModule({

@@ -5,15 +5,15 @@ import { DisputeController } from './dispute.controller.ts';
 import * as disputeHandlers from './dispute.handlers.ts';
 import { disputesRegistry } from './index.ts';
 import * as undoEmergencyHandlers from './undo-emergency.handlers.ts';
-import { DisputePages } from './pages/dispute.controller.ts';
+import { DisputePages } from '#web/pages/governance/disputes/dispute.controller.ts';
 import {
   answerCorrectionForm,
   answerForm,
   correctionForm,
   disputeForm,
   stepAsideForm,
-} from './pages/dispute.forms.tsx';
-import { disputeTasks } from './pages/tasks.ts';
+} from '#web/pages/governance/disputes/dispute.forms.tsx';
+import { disputeTasks } from '#web/pages/governance/disputes/tasks.ts';
 
 @Module(
   featureModule({

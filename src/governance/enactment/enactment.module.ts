@@ -3,8 +3,8 @@ import { featureModule } from '#http';
 import { AftermathController } from './enactment.controller.ts';
 import * as handlers from './enactment.handlers.ts';
 import { enactmentRegistry } from './index.ts';
-import { vetoForm } from './pages/veto.forms.ts';
-import { decliningForm, steppingDownForm } from './pages/giving-up.forms.tsx';
+import { vetoForm } from '#web/pages/governance/enactment/veto.forms.ts';
+import { decliningForm, steppingDownForm } from '#web/pages/governance/enactment/giving-up.forms.tsx';
 
 @Module(
   featureModule({

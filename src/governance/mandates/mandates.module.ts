@@ -4,9 +4,9 @@ import { provideFinder } from '#web/finder.ts';
 import { mandatesRegistry } from './index.ts';
 import * as handlers from './mandate.handlers.ts';
 import { BarrierController, EmergencyController, RallyController } from './mandates.controller.ts';
-import { barrierForm } from './pages/barrier.forms.ts';
-import { finder } from './pages/finder.ts';
-import { MandatePages } from './pages/mandates.controller.ts';
+import { barrierForm } from '#web/pages/governance/mandates/barrier.forms.ts';
+import { finder } from '#web/pages/governance/mandates/finder.ts';
+import { MandatePages } from '#web/pages/governance/mandates/mandates.controller.ts';
 
 @Module(
   featureModule({

@@ -8,14 +8,18 @@ import { ObjectionController } from './objection.controller.ts';
 import * as objectionHandlers from './objection.handlers.ts';
 import { PollingController } from './paper-votes.controller.ts';
 import * as pollingHandlers from './paper-votes.handlers.ts';
-import { ClaimPages } from './pages/claims.controller.ts';
-import { EnteringPages } from './pages/entering/entering.controller.ts';
-import { BatchPages } from './pages/papers/count.controller.ts';
-import { closeCanvassForm, newStationForm, officersForm } from './pages/papers/station.forms.ts';
-import { StationPages } from './pages/papers/stations.controller.ts';
-import { findingForm, objectionForm, openRollForm } from './pages/roll/objection.forms.tsx';
-import { RollPages } from './pages/roll/roll.controller.ts';
-import { pollingTasks } from './pages/tasks.ts';
+import { ClaimPages } from '#web/pages/governance/paper-votes/claims.controller.ts';
+import { EnteringPages } from '#web/pages/governance/paper-votes/entering/entering.controller.ts';
+import { BatchPages } from '#web/pages/governance/paper-votes/papers/count.controller.ts';
+import {
+  closeCanvassForm,
+  newStationForm,
+  officersForm,
+} from '#web/pages/governance/paper-votes/papers/station.forms.ts';
+import { StationPages } from '#web/pages/governance/paper-votes/papers/stations.controller.ts';
+import { findingForm, objectionForm, openRollForm } from '#web/pages/governance/paper-votes/roll/objection.forms.tsx';
+import { RollPages } from '#web/pages/governance/paper-votes/roll/roll.controller.ts';
+import { pollingTasks } from '#web/pages/governance/paper-votes/tasks.ts';
 
 @Module(
   featureModule({

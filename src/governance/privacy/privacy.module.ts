@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { privacyRegistry } from './index.ts';
 import { PrivacyController } from './privacy.controller.ts';
 import * as handlers from './privacy.handlers.ts';
-import { TrusteePages } from './pages/keys.controller.ts';
+import { TrusteePages } from '#web/pages/governance/privacy/keys.controller.ts';
 
 @Module(
   featureModule({

@@ -14,17 +14,17 @@ import * as proposalHandlers from './proposal.handlers.ts';
 import { ProtocolController, RefusalCounts, ResolutionController } from './protocol.controller.ts';
 import * as renewalHandlers from './renewal.handlers.ts';
 import * as resolutionHandlers from './resolution.handlers.ts';
-import { finder } from './pages/finder.ts';
-import { ideaForms } from './pages/ideas/idea.forms.ts';
-import { IdeaPages } from './pages/ideas/ideas.controller.ts';
-import { proposalForms } from './pages/proposal.forms.ts';
-import { ProposalPages } from './pages/proposals.controller.ts';
-import { ChangingPages } from './pages/proposing/changing.controller.ts';
-import { RewritingPages } from './pages/proposing/rewriting.controller.ts';
-import { Sheets } from './pages/proposing/sheets.ts';
-import { WritingPages } from './pages/proposing/writing.controller.ts';
-import { ProtocolPages } from './pages/protocols.controller.ts';
-import { decisionsTasks } from './pages/tasks.ts';
+import { finder } from '#web/pages/governance/proposals/finder.ts';
+import { ideaForms } from '#web/pages/governance/proposals/ideas/idea.forms.ts';
+import { IdeaPages } from '#web/pages/governance/proposals/ideas/ideas.controller.ts';
+import { proposalForms } from '#web/pages/governance/proposals/proposal.forms.ts';
+import { ProposalPages } from '#web/pages/governance/proposals/proposals.controller.ts';
+import { ChangingPages } from '#web/pages/governance/proposals/proposing/changing.controller.ts';
+import { RewritingPages } from '#web/pages/governance/proposals/proposing/rewriting.controller.ts';
+import { Sheets } from '#web/pages/governance/proposals/proposing/sheets.ts';
+import { WritingPages } from '#web/pages/governance/proposals/proposing/writing.controller.ts';
+import { ProtocolPages } from '#web/pages/governance/proposals/protocols.controller.ts';
+import { decisionsTasks } from '#web/pages/governance/proposals/tasks.ts';
 
 const createRefusalCounts = (views: Views): RefusalCounts => ({
   async read(viewer, position) {

@@ -9,19 +9,19 @@ import { MinutesController } from './minutes/minutes.controller.ts';
 import * as minutesHandlers from './minutes/minutes.handlers.ts';
 import { SessionController } from './session.controller.ts';
 import * as handlers from './session.handlers.ts';
-import { finder } from './pages/finder.ts';
-import { AttendancePages } from './pages/attendance.controller.ts';
-import { CallingPages } from './pages/calling.controller.ts';
-import { closingForm } from './pages/closing.forms.tsx';
-import { earlyCloseForm } from './pages/early-close.page.tsx';
-import { agreementForms } from './pages/minutes/agreement.forms.tsx';
-import { approvalForm } from './pages/minutes/approval.forms.tsx';
-import { MinutesPages } from './pages/minutes/minutes.controller.ts';
-import { minutesForms } from './pages/minutes/minutes.forms.tsx';
-import { PageTermsWriter } from './pages/minutes/terms.ts';
-import { moveForm, stopRepeatingForm } from './pages/schedule.forms.tsx';
-import { SessionPages } from './pages/sessions.controller.ts';
-import { sessionsTasks } from './pages/tasks.ts';
+import { finder } from '#web/pages/governance/sessions/finder.ts';
+import { AttendancePages } from '#web/pages/governance/sessions/attendance.controller.ts';
+import { CallingPages } from '#web/pages/governance/sessions/calling.controller.ts';
+import { closingForm } from '#web/pages/governance/sessions/closing.forms.tsx';
+import { earlyCloseForm } from '#web/pages/governance/sessions/early-close.page.tsx';
+import { agreementForms } from '#web/pages/governance/sessions/minutes/agreement.forms.tsx';
+import { approvalForm } from '#web/pages/governance/sessions/minutes/approval.forms.tsx';
+import { MinutesPages } from '#web/pages/governance/sessions/minutes/minutes.controller.ts';
+import { minutesForms } from '#web/pages/governance/sessions/minutes/minutes.forms.tsx';
+import { PageTermsWriter } from '#web/pages/governance/sessions/minutes/terms.ts';
+import { moveForm, stopRepeatingForm } from '#web/pages/governance/sessions/schedule.forms.tsx';
+import { SessionPages } from '#web/pages/governance/sessions/sessions.controller.ts';
+import { sessionsTasks } from '#web/pages/governance/sessions/tasks.ts';
 
 @Module(
   featureModule({

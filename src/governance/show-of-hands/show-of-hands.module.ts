@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { showOfHandsRegistry } from './index.ts';
 import { MeetingController } from './show-of-hands.controller.ts';
 import * as handlers from './show-of-hands.handlers.ts';
-import { handsForms } from './pages/hands.forms.ts';
+import { handsForms } from '#web/pages/governance/show-of-hands/hands.forms.ts';
 
 @Module(
   featureModule({

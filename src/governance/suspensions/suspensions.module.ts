@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { suspensionsRegistry } from './index.ts';
 import { SuspensionController } from './suspension.controller.ts';
 import * as handlers from './suspension.handlers.ts';
-import { suspensionForm } from './pages/suspension.forms.tsx';
+import { suspensionForm } from '#web/pages/governance/suspensions/suspension.forms.tsx';
 
 @Module(
   featureModule({

@@ -6,16 +6,16 @@ import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
 import { casesRegistry } from './index.ts';
-import { CaseOutlooks } from './pages/outlook.service.ts';
+import { CaseOutlooks } from '#web/pages/history/cases/outlook.service.ts';
 import {
   CasePages,
   correctionForm,
   remedyClosingForm,
   stepAsideForm,
   withdrawalForm,
-} from './pages/cases.controller.ts';
-import { finder } from './pages/finder.ts';
-import { caseTasks } from './pages/tasks.ts';
+} from '#web/pages/history/cases/cases.controller.ts';
+import { finder } from '#web/pages/history/cases/finder.ts';
+import { caseTasks } from '#web/pages/history/cases/tasks.ts';
 
 @Module(
   featureModule({

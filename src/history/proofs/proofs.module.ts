@@ -2,7 +2,7 @@ import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ProofsController } from './proofs.controller.ts';
 import { Proofs } from './proofs.service.ts';
-import { KeyPages } from './pages/key.controller.ts';
+import { KeyPages } from '#web/pages/history/proofs/key.controller.ts';
 
 /** Global, because lower areas need its signatures and proofs, and would each have to import upwards. */
 @Global()

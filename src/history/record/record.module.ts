@@ -3,9 +3,9 @@ import { featureModule } from '#http';
 import { recordRegistry } from './index.ts';
 import { RecordController } from './record.controller.ts';
 import { RecordReader } from './record.service.ts';
-import { ComparePages } from './pages/compare.controller.ts';
-import { Histories } from './pages/histories.ts';
-import { RecordPages } from './pages/record.controller.ts';
+import { ComparePages } from '#web/pages/history/record/compare.controller.ts';
+import { Histories } from '#web/pages/history/record/histories.ts';
+import { RecordPages } from '#web/pages/history/record/record.controller.ts';
 
 /** Global, because pages in lower areas show a thing's history, and would each have to import upwards. */
 @Global()

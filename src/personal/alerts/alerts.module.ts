@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { AlertsController } from './alerts.controller.ts';
 import * as handlers from './alerts.handlers.ts';
 import { alertsRegistry } from './index.ts';
-import { AlertPages } from './pages/alerts.controller.ts';
+import { AlertPages } from '#web/pages/personal/alerts/alerts.controller.ts';
 
 @Module(
   featureModule({

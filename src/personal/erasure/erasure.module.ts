@@ -5,8 +5,8 @@ import { ErasureController } from './erasure.controller.ts';
 import * as handlers from './erasure.handlers.ts';
 import { erasureRegistry } from './index.ts';
 import { OwnDataController } from './own-data.controller.ts';
-import { ErasurePages } from './pages/erasure.controller.ts';
-import { erasureTasks } from './pages/tasks.ts';
+import { ErasurePages } from '#web/pages/personal/erasure/erasure.controller.ts';
+import { erasureTasks } from '#web/pages/personal/erasure/tasks.ts';
 
 @Module(
   featureModule({

@@ -7,9 +7,9 @@ import { MyCalendarController } from './my-calendar.controller.ts';
 import { MyPageController } from './my-page.controller.ts';
 import * as handlers from './my-page.handlers.ts';
 import { ReceiptController } from './receipt.controller.ts';
-import { CalendarPages } from './pages/calendar.controller.ts';
-import { MyPages } from './pages/my-page.controller.ts';
-import { TokenPages } from './pages/tokens.controller.ts';
+import { CalendarPages } from '#web/pages/personal/my-page/calendar.controller.ts';
+import { MyPages } from '#web/pages/personal/my-page/my-page.controller.ts';
+import { TokenPages } from '#web/pages/personal/my-page/tokens.controller.ts';
 
 @Module(
   featureModule({

@@ -4,8 +4,8 @@ import { noticesRegistry } from './index.ts';
 import * as handlers from './notice.handlers.ts';
 import { NoticesController } from './notices.controller.ts';
 import { UnsubscriptionController } from './unsubscription.controller.ts';
-import { RecordPages } from './pages/records.controller.ts';
-import { TestLetters } from './pages/test-letter.controller.ts';
+import { RecordPages } from '#web/pages/personal/notices/records.controller.ts';
+import { TestLetters } from '#web/pages/personal/notices/test-letter.controller.ts';
 
 @Module(
   featureModule({

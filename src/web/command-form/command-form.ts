@@ -20,7 +20,7 @@ import type { SignInNeed } from '../kit/without-sign-in.tsx';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit, Words } from '../visit.ts';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 import {
   deriveFormFields,
   SEARCH_BUTTON,

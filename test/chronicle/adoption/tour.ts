@@ -1,4 +1,4 @@
-// A tour of the routes for adopting protocols. A protocol's file needs a vote: test/chronicle/adoption/pages/adoption.test.ts reads it.
+// A tour of the routes for adopting protocols. A protocol's file needs a vote: test/web/pages/chronicle/adoption/adoption.test.ts reads it.
 import type { YardTour } from '../../tours/tour.ts';
 
 export const adoption: YardTour = {

@@ -1,7 +1,7 @@
 // In the example town, a name stands for the same figure on the page, in JSON and in CSV.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Dashboard, SinceTheVote } from '#chronicle/dashboards';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 import { openExample } from '../../support/open-example.ts';
 
 type Figures = Record<string, number>;

@@ -14,7 +14,7 @@ import {
   SUMS,
   type BundledFile,
 } from '#chronicle/documentaries/bundle';
-import { summariseBundle } from '#chronicle/documentaries/pages';
+import { summariseBundle } from '#web/pages/chronicle/documentaries';
 import { parsePublicKey, NotProven, signNote, createSigner } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';

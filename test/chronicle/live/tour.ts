@@ -1,4 +1,4 @@
-// A tour of every route and event for live pages. Only writers see the events, which test/chronicle/live/pages/live.test.ts checks.
+// A tour of every route and event for live pages. Only writers see the events, which test/web/pages/chronicle/live/live.test.ts checks.
 import type { YardTour } from '../../tours/tour.ts';
 
 export const live: YardTour = {

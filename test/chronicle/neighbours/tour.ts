@@ -1,4 +1,4 @@
-// A tour of every route for neighbours. The events are public, which test/chronicle/neighbours/pages/neighbours.test.ts checks.
+// A tour of every route for neighbours. The events are public, which test/web/pages/chronicle/neighbours/neighbours.test.ts checks.
 import { openOtherTown } from './other-town.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -1,4 +1,4 @@
-// A tour of every route and event for stories. Drafts are for writers only, which test/chronicle/stories/pages/stories.test.ts checks.
+// A tour of every route and event for stories. Drafts are for writers only, which test/web/pages/chronicle/stories/stories.test.ts checks.
 import { addPicture } from '../media/pictures.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -1,4 +1,4 @@
-// A tour of the routes for holds. Repeating one takes a vote: see test/defence/response/pages/response.test.ts.
+// A tour of the routes for holds. Repeating one takes a vote: see test/web/pages/defence/response/response.test.ts.
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Dashboard, ShownAmounts } from '#chronicle/dashboards';
-import { entryLinks } from '#chronicle/dashboards/pages/links.ts';
+import { entryLinks } from '#web/pages/chronicle/dashboards/links.ts';
 import type { SeriesRow } from '#chronicle/dashboards/series.queries.ts';
 import type { HeldLot } from '#custody';
 import {

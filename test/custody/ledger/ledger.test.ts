@@ -5,7 +5,7 @@ import { checkCustody, ledgerView } from '#custody/ledger';
 import { listLedgerAccounts } from '#custody/ledger/ledger.queries.ts';
 import { traceLot, type TraceSide } from '#custody/ledger/trace.ts';
 import type { Viewer, Event } from '#kernel';
-import { buildOutline, sumParts } from '#custody/ledger/pages/outline.ts';
+import { buildOutline, sumParts } from '#web/pages/custody/ledger/outline.ts';
 import { runInSteps } from '#runtime';
 import { recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';

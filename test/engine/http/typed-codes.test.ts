@@ -9,8 +9,8 @@ import { AcceptInvitation } from '#community/people/invitation.commands.ts';
 import { ClaimPerson } from '#community/people/relinking.commands.ts';
 import { SignInByLink } from '#community/people/sign-in.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
-import { FilledMaterial } from '#custody/lots/pages/intake.form.ts';
-import { ComeBack } from '#community/people/pages/relinking.form.ts';
+import { FilledMaterial } from '#web/pages/custody/lots/intake.form.ts';
+import { ComeBack } from '#web/pages/community/people/relinking.form.ts';
 
 /** What a command makes of one property: its value, or why it is refused. */
 function read(of: new () => object, property: string, typed: unknown): unknown {

@@ -2,10 +2,10 @@
 import { describe, expect, test } from '@jest/globals';
 import { translate } from '#engine/messages/translate.ts';
 import { unpackTexts } from '#engine/messages/unpack.ts';
-import { intake } from '#custody/intake/texts.ts';
+import { intake } from '#web/pages/custody/intake/texts.ts';
 import { LANGUAGES, matchAcceptedLanguage, message, packTexts, pair, sentence, type Link } from '#messages';
 import { linkTo } from '#web/kit/phrase.tsx';
-import { wordsIn } from '#site/words.ts';
+import { wordsIn } from '#web/site/words.ts';
 
 describe('a message', () => {
   test('prints what people typed as it is, never as a pattern', () => {

@@ -1,7 +1,7 @@
 // What a council's minutes say about the votes at its table, and how the council approves them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { verifyCaseFile } from '#history/case-files';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../support/case-file.ts';
 import type { Townsperson } from '../../support/person.ts';

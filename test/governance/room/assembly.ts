@@ -1,5 +1,5 @@
 // Eight members with the settings of "A small group", who call a meeting and vote there, over HTTP.
-import { PRESETS } from '#community/founding/pages/presets.ts';
+import { PRESETS } from '#web/pages/community/founding/presets.ts';
 import type { Townsperson } from '../../support/person.ts';
 import { openTown } from '../../support/town-builders.ts';
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import readWorkbook from 'read-excel-file/node';
 import { verifyCaseFile } from '#history/case-files';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../support/case-file.ts';
 import type { Townsperson } from '../../support/person.ts';

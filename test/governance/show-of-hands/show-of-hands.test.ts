@@ -1,7 +1,7 @@
 // A session decides by a show of hands.
 import { describe, expect, test } from '@jest/globals';
 import { charter, communityView, membership, type EmergencyRule, type Rules } from '#community';
-import { USUAL_EMERGENCY } from '#community/charter/pages/suggested-rules.ts';
+import { USUAL_EMERGENCY } from '#web/pages/community/charter/suggested-rules.ts';
 import { isCloseResult } from '#governance/counting/margin.ts';
 import type { PollingEvent } from '#governance/paper-votes/paper-votes.events.ts';
 import type { ProposedText } from '#governance/proposal-state/measure.ts';

@@ -3,7 +3,7 @@ import { hash as hashOf } from 'node:crypto';
 import { describe, expect, test } from '@jest/globals';
 import { readSignedBlock, verifyCaseFile, MAX_FILE_BYTES, streamCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import {
   parseEntryEvent,
   parsePublicKey,

@@ -1,6 +1,6 @@
 // A town whose sales to Meridian end in disputes, and the files that its people take away.
 import { verifyCaseFile } from '#history/case-files';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../support/case-file.ts';
 import type { Somebody } from '../../support/person.ts';

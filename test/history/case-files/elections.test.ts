@@ -1,7 +1,7 @@
 // Who judges a disputed election, and what its case file tells.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { verifyCaseFile } from '#history/case-files';
-import { buildCaseFileReport } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#web/pages/history/case-files';
 import { catalogue } from '#registry.ts';
 import { election, openAssembly, type Assembly } from '../../governance/room/assembly.ts';
 import { keyShownTo } from '../../support/case-file.ts';

@@ -1,4 +1,4 @@
-// A tour of the routes for cases. A lapse needs the clock, so test/history/cases/pages/cases.test.ts checks who sees that.
+// A tour of the routes for cases. A lapse needs the clock, so test/web/pages/history/cases/cases.test.ts checks who sees that.
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import { jwtVerify } from 'jose';
-import { USUAL_EMERGENCY } from '#community/charter/pages/suggested-rules.ts';
+import { USUAL_EMERGENCY } from '#web/pages/community/charter/suggested-rules.ts';
 import { createLogger } from '#engine/http/opening';
 import { SYSTEM_ACTOR } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';

@@ -1,4 +1,4 @@
-// A tour of every route and event for erasing a person. test/personal/erasure/pages/erasure.test.ts checks who sees a request.
+// A tour of every route and event for erasing a person. test/web/pages/personal/erasure/erasure.test.ts checks who sees a request.
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -1,4 +1,0 @@
-// A short number that identifies a new device, so that a member can read it aloud to a steward.
-import { formatLotNumber } from '#custody/lots/pages/naming.ts';
-
-export const deviceNumberOf = (identity: string): string => formatLotNumber(identity.slice(0, 8));

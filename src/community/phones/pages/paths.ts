@@ -1,7 +1,0 @@
-import { returnToQuery } from '../../people/pages/account.ts';
-
-/** The list of names. Whoever unlocks the phone there goes on to the page `to`. */
-export const namesPath = (to: string | undefined): string => `/phone${returnToQuery(to)}`;
-
-/** A ballot locks a shared phone, which then shows the names for the next voter. */
-export const nextVoterPath = (ballotPage: string): string => `${namesPath(ballotPage)}&voted`;

@@ -1,7 +1,0 @@
-import { UserTitle } from '#web/kit/written.tsx';
-import { hasGeneratedTitle } from '../../proposal-state/generated-titles.ts';
-import type { ProposalRow } from '../../protocol-status/protocol-status.queries.ts';
-
-/** A title about a person is generated in the reader's language. Any other is in the community's. */
-export const ProposalTitle = ({ row }: { readonly row: Pick<ProposalRow, 'title' | 'measure'> }) =>
-  hasGeneratedTitle(row) ? <>{row.title}</> : <UserTitle>{row.title}</UserTitle>;

@@ -1,0 +1,103 @@
+// Serves Show elsewhere, and the stewards' pages for screen links and read keys.
+import { Controller } from '@nestjs/common';
+import { communityRejections } from '#community';
+import {
+  Acting,
+  Command,
+  Commands,
+  edgeRejections,
+  ForLinkedPersons,
+  notFound,
+  PublicUrl,
+  SeeOther,
+  type Html,
+} from '#http';
+import { ACCESS_KEY_KINDS, maySee } from '#kernel';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { shareableOriginOf } from '../people/shareable-origin.ts';
+import { CreateAccessKey, RevokeAccessKey } from '#community/access-keys/access-key.commands.ts';
+import { accessKeyRejections, type AccessKeyCreated } from '#community/access-keys/access-key.ts';
+import { listAccessKeys, type ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
+import { CommunityKeys } from '#community/access-keys/access-keys.service.ts';
+import { accessKeysView } from '#community/access-keys/access-keys.view.ts';
+import { ElsewherePage } from './elsewhere.page.tsx';
+import { NewKeyPage, RevocationPage, SecretPage } from './key.page.tsx';
+
+const PATH = '/access-keys';
+
+/** Where to send a reader who cannot use a steward's form now. @throws Rejection StewardRequired */
+function redirectFromForm(visit: Visit): SeeOther | undefined {
+  if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+  if (!visit.viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+  return visit.isPast ? new SeeOther(visit.to(PATH)) : undefined;
+}
+
+@Controller(PATH)
+export class AccessKeyPages {
+  constructor(
+    private readonly commands: Commands,
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+    private readonly keys: CommunityKeys,
+    private readonly site: PublicUrl,
+  ) {}
+
+  @Page('')
+  async elsewhere(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
+    if (!maySee(visit.viewer, ['community'])) throw edgeRejections.RoleRequired({ roles: ['member'] });
+    const origin = shareableOriginOf(visit.origin, this.site);
+    const main = ElsewherePage({ visit, origin, keys: await this.list(visit) });
+    return this.pages.show(visit, { title: visit.words.accessKeys.title, scripts: ['copy-text'], main });
+  }
+
+  @Page('new/:kind')
+  async newKey(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const { kind: asked = '' } = visit.params;
+    const kind = ACCESS_KEY_KINDS.find((one) => one === asked) ?? notFound('kind of access key', asked);
+    const title = visit.words.accessKeys[kind].create;
+    return redirectFromForm(visit) ?? this.pages.show(visit, { title, main: NewKeyPage({ visit, kind }) });
+  }
+
+  /** Answers with the secret instead of redirecting, so that no address ever shows it again. */
+  @Form('new/:kind', 'newKey')
+  @ForLinkedPersons()
+  async create(
+    @Command(CreateAccessKey) command: CreateAccessKey,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<Html> {
+    const done = await this.commands.run(command, acting);
+    const { accessKey, kind, name } = done.dataOf<AccessKeyCreated>('AccessKeyCreated');
+    const origin = shareableOriginOf(visit.origin, this.site);
+    return this.pages.show(visit, {
+      title: visit.words.accessKeys.title,
+      scripts: ['copy-text'],
+      // A live update would replace the secret with the empty form.
+      refreshesItself: true,
+      main: SecretPage({ visit, kind, name, origin, secret: this.keys.secretOf(accessKey) }),
+    });
+  }
+
+  @Page(':accessKey/revocation')
+  async revocation(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+    const redirect = redirectFromForm(visit);
+    if (redirect) return redirect;
+    const shown = (await this.list(visit)).find(({ accessKey }) => accessKey === visit.params['accessKey']);
+    if (!shown) throw accessKeyRejections.NoSuchAccessKey();
+    return this.pages.show(visit, { title: visit.words.accessKeys.revoke, main: RevocationPage({ visit, shown }) });
+  }
+
+  @Form(':accessKey/revocation', 'revocation')
+  @ForLinkedPersons()
+  revoke(@Command(RevokeAccessKey) command: RevokeAccessKey, @Acting() acting: Acting): Promise<SeeOther> {
+    return this.forms.carryOut(command, acting, `${PATH}#keys`);
+  }
+
+  private async list(visit: Visit): Promise<ListedAccessKey[]> {
+    return listAccessKeys(await visit.read(accessKeysView), visit.isPast ? undefined : this.keys.recentUses);
+  }
+}

@@ -1,0 +1,121 @@
+// The pages of one screen link or read key: create it, see its secret, revoke it.
+import type { ComponentChildren } from 'preact';
+import type { AccessKeyKind } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
+import { Headline } from '#web/kit/headline.tsx';
+import { QrCode } from '#web/kit/qr.tsx';
+import { Section } from '#web/kit/section.tsx';
+import type { Visit } from '#web/visit.ts';
+import { Copyable } from '../people/copyable.tsx';
+import { LocalOnlyWarning } from '../people/link.tsx';
+import { screenLinkPath } from '#community/access-keys/access-key.ts';
+import type { ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
+import { describeKey } from './elsewhere.page.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  readonly kind: AccessKeyKind;
+}
+
+interface SecretProps {
+  readonly visit: Visit;
+  readonly origin: string;
+  readonly secret: string;
+}
+
+interface FrameProps {
+  readonly visit: Visit;
+  readonly title: string;
+  readonly detail: string;
+  readonly children: ComponentChildren;
+}
+
+const KeyFrame = ({ visit, title, detail, children }: FrameProps) => (
+  <div class="slim">
+    <p class="when">
+      <a href="/access-keys">{visit.words.accessKeys.title}</a>
+    </p>
+    <Headline detail={detail}>
+      <b>{title}</b>
+    </Headline>
+    {children}
+  </div>
+);
+
+export function NewKeyPage({ visit, kind }: Props) {
+  const words = visit.words.accessKeys[kind];
+  return (
+    <KeyFrame visit={visit} title={words.create} detail={words.can}>
+      <ErrorSummary visit={visit} labels={{ name: words.name }} />
+      <PostForm action={`/access-keys/new/${kind}`}>
+        <Field visit={visit} name="name" label={words.name} hint={words.nameHint} autocomplete="off" required />
+        <p class="consequence">{visit.words.accessKeys.lasts}</p>
+        <div class="acts">
+          <button class="btn">{words.create}</button>
+        </div>
+      </PostForm>
+    </KeyFrame>
+  );
+}
+
+function ScreenLink({ visit, origin, secret }: SecretProps) {
+  const { screen } = visit.words.accessKeys;
+  const url = origin + screenLinkPath(secret);
+  return (
+    <>
+      <LocalOnlyWarning visit={visit} url={url} />
+      <section>
+        <p>{screen.use}</p>
+        <Copyable visit={visit} text={url} label={screen.copy} />
+        <QrCode text={url} label={screen.qr} />
+      </section>
+    </>
+  );
+}
+
+function ReadKey({ visit, origin, secret }: SecretProps) {
+  const { read } = visit.words.accessKeys;
+  // Double quotes work in every shell, also on Windows.
+  const command = `curl -H "Authorization: Bearer ${secret}" "${origin}/series?measure=takenIn&by=material&step=month"`;
+  return (
+    <>
+      <section>
+        <p>{read.use}</p>
+        <Copyable visit={visit} text={secret} label={read.copy} />
+      </section>
+      <Section title={read.tryIt}>
+        <p>{read.example}</p>
+        <Copyable visit={visit} variant="secondary" text={command} label={read.copyCommand} />
+        <p>
+          <a href="/docs" target="_blank">
+            {visit.words.joining.tokens.reference}
+          </a>
+        </p>
+      </Section>
+    </>
+  );
+}
+
+export function SecretPage({ kind, name, ...shown }: Props & SecretProps & { readonly name: string }) {
+  const words = shown.visit.words.accessKeys;
+  return (
+    <KeyFrame visit={shown.visit} title={words[kind].ready({ name })} detail={words.shownOnce}>
+      {kind === 'screen' ? <ScreenLink {...shown} /> : <ReadKey {...shown} />}
+    </KeyFrame>
+  );
+}
+
+export function RevocationPage({ visit, shown }: { readonly visit: Visit; readonly shown: ListedAccessKey }) {
+  const words = visit.words.accessKeys;
+  return (
+    <KeyFrame visit={visit} title={words.confirm({ name: shown.name })} detail={describeKey(visit, shown)}>
+      <ErrorSummary visit={visit} />
+      <p class="consequence">{words[shown.kind].revoking}</p>
+      <div class="acts">
+        <ActionButton action={`/access-keys/${shown.accessKey}/revocation`}>{words.revoke}</ActionButton>
+        <a href="/access-keys">{words.keep}</a>
+      </div>
+    </KeyFrame>
+  );
+}

@@ -1,0 +1,32 @@
+// What stock counts add to the reader's tasks and to a lot's page.
+import { stockCountsView } from '#custody/counts/counts.view.ts';
+import type { StockParts } from '../lots/custody-pages.ts';
+import { UnconfirmedCountNotice } from './count.page.tsx';
+import { mayConfirmCount } from './may-confirm.ts';
+import { readsCommunity } from '#kernel';
+
+export const countsParts: StockParts = {
+  async tasks(visit) {
+    if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { waits, review } = visit.words.custody.counts;
+    const { rows } = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
+    return rows
+      .filter((count) => mayConfirmCount(visit, count))
+      .map(({ key, countedBy, location, waiting }) => ({
+        kind: 'counts',
+        urgency: 'normal',
+        title: waits({ who: visit.name(countedBy), place: location, count: waiting }),
+        href: `/counts/${key}`,
+        action: review,
+      }));
+  },
+
+  async onLot(visit, lot) {
+    if (!readsCommunity(visit.viewer)) return {};
+    const [line] = (await visit.read(stockCountsView)).line.list({
+      where: { lot: lot.key, outcome: 'waiting' },
+      limit: 1,
+    }).rows;
+    return { notice: line && UnconfirmedCountNotice({ visit, line }) };
+  },
+};

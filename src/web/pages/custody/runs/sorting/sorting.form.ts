@@ -1,0 +1,41 @@
+// The fields of the form for sorting a heap: a run's form with one input.
+import { IsBoolean, IsUUID } from 'class-validator';
+import type { Quantity } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import type { Visit } from '#web/visit.ts';
+import { assertMassBalance, totalMass, withMassInKilograms } from '#custody/runs/balance.ts';
+import type { RecordRun } from '#custody/runs/recording/run.commands.ts';
+import { assertWithinCapacity } from '#custody/runs/recording/recording.ts';
+import type { FacilityShown } from '#custody/runs';
+import { FilledRun } from '../recording/run.form.ts';
+
+export class FilledSorting extends FilledRun {
+  @IsUUID()
+  readonly lot!: string;
+
+  @Optional()
+  @IsText(40)
+  readonly amount?: string;
+
+  @Optional()
+  @IsBoolean()
+  readonly all?: boolean;
+}
+
+/** How much leaves the heap: the typed amount, or all of it (undefined), or else as much as came out. */
+export function readSortedAmount(visit: Visit, { amount, all }: FilledSorting, run: RecordRun): Quantity | undefined {
+  if (amount !== undefined) return parseTypedQuantity(visit, 'amount', amount, 'KGM');
+  return all ? undefined : totalMass(run.outputs.map(withMassInKilograms));
+}
+
+/** Finds the usual slips before any material is brought to the facility. @throws Rejection */
+export function assertRunFits(
+  input: { material: string; quantity: Quantity },
+  run: RecordRun,
+  at: FacilityShown,
+): void {
+  const batch = { inputs: [withMassInKilograms(input)], outputs: run.outputs.map(withMassInKilograms), losses: [] };
+  assertMassBalance(batch);
+  assertWithinCapacity(batch, at);
+}

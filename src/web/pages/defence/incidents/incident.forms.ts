@@ -1,0 +1,100 @@
+// Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
+import { assertMembersOnly, hasLeft } from '#community';
+import { notFound } from '#http';
+import { loadReachTest } from '#web/pages/personal/alerts/reached.tsx';
+import {
+  CloseFalseAlarm,
+  CloseIncident,
+  CorrectClosingNote,
+  CorrectFalseAlarmReason,
+  SaveAlarmPlan,
+  SetEmergencyNumber,
+} from '#defence/incidents/incident.commands.ts';
+import { findEmergencyNumber, incidentsView } from '#defence/incidents';
+import { defined } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { searchMembersWithSignIn } from '#web/kit/members.ts';
+import type { Visit } from '#web/visit.ts';
+import { findEmergencyNumbers } from './emergency-numbers.ts';
+import { loadLosses, LossesBeforeClosing } from './losses.tsx';
+import { readSites } from './sites.ts';
+import { requireIncident } from './subject.ts';
+
+async function requireIncidentWithLosses(visit: Visit) {
+  const incident = await requireIncident(visit);
+  return { ...incident, details: LossesBeforeClosing(await loadLosses(visit, incident.row)) };
+}
+
+export const closureForm = commandForm(CloseIncident, {
+  path: 'incidents/:incident/closure',
+  subject: requireIncidentWithLosses,
+  text: (words) => words.incidents.close,
+  sample: () => ({ cause: '?' }),
+});
+
+export const falseAlarmForm = commandForm(CloseFalseAlarm, {
+  path: 'incidents/:incident/false-alarm',
+  subject: requireIncident,
+  text: (words) => words.incidents.falseAlarm,
+  sample: () => ({ reason: '?' }),
+});
+
+export const correctionForms = [
+  commandForm(CorrectClosingNote, {
+    path: 'incidents/:incident/closure/correction',
+    subject: requireIncidentWithLosses,
+    text: ({ incidents: { correct, close } }) => ({ ...correct, fields: close.fields }),
+    saved: ({ row: { cause, lost, change } }) =>
+      defined({ cause: cause ?? undefined, lost: lost ?? undefined, change: change ?? undefined }),
+    skipsUnchanged: true,
+    sample: () => ({ cause: '?' }),
+  }),
+  commandForm(CorrectFalseAlarmReason, {
+    path: 'incidents/:incident/false-alarm/correction',
+    subject: requireIncident,
+    text: ({ incidents: { correct, falseAlarm } }) => ({ ...correct, fields: falseAlarm.fields }),
+    saved: ({ row }) => ({ reason: row.cause ?? '' }),
+    skipsUnchanged: true,
+    sample: () => ({ reason: '?' }),
+  }),
+];
+
+export const planForm = commandForm(SaveAlarmPlan, {
+  path: 'incidents/plans/:site',
+  async subject(visit) {
+    const id = visit.params['site'] ?? '';
+    const { key, name, plan } = (await readSites(visit)).one(id) ?? notFound('place', id);
+    const contacts = plan?.contacts.filter((person) => !hasLeft(visit.people, person));
+    return { title: name, href: `/incidents/plans?site=${key}`, plan, contacts };
+  },
+  text: (words) => words.incidents.plan,
+  pickers: {
+    async contacts(visit, search) {
+      const canBeReached = await loadReachTest(visit);
+      const { unreachable } = visit.words.incidents.plans;
+      const members = await searchMembersWithSignIn(visit, search);
+      return members.map(({ id, name }) => ({ id, name: canBeReached(id) ? name : unreachable({ name }) }));
+    },
+  },
+  needsSignIn: 'contact',
+  saved: ({ plan, contacts }) =>
+    defined({
+      contacts,
+      firstStep: plan?.firstStep ?? undefined,
+      call: plan?.call ?? undefined,
+      phone: plan?.phone ?? undefined,
+    }),
+  sample: () => ({}),
+});
+
+export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
+  path: 'incidents/emergency-number',
+  async subject(visit) {
+    assertMembersOnly(visit.viewer);
+    const { ambulance } = findEmergencyNumbers(visit, findEmergencyNumber(await visit.read(incidentsView)));
+    return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number: ambulance ?? '' };
+  },
+  text: (words) => words.incidents.emergency,
+  initial: ({ number }) => ({ number }),
+  sample: () => ({ number: '112' }),
+});

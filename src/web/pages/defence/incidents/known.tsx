@@ -1,0 +1,140 @@
+// What is known about an incident: its alarms and notes, who was alerted, and the form for adding a note.
+import type { Instant } from '#kernel';
+import { EvidenceList } from '#web/kit/evidence.tsx';
+import { EvidenceUploadField } from '#web/kit/file.tsx';
+import { Field, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { EvidenceRow } from '#defence/defence-log';
+import type { AlarmRow, IncidentRow, NoteRow } from '#defence/incidents';
+
+export interface Moment {
+  readonly at: Instant;
+  readonly what: string;
+  /** Somebody's own words. */
+  readonly said?: string | null;
+}
+
+export interface KnownProps {
+  readonly visit: Visit;
+  readonly row: IncidentRow;
+  readonly alarms: readonly AlarmRow[];
+  readonly notes: readonly NoteRow[];
+  readonly fileOf: (hash: string) => EvidenceRow | undefined;
+  /** The keys of the notes whose words a report no longer has. */
+  readonly outdatedNotes: readonly string[];
+  /** The hashes of the files that the page shows with a report, and so not again with a note. */
+  readonly filesInReports: readonly string[];
+  /** Who was alerted and who answered, in order. */
+  readonly callout: readonly Moment[];
+}
+
+/** Who did what, without a full stop. */
+export function describeAlarm(
+  visit: Visit,
+  { by, kind, sabotage, location, passedOn, lockedPhoneOf }: AlarmRow,
+): string {
+  const { known: words, kinds } = visit.words.incidents;
+  const name =
+    lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
+  if (sabotage !== null) return words.reported({ name });
+  return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
+}
+
+function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmRow }) {
+  const { known: words, location: place } = visit.words.incidents;
+  const { at, tappedAt, incident } = alarm;
+  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
+  return (
+    <li>
+      <b>{describeAlarm(visit, alarm)}</b>
+      <span>
+        {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
+        {alarm.repeats && `${alarm.sabotage === null ? words.repeats : words.silent} `}
+        {isJoining && row.state === 'open' && !visit.isPast && (
+          <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
+        )}
+      </span>
+    </li>
+  );
+}
+
+function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: KnownProps & { readonly note: NoteRow }) {
+  const { key, by, at, text, evidence } = note;
+  const { known: words } = visit.words.incidents;
+  const isOutdated = outdatedNotes.includes(key);
+  const files = evidence.flatMap((hash) => (filesInReports.includes(hash) ? [] : (fileOf(hash) ?? [])));
+  if (text === null && evidence.length > 0 && files.length === 0) return null;
+  return (
+    <li>
+      {isOutdated ? (
+        <details id={`note-${key}`} class="corrected">
+          <summary>{words.outdated}</summary>
+          <UserText>{text}</UserText>
+        </details>
+      ) : (
+        text !== null && <UserText>{text}</UserText>
+      )}
+      {text === null && evidence.length === 0 && <p class="soft">{words.erased}</p>}
+      {files.length > 0 && <EvidenceList visit={visit} files={files} isCredited />}
+      <span>
+        {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}
+      </span>
+    </li>
+  );
+}
+
+const CalloutFold = ({ visit, callout }: KnownProps) =>
+  callout.length === 0 ? null : (
+    <details>
+      <summary id="alerted">{visit.words.incidents.timeline.callout}</summary>
+      <ul class="news">
+        {callout.map(({ at, what, said }) => (
+          <li>
+            {what} {said && <UserText>{visit.words.people.said({ text: said })}</UserText>}
+            <span>{visit.say.dayAndTime(at)}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+
+/**
+ * Stays folded while there are only alarms, which the headline already tells. The first note changes its class, so that
+ * it unfolds on a page that updates itself.
+ */
+export function KnownFold(props: KnownProps) {
+  const { visit, row, alarms, notes } = props;
+  const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
+  return (
+    <>
+      <details class={notes.length > 0 ? 'with-notes' : 'alarms-only'} open={notes.length > 0 && row.state === 'open'}>
+        <summary id="known">{visit.words.incidents.known.title}</summary>
+        <ul class="news">
+          {entries.map((one) =>
+            'kind' in one ? <AlarmEntry {...props} alarm={one} /> : <NoteEntry {...props} note={one} />,
+          )}
+        </ul>
+      </details>
+      <CalloutFold {...props} />
+    </>
+  );
+}
+
+export function NoteFold({ visit, row }: KnownProps) {
+  const { known: words } = visit.words.incidents;
+  const wasRefused = visit.refused?.typed.has('text') === true;
+  if (visit.isPast || !visit.viewer.member || (row.state !== 'open' && !wasRefused)) return null;
+  return (
+    <details id="note" open={wasRefused}>
+      <summary>{words.addNote}</summary>
+      <PostForm action={`/incidents/${row.key}/notes`}>
+        <Field visit={visit} name="text" label={words.text} hint={words.noSuspect} rows={3} />
+        <EvidenceUploadField visit={visit} label={words.photo} />
+        <div class="acts">
+          <button class="btn line">{words.add}</button>
+        </div>
+      </PostForm>
+    </details>
+  );
+}

@@ -1,0 +1,25 @@
+// One urgent task for each open incident that the reader can help with. Stewards are also asked for a missing emergency number.
+import { findEmergencyNumber, incidentsView, listWholeIncidents } from '#defence/incidents';
+import type { ReadTasks } from '#web/provide-tasks.ts';
+import { findEmergencyNumbers } from './emergency-numbers.ts';
+import { incidentTitle } from './subject.ts';
+
+export const incidentsTasks: ReadTasks = async (visit) => {
+  if (!visit.viewer.member) return [];
+  return listWholeIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
+    kind: 'incidents',
+    urgency: 'alarm',
+    title: incidentTitle(visit, row),
+    action: visit.words.incidents.help,
+    href: visit.to(`/incidents/${row.key}`),
+  }));
+};
+
+export const emergencyNumberTasks: ReadTasks = async (visit) => {
+  if (!visit.viewer.roles.includes('steward')) return [];
+  const { ambulance } = findEmergencyNumbers(visit, findEmergencyNumber(await visit.read(incidentsView)));
+  if (ambulance !== undefined) return [];
+  const { incidents, today } = visit.words;
+  const texts = { title: incidents.emergency.title, action: today.guide.steps.emergency.act };
+  return [{ kind: 'emergency-number', urgency: 'normal', href: '/incidents/emergency-number', ...texts }];
+};

@@ -1,0 +1,59 @@
+// Finds meetings by their title, agenda and minutes, and their agreements.
+import { shortenToExcerpt } from '#web/kit/excerpt.ts';
+import type { Candidate, Finder, Wanted } from '#web/finder.ts';
+import type { Visit } from '#web/visit.ts';
+import type { SessionRow } from '#governance/sessions/sessions.queries.ts';
+import { sessionsView } from '#governance/sessions/sessions.view.ts';
+import { findProposals, mayReadEveryDecision } from '../proposals/finder.ts';
+import { describeOrigin, describeState } from './minutes/agreed.tsx';
+
+/** How many meetings to look up for each proposal. Few are on an agenda more often. */
+const MEETINGS_PER_PROPOSAL = 5;
+
+function toCandidate({ words, say }: Visit, row: SessionRow, texts: readonly (string | null)[]): Candidate {
+  const { key, state, title, place, beginsAt } = row;
+  return {
+    href: state === 'closed' ? `/sessions/${key}/minutes` : `/sessions/${key}`,
+    title,
+    texts: [...texts, place],
+    at: beginsAt,
+    describe: () => [words.search.meeting[state], say.day(beginsAt)],
+  };
+}
+
+async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  if (!mayReadEveryDecision(visit)) return [];
+  const { session, item, note } = await visit.read(sessionsView);
+  const proposals = item.count() === 0 ? [] : await findProposals(visit, wanted);
+  const passages = [
+    ...note.find(wanted).rows.map((row) => ({ id: row.session, text: row.note })),
+    ...item.find(wanted).rows.map((row) => ({ id: row.session, text: row.words })),
+    ...proposals.flatMap(({ key, title }) =>
+      item
+        .list({ where: { proposal: key }, order: 'newest', limit: MEETINGS_PER_PROPOSAL })
+        .rows.map((row) => ({ id: row.session, text: title })),
+    ),
+    ...session.find(wanted).rows.map(({ key }) => ({ id: key, text: null })),
+  ];
+  return [...Map.groupBy(passages, ({ id }) => id)].map(([id, own]) =>
+    toCandidate(
+      visit,
+      session.require(id),
+      own.map(({ text }) => text),
+    ),
+  );
+}
+
+async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
+  if (!mayReadEveryDecision(visit)) return [];
+  const tables = await visit.read(sessionsView);
+  return tables.agreement.find(wanted).rows.map((row) => ({
+    href: `/agreements/${row.key}`,
+    title: shortenToExcerpt(row.text, 120),
+    texts: [row.text],
+    at: row.agreedAt,
+    describe: () => [...describeOrigin(visit, tables, row), describeState(visit, row)],
+  }));
+}
+
+export const finder: Finder = { decisions: findAgreements, meetings: findMeetings };
