@@ -1,13 +1,14 @@
 // Assembles the service from its stores, runtime and HTTP server, starts it, and shuts it down in order.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Module, type Type } from '@nestjs/common';
+import { HttpModule } from '#engine/http/http.module.ts';
 import { OBLIGATIONS } from '#engine/runtime/views';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
-import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import { listEventLogWarnings, type Config } from './config.ts';
 import { charter, CHARTER_STREAM } from '#community';
 import { toDiskError, linksStreamOf } from '#event-log';
-import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
+import { ApiReference, rejectionOf, bindingsOf, valuesProvidedBy, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
   createLogger,
@@ -28,8 +29,6 @@ import { instantOf, SimulatedClock, type Clock } from '#kernel';
 import { BackupRunner } from './backups/backup-runner.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
-import { describeEventsForApi } from '#web/site/meanings';
-import { API_GROUPS, createDocsPages, HINTS_BY_STATUS } from '#web/site/reference';
 import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
@@ -89,11 +88,13 @@ export interface Service {
 }
 
 /**
+ * @param root the module that imports the areas' modules, and `WebModule` if there are to be pages
  * @param clock defaults to the configured clock
  * @param example the people that visitors can sign in as, if this is the example
  * @throws the errors of `openStores`, or Error (`EADDRINUSE`, …) if it cannot listen. Nothing is left open.
  */
 export async function startService(
+  root: Type,
   config: Config,
   logger: Logger = createLogger(config.logLevel),
   clock?: Clock,
@@ -120,7 +121,7 @@ export async function startService(
     throw toDiskError(config.data, error);
   });
   try {
-    const service = await assembleService(config, logger, metrics, stores, example);
+    const service = await assembleService(root, config, logger, metrics, stores, example);
     // If the OpenID provider does not work, keep serving but log a warning.
     service.openIdIssuer
       ?.check()
@@ -138,6 +139,7 @@ export async function startService(
 }
 
 async function assembleService(
+  root: Type,
   config: Config,
   logger: Logger,
   metrics: Metrics,
@@ -151,7 +153,7 @@ async function assembleService(
       return config.publicUrl ?? url.replace(/\/\/(0\.0\.0\.0|\[::\])(?=:|$)/, '//localhost');
     },
   };
-  const runtime = createRuntime(config, logger, metrics, stores, site);
+  const runtime = createRuntime(root, config, logger, metrics, stores, site);
   const { clock, log, executor, obligations, alerts, post } = runtime;
   const issuer = runtime.issuer instanceof SigningIssuer ? runtime.issuer : undefined;
   runtime.readiness.isPlaying = example?.playing !== undefined;
@@ -204,13 +206,13 @@ async function assembleService(
 type Runtime = ReturnType<typeof createRuntime>;
 
 /** Creates what decides commands and what works in the background. Nothing is started yet. */
-function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores: Stores, site: PublicUrl) {
+function createRuntime(root: Type, config: Config, logger: Logger, metrics: Metrics, stores: Stores, site: PublicUrl) {
   const { clock, log, views, inquiries, secrets } = stores;
   const clockWatch = new ClockWatch(clock, (byMs) => logger.warn({ byMs }, 'the clock has jumped'));
   const executor = new CommandExecutor({
     log,
     catalogue,
-    bindings: bindingsOf(FEATURE_MODULES),
+    bindings: bindingsOf(root),
     views,
     secrets,
     inquire: (...asked) => inquiries.answerForService(...asked),
@@ -229,6 +231,8 @@ function createRuntime(config: Config, logger: Logger, metrics: Metrics, stores:
   const clockKeeper = hasOwnClock ? new ClockKeeper(sending, readTimeZone) : undefined;
   return {
     ...sending,
+    root,
+    reference: valuesProvidedBy(root, ApiReference).at(0),
     metrics,
     obligations,
     post,
@@ -252,7 +256,7 @@ const hasBackups = ({ eventLog, keepBackups }: Config, clock: Clock): boolean =>
 
 /** @param getEdge returns the edge that is opened with these parts */
 function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: ExampleCast): EdgeParts {
-  const { config, logger, clock, log, views, obligations, executor, site, moveClock } = runtime;
+  const { config, logger, clock, log, views, obligations, executor, site, moveClock, reference } = runtime;
   return {
     ...runtime,
     // Background work waits for a view to be built, but a request is told at once.
@@ -269,8 +273,8 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     ...createIssuers(config, clock, site, runtime.issuer),
     document: new ApiDocument(() => ({
       app: getEdge().app,
-      events: describeEventsForApi(catalogue),
-      groups: API_GROUPS,
+      events: reference?.describeEvents(catalogue),
+      groups: reference?.groups,
       rejectionsByPath: privateDecisionRejections,
       refusalDetails: [DENIAL_DETAILS],
     })),
@@ -300,29 +304,37 @@ function registerGauges(
   });
 }
 
+/** Joins the engine's module to the application's. */
+@Module({})
+class ServiceModule {}
+
 const openServiceEdge = (
-  { config, logger, log, clock, clockWatch, executor, metrics, outages }: Runtime,
+  { root, reference, config, logger, log, clock, clockWatch, executor, metrics, outages }: Runtime,
   parts: EdgeParts,
 ) =>
-  openEdge(AppModule.of(parts), {
-    bodyLimit: config.bodyLimit,
-    evidenceLimit: config.evidenceLimit,
-    trustProxy: config.trustProxy,
-    allowOrigins: config.allowOrigins,
-    certificate: certificateFilesOf(config),
-    playerKey: parts.example?.playing?.playerKey,
-    docs: createDocsPages(parts.document),
-    hints: () => HINTS_BY_STATUS[readCommunityStatus(executor)],
-    logger,
-    timeline: {
-      positionAt: (time) => log.positionAt(time),
-      now: () => clock.now(),
-      timeZone: () => readCommunityTimeZone(executor),
+  // The engine comes first, so that its guard runs before any feature's.
+  openEdge(
+    { module: ServiceModule, imports: [HttpModule.of(parts), root] },
+    {
+      bodyLimit: config.bodyLimit,
+      evidenceLimit: config.evidenceLimit,
+      trustProxy: config.trustProxy,
+      allowOrigins: config.allowOrigins,
+      certificate: certificateFilesOf(config),
+      playerKey: parts.example?.playing?.playerKey,
+      docs: reference?.createPages(parts.document),
+      hints: () => reference?.hints[readCommunityStatus(executor)] ?? {},
+      logger,
+      timeline: {
+        positionAt: (time) => log.positionAt(time),
+        now: () => clock.now(),
+        timeZone: () => readCommunityTimeZone(executor),
+      },
+      staleness: outages,
+      clockWatch,
+      onProblem: (name) => metrics.countRejection(name),
     },
-    staleness: outages,
-    clockWatch,
-    onProblem: (name) => metrics.countRejection(name),
-  });
+  );
 
 /** Stops everything that uses the stores. */
 async function shutDown(runtime: Runtime, { outbound, readers, feed }: EdgeParts, edge: Edge): Promise<void> {

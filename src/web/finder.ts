@@ -1,7 +1,5 @@
 // Lets a feature contribute to the search.
-import type { Provider, Type } from '@nestjs/common';
 import { hasWord, type Searchable } from '#engine/kernel/search';
-import { valuesProvidedBy } from '#http';
 import type { Instant } from '#kernel';
 import type { Visit } from './visit.ts';
 
@@ -46,7 +44,8 @@ type Find = (visit: Visit, wanted: Wanted) => readonly Candidate[] | Promise<rea
 
 /**
  * Lists candidates for one or more groups. A finder must leave out all that the reader may not see, and its cost must
- * not grow with the log. The search then drops the candidates that do not match, and ranks the rest.
+ * not grow with the log. The search then drops the candidates that do not match, and ranks the rest. List the finder
+ * in site/search/finders.ts.
  */
 export type Finder = Readonly<Partial<Record<Group, Find>>>;
 
@@ -58,30 +57,6 @@ export function oncePerSearch<T>(lookUp: (visit: Visit, wanted: Wanted) => Promi
     results.set(wanted, result);
     return result;
   };
-}
-
-class ProvidedFinder {
-  constructor(readonly finder: Finder) {}
-}
-
-/** Registers a feature's finder. Put the result in the `providers` of the feature's module. */
-export const provideFinder = (finder: Finder): Provider => ({
-  provide: Symbol('finder'),
-  useValue: new ProvidedFinder(finder),
-});
-
-/** The finders of all these modules. */
-export class Finders {
-  private readonly provided: readonly ProvidedFinder[];
-
-  constructor(modules: readonly Type[]) {
-    this.provided = valuesProvidedBy(modules, ProvidedFinder);
-  }
-
-  async find(visit: Visit, group: Group, wanted: Wanted): Promise<Candidate[]> {
-    const lists = await Promise.all(this.provided.map(async ({ finder }) => finder[group]?.(visit, wanted) ?? []));
-    return lists.flat();
-  }
 }
 
 /** The spellings of one word, in lower case and without accents. The first is the word as it was typed. */

@@ -1,27 +1,14 @@
-// A person's to-do list. The Today page and the `GET /my-page` API both show it.
-import { msOf, type Instant } from '#kernel';
+// What a feature's pages use to add tasks to Today, and to the JSON of My page.
+import { msOf } from '#kernel';
+import { URGENCIES, type Task, type Urgency, type Waiting } from '#personal/my-page';
+import type { Visit } from './visit.ts';
 
 /**
- * How urgent a task is:
- * - alarm: it needs attention right now
- * - high: the person could miss a vote or a hearing
- * - normal: somebody is waiting for them
- * - low: for information only
+ * Lists the reader's tasks. It runs every time a signed-in user opens the Today page, so keep it cheap.
+ * `waiting` holds the lists that the `/my-page` route returns. A new feature should read its own view instead of adding
+ * to those. List the function in site/feature-tasks.ts.
  */
-export const URGENCIES = ['alarm', 'high', 'normal', 'low'] as const;
-export type Urgency = (typeof URGENCIES)[number];
-
-export interface Task {
-  /** A stable name that API clients rely on. */
-  readonly kind: string;
-  readonly urgency: Urgency;
-  readonly title: string;
-  /** The label of its button. */
-  readonly action: string;
-  readonly href: string;
-  /** The last moment to act. For a session, when it begins. */
-  readonly deadline?: Instant | undefined;
-}
+export type ReadTasks = (visit: Visit, waiting: Waiting) => readonly Task[] | Promise<readonly Task[]>;
 
 export interface JoinableTask extends Task {
   /** The path of the thing whose row it joins on Today, if that is not `href`. The API leaves it out. */
@@ -37,3 +24,15 @@ const deadlineMsOf = ({ deadline }: Task): number =>
 /** Sorts tasks by urgency, then by deadline. */
 export const sortByUrgency = (tasks: readonly Task[]): Task[] =>
   tasks.toSorted((a, b) => urgencyRankOf(a) - urgencyRankOf(b) || deadlineMsOf(a) - deadlineMsOf(b));
+
+type Listed = Exclude<keyof Waiting, 'charter' | 'batches' | 'sabotage'>;
+
+/** Returns a function that turns each row of one list in `waiting`, such as `waiting.ballots`, into a task. */
+export const createTaskListMapper =
+  ({ words }: Visit, waiting: Waiting) =>
+  <K extends Listed>(
+    kind: K,
+    urgency: Urgency,
+    describe: (row: Waiting[K][number]) => Pick<Task, 'title' | 'href' | 'deadline'>,
+  ): Task[] =>
+    waiting[kind].map((row) => ({ kind, urgency, action: words.today.waits[kind].act, ...describe(row) }));

@@ -1,8 +1,9 @@
 // What the modules bring and what workers load are the same.
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
+import type { Type } from '@nestjs/common';
 import { CommandBus } from '@nestjs/cqrs';
-import { FEATURE_MODULES } from '#app/app.module.ts';
+import { AppModule } from '#app/app.module.ts';
 import {
   AdmitProposal,
   DraftProposal,
@@ -11,13 +12,14 @@ import {
 } from '#governance/proposals/proposal.commands.ts';
 import { bindingsOf, Feature, valuesProvidedBy } from '#http';
 import { catalogue, features, processes, views } from '#registry.ts';
+import { WebModule } from '#web/web.module.ts';
 import { openTown } from '../support/town-builders.ts';
 
 const src = new URL('../../src/', import.meta.url);
 
 describe('the registry', () => {
   test('lists the same features as the modules', () => {
-    const inModules = valuesProvidedBy(FEATURE_MODULES, Feature).flatMap(({ registry }) => registry ?? []);
+    const inModules = valuesProvidedBy(AppModule, Feature).flatMap(({ registry }) => registry ?? []);
     expect(features.filter((feature) => !inModules.includes(feature))).toEqual([]);
     expect(inModules.filter((feature) => !features.includes(feature))).toEqual([]);
     expect(features).toHaveLength(inModules.length);
@@ -34,15 +36,19 @@ describe('the registry', () => {
   });
 
   test('has every command once', () => {
-    const commands = bindingsOf(FEATURE_MODULES).flatMap((binding) => binding.commands.map(({ name }) => name));
+    const commands = bindingsOf(AppModule).flatMap((binding) => binding.commands.map(({ name }) => name));
     expect(new Set(commands).size).toBe(commands.length);
   });
 });
 
-test('every feature’s module is part of the application', () => {
+test('every feature’s module is part of its area’s', () => {
   const files = globSync('*/*/*.module.ts', { cwd: src }).filter((file) => !file.startsWith('engine/'));
+  const importsOf = (module: Type): Type[] => Reflect.getMetadata('imports', module);
+  const features = importsOf(AppModule)
+    .filter((module) => module !== WebModule)
+    .flatMap(importsOf);
   const declared = files.map((file) => /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1]);
-  expect(FEATURE_MODULES.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
+  expect(features.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
 });
 
 test('a command is sent on the bus as an instance of its own class', async () => {

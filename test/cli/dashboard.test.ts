@@ -7,6 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { AppModule } from '#app/app.module.ts';
 import { readConfig } from '#app/config.ts';
 import { createLogger } from '#engine/http/opening';
 import { instantOf } from '#kernel';
@@ -42,7 +43,11 @@ beforeAll(async () => {
   // On a busy machine, lag alone would be logged as an outage.
   const limits = ['--rate-limit', '0', '--max-lag', '600000'];
   const flags = ['--port', '0', '--event-log', eventLog, '--shared', ...limits, ...folders];
-  service = await startService(readConfig(flags, {}), createLogger('info', { write: (line) => (logged += line) }));
+  service = await startService(
+    AppModule,
+    readConfig(flags, {}),
+    createLogger('info', { write: (line) => (logged += line) }),
+  );
   await service.ready;
   service.edge.app.getHttpServer().on('request', ({ url, socket }: IncomingMessage) => {
     if (url?.startsWith('/feed')) feedSockets.push(socket);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { AppModule } from '#app/app.module.ts';
 import { readConfig } from '#app/config.ts';
 import type { Logger } from '#engine/http/opening';
 import { SigningIssuer } from '#engine/http/signing';
@@ -75,7 +76,7 @@ export async function startTestService({
   logger,
 }: ServiceHereOptions = {}): Promise<ServiceHere> {
   const data = given ?? newDirectory();
-  const started = await startService(readConfig(flagsOf(data, argv), {}), logger, clock);
+  const started = await startService(AppModule, readConfig(flagsOf(data, argv), {}), logger, clock);
   await started.ready;
   return handleOf(started, data, given === undefined);
 }

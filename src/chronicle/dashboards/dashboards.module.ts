@@ -1,13 +1,23 @@
-import { Module } from '@nestjs/common';
-import { featureModule } from '#http';
+import { Global, Module } from '@nestjs/common';
+import { countRefusalsByRule, defenceLogView } from '#defence/defence-log';
+import { RefusalCounts } from '#governance/proposals/protocol.controller.ts';
+import { featureModule, Views } from '#http';
 import { DashboardsController } from './dashboards.controller.ts';
-import { DashboardPages } from '#web/pages/chronicle/dashboards/dashboard.controller.ts';
-import { StockChangesPages } from '#web/pages/chronicle/dashboards/stock-changes.controller.ts';
+import { clearanceOf } from './index.ts';
 
+const createRefusalCounts = (views: Views): RefusalCounts => ({
+  async read(viewer, position) {
+    if (!clearanceOf(viewer).totals) return undefined;
+    return countRefusalsByRule((await views.read(defenceLogView, { asOf: position, waitFor: position })).tables);
+  },
+});
+
+/** Global, because `GET /protocols` injects `RefusalCounts`, and governance may not import a later area. */
+@Global()
 @Module(
   featureModule({
     controllers: [DashboardsController],
-    pages: [DashboardPages, StockChangesPages],
+    providers: [{ provide: RefusalCounts, inject: [Views], useFactory: createRefusalCounts }],
   }),
 )
 export class DashboardsModule {}

@@ -5,8 +5,6 @@ import { liveRegistry } from './index.ts';
 import { LiveController } from './live.controller.ts';
 import * as handlers from './live.handlers.ts';
 import { LiveReports } from './live.service.ts';
-import { LivePages } from '#web/pages/chronicle/live/live.controller.ts';
-import { liveForms } from '#web/pages/chronicle/live/live.forms.ts';
 
 @Module(
   featureModule({
@@ -14,7 +12,6 @@ import { liveForms } from '#web/pages/chronicle/live/live.forms.ts';
     registry: liveRegistry,
     handlers: [handlers],
     controllers: [LiveController],
-    pages: [LivePages, ...liveForms],
     providers: [LiveReports],
   }),
 )

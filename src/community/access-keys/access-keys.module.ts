@@ -4,7 +4,6 @@ import { AccessKeysController } from './access-keys.controller.ts';
 import * as handlers from './access-keys.handlers.ts';
 import { CommunityKeys } from './access-keys.service.ts';
 import { accessKeysRegistry } from './index.ts';
-import { AccessKeyPages } from '#web/pages/community/access-keys/access-keys.controller.ts';
 
 /** Global, because the engine's guard injects `AccessKeys` with `@Optional()`, and would silently do without it. */
 @Global()
@@ -13,7 +12,6 @@ import { AccessKeyPages } from '#web/pages/community/access-keys/access-keys.con
     registry: accessKeysRegistry,
     handlers: [handlers],
     controllers: [AccessKeysController],
-    pages: [AccessKeyPages],
     providers: [CommunityKeys, { provide: AccessKeys, useExisting: CommunityKeys }],
   }),
 )

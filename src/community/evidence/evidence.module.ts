@@ -4,11 +4,5 @@ import * as handlers from './evidence.handlers.ts';
 import { EvidenceFiles } from './evidence.service.ts';
 import { evidenceRegistry } from './index.ts';
 
-@Module(
-  featureModule({
-    registry: evidenceRegistry,
-    handlers: [handlers],
-    providers: [EvidenceFiles],
-  }),
-)
+@Module(featureModule({ registry: evidenceRegistry, handlers: [handlers], providers: [EvidenceFiles] }))
 export class EvidenceModule {}

@@ -1,17 +1,11 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { provideFinder } from '#web/finder.ts';
 import { RegisterModule } from '../register/register.module.ts';
 import { membershipRegistry } from './index.ts';
 import { MemberController, PartyController } from './membership.controller.ts';
 import * as handlers from './membership.handlers.ts';
 import { RoleController } from './role.controller.ts';
 import { MembershipController, StrikingController, SuspensionOfMemberController } from './standing.controller.ts';
-import { finder } from '#web/pages/community/membership/finder.ts';
-import { MemberStandingPages } from '#web/pages/community/membership/member.controller.ts';
-import { MemberPages } from '#web/pages/community/membership/members.controller.ts';
-import { membershipForms } from '#web/pages/community/membership/membership.forms.tsx';
-import { SuspensionPages } from '#web/pages/community/membership/suspension.controller.ts';
 
 @Module(
   featureModule({
@@ -26,8 +20,6 @@ import { SuspensionPages } from '#web/pages/community/membership/suspension.cont
       RoleController,
       PartyController,
     ],
-    pages: [MemberPages, MemberStandingPages, SuspensionPages, ...membershipForms],
-    providers: [provideFinder(finder)],
   }),
 )
 export class MembershipModule {}

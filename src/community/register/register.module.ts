@@ -1,7 +1,6 @@
 import { Module } from '@nestjs/common';
 import { featureModule, Inquiries, Secrets } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';
-import { provideTasks } from '#web/provide-tasks.ts';
 import { registerRegistry } from './index.ts';
 import { Namesakes } from './namesakes.ts';
 import { RegisterImports } from './register-imports.service.ts';
@@ -9,11 +8,6 @@ import { RegisterController } from './register.controller.ts';
 import * as handlers from './register.handlers.ts';
 import { REGISTER_KEY } from './register.ts';
 import { stagedPersonsInquiry } from './staged-persons.ts';
-import { ClaimPages } from '#web/pages/community/register/claim.controller.ts';
-import { ImportPages } from '#web/pages/community/register/import.controller.ts';
-import { LetterPages } from '#web/pages/community/register/letters.controller.ts';
-import { RegisterPages } from '#web/pages/community/register/register.controller.ts';
-import { registerTasks } from '#web/pages/community/register/tasks.ts';
 
 /** Creates the one index of names that all routes share. */
 const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
@@ -28,12 +22,7 @@ const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
     registry: registerRegistry,
     handlers: [handlers],
     controllers: [RegisterController],
-    pages: [RegisterPages, ImportPages, LetterPages, ClaimPages],
-    providers: [
-      { provide: Namesakes, inject: [Secrets, Inquiries], useFactory: createNamesakes },
-      RegisterImports,
-      provideTasks(registerTasks),
-    ],
+    providers: [{ provide: Namesakes, inject: [Secrets, Inquiries], useFactory: createNamesakes }, RegisterImports],
   }),
 )
 export class RegisterModule {}

@@ -4,8 +4,6 @@ import { DirectoryModule } from '#community/directory/directory.module.ts';
 import * as handlers from './bringer.handlers.ts';
 import { BroughtController } from './brought.controller.ts';
 import { broughtRegistry } from './index.ts';
-import { bringerForm } from '#web/pages/custody/brought/bringer.form.ts';
-import { BroughtPages } from '#web/pages/custody/brought/brought.controller.ts';
 
 @Module(
   featureModule({
@@ -13,7 +11,6 @@ import { BroughtPages } from '#web/pages/custody/brought/brought.controller.ts';
     registry: broughtRegistry,
     handlers: [handlers],
     controllers: [BroughtController],
-    pages: [BroughtPages, bringerForm],
   }),
 )
 export class BroughtModule {}

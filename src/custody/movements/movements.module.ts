@@ -4,11 +4,5 @@ import { movementsRegistry } from './index.ts';
 import { PlaceController } from './place.controller.ts';
 import * as handlers from './place.handlers.ts';
 
-@Module(
-  featureModule({
-    registry: movementsRegistry,
-    handlers: [handlers],
-    controllers: [PlaceController],
-  }),
-)
+@Module(featureModule({ registry: movementsRegistry, handlers: [handlers], controllers: [PlaceController] }))
 export class MovementsModule {}

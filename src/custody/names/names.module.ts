@@ -3,7 +3,6 @@ import { featureModule } from '#http';
 import { namesRegistry } from './index.ts';
 import { CustodyNamesController } from './name.controller.ts';
 import * as handlers from './name.handlers.ts';
-import { materialNameForm, placeNameForm, sourceForm } from '#web/pages/custody/names/name.forms.ts';
 import * as partyHandlers from './party.handlers.ts';
 
 @Module(
@@ -11,7 +10,6 @@ import * as partyHandlers from './party.handlers.ts';
     registry: namesRegistry,
     handlers: [handlers, partyHandlers],
     controllers: [CustodyNamesController],
-    pages: [materialNameForm, placeNameForm, sourceForm],
   }),
 )
 export class NamesModule {}

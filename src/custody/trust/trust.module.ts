@@ -3,10 +3,5 @@ import { featureModule } from '#http';
 import { trustRegistry } from './index.ts';
 import * as handlers from './trust.handlers.ts';
 
-@Module(
-  featureModule({
-    registry: trustRegistry,
-    handlers: [handlers],
-  }),
-)
+@Module(featureModule({ registry: trustRegistry, handlers: [handlers] }))
 export class TrustModule {}

@@ -3,14 +3,6 @@ import { featureModule } from '#http';
 import * as handlers from './gate.handlers.ts';
 import { networkRegistry } from './index.ts';
 import { NetworkController } from './network.controller.ts';
-import { NetworkPages } from '#web/pages/defence/network/network.controller.ts';
 
-@Module(
-  featureModule({
-    registry: networkRegistry,
-    handlers: [handlers],
-    controllers: [NetworkController],
-    pages: [NetworkPages],
-  }),
-)
+@Module(featureModule({ registry: networkRegistry, handlers: [handlers], controllers: [NetworkController] }))
 export class NetworkModule {}

@@ -51,7 +51,7 @@ export interface EdgeSettings {
   /** If set, only the example's player, which has this key, can write. */
   readonly playerKey?: string | undefined;
   /** The API reference. */
-  readonly docs?: DocsPages;
+  readonly docs?: DocsPages | undefined;
   /** What refusals tell a programmer to do next. */
   readonly hints?: () => Hints;
   readonly logger: Logger;

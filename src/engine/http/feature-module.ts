@@ -1,4 +1,4 @@
-// Declares a feature's Nest module: its command handlers, controllers, pages and providers.
+// Declares a feature's Nest module: its command handlers, controllers and providers.
 import type { ModuleMetadata, Provider, Type } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import type { CommandBinding, Registered } from '#runtime';
@@ -21,8 +21,6 @@ export interface FeatureParts {
    */
   readonly handlers?: readonly HandlersFile[];
   readonly controllers?: readonly Type[];
-  /** Page controllers and forms. */
-  readonly pages?: readonly Type[];
   /** All are exported, so a module that imports this one can inject them. */
   readonly providers?: readonly Provider[];
 }
@@ -37,26 +35,30 @@ export class Feature {
 
 /** Metadata for `@Module`. */
 export function featureModule(parts: FeatureParts): ModuleMetadata {
-  const { imports = [], registry, handlers = [], controllers = [], pages = [], providers = [] } = parts;
+  const { imports = [], registry, handlers = [], controllers = [], providers = [] } = parts;
   const classes = handlers
     .flatMap((file) => Object.values(file))
     .flatMap((exported) => ('binding' in exported ? [exported] : exported.flatMap(createHandlerClasses)));
   const bindings = classes.map(({ binding }) => binding);
   return {
     imports: [...imports],
-    controllers: [...controllers, ...pages],
+    controllers: [...controllers],
     providers: [{ provide: Symbol('feature'), useValue: new Feature(bindings, registry) }, ...classes, ...providers],
     // Nest applies a global guard by itself, and refuses to export one.
     exports: providers.filter((provider) => !('provide' in provider && provider.provide === APP_GUARD)),
   };
 }
 
-/** The instances of a class that modules provide as values, in the modules' order. Works before Nest has started. */
-export const valuesProvidedBy = <T>(modules: readonly Type[], type: Type<T>): T[] =>
-  modules
+/** The instances of a class that a module, and all that it imports, provide as values. Works before Nest has started. */
+export function valuesProvidedBy<T>(root: Type, type: Type<T>): T[] {
+  const modules = new Set([root]);
+  for (const module of modules)
+    for (const imported of Reflect.getMetadata('imports', module) ?? []) modules.add(imported);
+  return [...modules]
     .flatMap((module): Provider[] => Reflect.getMetadata('providers', module) ?? [])
     .flatMap((provider) => ('useValue' in provider && provider.useValue instanceof type ? [provider.useValue] : []));
+}
 
-/** The command bindings of every handler in these modules. */
-export const bindingsOf = (modules: readonly Type[]): CommandBinding[] =>
-  valuesProvidedBy(modules, Feature).flatMap(({ bindings }) => bindings);
+/** The command bindings of every handler under this module. */
+export const bindingsOf = (root: Type): CommandBinding[] =>
+  valuesProvidedBy(root, Feature).flatMap(({ bindings }) => bindings);

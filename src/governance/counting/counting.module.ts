@@ -4,7 +4,6 @@ import { CarriedController } from './carried.controller.ts';
 import { CheckingController } from './checking.controller.ts';
 import * as handlers from './counting.handlers.ts';
 import { countingRegistry } from './index.ts';
-import { CountPages } from '#web/pages/governance/counting/count.controller.ts';
 import { TallyOverTimeController } from './tally-over-time.controller.ts';
 
 @Module(
@@ -12,7 +11,6 @@ import { TallyOverTimeController } from './tally-over-time.controller.ts';
     registry: countingRegistry,
     handlers: [handlers],
     controllers: [CheckingController, TallyOverTimeController, CarriedController],
-    pages: [CountPages],
   }),
 )
 export class CountingModule {}

@@ -43,7 +43,7 @@ import {
   type StateFilter,
 } from '../protocol-status/protocols.queries.ts';
 
-/** Refusals are recorded by a later area, which this one may not import. The module connects the two. */
+/** Refusals are recorded by a later area, which this one may not import. `DashboardsModule` provides this. */
 export abstract class RefusalCounts {
   /** The siphon attempts up to a log position, by protocol code. Undefined if the viewer may not see them. */
   abstract read(viewer: Viewer, position: number): Promise<ReadonlyMap<string, number> | undefined>;

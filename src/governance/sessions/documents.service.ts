@@ -1,5 +1,5 @@
 // Reads sessions' minutes for pages and workbooks, and serves agendas and minutes as Markdown.
-import { Injectable } from '@nestjs/common';
+import { Injectable, Optional } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
 import { NameIndex } from '#community/directory/name-index.service.ts';
@@ -16,7 +16,7 @@ import { composePaper, type CountedMinutes } from './paper/paper.ts';
 import { renderAgenda, renderMinutes } from './paper/record.ts';
 import { sessionsView } from './sessions.view.ts';
 
-/** The pages provide this, because the sentences for clauses and settings are theirs. */
+/** The web app provides this, because it has the sentences for clauses and settings. */
 export abstract class TermsWriter {
   abstract describe(
     request: FastifyRequest,
@@ -26,6 +26,9 @@ export abstract class TermsWriter {
   ): Promise<TermsOfVotes>;
 }
 
+/** Without the web app, minutes give each vote's title and count, but not its terms. */
+const NO_TERMS: TermsWriter = { describe: async () => ({}) };
+
 @Injectable()
 export class SessionDocuments {
   constructor(
@@ -34,7 +37,7 @@ export class SessionDocuments {
     private readonly log: LogReader,
     private readonly secrets: Secrets,
     private readonly names: NameIndex,
-    private readonly terms: TermsWriter,
+    @Optional() private readonly terms: TermsWriter = NO_TERMS,
   ) {}
 
   /** The minutes of those of the sessions that have any. @throws Rejection TooMuchContention, ShuttingDown */

@@ -3,14 +3,6 @@ import { featureModule } from '#http';
 import { showOfHandsRegistry } from './index.ts';
 import { MeetingController } from './show-of-hands.controller.ts';
 import * as handlers from './show-of-hands.handlers.ts';
-import { handsForms } from '#web/pages/governance/show-of-hands/hands.forms.ts';
 
-@Module(
-  featureModule({
-    registry: showOfHandsRegistry,
-    handlers: [handlers],
-    controllers: [MeetingController],
-    pages: [...handsForms],
-  }),
-)
+@Module(featureModule({ registry: showOfHandsRegistry, handlers: [handlers], controllers: [MeetingController] }))
 export class ShowOfHandsModule {}

@@ -3,14 +3,6 @@ import { featureModule } from '#http';
 import { AlertsController } from './alerts.controller.ts';
 import * as handlers from './alerts.handlers.ts';
 import { alertsRegistry } from './index.ts';
-import { AlertPages } from '#web/pages/personal/alerts/alerts.controller.ts';
 
-@Module(
-  featureModule({
-    registry: alertsRegistry,
-    handlers: [handlers],
-    controllers: [AlertsController],
-    pages: [AlertPages],
-  }),
-)
+@Module(featureModule({ registry: alertsRegistry, handlers: [handlers], controllers: [AlertsController] }))
 export class AlertsModule {}

@@ -7,7 +7,7 @@ export * from './calendar-addresses.view.ts';
 export * from './my-page.ts';
 export * from './receipt-check.ts';
 export * from './receipt.ts';
-export * from './task-source.service.ts';
+export * from './task.ts';
 export * from './upcoming-deadlines.ts';
 
 export const myPageRegistry: Registered = { events: [calendarAddressEvents], views: [calendarAddressesView] };

@@ -1,5 +1,5 @@
 // Routes for My page.
-import { Controller, Get, Req } from '@nestjs/common';
+import { Controller, Get, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { listActsOfPerson, actsView, communityView, readAnyName, type Somebody } from '#community';
 import { accountsView, materialCustodyView } from '#custody';
@@ -36,7 +36,7 @@ import { toPageOptions } from '#runtime';
 import { readOwnContact, noticesView } from '../notices/index.ts';
 import { act, page } from './my-page.schemas.ts';
 import { buildMyPage } from './my-page.ts';
-import { TaskSource } from './task-source.service.ts';
+import { NO_TASKS, TaskSource } from './task-source.service.ts';
 
 @Controller('my-page')
 export class MyPageController {
@@ -45,7 +45,7 @@ export class MyPageController {
     private readonly secrets: Secrets,
     private readonly log: LogReader,
     private readonly clock: ServiceClock,
-    private readonly tasks: TaskSource,
+    @Optional() private readonly tasks: TaskSource = NO_TASKS,
   ) {}
 
   @Get()

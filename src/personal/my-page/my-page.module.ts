@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ProofsModule } from '#history/proofs/proofs.module.ts';
 import { featureModule } from '#http';
 import { CalendarController } from './calendar.controller.ts';
 import { DeadlineController } from './deadline.controller.ts';
@@ -7,16 +8,13 @@ import { MyCalendarController } from './my-calendar.controller.ts';
 import { MyPageController } from './my-page.controller.ts';
 import * as handlers from './my-page.handlers.ts';
 import { ReceiptController } from './receipt.controller.ts';
-import { CalendarPages } from '#web/pages/personal/my-page/calendar.controller.ts';
-import { MyPages } from '#web/pages/personal/my-page/my-page.controller.ts';
-import { TokenPages } from '#web/pages/personal/my-page/tokens.controller.ts';
 
 @Module(
   featureModule({
+    imports: [ProofsModule],
     registry: myPageRegistry,
     handlers: [handlers],
     controllers: [MyPageController, CalendarController, MyCalendarController, DeadlineController, ReceiptController],
-    pages: [CalendarPages, MyPages, TokenPages],
   }),
 )
 export class MyPageModule {}

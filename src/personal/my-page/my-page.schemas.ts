@@ -42,7 +42,7 @@ import { count, instant, listOf, objectOf, rowOf, text, textOrNull } from '#http
 import { ROLES } from '#kernel';
 import { CONTACT_PROPERTIES, type ContactShown } from '../notices/index.ts';
 import type { MyPage, MyParty, ReportToCorroborate, TitledProposal, Waiting } from './my-page.ts';
-import { URGENCIES, type Task } from '#web/task.ts';
+import { URGENCIES, type Task } from './task.ts';
 
 const titled = objectOf<TitledProposal>({ proposal: text(), title: text('The proposal’s title.') });
 const offer = rowOf(materialCustodyView.tables.transfer, TRANSFER_COLUMNS);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import type { Schema } from '#engine/http/openapi';
 import { catalogue } from '#registry.ts';
-import { API_GROUPS } from '#web/site/reference';
+import { API_GROUPS } from '#web/site/reference/groups.ts';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
 import { startTestService, type TestService } from '../../support/service.ts';
 import { openToyService, type ToyService } from './toy-service.ts';

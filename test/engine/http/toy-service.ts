@@ -273,7 +273,7 @@ export async function openToyService({
   });
   const staleness = { staleSince: () => undefined };
   const readers = new FeedReaders(staleness);
-  const bindings = bindingsOf([NotesModule]);
+  const bindings = bindingsOf(NotesModule);
   const executor = new CommandExecutor({
     log,
     catalogue,
@@ -315,7 +315,7 @@ export async function openToyService({
         },
       }),
     },
-    document: new ApiDocument(() => ({ app: (edge as Edge).app, events: { types: [], definitions: {} } })),
+    document: new ApiDocument(() => ({ app: (edge as Edge).app })),
     limit: new RateLimit(rateLimit),
     evidenceLimit: new EvidenceLimit(1024),
     publicUrl: { url: 'http://toy.example' },

@@ -1,6 +1,6 @@
 // Today: what waits for a member, what is new, and what is coming.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { journey } from '../../support/journey.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';

@@ -8,8 +8,7 @@ import { sortByUrgency } from '#web/task.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { ToDoList } from '#web/site/today/to-do.page.tsx';
 import { arrangeToDos, joinTasks } from '#web/site/today/to-do.ts';
-import { combineTasks } from '#web/provide-tasks.ts';
-import { FEATURE_MODULES } from '#app/app.module.ts';
+import { readTasks } from '#web/site/feature-tasks.ts';
 import { wordsIn } from '#web/site/words.ts';
 import { NOON } from '../../support/given.ts';
 import { reader } from '../reader.ts';
@@ -22,8 +21,7 @@ describe('the task list', () => {
     ]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
-  const waits = (waiting: Partial<MyPage['waiting']>) =>
-    combineTasks(FEATURE_MODULES)(reader(), { ...nothing, ...waiting });
+  const waits = (waiting: Partial<MyPage['waiting']>) => readTasks(reader(), { ...nothing, ...waiting });
 
   test('begins with the vote that closes first, and continues by urgency', async () => {
     const proposals = [{ proposal: 'p', title: 'Bicycles' }];

@@ -56,8 +56,8 @@ const DESCRIPTION =
 
 export interface ApiSources {
   readonly app: INestApplication;
-  readonly events: ApiEvents;
-  readonly groups?: readonly ApiGroup[];
+  readonly events?: ApiEvents | undefined;
+  readonly groups?: readonly ApiGroup[] | undefined;
   /** The rejections that a global guard adds to a route, given its path. */
   readonly rejectionsByPath?: (path: string) => readonly string[];
   readonly refusalDetails?: readonly RefusalDetails[];
@@ -65,7 +65,7 @@ export interface ApiSources {
 
 export function describeApi({
   app,
-  events,
+  events = { types: [], definitions: {} },
   groups = [],
   rejectionsByPath = () => [],
   refusalDetails = [],

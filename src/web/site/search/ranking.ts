@@ -2,7 +2,8 @@
 import { toSearchable, wordsOf, type Searchable } from '#engine/kernel/search';
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { contains, type Candidate, type Finders, type Group, type Word } from '#web/finder.ts';
+import { contains, type Candidate, type Group, type Word } from '#web/finder.ts';
+import { findCandidates } from './finders.ts';
 import { toPhrase, type Query } from './query.ts';
 
 /** Figures to compare in turn. Higher is better. */
@@ -68,14 +69,13 @@ function rankGroup(visit: Visit, query: Query, group: Group, candidates: readonl
  */
 export async function searchGroups(
   visit: Visit,
-  finders: Finders,
   query: Query,
   groups: readonly Group[],
   depth: number,
 ): Promise<Results[]> {
   const wanted = { anyOf: query.words, limit: depth };
   const found = await Promise.all(
-    groups.map(async (group) => rankGroup(visit, query, group, await finders.find(visit, group, wanted))),
+    groups.map(async (group) => rankGroup(visit, query, group, await findCandidates(visit, group, wanted))),
   );
   return found.flat().toSorted(bestFirst);
 }

@@ -5,7 +5,7 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { findPages } from './destinations.ts';
-import { Finders, GROUPS, type Group } from '#web/finder.ts';
+import { GROUPS, type Group } from '#web/finder.ts';
 import { parseQuery, withSimilarSpellings, type Query } from './query.ts';
 import { searchGroups } from './ranking.ts';
 import { MAX_QUERY_LENGTH, SearchPage, type Found } from './search.page.tsx';
@@ -17,10 +17,7 @@ const DEPTH_IN_GROUP = 200;
 
 @Controller()
 export class SearchPages {
-  constructor(
-    private readonly pages: Pages,
-    private readonly finders: Finders,
-  ) {}
+  constructor(private readonly pages: Pages) {}
 
   @Page('search')
   async search(@Visiting() visit: Visit): Promise<Html> {
@@ -41,7 +38,7 @@ export class SearchPages {
   private async find(visit: Visit, exact: Query, group: Group | undefined): Promise<Found> {
     const search = async (query: Query) => ({
       words: query.words,
-      results: await searchGroups(visit, this.finders, query, group ? [group] : GROUPS, group ? DEPTH_IN_GROUP : DEPTH),
+      results: await searchGroups(visit, query, group ? [group] : GROUPS, group ? DEPTH_IN_GROUP : DEPTH),
     });
     if (exact.words.length === 0) return { words: [], results: [] };
     const found = await search(exact);

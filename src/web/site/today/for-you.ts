@@ -13,9 +13,8 @@ import {
   trusteesView,
 } from '#governance';
 import type { Instant } from '#kernel';
-import { listAwaitingAttention, type MyPageTables } from '#personal/my-page';
-import type { Task } from '#web/task.ts';
-import type { ReadTasks } from '#web/provide-tasks.ts';
+import { listAwaitingAttention, type MyPageTables, type Task } from '#personal/my-page';
+import type { ReadTasks } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { isFreshAllClear, listClosedIncidents } from './all-clear.ts';
 import { listComingUp } from './coming-up.ts';

@@ -1,5 +1,5 @@
 // On Today: what waits for the reader, with a button each.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Folded } from '#web/kit/folded.tsx';

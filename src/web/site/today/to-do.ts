@@ -1,6 +1,6 @@
 // Turns the features' tasks into the things that wait for the reader. Several tasks about one thing become one row.
-import type { ReportToCorroborate } from '#personal/my-page';
-import type { JoinableTask, Task } from '#web/task.ts';
+import type { ReportToCorroborate, Task } from '#personal/my-page';
+import type { JoinableTask } from '#web/task.ts';
 
 export interface ToDo {
   /** The path of the thing that it is about. */

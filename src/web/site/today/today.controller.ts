@@ -26,7 +26,7 @@ import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notic
 import { showWall } from '#web/pages/chronicle/displays/wall.page.tsx';
 import { renderRunningLivePages } from '#web/pages/chronicle/live/section.tsx';
 import { renderLatestStoriesSection } from '#web/pages/chronicle/stories/list.page.tsx';
-import { FeatureTasks } from '../feature-tasks.ts';
+import { readTasks } from '../feature-tasks.ts';
 import { Forms } from '#web/forms.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { Pages, type Shown } from '#web/pages.ts';
@@ -63,7 +63,6 @@ export class TodayPages {
     private readonly pages: Pages,
     private readonly forms: Forms,
     private readonly lookups: Lookups,
-    private readonly tasks: FeatureTasks,
     private readonly post: Post,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(Backups) private readonly backups?: Backups,
@@ -126,7 +125,7 @@ export class TodayPages {
     const tables = await readOwnTables(visit);
     return ForYou({
       visit,
-      shown: await loadForYou(visit, tables, this.tasks.read, (moment) => this.lookups.peopleAt(moment)),
+      shown: await loadForYou(visit, tables, readTasks, (moment) => this.lookups.peopleAt(moment)),
       room,
       steps: await nextSteps(visit, tables),
       live: await renderRunningLivePages(visit),
@@ -152,7 +151,7 @@ export class TodayPages {
     const tasks =
       visit.isPast || viewer.person === undefined
         ? []
-        : await this.tasks.read(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
+        : await readTasks(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
     return Outside({
       visit,
       toDos: joinTasks(tasks, []),

@@ -1,7 +1,7 @@
 // Tells whoever may restate a report that later entries have changed it.
 import { ledgerView } from '#custody';
 import { dayOf, msOfDuration } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { mayWrite } from '#chronicle/media';
 import { documentariesView, listFixedReports } from '#chronicle/documentaries';

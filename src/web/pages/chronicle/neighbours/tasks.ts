@@ -1,5 +1,5 @@
 // Tasks that warn stewards when a neighbour has recently rewritten or shortened its log.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { allNeighbours, mayChooseNeighbours, neighboursView } from '#chronicle/neighbours';
 import type { Visit } from '#web/visit.ts';
 import { findRecentHistoryConflict } from './parts.tsx';

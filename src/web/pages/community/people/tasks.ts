@@ -1,8 +1,7 @@
 // Builds the reader's to-do items for the founding, for memberships and for parties.
 import { awaitsFirstIdentity, listLostDeviceRelinkings } from '#community';
-import type { Waiting } from '#personal/my-page';
-import type { Task } from '#web/task.ts';
-import { createTaskListMapper } from '#web/provide-tasks.ts';
+import type { Waiting, Task } from '#personal/my-page';
+import { createTaskListMapper } from '#web/task.ts';
 import { Visit } from '#web/visit.ts';
 
 /** Builds a task for each new name or joining of a party that another steward has proposed. */

@@ -1,6 +1,6 @@
 // Tells a person and the stewards that somebody may be guessing the person's PIN.
 import { after } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { wrongPinsView } from '#community/phones/wrong-pins.view.ts';
 

@@ -1,6 +1,5 @@
 // The reader's tasks that come from importing a register, or from adding a member by name.
-import type { JoinableTask } from '#web/task.ts';
-import type { ReadTasks } from '#web/provide-tasks.ts';
+import type { JoinableTask, ReadTasks } from '#web/task.ts';
 import { MAX_NAMES_IN_SENTENCE, nameBeingAdded } from './by-name.page.tsx';
 
 export const registerTasks: ReadTasks = (visit, { imports }) =>

@@ -1,6 +1,6 @@
 // What reports add to Today and to a lot's page.
 import type { Instant } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { markIfAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../lots/custody-pages.ts';

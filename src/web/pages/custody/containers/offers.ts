@@ -1,5 +1,5 @@
 // Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { containerById } from '#custody/containers/containers.queries.ts';
 import { containersView } from '#custody/containers';
 import { materialCustodyView, listOpenOffersTo, type CustodyTables, type TransferRow } from '#custody';

@@ -1,7 +1,7 @@
 // What handovers add to the reader's tasks and to a lot's page.
 import { materialCustodyView, listUnexplainedDifferences, offersAwaitingConfirmation } from '#custody';
 import { protocolStatusView } from '#governance';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../lots/custody-pages.ts';
 import { materialInSentence } from '../lots/naming.ts';

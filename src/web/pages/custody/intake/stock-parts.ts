@@ -1,5 +1,5 @@
 // What the yard adds to the reader's tasks and to a lot's page.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { yardView } from '#custody/intake/yard.view.ts';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../lots/custody-pages.ts';

@@ -9,7 +9,7 @@ import {
   type LotRow,
 } from '#custody';
 import { after } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { partiesForReaderTasks } from '../lots/handled-parties.ts';
 import { describeMaterialAmount } from '../lots/naming.ts';

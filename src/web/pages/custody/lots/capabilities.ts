@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
 import { casesOnLots } from '#web/pages/history/cases/on-subject.tsx';
 import { buildLotHoldNotice } from '../holds/on-lot.tsx';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import type { Link, LotParts, SoldLine } from './custody-pages.ts';
 import { recordedHandoverParts } from '../recorded-handovers/stock-parts.tsx';

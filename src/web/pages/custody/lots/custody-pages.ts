@@ -1,7 +1,7 @@
 // What a custody sub-feature contributes to the reader's tasks and to the page of a lot or a sale.
 import type { VNode } from 'preact';
 import type { CustodyTables, LotRow, TransferRow } from '#custody';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 
 export interface Link {

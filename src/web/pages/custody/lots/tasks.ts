@@ -1,7 +1,7 @@
 // Tasks that come from offers, requests and the yard.
 import { loansView, materialCustodyView, listOpenOffersTo, type CustodyTables } from '#custody';
-import type { Task } from '#web/task.ts';
-import { createTaskListMapper, type ReadTasks } from '#web/provide-tasks.ts';
+import type { Task } from '#personal/my-page';
+import { createTaskListMapper, type ReadTasks } from '#web/task.ts';
 import { Visit } from '#web/visit.ts';
 import { custodyTasks } from './capabilities.ts';
 import { offersOfUnpackedLots } from '../containers/offers.ts';

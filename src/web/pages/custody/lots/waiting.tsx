@@ -1,5 +1,5 @@
 // Lists the reader's pending tasks, one per line.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 
 export type TaskLine = Pick<Task, 'title' | 'href' | 'action'>;

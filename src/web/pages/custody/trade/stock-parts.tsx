@@ -2,7 +2,7 @@
 import { correctionsView, correctorsOf, listTransfers } from '#custody';
 import { after } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts } from '../lots/custody-pages.ts';
 import { saleById, saleLineOf } from '#custody/trade/sales.queries.ts';

@@ -1,6 +1,6 @@
 // One urgent task for each open incident that the reader can help with. Stewards are also asked for a missing emergency number.
 import { findEmergencyNumber, incidentsView, listWholeIncidents } from '#defence/incidents';
-import type { ReadTasks } from '#web/provide-tasks.ts';
+import type { ReadTasks } from '#web/task.ts';
 import { findEmergencyNumbers } from './emergency-numbers.ts';
 import { incidentTitle } from './subject.ts';
 

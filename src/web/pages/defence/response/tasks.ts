@@ -1,8 +1,8 @@
 // The incident tasks to show the reader on the Today page.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
+import type { ReadTasks } from '#web/task.ts';
 import { incidentsView, listIncidents } from '#defence/incidents';
 import { responseView, listIncidentTasks, type TaskRow } from '#defence/response';
-import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeTaskStatus } from './task-list.tsx';
 

@@ -1,6 +1,5 @@
 // The reader's tasks that come from sabotage reports. Today shows each in its incident's row.
-import type { JoinableTask } from '#web/task.ts';
-import type { ReadTasks } from '#web/provide-tasks.ts';
+import type { JoinableTask, ReadTasks } from '#web/task.ts';
 import { reportSectionPath, sabotageSiteName } from './report.ts';
 
 export const sabotageTasks: ReadTasks = (visit, waiting) => {

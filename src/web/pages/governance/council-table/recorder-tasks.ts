@@ -1,6 +1,6 @@
 // Tells whoever recorded a vote of the council, on Today, that the record was disowned or has lapsed.
 import { after } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { canStillBeDisowned } from '#governance/proposal-state/table-vote.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';

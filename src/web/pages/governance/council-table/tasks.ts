@@ -1,5 +1,5 @@
 // Tells each councillor on Today how they are recorded at a meeting, for as long as they can confirm or disown that.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { markOf } from '#governance/proposal-state/table-vote.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';

@@ -1,6 +1,6 @@
 // Asks members to support the proposals that wait to be admitted, or that a steward has declined.
 import { after } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { sponsorKey, sponsorsView } from '#governance/deliberation/sponsors.view.ts';
 import { proposalsAwaitingAdmission, proposalsDeclinedSince } from '#governance/protocol-status/awaiting.queries.ts';

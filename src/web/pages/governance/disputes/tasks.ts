@@ -1,7 +1,7 @@
 // Asks the people named in a dispute for their side, and tells those who disputed a vote how it ended.
 import { after } from '#kernel';
 import { OUTCOME_SHOWN_FOR } from '#web/pages/history/cases/tasks.ts';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { disputesView, listUnheardIn, type DisputeTables } from '#governance/disputes/dispute.view.ts';
 import { findVisibleProposal, type GovernanceTables } from '#governance/protocol-status/protocol-status.queries.ts';

@@ -1,7 +1,6 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
-import type { Waiting } from '#personal/my-page';
-import type { JoinableTask, Task } from '#web/task.ts';
-import { createTaskListMapper } from '#web/provide-tasks.ts';
+import type { Waiting, Task } from '#personal/my-page';
+import { createTaskListMapper, type JoinableTask } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';
 import { VOTING_STATES } from '#governance/proposal-state/proposal.ts';

@@ -1,5 +1,5 @@
 // Asks members to answer the open polls, until they have.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { isPollOpen } from '#governance/polls/poll.ts';
 import { pollsView, replyKey } from '#governance/polls/polls.view.ts';

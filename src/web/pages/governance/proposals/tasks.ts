@@ -1,7 +1,6 @@
 // The tasks that proposals and votes put on the reader's to-do list.
-import type { Waiting } from '#personal/my-page';
-import type { Task } from '#web/task.ts';
-import { createTaskListMapper } from '#web/provide-tasks.ts';
+import type { Waiting, Task } from '#personal/my-page';
+import { createTaskListMapper } from '#web/task.ts';
 import type { Visit } from '#web/visit.ts';
 import { findChosenDelegate, ignoresDelegations } from '#governance/delegation/delegation.queries.ts';
 import { sessionOfScope } from '#governance/delegation/delegation.ts';

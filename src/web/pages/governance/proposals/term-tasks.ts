@@ -2,7 +2,7 @@
 import type { Office } from '#community';
 import { successorPath } from '#web/pages/community/membership/held-role.tsx';
 import { after, dayOf, msOf, addDays } from '#kernel';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { listTermEnds, type TermEnd } from '#governance/calendar/terms.ts';
 import type { ProposalState } from '#governance/proposal-state/machine.ts';

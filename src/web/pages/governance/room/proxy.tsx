@@ -4,7 +4,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatNames, searchMembersWithSignIn } from '#web/kit/members.ts';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { proxyScope } from '#governance/delegation/delegation.ts';
 import { delegationKey } from '#governance/delegation/delegation.view.ts';

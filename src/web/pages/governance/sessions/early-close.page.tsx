@@ -1,5 +1,5 @@
 // Closing a vote early: the button (or the reason to wait), its form, and the task for stewards.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { buttonClass, type ButtonStyle } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';

@@ -1,9 +1,8 @@
 // The reader's tasks that come from sessions.
 import { addDays, after, instantOf, msOfLocalTime, type Instant } from '#kernel';
-import type { Waiting } from '#personal/my-page';
-import type { JoinableTask, Task } from '#web/task.ts';
+import type { Waiting, Task } from '#personal/my-page';
+import type { JoinableTask, ReadTasks } from '#web/task.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import type { ReadTasks } from '#web/provide-tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { earlyCloseTasks } from './early-close.page.tsx';
 import { approvalTasks } from './minutes/approvable.ts';

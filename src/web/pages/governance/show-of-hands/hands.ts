@@ -1,7 +1,7 @@
 // Loads the state of a show of hands for the reader, and the tasks that it gives them.
 import { admissionsOf, hasLeft, listActiveHolders } from '#community';
 import { compareNames } from '#engine/kernel/names';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';

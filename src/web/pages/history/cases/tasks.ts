@@ -1,7 +1,7 @@
 // Tasks on the Today page for cases: judging one, giving a statement, reading the outcome, or carrying it out.
 import { isOurPartyInView, listWordings } from '#community';
 import { answerDeadline } from '#governance';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { casesView, listCases, judgesOf, findPartySpokenFor, type CaseRow, type CaseTables } from '#history/cases';
 import { correctionsView, listRemedyClosers, listTransfers, rosterOf } from '#custody';
 import { after, msOf } from '#kernel';

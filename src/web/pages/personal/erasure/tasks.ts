@@ -1,5 +1,5 @@
 // The reader's tasks that come from requests for erasure.
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import { erasuresView } from '#personal/erasure';
 import type { Visit } from '#web/visit.ts';
 

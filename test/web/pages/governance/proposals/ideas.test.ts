@@ -1,6 +1,6 @@
 // An idea's pages: it is shared, discussed, and then made a proposal or withdrawn.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Person } from '../../../../support/person.ts';
 import type { TestTown } from '../../../../support/town.ts';
 import { openTown } from '../../../../support/town-builders.ts';

@@ -1,6 +1,6 @@
 // Whether pages offer the reader to confirm that a meeting approved earlier minutes.
 import { isForCouncil } from '#community';
-import type { Task } from '#web/task.ts';
+import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { assessRecord } from '../../council-table/table-vote.ts';
 import { readRoomTables } from '../../room/room.ts';

@@ -1,0 +1,87 @@
+// The web app: every page and form, the frame around them, and the API reference.
+import { Global, Module } from '@nestjs/common';
+import { ChronicleModule } from '#chronicle/chronicle.module.ts';
+import { CommunityModule } from '#community/community.module.ts';
+import { CustodyModule } from '#custody/custody.module.ts';
+import { DefenceModule } from '#defence/defence.module.ts';
+import { GovernanceModule } from '#governance/governance.module.ts';
+import { HistoryModule } from '#history/history.module.ts';
+import { PersonalModule } from '#personal/personal.module.ts';
+import { TermsWriter } from '#governance/sessions/documents.service.ts';
+import { ApiReference, BrowserPages } from '#http';
+import { TaskSource } from '#personal/my-page/task-source.service.ts';
+import { Forms } from './forms.ts';
+import { Overtaken } from './overtaken.ts';
+import { Pages } from './pages.ts';
+import { chroniclePages } from './pages/chronicle/pages.ts';
+import { communityPages } from './pages/community/pages.ts';
+import { custodyPages } from './pages/custody/pages.ts';
+import { defencePages } from './pages/defence/pages.ts';
+import { governancePages } from './pages/governance/pages.ts';
+import { historyPages } from './pages/history/pages.ts';
+import { personalPages } from './pages/personal/pages.ts';
+import { PageTermsWriter } from './pages/governance/sessions/minutes/terms.ts';
+import { Lookups } from './pages/governance/voting/lookups.ts';
+import { OvertakenInRecord } from './pages/history/record/overtaken.ts';
+import { PlainPages } from './site/browser-pages.ts';
+import { ConfirmDatePages } from './site/clock/confirm-date.controller.ts';
+import { ExamplePages } from './site/example/example.controller.ts';
+import { FeatureTasks } from './site/feature-tasks.ts';
+import { FramedPages } from './site/frame/framed-pages.ts';
+import { Core } from './site/frame/strata.ts';
+import { LocalTimeQueryHook } from './site/picked-moment.ts';
+import { CoreDocumentController } from './site/reference/core-document.controller.ts';
+import { apiReference } from './site/reference/index.ts';
+import { LinksController } from './site/reference/links.controller.ts';
+import { SearchPages } from './site/search/search.controller.ts';
+import { TodayPages } from './site/today/today.controller.ts';
+import { Visits } from './visits.ts';
+
+const areas = [
+  communityPages,
+  governancePages,
+  custodyPages,
+  defencePages,
+  historyPages,
+  chroniclePages,
+  personalPages,
+];
+
+/** Global, because the service injects `TaskSource` and `TermsWriter` with `@Optional()`, and cannot import this. */
+@Global()
+@Module({
+  imports: [
+    CommunityModule,
+    GovernanceModule,
+    CustodyModule,
+    DefenceModule,
+    HistoryModule,
+    ChronicleModule,
+    PersonalModule,
+  ],
+  controllers: [
+    ConfirmDatePages,
+    CoreDocumentController,
+    ExamplePages,
+    LinksController,
+    SearchPages,
+    TodayPages,
+    ...areas.flatMap(({ controllers }) => controllers),
+  ],
+  providers: [
+    Core,
+    Forms,
+    Lookups,
+    LocalTimeQueryHook,
+    Visits,
+    { provide: ApiReference, useValue: apiReference },
+    { provide: BrowserPages, useClass: PlainPages },
+    { provide: Overtaken, useClass: OvertakenInRecord },
+    { provide: Pages, useClass: FramedPages },
+    { provide: TaskSource, useClass: FeatureTasks },
+    { provide: TermsWriter, useClass: PageTermsWriter },
+    ...areas.flatMap(({ providers }) => providers),
+  ],
+  exports: [TaskSource, TermsWriter],
+})
+export class WebModule {}
