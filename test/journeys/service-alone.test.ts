@@ -1,0 +1,160 @@
+// The shortest way through Biolithic: the service without its web app, from founding a town to rebuilding its projections.
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { Module } from '@nestjs/common';
+import request from 'supertest';
+import { readConfig } from '#app/config.ts';
+import { startService, type Service } from '#app/service.ts';
+import { ChronicleModule } from '#chronicle/chronicle.module.ts';
+import { CommunityModule } from '#community/community.module.ts';
+import { CustodyModule } from '#custody/custody.module.ts';
+import { DefenceModule } from '#defence/defence.module.ts';
+import { GovernanceModule } from '#governance/governance.module.ts';
+import { HistoryModule } from '#history/history.module.ts';
+import { PersonalModule } from '#personal/personal.module.ts';
+import { until } from '../support/until.ts';
+
+@Module({
+  imports: [
+    CommunityModule,
+    GovernanceModule,
+    CustodyModule,
+    DefenceModule,
+    HistoryModule,
+    ChronicleModule,
+    PersonalModule,
+  ],
+})
+class ServiceAlone {}
+
+const data = mkdtempSync(join(tmpdir(), 'biolithic-alone-'));
+let service: Service;
+
+beforeAll(async () => {
+  const flags = ['--data', data, '--port', '0', '--clock', 'simulated', '--log-level', 'silent'];
+  service = await startService(ServiceAlone, readConfig(flags, {}));
+  await service.ready;
+});
+
+afterAll(async () => {
+  await service.close();
+  rmSync(data, { recursive: true });
+});
+
+/** Every command has a key of its own, so that sending it again is safe. */
+const send = (token: string, method: 'post' | 'put', path: string, body = {}) =>
+  request(service.url)
+    [method](path)
+    .set({ 'Idempotency-Key': randomUUID(), ...(token && { Authorization: `Bearer ${token}` }) })
+    .send(body);
+
+async function post(token: string, path: string, body = {}) {
+  const response = await send(token, 'post', path, body);
+  if (!response.ok) throw new Error(response.text);
+  return response.body;
+}
+
+const get = async (token: string, path: string) =>
+  (await request(service.url).get(path).auth(token, { type: 'bearer' }).expect(200)).body;
+
+/** Returns the new person's token. */
+const acceptInvitation = async ({ invitation, code }: Record<string, string>, name: string): Promise<string> =>
+  (await post('', `/invitations/${invitation}/acceptance`, { name, code })).token;
+
+test('a town votes to keep its glass, refuses an outsider, and can replay it all', async () => {
+  // Zara founds the town with two others. Once all three accept the charter, they are its members and stewards.
+  const inAYear = new Date(service.stores.clock.now() + 365 * 86_400_000).toISOString();
+  const firstFounder = await service.issuer!.firstFounderToken(inAYear);
+  const {
+    id: town,
+    token: zara,
+    invitations,
+  } = await post(firstFounder, '/community', {
+    name: 'Rivermouth',
+    timeZone: 'UTC',
+    language: 'en',
+    charterText: 'What we reclaim is ours.',
+    founderName: 'Zara',
+    founders: 3,
+    foundersAreKeepers: true,
+  });
+  const rosa = await acceptInvitation(invitations[0], 'Rosa');
+  const oren = await acceptInvitation(invitations[1], 'Oren');
+  await post(zara, '/charter/acceptance');
+  await post(rosa, '/charter/acceptance');
+  const founded = await post(oren, '/charter/acceptance');
+
+  // Zara takes in some glass.
+  await post(zara, '/materials', { material: 'glass', name: 'Glass', productClass: 'glass' });
+  await post(zara, '/lots', {
+    material: 'glass',
+    quantity: { amount: '4960', unit: 'KGM' },
+    method: 'weighed',
+    owner: town,
+    custodian: town,
+    location: 'Yard',
+    provenance: 'Bottle banks',
+    model: 'segregated',
+  });
+
+  // Rosa proposes a protocol. Zara admits the proposal, and calls the vote.
+  const { id: proposal } = await post(rosa, '/proposals', {
+    title: 'Glass stays here',
+    prose: 'We need it for the greenhouses.',
+    measure: {
+      kind: 'adopt-protocol',
+      protocol: 'glass-stays',
+      clauses: [{ kind: 'untouchable', id: 'glass', materials: ['glass'], parties: 'all-external' }],
+    },
+  });
+  await post(rosa, `/proposals/${proposal}/submission`);
+  await post(zara, `/proposals/${proposal}/admission`, { textRevision: 1 });
+  await post(zara, `/proposals/${proposal}/freeze`, { textRevision: 1 });
+
+  // All three vote. The service closes the vote, counts it and enacts the protocol by itself.
+  const { opensAt, closesAt } = await get(zara, `/proposals/${proposal}`);
+  await service.passTime(opensAt);
+  for (const member of [zara, rosa, oren])
+    await send(member, 'put', `/proposals/${proposal}/ballot`, { choice: 'yes' }).expect(200);
+  await service.passTime(closesAt);
+  expect(await get(zara, `/proposals/${proposal}`)).toMatchObject({ state: 'enacted' });
+
+  // Lucan acts for a company outside the town. His request is refused, and put on record as a siphon attempt.
+  const { id: party } = await post(zara, '/parties', { kind: 'external', name: 'Meridian' });
+  const invitation = await post(zara, `/parties/${party}/invitations`, {
+    scope: ['requests'],
+    until: inAYear,
+  });
+  const lucan = await acceptInvitation(invitation, 'Lucan');
+  const wanted = { party, material: 'glass', quantity: { amount: '500', unit: 'KGM' }, purpose: 'Resale' };
+  const refusal = await send(lucan, 'post', '/requests', wanted).set('Biolithic-On-Behalf-Of', party).expect(422);
+  expect(refusal.body.name).toBe('DeniedByProtocol');
+  expect((await get(zara, '/siphon-attempts')).rows).toMatchObject([{ party, material: 'glass' }]);
+
+  // That night, somebody cuts a lock.
+  const report = await post(zara, '/sabotage', { newPlace: 'North gate', statement: 'The lock was cut.' });
+  expect(report.events).toMatchObject([{ type: 'PlaceRegistered' }, { type: 'SabotageReported' }]);
+
+  // The two projections, as they are now, and as they were when the town was founded.
+  const readProjections = async (query = '') => ({
+    protocols: (await get(zara, `/protocols${query}`)).rows,
+    lots: (await get(zara, `/lots${query}`)).rows,
+  });
+  const now = await readProjections();
+  const then = await readProjections(`?asOf=${founded.position}`);
+  expect(now.protocols).toMatchObject([{ key: 'glass-stays', state: 'in-force', refusals: 1 }]);
+  expect(now.lots).toMatchObject([{ material: 'glass', amount: '4960', custodian: town }]);
+  expect(then).toEqual({ protocols: [], lots: [] });
+
+  // Rebuilt from the log, they give the same answers.
+  const operator = await service.issuer!.operatorToken(inAYear);
+  const views = ['protocol-status', 'material-custody'];
+  await send(operator, 'post', '/views/rebuild', { views }).expect(202);
+  await until(async () => !(await get(operator, '/views')).rebuild.running);
+  expect((await get(operator, '/views')).rebuild).toEqual({ running: false, views });
+  expect(await readProjections()).toEqual(now);
+  expect(await readProjections(`?asOf=${founded.position}`)).toEqual(then);
+});
