@@ -234,6 +234,6 @@ await bundleAssets(join(staging, 'web/assets'));
 // Tests treat the build as stale if a source has changed since then.
 utimesSync(join(staging, 'cli.js'), startedAt, startedAt);
 swapIn(staging);
-// With `npm run dev`, this process goes on to run the service, which handles signals itself.
+// With `npm run start:dev`, this process goes on to run the service, which handles signals itself.
 process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
 cleanUp();

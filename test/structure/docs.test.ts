@@ -55,7 +55,10 @@ test('docs/reference.md explains exactly the metrics that the program has', () =
 });
 
 test('the map in src/README.md has one line for each feature, and for nothing else', () => {
-  const features = globSync('*/*/', { cwd: join(root, 'src'), exclude: ['{app,cli,engine,web}/*'] });
+  const foldersAt = (pattern: string) => globSync(pattern, { cwd: join(root, 'src') });
+  const service = foldersAt('*/*/').filter((folder) => !/^(app|cli|engine|web)\//.test(folder));
+  const onlyPages = foldersAt('web/pages/*/*/').filter((folder) => !service.includes(folder.replace('web/pages/', '')));
+  const features = [...service, ...onlyPages, ...foldersAt('web/site/*/')];
   const lines = read('src/README.md').matchAll(/^\| \**\[[\w-]+\]\(([^)]+)\)\** \| \S.* \|$/gm);
   expect([...lines].map(([, folder = '']) => folder).toSorted()).toEqual(features.toSorted());
 });
