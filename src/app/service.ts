@@ -88,7 +88,7 @@ export interface Service {
 }
 
 /**
- * @param root the module that imports the areas' modules, and `WebModule` if there are to be pages
+ * @param root `AppModule`, or `ServiceModule` for the service without its web app
  * @param clock defaults to the configured clock
  * @param example the people that visitors can sign in as, if this is the example
  * @throws the errors of `openStores`, or Error (`EADDRINUSE`, …) if it cannot listen. Nothing is left open.
@@ -306,7 +306,7 @@ function registerGauges(
 
 /** Joins the engine's module to the application's. */
 @Module({})
-class ServiceModule {}
+class RootModule {}
 
 const openServiceEdge = (
   { root, reference, config, logger, log, clock, clockWatch, executor, metrics, outages }: Runtime,
@@ -314,7 +314,7 @@ const openServiceEdge = (
 ) =>
   // The engine comes first, so that its guard runs before any feature's.
   openEdge(
-    { module: ServiceModule, imports: [HttpModule.of(parts), root] },
+    { module: RootModule, imports: [HttpModule.of(parts), root] },
     {
       bodyLimit: config.bodyLimit,
       evidenceLimit: config.evidenceLimit,

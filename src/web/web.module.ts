@@ -1,15 +1,9 @@
 // The web app: every page and form, the frame around them, and the API reference.
 import { Global, Module } from '@nestjs/common';
-import { ChronicleModule } from '#chronicle/chronicle.module.ts';
-import { CommunityModule } from '#community/community.module.ts';
-import { CustodyModule } from '#custody/custody.module.ts';
-import { DefenceModule } from '#defence/defence.module.ts';
-import { GovernanceModule } from '#governance/governance.module.ts';
-import { HistoryModule } from '#history/history.module.ts';
-import { PersonalModule } from '#personal/personal.module.ts';
 import { TermsWriter } from '#governance/sessions/documents.service.ts';
 import { ApiReference, BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page/task-source.service.ts';
+import { ServiceModule } from '#service.module.ts';
 import { Forms } from './forms.ts';
 import { Overtaken } from './overtaken.ts';
 import { Pages } from './pages.ts';
@@ -37,28 +31,12 @@ import { SearchPages } from './site/search/search.controller.ts';
 import { TodayPages } from './site/today/today.controller.ts';
 import { Visits } from './visits.ts';
 
-const areas = [
-  communityPages,
-  governancePages,
-  custodyPages,
-  defencePages,
-  historyPages,
-  chroniclePages,
-  personalPages,
-];
+const all = [communityPages, governancePages, custodyPages, defencePages, historyPages, chroniclePages, personalPages];
 
 /** Global, because the service injects `TaskSource` and `TermsWriter` with `@Optional()`, and cannot import this. */
 @Global()
 @Module({
-  imports: [
-    CommunityModule,
-    GovernanceModule,
-    CustodyModule,
-    DefenceModule,
-    HistoryModule,
-    ChronicleModule,
-    PersonalModule,
-  ],
+  imports: [ServiceModule],
   controllers: [
     ConfirmDatePages,
     CoreDocumentController,
@@ -66,7 +44,7 @@ const areas = [
     LinksController,
     SearchPages,
     TodayPages,
-    ...areas.flatMap(({ controllers }) => controllers),
+    ...all.flatMap(({ controllers }) => controllers),
   ],
   providers: [
     Core,
@@ -80,7 +58,7 @@ const areas = [
     { provide: Pages, useClass: FramedPages },
     { provide: TaskSource, useClass: FeatureTasks },
     { provide: TermsWriter, useClass: PageTermsWriter },
-    ...areas.flatMap(({ providers }) => providers),
+    ...all.flatMap(({ providers }) => providers),
   ],
   exports: [TaskSource, TermsWriter],
 })

@@ -3,7 +3,6 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import type { Type } from '@nestjs/common';
 import { CommandBus } from '@nestjs/cqrs';
-import { AppModule } from '#app/app.module.ts';
 import {
   AdmitProposal,
   DraftProposal,
@@ -12,14 +11,14 @@ import {
 } from '#governance/proposals/proposal.commands.ts';
 import { bindingsOf, Feature, valuesProvidedBy } from '#http';
 import { catalogue, features, processes, views } from '#registry.ts';
-import { WebModule } from '#web/web.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { openTown } from '../support/town-builders.ts';
 
 const src = new URL('../../src/', import.meta.url);
 
 describe('the registry', () => {
   test('lists the same features as the modules', () => {
-    const inModules = valuesProvidedBy(AppModule, Feature).flatMap(({ registry }) => registry ?? []);
+    const inModules = valuesProvidedBy(ServiceModule, Feature).flatMap(({ registry }) => registry ?? []);
     expect(features.filter((feature) => !inModules.includes(feature))).toEqual([]);
     expect(inModules.filter((feature) => !features.includes(feature))).toEqual([]);
     expect(features).toHaveLength(inModules.length);
@@ -36,7 +35,7 @@ describe('the registry', () => {
   });
 
   test('has every command once', () => {
-    const commands = bindingsOf(AppModule).flatMap((binding) => binding.commands.map(({ name }) => name));
+    const commands = bindingsOf(ServiceModule).flatMap((binding) => binding.commands.map(({ name }) => name));
     expect(new Set(commands).size).toBe(commands.length);
   });
 });
@@ -44,9 +43,7 @@ describe('the registry', () => {
 test('every feature’s module is part of its area’s', () => {
   const files = globSync('*/*/*.module.ts', { cwd: src }).filter((file) => !file.startsWith('engine/'));
   const importsOf = (module: Type): Type[] => Reflect.getMetadata('imports', module);
-  const features = importsOf(AppModule)
-    .filter((module) => module !== WebModule)
-    .flatMap(importsOf);
+  const features = importsOf(ServiceModule).flatMap(importsOf);
   const declared = files.map((file) => /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1]);
   expect(features.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
 });

@@ -1,5 +1,5 @@
 // A town over an in-memory log, without HTTP, for fast tests of custody, defence and My page.
-import { AppModule } from '#app/app.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { bindingsOf } from '#http';
 import {
   CHARTER_STREAM,
@@ -96,7 +96,7 @@ export class InMemoryTown {
     return new CommandExecutor({
       log: this.log,
       catalogue,
-      bindings: bindingsOf(AppModule),
+      bindings: bindingsOf(ServiceModule),
       views: {
         read: <T extends Tables>(view: View<T>, { asOf = this.log.head().position }: ReadAt = {}) =>
           Promise.resolve({ position: asOf, tables: this.tables(view, asOf) }),

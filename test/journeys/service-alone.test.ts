@@ -4,38 +4,19 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Module } from '@nestjs/common';
 import request from 'supertest';
 import { readConfig } from '#app/config.ts';
 import { startService, type Service } from '#app/service.ts';
-import { ChronicleModule } from '#chronicle/chronicle.module.ts';
-import { CommunityModule } from '#community/community.module.ts';
-import { CustodyModule } from '#custody/custody.module.ts';
-import { DefenceModule } from '#defence/defence.module.ts';
-import { GovernanceModule } from '#governance/governance.module.ts';
-import { HistoryModule } from '#history/history.module.ts';
-import { PersonalModule } from '#personal/personal.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { until } from '../support/until.ts';
-
-@Module({
-  imports: [
-    CommunityModule,
-    GovernanceModule,
-    CustodyModule,
-    DefenceModule,
-    HistoryModule,
-    ChronicleModule,
-    PersonalModule,
-  ],
-})
-class ServiceAlone {}
 
 const data = mkdtempSync(join(tmpdir(), 'biolithic-alone-'));
 let service: Service;
 
 beforeAll(async () => {
   const flags = ['--data', data, '--port', '0', '--clock', 'simulated', '--log-level', 'silent'];
-  service = await startService(ServiceAlone, readConfig(flags, {}));
+  // The engine and the seven areas. `npm start` passes `AppModule` instead, which adds the web app.
+  service = await startService(ServiceModule, readConfig(flags, {}));
   await service.ready;
 });
 

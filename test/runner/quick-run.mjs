@@ -12,7 +12,7 @@ const KEPT = [
 
 /** What the thorough run adds, and its suites under test/. */
 const LEFT_OUT = {
-  'every page, over HTTP and in a browser': /^browser\/|^web\/(site|pages)\//,
+  'every page, over HTTP and in a browser': /^browser\//,
   'the checks of imports, texts, formats and docs, which "npm test -- structure" runs alone': /^structure\//,
   'the tours of every route, and the example town': /^(tours|client)\/|\/example\./,
   'crashes, races, damage and bad input': /^faults\/|(kill|killed|crash|races|disk)\.test/,

@@ -23,7 +23,7 @@ import {
   type Office,
   type OfficeEvent,
 } from '#community';
-import { AppModule } from '#app/app.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { bindingsOf } from '#http';
 import { EndRole, KeepOffice, LayDownRole } from '#community/membership/office.commands.ts';
 import { ConfirmSuspension, LeaveCommunity } from '#community/membership/standing.commands.ts';
@@ -257,7 +257,7 @@ test('no interleaving of resignations, recalls, grants, ends, suspensions and de
         }
         // A recall looks up the terms that are won but not begun, and here there are none.
         const views: Views = { read: (view) => Promise.resolve({ position: 0, tables: tablesAfter(view, []) }) };
-        const parts = { catalogue, bindings: bindingsOf(AppModule), views };
+        const parts = { catalogue, bindings: bindingsOf(ServiceModule), views };
         const replicas = [executorOver(log, parts), executorOver(log, parts)];
         const proposalOf = (nth: number) => `00000000-0000-5000-8000-${String(nth).padStart(12, '0')}`;
         for (const [nth, { person: n, role, how }] of steps.entries()) {

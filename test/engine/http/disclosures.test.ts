@@ -1,6 +1,6 @@
 // Disclosures at the edge: what a reader has on record today is remembered for today.
 import { expect, test } from '@jest/globals';
-import { AppModule } from '#app/app.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { bindingsOf } from '#http';
 import type { Viewer } from '#kernel';
 import { Disclosures } from '#community/people/disclosures.service.ts';
@@ -23,7 +23,10 @@ test('a read being recorded as midnight passes is recorded again on the new day'
       return log.append(request);
     },
   });
-  const disclosures = new Disclosures(executorOver(slow, { catalogue, bindings: bindingsOf(AppModule), clock }), clock);
+  const disclosures = new Disclosures(
+    executorOver(slow, { catalogue, bindings: bindingsOf(ServiceModule), clock }),
+    clock,
+  );
   const auditor: Viewer = { person: 'anke', linked: true, member: true, roles: ['member', 'auditor'], parties: [] };
   const late = disclosures.record(auditor, 'log');
   await until(() => held === 1);

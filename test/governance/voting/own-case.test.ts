@@ -1,6 +1,6 @@
 // Recusal: somebody who acts for a party has a conflict of interest, and cannot judge anything about that party.
 import { expect, test } from '@jest/globals';
-import { AppModule } from '#app/app.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { CHARTER_STREAM, memberStream, partyStream, personStream, type Clause } from '#community';
 import { commentStream } from '#governance/deliberation/comment.ts';
 import { disputesStream } from '#governance/disputes/dispute.events.ts';
@@ -50,7 +50,7 @@ const AGENT = '0000000a-0000-5000-8000-000000000000';
 const BELA = '0000000b-0000-5000-8000-000000000000';
 const ID = '0000000d-0000-5000-8000-000000000000';
 const LATER = after(NOON, { days: 90 });
-const bindings = bindingsOf(AppModule);
+const bindings = bindingsOf(ServiceModule);
 
 const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
 const veto = {

@@ -1,7 +1,7 @@
 // Two replicas race on one vote. Each has its own clock and commands, so only the rules keep them consistent.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { AppModule } from '#app/app.module.ts';
+import { ServiceModule } from '#service.module.ts';
 import { CHARTER_STREAM, FOUNDING_RULES, memberStream, type Rules } from '#community';
 import { disputeProcesses } from '#governance/disputes/dispute.process.ts';
 import { undoEmergencyProcess } from '#governance/disputes/undo-emergency.ts';
@@ -49,7 +49,7 @@ const TEXT = {
   prose: 'Nobody outside gets our moss.',
   measure: { kind: 'adopt-protocol', protocol: 'moss-stays', clauses: [] },
 };
-const bindings = bindingsOf(AppModule);
+const bindings = bindingsOf(ServiceModule);
 
 class Village {
   readonly log: MemoryLog;

@@ -1,5 +1,4 @@
-// Lists the pages and forms of the chronicle area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The chronicle area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { AdoptingPages } from './adoption/adopting.controller.ts';
 import { SharePages } from './adoption/share.controller.ts';
 import { DashboardPages } from './dashboards/dashboard.controller.ts';
@@ -19,7 +18,7 @@ import { StoryPages } from './stories/stories.controller.ts';
 import { storyForms } from './stories/story.forms.ts';
 import { StoryWritingPages } from './stories/writing.controller.ts';
 
-export const chroniclePages: AreaPages = {
+export const chroniclePages = {
   controllers: [
     AdoptingPages,
     SharePages,

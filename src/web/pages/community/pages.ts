@@ -1,5 +1,4 @@
-// Lists the pages and forms of the community area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The community area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { AccessKeyPages } from './access-keys/access-keys.controller.ts';
 import { CharterPages } from './charter/charter.controller.ts';
 import { FoundingPages } from './founding/founding.controller.ts';
@@ -23,7 +22,7 @@ import { ImportPages } from './register/import.controller.ts';
 import { LetterPages } from './register/letters.controller.ts';
 import { RegisterPages } from './register/register.controller.ts';
 
-export const communityPages: AreaPages = {
+export const communityPages = {
   controllers: [
     AccessKeyPages,
     CharterPages,

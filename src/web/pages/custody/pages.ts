@@ -1,5 +1,4 @@
-// Lists the pages and forms of the custody area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The custody area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { BreachPages } from './breaches/breaches.controller.ts';
 import { ReportBreachPages } from './breaches/report.controller.ts';
 import { bringerForm } from './brought/bringer.form.ts';
@@ -36,7 +35,7 @@ import { TradePages } from './trade/sale.controller.ts';
 import { SalesReportPages } from './trade/sales.controller.ts';
 import { SellPages } from './trade/sell.controller.ts';
 
-export const custodyPages: AreaPages = {
+export const custodyPages = {
   controllers: [
     ReportBreachPages,
     BreachPages,

@@ -1,5 +1,4 @@
-// Lists the pages and forms of the defence area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The defence area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { callForms } from './calls-for-help/call.forms.ts';
 import { CallPages } from './calls-for-help/calls.controller.ts';
 import { CallLinkPages } from './calls-for-help/link.controller.ts';
@@ -29,7 +28,7 @@ import { reportForms } from './sabotage/report.forms.ts';
 import { reportForm, withdrawalForm } from './siphoning/report.forms.ts';
 import { SiphoningPages } from './siphoning/siphoning.controller.ts';
 
-export const defencePages: AreaPages = {
+export const defencePages = {
   controllers: [
     CallPages,
     CallLinkPages,

@@ -1,5 +1,4 @@
-// Lists the pages and forms of the governance area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The governance area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { answerForms } from './council-table/answer.forms.tsx';
 import { CouncilTablePages } from './council-table/council-table.controller.ts';
 import { VouchingPages } from './council-table/vouching.controller.ts';
@@ -59,7 +58,7 @@ import { ReceiptPages } from './voting/receipts.controller.ts';
 import { ReminderPages } from './voting/reminders.controller.ts';
 import { VoterPages } from './voting/voters.controller.ts';
 
-export const governancePages: AreaPages = {
+export const governancePages = {
   controllers: [
     CouncilTablePages,
     VouchingPages,

@@ -1,5 +1,4 @@
-// Lists the pages and forms of the history area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The history area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { CaseFileController } from './case-files/file.controller.ts';
 import { VerifyPages } from './case-files/verify.controller.ts';
 import { CaseFileWriter } from './case-files/writer.service.ts';
@@ -16,7 +15,7 @@ import { ComparePages } from './record/compare.controller.ts';
 import { Histories } from './record/histories.ts';
 import { RecordPages } from './record/record.controller.ts';
 
-export const historyPages: AreaPages = {
+export const historyPages = {
   controllers: [
     VerifyPages,
     CaseFileController,

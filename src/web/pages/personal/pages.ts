@@ -1,5 +1,4 @@
-// Lists the pages and forms of the personal area for `WebModule`.
-import type { AreaPages } from '../area-pages.ts';
+// The personal area's part of `WebModule`: its pages and forms, and the providers that only they inject.
 import { AlertPages } from './alerts/alerts.controller.ts';
 import { ErasurePages } from './erasure/erasure.controller.ts';
 import { CalendarPages } from './my-page/calendar.controller.ts';
@@ -8,7 +7,7 @@ import { TokenPages } from './my-page/tokens.controller.ts';
 import { RecordPages } from './notices/records.controller.ts';
 import { TestLetters } from './notices/test-letter.controller.ts';
 
-export const personalPages: AreaPages = {
+export const personalPages = {
   controllers: [AlertPages, ErasurePages, CalendarPages, MyPages, TokenPages, RecordPages, TestLetters],
   providers: [],
 };

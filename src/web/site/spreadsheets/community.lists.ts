@@ -1,5 +1,5 @@
 // Spreadsheet columns for the lists of people and decisions.
-import type { Clause, RepresentativeShown, Body } from '#community';
+import type { Clause, RepresentativeShown, Body, Office } from '#community';
 import { findVisibleProposal, type DecidedVote, type ProposalRow } from '#governance';
 import { optionTitleLookup } from '#web/pages/governance/counting/count.ts';
 import { describeMeasureEffects } from '#web/pages/governance/proposals/effect.ts';
@@ -8,7 +8,6 @@ import { describeProposalState } from '#web/pages/governance/proposals/state.ts'
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { sortRowsByName } from './order.ts';
-import { type Office } from '#community';
 
 /**
  * The yes, no and abstain columns. They show the certified count, or else the running count if the viewer may see it.

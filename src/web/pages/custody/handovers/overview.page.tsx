@@ -1,5 +1,5 @@
 // The Handovers tab.
-import type { LoanTables, TransferRow } from '#custody';
+import { saleLineOf, type LoanTables, type TransferRow, type SaleLine } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem, Badge } from '#web/kit/list.tsx';
@@ -16,7 +16,6 @@ import { mayRequestMaterial } from './ask-link.tsx';
 import { BlockedOffers } from './blocked-offers.tsx';
 import type { HandoversOverview } from './overview.ts';
 import { describeRoute } from './route.ts';
-import { saleLineOf, type SaleLine } from '#custody';
 import { dealOf } from '../trade/wording.ts';
 import { isKeeper } from '../recorded-handovers/handover-options.ts';
 import { readsCommunity } from '#kernel';

@@ -11,11 +11,10 @@ import { sumMoney, valueAt, type Price } from '#custody/trade/price.ts';
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
 import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
-import type { SaleProps } from './sale.ts';
+import { listTimesSold, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
 import { describeNewAmount, formatMoney, formatPrice, nameLine } from './wording.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
-import { listTimesSold } from './sale.ts';
 
 type Change = SaleProps['changes'][number];
 type Waiting = NonNullable<SaleProps['waiting']>;

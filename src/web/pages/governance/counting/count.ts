@@ -6,14 +6,13 @@ import { describeTableVote } from '../council-table/witnesses.ts';
 import type { TableVote } from '#governance/proposal-state/table-vote.ts';
 import { describeMajorityOfAll } from '../room/room.ts';
 import type { RecountedVote } from '#governance/counting/recount.ts';
-import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import { toldOutcomeOf, type Certificate } from '#governance/proposal-state/certificate.ts';
 import { isElection, replacedRoleOf, sharedTermOf, type Measure } from '#governance/proposal-state/measure.ts';
 import { grantsTo, winnersOf } from '#governance/proposal-state/seats.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import type { Election } from '#governance/voting/election.ts';
 import { optionLabelLookup, optionTitleOf } from '../proposals/candidates.ts';
 import { hasMissedSeat } from '../proposals/seating.ts';
-import { toldOutcomeOf } from '#governance/proposal-state/certificate.ts';
 import { howForgone } from '#governance/protocol-status/won-terms.queries.ts';
 
 export interface CountStep {

@@ -16,13 +16,12 @@ import {
   type DisputeTables,
 } from '#governance/disputes/dispute.view.ts';
 import { roleRequiredOf } from '#governance/disputes/panel.ts';
-import type { Certificate } from '#governance/proposal-state/certificate.ts';
+import { toldOutcomeOf, type Certificate } from '#governance/proposal-state/certificate.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { CountTable, recountToShow } from '../counting/count.page.tsx';
 import { disputePathOf, remedyOutcomeOf, summariseVoteDispute, type DisputeStage } from './dispute.ts';
 import { DisputeLayout, JudgesSection, OpinionForm, Voice, VoicesSection } from './layout.tsx';
 import { readsCommunity } from '#kernel';
-import { toldOutcomeOf } from '#governance/proposal-state/certificate.ts';
 
 interface Props {
   readonly visit: Visit;

@@ -8,7 +8,7 @@ import type { Visit } from '#web/visit.ts';
 import type { InterimTally } from '#governance/delegation/interim-tally.ts';
 import type { AmendmentShown } from '#governance/deliberation/amendments.queries.ts';
 import type { CommentShown } from '#governance/deliberation/comments.queries.ts';
-import type { ElectionCounts } from '#governance/proposal-state/certificate.ts';
+import { toldOutcomeOf, type ElectionCounts } from '#governance/proposal-state/certificate.ts';
 import { winnersOf } from '#governance/proposal-state/seats.ts';
 import type { ReplaceableItem } from '../room/in-place.tsx';
 import type { AllowedProposalActions } from '#governance/proposals/possible.ts';
@@ -27,7 +27,6 @@ import { hasMissedSeat } from './seating.ts';
 import { countUncounted, describeSources, resultTallyOf } from './sources.ts';
 import type { CouncilParts } from './council.tsx';
 import { readsCommunity } from '#kernel';
-import { toldOutcomeOf } from '#governance/proposal-state/certificate.ts';
 
 /** What the page shows of a vote at the council's table. */
 export interface TableParts {

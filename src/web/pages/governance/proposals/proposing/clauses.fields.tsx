@@ -1,5 +1,5 @@
 // The fields of a protocol's clauses.
-import type { BarrierResponse, Clause, ClauseKind, Untouchable } from '#community';
+import { isForCouncil, type BarrierResponse, type Clause, type ClauseKind, type Untouchable } from '#community';
 import { UNITS } from '#kernel';
 import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
 import { fieldErrorOf } from '#web/kit/form.tsx';
@@ -26,7 +26,6 @@ import { sharesInput } from './fields/shares.tsx';
 import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
 import { countInput, durationInput, checkboxInput, quantityInput, selectInput, textInput } from './fields/values.tsx';
 import { QUOTA, quotaInputs, withQuotaForm } from './quota.fields.tsx';
-import { isForCouncil } from '#community';
 
 /** The default id for a new clause of each kind. The form offers the kinds in this order. */
 const DEFAULT_CLAUSE_IDS: Readonly<Record<ClauseKind, string>> = {
