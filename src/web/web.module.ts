@@ -1,5 +1,5 @@
 // The web app: every page and form, the frame around them, and the API reference.
-import { Global, Module } from '@nestjs/common';
+import { Global, Module, type Type } from '@nestjs/common';
 import { TermsWriter } from '#governance/sessions/documents.service.ts';
 import { ApiReference, BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page/task-source.service.ts';
@@ -58,7 +58,7 @@ const all = [communityPages, governancePages, custodyPages, defencePages, histor
     { provide: Pages, useClass: FramedPages },
     { provide: TaskSource, useClass: FeatureTasks },
     { provide: TermsWriter, useClass: PageTermsWriter },
-    ...all.flatMap(({ providers }) => providers),
+    ...all.flatMap<Type>(({ providers }) => providers),
   ],
   exports: [TaskSource, TermsWriter],
 })
