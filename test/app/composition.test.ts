@@ -43,9 +43,12 @@ describe('the registry', () => {
 test('every feature’s module is part of its area’s', () => {
   const files = globSync('*/*/*.module.ts', { cwd: src }).filter((file) => !file.startsWith('engine/'));
   const importsOf = (module: Type): Type[] => Reflect.getMetadata('imports', module);
-  const features = importsOf(ServiceModule).flatMap(importsOf);
-  const declared = files.map((file) => /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1]);
-  expect(features.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
+  const listed = importsOf(ServiceModule).flatMap((area) => importsOf(area).map(({ name }) => `${area.name} ${name}`));
+  const declared = files.map((file) => {
+    const name = /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1];
+    return `${file.charAt(0).toUpperCase()}${file.slice(1, file.indexOf('/'))}Module ${name}`;
+  });
+  expect(listed.toSorted()).toEqual(declared.toSorted());
 });
 
 test('a command is sent on the bus as an instance of its own class', async () => {
@@ -55,6 +58,25 @@ test('a command is sent on the bus as an instance of its own class', async () =>
     town.service.service.edge.app.get(CommandBus).subscribe((command) => seen.push(command.constructor));
     await town.proposal('lamps-out', []);
     expect(seen).toEqual([DraftProposal, SubmitProposal, AdmitProposal, FreezeProposal]);
+  } finally {
+    await town.close();
+  }
+});
+
+test('without the web app, My page has no tasks, and a meeting still has its minutes', async () => {
+  const town = await openTown({ root: ServiceModule });
+  try {
+    const { zara } = town;
+    await town.applicant('Nia');
+    expect(await town.reads(zara, '/my-page')).toMatchObject({
+      tasks: [],
+      waiting: { applications: [expect.anything()] },
+    });
+
+    const meeting = { title: 'Spring', place: 'Main hall', items: [{ words: 'Who brings soup?' }] };
+    const session = await town.makes(zara, 'POST /sessions', meeting);
+    const { position } = (await town.does(zara, `POST /sessions/${session}/opening`)).body;
+    expect((await zara.reads(`/sessions/${session}/minutes`, position as number)).text).toContain('Who brings soup?');
   } finally {
     await town.close();
   }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import type { Type } from '@nestjs/common';
 import { AppModule } from '#app/app.module.ts';
 import { readConfig } from '#app/config.ts';
 import type { Logger } from '#engine/http/opening';
@@ -23,6 +24,8 @@ export interface TestServiceOptions {
 }
 
 export interface ServiceHereOptions extends TestServiceOptions {
+  /** Default: the whole application. */
+  readonly root?: Type;
   /** Default: the one that the flags name. */
   readonly clock?: Clock;
   readonly logger?: Logger;
@@ -72,11 +75,12 @@ const newDirectory = (): string => mkdtempSync(join(tmpdir(), 'biolithic-service
 export async function startTestService({
   argv = [],
   data: given,
+  root = AppModule,
   clock,
   logger,
 }: ServiceHereOptions = {}): Promise<ServiceHere> {
   const data = given ?? newDirectory();
-  const started = await startService(AppModule, readConfig(flagsOf(data, argv), {}), logger, clock);
+  const started = await startService(root, readConfig(flagsOf(data, argv), {}), logger, clock);
   await started.ready;
   return handleOf(started, data, given === undefined);
 }

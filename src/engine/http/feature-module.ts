@@ -49,7 +49,10 @@ export function featureModule(parts: FeatureParts): ModuleMetadata {
   };
 }
 
-/** The instances of a class that a module, and all that it imports, provide as values. Works before Nest has started. */
+/**
+ * The instances of a class that a module and its imports provide as values. Works before Nest has started, so it sees
+ * only modules that are imported as plain classes.
+ */
 export function valuesProvidedBy<T>(root: Type, type: Type<T>): T[] {
   const modules = new Set([root]);
   for (const module of modules)

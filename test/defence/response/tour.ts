@@ -1,4 +1,4 @@
-// A tour of the routes for countdowns and tasks. An overdue task and an unanswered alarm need the clock: see pages/response.test.ts and escalation.test.ts.
+// A tour of the routes for countdowns and tasks. An overdue task and an unanswered alarm need the clock: see test/web/pages/defence/response/response.test.ts and escalation.test.ts.
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
 

@@ -183,11 +183,13 @@ describe('descriptions', () => {
     expect(missing).toEqual([]);
   });
 
-  test('every event type has one, for tools and on the page', async () => {
+  // structure/meanings checks that none lacks a meaning, so that this suite passes before a new event has its texts.
+  test('event types are listed with their meanings, for tools and on the page', async () => {
     const { body } = await request(service.url).get('/openapi.json').expect(200);
     const listed: { const: string; description?: string }[] = body.components.schemas.EventType.oneOf;
     const types = catalogue.types().map((name) => catalogue.describe(name).wire);
-    expect(listed.flatMap((one) => (one.description ? [one.const] : [])).toSorted()).toEqual(types.toSorted());
+    expect(listed.map((one) => one.const).toSorted()).toEqual(types.toSorted());
+    expect(listed.find((one) => one.const === 'defence.siphon-attempted.v1')?.description).toContain('was refused');
     const { text } = await request(service.url).get('/docs/events').expect(200);
     expect(types.filter((type) => !text.includes(`<div id="${type}">`))).toEqual([]);
     expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>');
@@ -208,6 +210,11 @@ describe('descriptions', () => {
     const groups = [...Map.groupBy(operations, ({ tags }) => tags[0])];
     expect(groups.filter(([, routes]) => routes.length > 35).map(([name]) => `split the group ${name}`)).toEqual([]);
     expect(body.tags).toHaveLength(groups.length);
+  });
+
+  test('paths come in the order of the groups, whichever module has them', async () => {
+    const { body } = await request(service.url).get('/openapi.json').expect(200);
+    expect(Object.keys(body.paths).slice(0, 2)).toEqual(['/proposals', '/proposals/{proposal}/submission']);
   });
 
   test('are never invented for items that have none', () => {
