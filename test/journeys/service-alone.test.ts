@@ -48,6 +48,7 @@ const acceptInvitation = async ({ invitation, code }: Record<string, string>, na
 test('a town votes to keep its glass, refuses an outsider, and can replay it all', async () => {
   // Zara founds the town with two others. Once all three accept the charter, they are its members and stewards.
   const inAYear = new Date(service.stores.clock.now() + 365 * 86_400_000).toISOString();
+  // On a server, `biolithic token` makes this token and the operator's.
   const firstFounder = await service.issuer!.firstFounderToken(inAYear);
   const {
     id: town,
@@ -66,7 +67,7 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
   const oren = await acceptInvitation(invitations[1], 'Oren');
   await post(zara, '/charter/acceptance');
   await post(rosa, '/charter/acceptance');
-  const founded = await post(oren, '/charter/acceptance');
+  await post(oren, '/charter/acceptance');
 
   // Zara takes in some glass.
   await post(zara, '/materials', { material: 'glass', name: 'Glass', productClass: 'glass' });
@@ -81,7 +82,8 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
     model: 'segregated',
   });
 
-  // Rosa proposes a protocol. Zara admits the proposal, and calls the vote.
+  // Rosa proposes a protocol that keeps glass from all outsiders. Zara admits its first text, and calls the vote,
+  // which freezes that text.
   const { id: proposal } = await post(rosa, '/proposals', {
     title: 'Glass stays here',
     prose: 'We need it for the greenhouses.',
@@ -93,7 +95,7 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
   });
   await post(rosa, `/proposals/${proposal}/submission`);
   await post(zara, `/proposals/${proposal}/admission`, { textRevision: 1 });
-  await post(zara, `/proposals/${proposal}/freeze`, { textRevision: 1 });
+  const called = await post(zara, `/proposals/${proposal}/freeze`, { textRevision: 1 });
 
   // All three vote. The service closes the vote, counts it and enacts the protocol by itself.
   const { opensAt, closesAt } = await get(zara, `/proposals/${proposal}`);
@@ -119,16 +121,16 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
   const report = await post(zara, '/sabotage', { newPlace: 'North gate', statement: 'The lock was cut.' });
   expect(report.events).toMatchObject([{ type: 'PlaceRegistered' }, { type: 'SabotageReported' }]);
 
-  // The two projections, as they are now, and as they were when the town was founded.
+  // The two projections, as they are now, and as they were when the vote was called.
   const readProjections = async (query = '') => ({
     protocols: (await get(zara, `/protocols${query}`)).rows,
     lots: (await get(zara, `/lots${query}`)).rows,
   });
   const now = await readProjections();
-  const then = await readProjections(`?asOf=${founded.position}`);
+  const then = await readProjections(`?asOf=${called.position}`);
   expect(now.protocols).toMatchObject([{ key: 'glass-stays', state: 'in-force', refusals: 1 }]);
   expect(now.lots).toMatchObject([{ material: 'glass', amount: '4960', custodian: town }]);
-  expect(then).toEqual({ protocols: [], lots: [] });
+  expect(then).toMatchObject({ protocols: [], lots: [{ material: 'glass', amount: '4960' }] });
 
   // Rebuilt from the log, they give the same answers.
   const operator = await service.issuer!.operatorToken(inAYear);
@@ -137,5 +139,5 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
   await until(async () => !(await get(operator, '/views')).rebuild.running);
   expect((await get(operator, '/views')).rebuild).toEqual({ running: false, views });
   expect(await readProjections()).toEqual(now);
-  expect(await readProjections(`?asOf=${founded.position}`)).toEqual(then);
+  expect(await readProjections(`?asOf=${called.position}`)).toEqual(then);
 });
