@@ -212,11 +212,6 @@ describe('descriptions', () => {
     expect(body.tags).toHaveLength(groups.length);
   });
 
-  test('paths come in the order of the groups, whichever module has them', async () => {
-    const { body } = await request(service.url).get('/openapi.json').expect(200);
-    expect(Object.keys(body.paths).slice(0, 2)).toEqual(['/proposals', '/proposals/{proposal}/submission']);
-  });
-
   test('are never invented for items that have none', () => {
     expect(undescribed(document)).toEqual(
       expect.arrayContaining([

@@ -20,13 +20,6 @@ export function placeIn<Group extends ApiGroup>(
   return undefined;
 }
 
-/** Sorts routes by group, and then by rank. Those without a group come last. */
-export function sortByGroup<R extends { readonly id: string }>(groups: readonly ApiGroup[], routes: readonly R[]): R[] {
-  const placed = routes.map((route) => ({ route, ...placeIn(groups, route.id) }));
-  const indexOf = ({ group }: { group?: ApiGroup }) => (group ? groups.indexOf(group) : groups.length);
-  return placed.toSorted((a, b) => indexOf(a) - indexOf(b) || (a.rank ?? 0) - (b.rank ?? 0)).map(({ route }) => route);
-}
-
 export function tagsOf(groups: readonly ApiGroup[], operationId: string): string[] {
   const place = placeIn(groups, operationId);
   return place ? [place.group.name] : [];

@@ -3,7 +3,7 @@
 import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
 import { registerEventSchemas, type ApiEvents } from './api-events.ts';
-import { sortByGroup, tagsOf, type ApiGroup } from './api-groups.ts';
+import { tagsOf, type ApiGroup } from './api-groups.ts';
 import { listApiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { withTermDescriptions } from './api-terms.ts';
@@ -72,7 +72,7 @@ export function describeApi({
 }: ApiSources) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
-  for (const { metadata, ...route } of sortByGroup(groups, listApiRoutes(app))) {
+  for (const { metadata, ...route } of listApiRoutes(app)) {
     const rejects = [...(metadata.rejects ?? []), ...rejectionsByPath(route.path)];
     (paths[route.path] ??= {})[route.method] = describeOperation(
       { ...route, metadata: { ...metadata, rejects } },

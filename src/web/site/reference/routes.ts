@@ -3,7 +3,6 @@ import {
   COMMON_REFUSALS,
   placeIn,
   sharedParameterName,
-  sortByGroup,
   type ApiAnswer,
   type OpenApi,
   type Operation,
@@ -65,13 +64,15 @@ const isShared = (parameter: Parameter): boolean => sharedParameterName(paramete
 
 /** The routes that have a group, in the order of their pages. */
 export function listRoutes(paths: OpenApi['paths'], types: Types): Route[] {
-  const routes = Object.entries(paths).flatMap(([path, methods]) =>
+  const placed = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, operation]) => {
       const place = placeIn(API_GROUPS, operation.operationId);
-      return place ? toRoute(method, path, operation, place.group, types) : [];
+      return place ? { ...place, route: toRoute(method, path, operation, place.group, types) } : [];
     }),
   );
-  return sortByGroup(API_GROUPS, routes);
+  return placed
+    .toSorted((a, b) => API_GROUPS.indexOf(a.group) - API_GROUPS.indexOf(b.group) || a.rank - b.rank)
+    .map(({ route }) => route);
 }
 
 function toRoute(method: string, path: string, operation: Operation, group: Group, types: Types): Route {
