@@ -10,10 +10,13 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  LogReader,
+  Obligations,
   Paging,
   PathId,
   Reading,
   Rejects,
+  ServiceClock,
   Viewing,
   Views,
   answer,
@@ -25,6 +28,7 @@ import { toListOptions } from '#runtime';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { currentVoteKey, findVisibleProposal } from '../protocol-status/protocol-status.queries.ts';
 import { CastBallot, CloseEarly, WithdrawBallot } from './ballot.commands.ts';
+import { isOpeningDue } from './rejections.ts';
 import { RemindVoters } from './reminder.commands.ts';
 
 const ballotRow = rowOf(protocolStatusView.tables.ballot, {
@@ -43,6 +47,9 @@ export class BallotController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly obligations: Obligations,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Put('ballot')
@@ -67,8 +74,15 @@ export class BallotController {
     'BallotCastTooOften',
     'BallotFixed',
   )
-  cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting) {
-    return this.commands.run(command, acting);
+  async cast(@Command(CastBallot) command: CastBallot, @Acting() acting: Acting) {
+    try {
+      return await this.commands.run(command, acting);
+    } catch (error) {
+      // The service opens a vote a moment after its time has come, and a program can be faster.
+      if (!isOpeningDue(error, this.clock.now())) throw error;
+      await this.obligations.settled(this.log.head().position);
+      return this.commands.run(command, acting);
+    }
   }
 
   @Delete('ballot')

@@ -1,5 +1,5 @@
 // Why a ballot is refused.
-import { defineRejections, type Rejection } from '#kernel';
+import { defineRejections, msOf, Rejection } from '#kernel';
 import type { Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 
@@ -72,4 +72,10 @@ export function votingNotOpenRejection(proposal: Proposal): Rejection {
     phase,
     ...(phase === 'frozen' && frozen && !frozen.meeting ? { opensAt: frozen.opensAt } : {}),
   });
+}
+
+/** Whether an error is that refusal, for a vote whose time to open has come. */
+export function isOpeningDue(error: unknown, now: number): boolean {
+  const opensAt = error instanceof Rejection && error.name === 'VotingNotOpen' && error.details['opensAt'];
+  return typeof opensAt === 'string' && msOf(opensAt) <= now;
 }
