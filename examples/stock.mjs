@@ -1,28 +1,62 @@
-// A projection of your own: follows the feed, keeps the kilograms of each material, and resumes where it stopped.
-// Only two events change how much there is. Splits, merges and handovers just move material around.
+// A projection of your own: follows the feed, keeps our stock of each material, and resumes where it stopped.
+// It remembers each lot's mass and owner, because what an outside party owns is not our stock.
 //   URL=http://127.0.0.1:2147 TOKEN=… node stock.mjs
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const feed = `${process.env.URL}/feed?types=custody.lot-registered.v1,custody.quantity-booked.v1`;
 const authorised = { Authorization: `Bearer ${process.env.TOKEN}` };
 const GRAMS = { GRM: 1n, KGM: 1000n, TNE: 1000000n };
-const EMPTY = { position: 0, nanograms: {} };
-let state = existsSync('stock.json') ? JSON.parse(readFileSync('stock.json', 'utf8')) : EMPTY;
+const empty = () => ({ position: 0, lots: {}, outsiders: {}, kilograms: {} });
+let state = existsSync('stock.json') ? JSON.parse(readFileSync('stock.json', 'utf8')) : empty();
+let saving;
 
-function apply({ position, time, data }) {
-  const { amount, unit } = data.change ?? data.quantity;
+function setLot(lot, { material, owner }, { amount, unit }) {
   if (!GRAMS[unit]) return; // Litres and pieces have no mass.
   const [whole, fraction = ''] = amount.split('.');
-  const total = BigInt(state.nanograms[data.material] ?? 0) + BigInt(whole + fraction.padEnd(9, '0')) * GRAMS[unit];
-  // Save the totals and the position in one step, so that a crash neither skips nor repeats an event.
-  const next = { position, time, nanograms: { ...state.nanograms, [data.material]: String(total) } };
-  writeFileSync('stock.tmp', JSON.stringify(next), { flush: true });
+  state.lots[lot] = { material, owner, nanograms: String(BigInt(whole + fraction.padEnd(9, '0')) * GRAMS[unit]) };
+}
+
+function setOwner(lot, owner) {
+  if (state.lots[lot]) state.lots[lot].owner = owner;
+}
+
+const on = {
+  'community.party-registered.v1': ({ party, kind }) => (state.outsiders[party] = kind !== 'facility'),
+  'custody.lot-registered.v1': (data) => setLot(data.lot, data, data.quantity),
+  'custody.quantity-booked.v1': (data) => setLot(data.lot, data, data.left),
+  'custody.lot-split.v1'(data) {
+    setLot(data.lot, data, data.left);
+    setLot(data.part, data, data.quantity);
+  },
+  'custody.lot-merged.v1'(data) {
+    delete state.lots[data.lot];
+    setLot(data.into, data, data.total);
+  },
+  'custody.offer-accepted.v1': ({ lot, passes, owner, to }) => setOwner(lot, passes === 'custody' ? owner : to),
+  'custody.transfer-cancelled.v1': ({ lot, owner }) => setOwner(lot, owner),
+};
+const feed = `${process.env.URL}/feed?types=${Object.keys(on)}`;
+
+function apply({ type, position, time, data }) {
+  on[type](data);
+  Object.assign(state, { position, time });
+  saving ??= setTimeout(saveAndPrint, 200);
+}
+
+function saveAndPrint() {
+  saving = undefined;
+  const totals = new Map();
+  for (const { material, owner, nanograms } of Object.values(state.lots))
+    totals.set(material, (totals.get(material) ?? 0n) + (state.outsiders[owner] ? 0n : BigInt(nanograms)));
+  const before = state.kilograms;
+  state.kilograms = Object.fromEntries([...totals].map(([material, total]) => [material, Number(total) / 1e12]));
+  // Save the lots and the position in one step, so that a crash neither skips nor repeats an event.
+  writeFileSync('stock.tmp', JSON.stringify(state), { flush: true });
   renameSync('stock.tmp', 'stock.json');
-  state = next;
-  console.log(`${data.material}: ${Number(total) / 1e12} kg`);
+  for (const [material, kilograms] of Object.entries(state.kilograms))
+    if (kilograms !== before[material]) console.log(`${material}: ${kilograms} kg`);
 }
 
 // After a restore from a backup, our last event may be gone, and its position may belong to another one.
@@ -38,7 +72,7 @@ while (true) {
   try {
     if (state.position > 0 && !(await isStillInLog(state))) {
       console.log('The history has changed. Starting again.');
-      state = EMPTY;
+      state = empty();
     }
     const headers = { ...authorised, 'Last-Event-ID': state.position };
     const response = await fetch(feed, { headers });
