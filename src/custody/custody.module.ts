@@ -5,6 +5,7 @@ import { BroughtModule } from './brought/brought.module.ts';
 import { ContainersModule } from './containers/containers.module.ts';
 import { CorrectionsModule } from './corrections/corrections.module.ts';
 import { CountsModule } from './counts/counts.module.ts';
+import { CustodyChainModule } from './custody-chain/custody-chain.module.ts';
 import { FactorsModule } from './factors/factors.module.ts';
 import { HandoversModule } from './handovers/handovers.module.ts';
 import { HeapsModule } from './heaps/heaps.module.ts';
@@ -28,6 +29,7 @@ const features = [
   ContainersModule,
   CorrectionsModule,
   CountsModule,
+  CustodyChainModule,
   FactorsModule,
   HandoversModule,
   HeapsModule,

@@ -4,6 +4,7 @@ export * from './brought/index.ts';
 export * from './containers/index.ts';
 export * from './corrections/index.ts';
 export * from './counts/index.ts';
+export * from './custody-chain/index.ts';
 export * from './enforcement/index.ts';
 export * from './factors/index.ts';
 export * from './handovers/index.ts';

@@ -183,6 +183,7 @@ export {
   PROTOCOL_STATES,
   type ProtocolCourse,
   type ProtocolState,
+  findPhaseAt,
 } from './protocol-status/courses.queries.ts';
 export {
   courseKey,

@@ -110,7 +110,7 @@ inBrowser('a town whose box fails', (browser) => {
     await recorded(phone, '250').waitFor();
     expect(await offer.count()).toBe(0);
     const { body } = await town.does(kim, `GET /balances?waitFor=${await town.head()}`);
-    expect(body['balanced']).toMatchObject([{ quantity: { amount: '383' } }]);
+    expect(body['rows']).toMatchObject([{ quantity: { amount: '383' } }]);
 
     await phone.goto('about:blank');
     const visitorsToday = async () => (await new Browser(here.url).open('/')).text;

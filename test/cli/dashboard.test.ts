@@ -127,9 +127,12 @@ test('the projection has the totals of the books, despite void events, a crash a
   await post(`/lots/${heap}/finds`, { quantity: kg('26.9'), reason: 'Behind the press' });
   expect(await printed(2)).toEqual(['copper: 1200.1 kg', 'copper: 1227 kg']);
 
+  await post('/sales', { to: await town.party('external', 'Dealer'), lines: [{ lot: heap, quantity: kg('27') }] });
+  expect((await printed(3))[2]).toBe('copper: 1200 kg');
+
   const { log } = service.stores;
   const books = await call(service.url, 'GET', `/balances?waitFor=${log.head().position}`, { token: town.oren.token });
-  expect(books.body['balanced']).toMatchObject([{ material: 'copper', quantity: kg('1227') }]);
+  expect(books.body['rows']).toMatchObject([{ material: 'copper', quantity: kg('1200') }, { material: 'oil' }]);
 });
 
 test.each([
@@ -140,9 +143,8 @@ test.each([
   await once(dashboard!, 'exit');
   const file = join(place.path, 'stock.json');
   const state = JSON.parse(readFileSync(file, 'utf8'));
-  writeFileSync(file, JSON.stringify({ ...state, ...lost, nanograms: { copper: '1' } }));
-  const printed = await startDashboard()(5);
-  expect([printed[0], printed[4]]).toEqual(['The history has changed. Starting again.', 'copper: 1227 kg']);
+  writeFileSync(file, JSON.stringify({ ...state, ...lost, lots: {} }));
+  expect(await startDashboard()(2)).toEqual(['The history has changed. Starting again.', 'copper: 1200 kg']);
 });
 
 test('an outage of the cluster is logged when it begins and when it ends, without the password', async () => {

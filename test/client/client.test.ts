@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { createConfig, lintFromString } from '@redocly/openapi-core';
 import openapiTS, { astToString } from 'openapi-typescript';
@@ -29,10 +30,10 @@ afterAll(async () => {
   await service?.close();
 });
 
-test('the core has 28 operations and 16 events, each as the whole document has it', () => {
+test('the core has 39 operations and 16 events, each as the whole document has it', () => {
   const [core, whole] = [JSON.parse(documents.core), JSON.parse(documents.whole)];
   const { FeedEvent, EventType, ...schemas } = core.components.schemas;
-  expect(Object.values(core.paths).flatMap((methods) => Object.keys(methods as object))).toHaveLength(28);
+  expect(Object.values(core.paths).flatMap((methods) => Object.keys(methods as object))).toHaveLength(39);
   expect([FeedEvent.oneOf.length, EventType.oneOf.length]).toEqual([16, 16]);
   expect(whole).toMatchObject({ paths: core.paths, components: { ...core.components, schemas } });
   expect(documents.core.length).toBeLessThan(documents.whole.length / 5);
@@ -59,9 +60,9 @@ test.each(['core', 'whole'] as const)(
 );
 
 test.each([
-  ['the program of “Start here” compiles against a client of the core', 'core', ['first.ts']],
+  ['two programs compile against a client of the core', 'core', ['first.ts', 'custody.ts']],
   [
-    'it and the tour compile against a client of the whole, and mistakes do not',
+    'the first and the tour compile against a client of the whole, and mistakes do not',
     'whole',
     ['first.ts', 'tour.ts', 'mistakes.ts'],
   ],
@@ -86,7 +87,7 @@ test.each([
   expect(complaints).toBeUndefined();
 });
 
-test.each(['tour.ts', 'first.ts'])('%s never overrules the type checker', (file) => {
+test.each(['tour.ts', 'first.ts', 'custody.ts'])('%s never overrules the type checker', (file) => {
   const text = readFileSync(pathOf(file), 'utf8');
   const { AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression } = ts.SyntaxKind;
   const overruling = new Set([AnyKeyword, AsExpression, NonNullExpression, TypeAssertionExpression]);
@@ -118,4 +119,20 @@ test('the tour votes a protocol in, has a siphon attempt refused, and charts a y
     'Registered: 120 copper',
   ]);
   expect(await ended).toEqual([0, null]);
+});
+
+test('a client of the core founds a community, holds a vote, and reads stock, holdings and a chain of custody', async () => {
+  const empty = await startTestService({ argv: ['--clock', 'simulated'] });
+  try {
+    const env = { URL: empty.url, TOKEN: await empty.founderToken(), OPERATOR: await empty.operatorToken() };
+    const { stdout } = await promisify(execFile)(process.execPath, [pathOf('./custody.ts')], { env });
+    expect(stdout.trimEnd().split('\n')).toEqual([
+      'In stock: 300',
+      'Rivermouth holds 300',
+      'Rivermouth taken-in',
+      'Dealer handed-over allowed No lead for Meridian',
+    ]);
+  } finally {
+    await empty.close();
+  }
 });

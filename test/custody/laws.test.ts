@@ -112,13 +112,14 @@ test('added up by date, no lot is ever negative, and none is handed over before 
 test('the holders’ balances count each gram once', async () => {
   const { kim, community, loom, mara, meridian, dealer, reads } = town;
   const balance = async (query: string) =>
-    (await reads<{ balanced: { quantity: Quantity }[] }>(kim, `/balances${query}`)).balanced;
+    (await reads<{ rows: { quantity: Quantity }[] }>(kim, `/balances${query}`)).rows;
   for (const party of [community, loom, mara.id, meridian, dealer]) {
     expect(totalMassOfFlows(await balance(`?custodian=${party}`))).toEqual(
       totalMassOfFlows([...lots.values()].filter(({ custodian }) => custodian === party)),
     );
   }
-  expect(totalMassOfFlows(await balance(''))).toEqual(totalMassOfFlows([...lots.values()]));
+  const ours = [...lots.values()].filter(({ owner }) => owner !== meridian && owner !== dealer);
+  expect(totalMassOfFlows(await balance(''))).toEqual(totalMassOfFlows(ours));
 });
 
 test.each(['owner', 'custodian'] as const)(

@@ -132,7 +132,7 @@ describe('a view file that is damaged under the running service', () => {
     check(past, () => expect((past.body['rows'] as object[]).length).toBe(LOTS - 300));
     const balances = await read('/balances');
     const all = { material: 'pet-flakes', quantity: { amount: String(LOTS), unit: 'KGM' }, lots: LOTS };
-    check(balances, () => expect(balances.body).toEqual({ balanced: [all], unbalanced: [] }));
+    check(balances, () => expect(balances.body).toEqual({ rows: [all] }));
     return putOff;
   }
 

@@ -155,7 +155,7 @@ test('a log with movements is read in full, and its books add up as before', asy
   const token = (await running.issuer?.mint(keeper, randomUUID(), instantOf(running.stores.clock.now() + 60_000)))
     ?.token;
   const read = async (path: string) => (await done(url, 'GET', `${path}?waitFor=157`, { token })).body;
-  expect(totalMassOfFlows((await read('/balances'))['balanced'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
+  expect(totalMassOfFlows((await read('/balances'))['rows'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
   expect(await read('/my-page/notices')).toMatchObject({ language: 'pt' });
 });
 
@@ -190,7 +190,7 @@ test('an early close, a show of hands, sales without accounts and corrected name
   for (const one of [soup, bench])
     expect(await read(`/proposals/${one!['key']}/recount`)).toMatchObject({ agrees: true });
   expect((await rows('/transfers')).filter(({ enteredBy }) => enteredBy !== null)).toHaveLength(3);
-  expect(totalMassOfFlows((await read('/balances'))['balanced'] as never)).toEqual({ amount: '620', unit: 'KGM' });
+  expect(totalMassOfFlows((await read('/balances'))['rows'] as never)).toEqual({ amount: '620', unit: 'KGM' });
   expect(await rows('/parties')).toMatchObject([{ formerNames: ['Meridian'] }, {}, {}, { standing: 'retired' }]);
   expect((await rows('/members')).map(({ name }) => name)).toContain('Mara Lind');
 });

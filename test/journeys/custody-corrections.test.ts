@@ -101,7 +101,7 @@ describe('in a town with two keepers', () => {
     await confirms(id);
     expect(await refusal(lee, `POST /corrections/${id}/confirmation`)).toBe('CorrectionSettled');
     expect(await refusal(lee, `POST /corrections/${again}/confirmation`)).toBe('CorrectionOvertaken');
-    expect(await town.reads(kim, `/balances?material=${material}`)).toMatchObject({ balanced: [to(12.5)] });
+    expect(await town.reads(kim, `/balances?material=${material}`)).toMatchObject({ rows: [to(12.5)] });
   });
 
   test('several small corrections cannot be used to avoid the second person that a large one needs', async () => {

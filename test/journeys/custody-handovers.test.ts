@@ -143,7 +143,9 @@ test('sold material leaves our yard, and the stock says who has it', async () =>
   const { lot, path } = await offer(heap, { quantity: kg(30), passes: 'ownership-and-custody' });
   await town.does(town.rana, `POST ${path}/acceptance`);
   expect(await read(`/lots/${lot}`)).toMatchObject({ place: null, location: 'Meridian' });
-  expect(await page(town.kim, `/places/${town.place}?material=${bricks}`)).toMatch(/<b>70\skg of bricks<\/b>\./);
+  expect(await page(town.kim, `/places/${town.place}?material=${bricks}`)).toMatch(
+    /<b>70\skg of bricks<\/b> in stock\./,
+  );
   const stock = () => page(town.kim, `/lots?material=${bricks}`);
   expect(await stock()).toMatch(/We have <b>70\skg of bricks<\/b> in stock\.<\/h1><\/div>/);
   const lent = await offer(heap, { quantity: kg(20), passes: 'custody' });

@@ -51,7 +51,7 @@ describe('splitting, merging and moving', () => {
 
     expect(await read(heap)).toMatchObject(kg(199.5));
     expect(await town.reads(town.mara, `/balances?material=${material}`)).toMatchObject({
-      balanced: [{ quantity: kg(200), lots: 2 }],
+      rows: [{ quantity: kg(200), lots: 2 }],
     });
     const { sources, holders } = await town.reads<{ sources: Rows; holders: Rows }>(town.mara, '/flows');
     expect(ofMaterial(sources)).toMatchObject([
@@ -119,7 +119,7 @@ describe('splitting, merging and moving', () => {
     await give(sold, town.meridian, town.rana);
     expect(await listed(`/lots?place=${town.place}`)).toMatchObject([{ key: kept }]);
     expect(await town.reads(town.mara, `/balances?place=${town.place}&material=${material}`)).toMatchObject({
-      balanced: [{ quantity: kg(1) }],
+      rows: [{ quantity: kg(1) }],
     });
   });
 

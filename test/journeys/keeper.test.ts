@@ -104,8 +104,10 @@ describe('given material to register', () => {
     });
     const { body } = await mara.reads('/balances', registered);
     expect(body).toEqual({
-      balanced: [{ material: 'silk', quantity: { amount: '1250', unit: 'KGM' }, lots: 1 }],
-      unbalanced: [{ material: 'silk', quantity: { amount: '40', unit: 'LTR' }, lots: 1 }],
+      rows: [
+        { material: 'silk', quantity: { amount: '1250', unit: 'KGM' }, lots: 1 },
+        { material: 'silk', quantity: { amount: '40', unit: 'LTR' }, lots: 1 },
+      ],
     });
     expect(told(await town.anybody.reads('/lots'))).toBe('401 TokenRequired');
   });

@@ -61,7 +61,7 @@ describe('given a lot that changed hands', () => {
     expect(position).toBe(registered.body.position);
     expect((await mara.reads(`/lots/${lot}?asOf=${position}`, handedOver)).body).toEqual(byInstant.body);
     expect((await mara.reads(`/lots/${lot}`, handedOver)).body).toMatchObject({ custodian: mara.id, owner: mara.id });
-    expect((await mara.reads(`/balances?owner=${town.oren.id}&asOf=${noon}`, handedOver)).body.balanced).toEqual([
+    expect((await mara.reads(`/balances?owner=${town.oren.id}&asOf=${noon}`, handedOver)).body.rows).toEqual([
       { material: 'silk', quantity: { amount: '80', unit: 'KGM' }, lots: 1 },
     ]);
   });

@@ -22,6 +22,7 @@ let town: TownWithCast;
 let routes: readonly ApiRoute[];
 let screen: string;
 let read: string;
+let custodyKey: string;
 let place: string;
 let logged = '';
 
@@ -62,9 +63,10 @@ beforeAll(async () => {
   const logger = createLogger('debug', { write: (line) => (logged += line) });
   town = await addCast(await foundTown(await SimulatedService.open({ logger }), CAST_RULES, FOUNDER_NAMES));
   await fillTown();
-  const create = async (kind: string) =>
-    (await town.does(town.zara, 'POST /access-keys', { kind, name: 'Library' })).body['secret'] as string;
+  const create = async (kind: string, more = {}) =>
+    (await town.does(town.zara, 'POST /access-keys', { kind, name: 'Library', ...more })).body['secret'] as string;
   [screen, read] = [await create('screen'), await create('read')];
+  custodyKey = await create('read', { readsCustody: true });
   routes = listRoutes(town.service.service.edge.app);
 });
 afterAll(() => town.close());
@@ -106,10 +108,10 @@ function privateWordsIn(text: string): string[] {
 }
 
 /** The text of a read in each of its formats. */
-async function readInEveryFormat(path: string, query: string): Promise<string> {
-  const json = await get(path + query, bearing(read));
-  const csv = await get(`${path}.csv${query}`, bearing(read));
-  const workbook = await fetch(`${town.url}${path}.xlsx${query}`, { headers: bearing(read) });
+async function readInEveryFormat(path: string, query: string, key = read): Promise<string> {
+  const json = await get(path + query, bearing(key));
+  const csv = await get(`${path}.csv${query}`, bearing(key));
+  const workbook = await fetch(`${town.url}${path}.xlsx${query}`, { headers: bearing(key) });
   expect([path + query, json.status, csv.status, workbook.status]).toEqual([path + query, 200, 200, 200]);
   const sheets = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer())));
   return [json.text, csv.text, ...sheets.map((part) => strFromU8(part))].join('\n');
@@ -187,11 +189,35 @@ test('what a read key opens beyond the public data names no person and no place,
 test('a read key gets a member’s figures, but cannot ask who has the material or where', async () => {
   const { mira, reads, refuses } = town;
   const key = { id: '', token: read };
-  expect(await reads(key, '/balances')).toMatchObject({ balanced: [{ material: 'hemp', quantity: kg(200) }] });
+  expect(await reads(key, '/balances')).toMatchObject({ rows: [{ material: 'hemp', quantity: kg(200) }] });
   for (const path of ['/balances?material=hemp', '/totals', '/series?measure=takenIn&by=material'])
     expect(await reads(key, path)).toEqual(await reads(mira, path));
   for (const filter of [`custodian=${mira.id}`, `owner=${mira.id}`, `place=${place}`, `search=${LOCATION}`])
     await refuses('MalformedRequest', key, `GET /balances?${filter}`);
+});
+
+test('a key that reads custody opens two more lists than a read key, and nothing else', async () => {
+  const plain = await routesOpenedBy(read, '', bearing(read));
+  const opened = await routesOpenedBy(custodyKey, '', bearing(custodyKey));
+  expect(opened).toEqual([...plain, 'get /holdings', 'get /siphon-attempts'].toSorted());
+  const screenLink = { kind: 'screen', name: 'Hall', readsCustody: true };
+  await town.refuses('OnlyReadKeysReadCustody', town.zara, 'POST /access-keys', screenLink);
+});
+
+test('it learns who holds the stock and who was refused, but of no person and no place, in any format', async () => {
+  const { mira, merle, community, meridian, reads } = town;
+  const key = { id: '', token: custodyKey };
+  const holdings = await reads(key, '/holdings');
+  expect(holdings['rows']).toEqual([
+    expect.objectContaining({ amount: '100', owner: community, custodian: community }),
+    expect.objectContaining({ amount: '100', owner: null, custodian: null, names: {} }),
+  ]);
+  expect(await reads(mira, '/holdings')).toEqual(holdings);
+  expect(await reads(key, '/siphon-attempts')).toMatchObject({ rows: [{ party: meridian, actor: null }] });
+  expect(await reads(mira, '/siphon-attempts')).toMatchObject({ rows: [{ party: meridian, actor: merle.id }] });
+  for (const path of ['/holdings', '/siphon-attempts'])
+    expect([path, privateWordsIn(await readInEveryFormat(path, '', custodyKey))]).toEqual([path, []]);
+  await town.refuses('MembersOnly', merle, 'GET /holdings');
 });
 
 test('a visitor who asks right after a key gets a visitor’s answer', async () => {

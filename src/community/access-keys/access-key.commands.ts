@@ -1,6 +1,6 @@
-import { IsIn, IsISO8601, IsUUID } from 'class-validator';
+import { IsBoolean, IsIn, IsISO8601, IsUUID } from 'class-validator';
 import { ACCESS_KEY_KINDS, type AccessKeyKind, type Day } from '#kernel';
-import { Doc, IsText, NeedsPin } from '#validation';
+import { Doc, IsText, NeedsPin, Optional } from '#validation';
 
 @NeedsPin('access')
 export class CreateAccessKey {
@@ -11,6 +11,11 @@ export class CreateAccessKey {
   @Doc('Where it is used, such as "Library foyer". Members can read this.')
   @IsText(100)
   readonly name!: string;
+
+  @Doc('Whether a read key also opens `/holdings` and `/siphon-attempts`. Keep such a key out of public pages.')
+  @Optional()
+  @IsBoolean()
+  readonly readsCustody?: boolean;
 }
 
 export class RevokeAccessKey {

@@ -29,10 +29,12 @@ interface AccessKey {
   readonly kind: AccessKeyKind;
   readonly name: string;
   readonly secretHash: string;
+  /** Set if a read key may also read who holds our stock, and the siphon attempts. */
+  readonly readsCustody?: true;
 }
 
 export type AccessKeyCreated = Event<'AccessKeyCreated', AccessKey>;
-type AccessKeyRevoked = Event<'AccessKeyRevoked', Omit<AccessKey, 'secretHash'>>;
+type AccessKeyRevoked = Event<'AccessKeyRevoked', Omit<AccessKey, 'secretHash' | 'readsCustody'>>;
 type AccessKeyUsed = Event<'AccessKeyUsed', { readonly accessKey: string; readonly day: Day }>;
 export type AccessKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyUsed;
 
@@ -51,6 +53,7 @@ export const accessKeyRejections = defineRejections({
     'the community has reached the limit of 100 screen links and read keys',
     'Revoke one that is no longer used.',
   ],
+  OnlyReadKeysReadCustody: [422, 'a screen link cannot read who holds the stock', 'Create a read key for that.'],
   NoSuchAccessKey: [
     404,
     'this screen link or read key does not exist, or has already been revoked',
@@ -83,12 +86,20 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
     return type === 'AccessKeyCreated' ? [...keys, data] : ignoreUnknown(keys, type);
   },
   decide: {
-    CreateAccessKey({ kind, name }: CreateAccessKey, keys, { membership, newId, secretOf }: Context & Act) {
+    CreateAccessKey(
+      { kind, name, readsCustody }: CreateAccessKey,
+      keys,
+      { membership, newId, secretOf }: Context & Act,
+    ) {
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+      if (readsCustody && kind !== 'read') return refuse(accessKeyRejections.OnlyReadKeysReadCustody());
       if (keys.length >= MAX_KEYS) return refuse(accessKeyRejections.TooManyAccessKeys());
       const accessKey = newId();
       const secretHash = hashSecretCode(secretOf(accessKey));
-      return accept({ type: 'AccessKeyCreated', data: { accessKey, kind, name, secretHash } });
+      return accept({
+        type: 'AccessKeyCreated',
+        data: { accessKey, kind, name, secretHash, ...(readsCustody && { readsCustody }) },
+      });
     },
 
     RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership }: Context & Act) {

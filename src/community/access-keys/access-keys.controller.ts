@@ -9,6 +9,7 @@ import {
   Commands,
   Creates,
   Describes,
+  flag,
   ForLinkedPersons,
   ForRoles,
   instant,
@@ -34,6 +35,7 @@ const ACCESS_KEY = objectOf<ListedAccessKey>({
   accessKey: uuid(),
   kind: { enum: ACCESS_KEY_KINDS, description: '`screen` for a screen link, or `read` for a read key.' },
   name: text('Where it is used.'),
+  readsCustody: flag('Whether it also opens `/holdings` and `/siphon-attempts`.'),
   createdBy: uuid('Id of the steward who created it.'),
   createdAt: instant('When it was created.'),
   lastUsedAt: orNull(
@@ -79,7 +81,7 @@ export class AccessKeysController {
   )
   @Creates()
   @Answers(AccessKeyAnswer)
-  @Rejects('StewardRequired', 'TooManyAccessKeys')
+  @Rejects('StewardRequired', 'OnlyReadKeysReadCustody', 'TooManyAccessKeys')
   async create(@Command(CreateAccessKey) command: CreateAccessKey, @Acting() acting: Acting): Promise<AccessKeyAnswer> {
     const ack = await this.commands.run(command, acting);
     const { accessKey, kind } = ack.dataOf<AccessKeyCreated>('AccessKeyCreated');

@@ -13,8 +13,11 @@ export const listAccessKeys = (
   tables: ReaderOf<typeof accessKeysView.tables>,
   recentUses?: ReadonlyMap<string, Instant>,
 ): ListedAccessKey[] =>
-  Array.from(tables.credential.scan(), ({ key: accessKey, kind, name, createdBy, createdAt, lastUsedAt: logged }) => {
-    const seen = recentUses?.get(accessKey);
-    const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
-    return { accessKey, kind, name, createdBy, createdAt, lastUsedAt };
-  });
+  Array.from(
+    tables.credential.scan(),
+    ({ key: accessKey, kind, name, readsCustody, createdBy, createdAt, lastUsedAt: logged }) => {
+      const seen = recentUses?.get(accessKey);
+      const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
+      return { accessKey, kind, name, readsCustody, createdBy, createdAt, lastUsedAt };
+    },
+  );

@@ -5,20 +5,28 @@ import type { AccessKeyEvent } from './access-key.ts';
 
 export const accessKeysView = view<AccessKeyEvent>()({
   name: 'access-keys',
-  version: 1,
+  version: 2,
   tables: {
     /** `lastUsedAt` is the first use on the last day on which the key was used. */
     credential: temporal({
       kind: oneOf<AccessKeyKind>(),
       name: 'text',
+      readsCustody: 'boolean',
       createdBy: 'text',
       createdAt: 'instant',
       lastUsedAt: 'instant?',
     }),
   },
   project: {
-    AccessKeyCreated: ({ data: { accessKey, kind, name }, actor, time }, rows) =>
-      rows.credential.open(accessKey, { kind, name, createdBy: actor, createdAt: instantOf(time), lastUsedAt: null }),
+    AccessKeyCreated: ({ data: { accessKey, kind, name, readsCustody = false }, actor, time }, rows) =>
+      rows.credential.open(accessKey, {
+        kind,
+        name,
+        readsCustody,
+        createdBy: actor,
+        createdAt: instantOf(time),
+        lastUsedAt: null,
+      }),
     AccessKeyRevoked: ({ data }, rows) => rows.credential.close(data.accessKey),
     AccessKeyUsed({ data: { accessKey }, time }, rows) {
       // A last use can reach the log just after the revocation.

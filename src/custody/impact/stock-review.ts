@@ -160,7 +160,7 @@ const findForbiddenRequests = (tables: Stock['tables'], forbiddingClauses: Claus
   });
 
 function findLimitedStays(state: CharterInForce, row: LotRow, at: Instant) {
-  const { key: lot, material, custodian, heldFrom: since } = row;
+  const { key: lot, material, custodian, limitsFrom: since } = row;
   const deadline = findDwellDeadline(state, { material, party: custodian, since }, at);
   // This lot became overdue under the previous clauses, so check it again immediately.
   if (row.overdue !== null) return [{ lot, since, leaveBy: deadline !== undefined && deadline < at ? deadline : at }];

@@ -1,21 +1,17 @@
-// API routes for registering and listing lots, making and answering offers, and reading stock totals.
+// API routes for registering and listing lots, and for making and answering offers.
 import { Controller, Get, Post } from '@nestjs/common';
-import { OmitType } from '@nestjs/mapped-types';
-import { IsUUID } from 'class-validator';
+import { IntersectionType } from '@nestjs/mapped-types';
+import { IsIn } from 'class-validator';
 import { communityView } from '#community';
 import { protocolStatusView } from '#governance';
 import {
   Acting,
-  answer,
   Answers,
   Command,
   Commands,
   Creates,
   Describes,
-  edgeRejections,
-  ForAccessKeys,
   ForLinkedPersons,
-  runInSteps,
   Listing,
   LogReader,
   momentOf,
@@ -33,7 +29,7 @@ import {
   withTotal,
 } from '#http';
 import { Names, namesSchema } from '#community/directory/names.service.ts';
-import { UNITS, type Viewer } from '#kernel';
+import type { Viewer } from '#kernel';
 import {
   AcceptOffer,
   ConfirmTransfer,
@@ -43,74 +39,31 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import {
-  lotById,
-  countLotsIfCheap,
-  listLots,
-  searchLots,
-  listOverdueLots,
-  sumBalances,
-} from '../material-custody/lots.queries.ts';
+import { lotById, findLots, findOurLots, listOverdueLots } from '../material-custody/lots.queries.ts';
+import { countLotsIfCheap } from '../material-custody/balances.queries.ts';
 import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
-import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
+import { LotQuery } from './lot.schemas.ts';
 import { lotPermissionsFor } from './permissions.queries.ts';
 import { LOT_PERMISSIONS } from './permissions.schemas.ts';
-import { Doc, DocsFrom, IsText, Optional } from '#validation';
+import { Doc, DocsFrom, Optional } from '#validation';
 import { LOT_COLUMNS } from './columns.schemas.ts';
 
 const { tables: shapes } = materialCustodyView;
 
-class LotListing extends Paging {
-  @Doc('Only lots held by the party with this id.')
-  @Optional()
-  @IsUUID()
-  readonly custodian?: string;
-
-  @Doc('Only lots owned by the party with this id.')
-  @Optional()
-  @IsUUID()
-  readonly owner?: string;
-
-  @Doc('Only lots of the material with this code.')
-  @Optional()
-  @IsMaterialCode()
-  readonly material?: string;
-
-  @Doc('Only lots at the place with this id.')
-  @Optional()
-  @IsUUID()
-  readonly place?: string;
-
+@DocsFrom(LotQuery, Paging)
+class LotListing extends IntersectionType(LotQuery, Paging) {
   @Doc(
-    'Words to find in a lot’s number, source or location, or in its material’s code, name or waste code. Parts of words count. Case, accents and word order are ignored.',
+    'Only our stock: leaves out the lots that outside parties own, such as those we have sold. With other filters than `material`, a page may be shorter than its limit.',
   )
   @Optional()
-  @IsText(200)
-  readonly search?: string;
+  @IsIn(['true'])
+  readonly ours?: 'true';
 }
-
-@DocsFrom(LotListing)
-class StockFilter extends OmitType(LotListing, ['cursor', 'limit'] as const) {}
 
 const MAX_OVERDUE = 500;
 const NAMED = ['owner', 'custodian', 'inTrustFor', 'offeredTo'] as const;
 const lotRow = rowOf(shapes.lot, LOT_COLUMNS, { names: namesSchema(NAMED) });
-
-const balance = {
-  type: 'object',
-  properties: {
-    material: { type: 'string' },
-    quantity: {
-      type: 'object',
-      properties: { amount: { type: 'string' }, unit: { enum: UNITS } },
-      required: ['amount', 'unit'],
-      description: 'The total quantity.',
-    },
-    lots: { type: 'integer', minimum: 1, description: 'The number of lots in the total.' },
-  },
-  required: ['material', 'quantity', 'lots'],
-};
 
 @Controller('lots')
 export class LotController {
@@ -279,17 +232,15 @@ export class LotController {
   @Answers('Lot', lotRow, 'counted page')
   async list(
     @Reading() at: Reading,
-    @Listing(LotListing) { cursor, ...filter }: LotListing,
+    @Listing(LotListing) { cursor, ours, ...filter }: LotListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(materialCustodyView, at);
-    const page = (filter.search === undefined ? listLots : searchLots)(tables, viewer, { ...filter, after: cursor });
-    return this.names.answerPage(
-      position,
-      viewer,
-      NAMED,
-      withTotal(page, cursor, () => countLotsIfCheap(tables, viewer, filter)),
-    );
+    const asked = { ...filter, after: cursor };
+    const page = ours
+      ? findOurLots(tables, viewer, asked)
+      : withTotal(findLots(tables, viewer, asked), cursor, () => countLotsIfCheap(tables, viewer, filter));
+    return this.names.answerPage(position, viewer, NAMED, page);
   }
 
   @Get('overdue')
@@ -322,40 +273,5 @@ export class LotController {
     const isOnHold = findActiveHoldOnLot(holds, row, now) !== undefined;
     const permissions = lotPermissionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
     return timeDependentAnswer(position, { ...named(row), may: permissions });
-  }
-}
-
-/** A read key gets a member's totals. The other filters would tell it who has the material, and where. */
-function assertOnlyByMaterial(filter: StockFilter): void {
-  const problems = Object.entries(filter)
-    .filter(([property, value]) => property !== 'material' && value !== undefined)
-    .map(([property]) => ({ property, problem: 'a read key can filter only by material' }));
-  if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
-}
-
-@Controller('balances')
-export class BalanceController {
-  constructor(private readonly views: Views) {}
-
-  @Get()
-  @ForLinkedPersons()
-  @ForAccessKeys('read')
-  @Describes(
-    'Get the stock of each material, in kilograms',
-    'Lots not measured by mass are listed separately, and never converted. A read key can filter only by `material`.',
-  )
-  @Answers('Balances', {
-    type: 'object',
-    properties: {
-      balanced: { type: 'array', items: balance, description: 'Totals by material, in kilograms.' },
-      unbalanced: { type: 'array', items: balance, description: 'Totals of lots that are not measured by mass.' },
-    },
-    required: ['balanced', 'unbalanced'],
-  })
-  async all(@Reading() at: Reading, @Listing(StockFilter) filter: StockFilter, @Viewing() viewer: Viewer) {
-    if (viewer.accessKey) assertOnlyByMaterial(filter);
-    const { position, tables } = await this.views.read(materialCustodyView, at);
-    const seenBy = viewer.accessKey ? { ...viewer, member: true } : viewer;
-    return answer(position, await runInSteps(sumBalances(tables, seenBy, filter)));
   }
 }

@@ -1,9 +1,11 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { BalanceController } from './balance.controller.ts';
 import { FlowController } from './flow.controller.ts';
+import { HoldingController } from './holding.controller.ts';
 import { lotsRegistry } from './index.ts';
-import { BalanceController, LotController } from './lot.controller.ts';
+import { LotController } from './lot.controller.ts';
 import * as lotsHandlers from './lots.handlers.ts';
 import { MaterialController } from './material.controller.ts';
 import { RequestController } from './request.controller.ts';
@@ -20,6 +22,7 @@ import { TransferController } from './transfer.controller.ts';
       TransferController,
       RequestController,
       BalanceController,
+      HoldingController,
       FlowController,
     ],
   }),

@@ -1,4 +1,6 @@
+export * from './balances.queries.ts';
 export { lotNumberOf } from './lot.rows.ts';
+export * from './links.queries.ts';
 export * from './lots.queries.ts';
 export * from './material-custody.queries.ts';
 export * from './material-custody.view.ts';

@@ -30,6 +30,8 @@ const columns = {
   inTrustFor: 'text?',
   /** When the current custodian took the lot over. */
   heldFrom: 'instant',
+  /** When that was entered. Time limits count from then, and events call it `heldFrom`. */
+  limitsFrom: 'instant',
   location: 'text',
   place: 'text?',
   container: 'text?',
@@ -147,7 +149,8 @@ export function projectLotRegistered(
     madeOf,
     owner,
     custodian,
-    heldFrom: instantOf(time),
+    heldFrom: data.occurredAt ?? instantOf(time),
+    limitsFrom: instantOf(time),
     leaveBy,
     location,
     place,
@@ -186,11 +189,13 @@ export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
 }
 
 export function projectLotMerged(
-  { data: { lot, into, total, heldFrom, leaveBy, madeOf } }: LotMerged,
+  { data: { lot, into, total, heldFrom: limitsFrom, leaveBy, madeOf } }: LotMerged,
   rows: Rows,
 ): void {
+  const [ofLot, ofHeap] = [readLotColumn(rows, lot, 'heldFrom'), readLotColumn(rows, into, 'heldFrom')];
+  const heldFrom = ofLot < ofHeap ? ofLot : ofHeap;
   changeAmount(rows, lot, { amount: '0', mergedInto: into });
-  changeAmount(rows, into, { ...total, heldFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
+  changeAmount(rows, into, { ...total, heldFrom, limitsFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
 }
 
 export function projectQuantityBooked(

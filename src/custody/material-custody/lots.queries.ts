@@ -1,32 +1,16 @@
-// Queries for lots: lists, searches, totals and chains of custody.
+// Queries for lots: lists and searches.
 import { coversMaterial, type Clause } from '#community';
-import {
-  add,
-  dimensionOf,
-  inBaseUnit,
-  maySee,
-  defined,
-  quantityOf,
-  type Audience,
-  type Instant,
-  type Quantity,
-  type Viewer,
-} from '#kernel';
-import { readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
+import { maySee, defined, readsCommunity, type Audience, type Instant, type Viewer } from '#kernel';
+import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { withoutLabelWord } from '../lot-state/label-word.ts';
-import { toPartyAudiences, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
+import { toPartyAudiences, type CustodyTables, type LotRow } from './material-custody.queries.ts';
 
 type Lots = Pick<CustodyTables, 'lot' | 'material'>;
 
 /** A lot is visible to members, its owner, its holder, and the recipient of its open offer. */
-const whoMaySeeLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
+export const whoMaySeeLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(owner, custodian, offeredTo),
-];
-/** A link in the chain of custody is visible to members and to the parties on both sides. */
-const whoMaySeeCustodyLink = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
-  'community',
-  ...toPartyAudiences(from, custodian, formerOwner, owner),
 ];
 
 export interface LotFilter {
@@ -41,7 +25,7 @@ export interface LotSearch extends LotFilter {
   readonly search?: string | undefined;
 }
 
-const matchesLotFilter = (filter: LotFilter, row: LotRow): boolean =>
+export const matchesLotFilter = (filter: LotFilter, row: LotRow): boolean =>
   (filter.custodian ?? row.custodian) === row.custodian &&
   (filter.owner ?? row.owner) === row.owner &&
   (filter.place ?? row.place) === row.place &&
@@ -65,6 +49,20 @@ export function listLots(
     const page = lot.list({ ...bestIndexFor(filter), ...toPageOptions(filter, later) });
     return { ...page, rows: page.rows.filter((row) => matchesLotFilter(filter, row)) };
   });
+}
+
+/** Whether a member asks for the stock with no filter other than material. */
+export const isStockOverview = (viewer: Viewer, { search, owner, custodian, place }: LotSearch): boolean =>
+  readsCommunity(viewer) && (search ?? owner ?? custodian ?? place) === undefined;
+
+/** Lists the lots of our stock, without checking visibility. */
+export function listOurLots(
+  { lot, ours }: Pick<CustodyTables, 'lot' | 'ours'>,
+  { material, ...page }: RequestedPage & Pick<LotFilter, 'material'>,
+  order: 'oldest' | 'newest' = 'oldest',
+): Page<LotRow> {
+  const keys = ours.list({ where: defined({ material }), ...toPageOptions(page), order });
+  return mapPage(keys, ({ key }) => lot.require(key));
 }
 
 /** Turns a number as printed on a label (`Lot c22e 3d1c`), or a full id from a URL, into the stored form (`c22e3d1c`). */
@@ -111,7 +109,7 @@ const PARTY_COLUMNS = ['custodian', 'owner', 'offeredTo'] as const;
  * Yields each lot that the viewer may see, with a flag that says whether to include it. The flag is false for
  * duplicates and for lots that do not match. Those are still yielded, so that the caller can pause regularly.
  */
-function* scanVisibleLots(
+export function* scanVisibleLots(
   tables: Lots,
   viewer: Viewer,
   asked: LotSearch,
@@ -152,6 +150,16 @@ export function searchLots(
   const rows = own.slice(from, from + limit);
   const last = rows.at(-1);
   return last === undefined || from + limit >= own.length ? { rows } : { rows, next: last.key };
+}
+
+export const findLots = (tables: Lots, viewer: Viewer, asked: RequestedPage & LotSearch): Page<LotRow> =>
+  (asked.search === undefined ? listLots : searchLots)(tables, viewer, asked);
+
+/** Like `findLots`, without those that outside parties own. */
+export function findOurLots(tables: CustodyTables, viewer: Viewer, asked: RequestedPage & LotSearch): Page<LotRow> {
+  if (isStockOverview(viewer, asked)) return listOurLots(tables, asked);
+  const page = findLots(tables, viewer, asked);
+  return { ...page, rows: page.rows.filter(({ owner }) => !tables.outsider.get(owner)) };
 }
 
 /** Lists up to `limit` overdue lots, most overdue first. If `custodians` is given, lists only their lots. */
@@ -210,146 +218,12 @@ export function publicLotFactsOf(tables: AllLots, id: string): PublicLotFacts | 
   return { owner, custodian };
 }
 
-/** The most links to show. This is ample, since a lot changes hands only a few times a year. */
-const MAX_LINKS = 500;
-
-/** The chain of custody, starting with the intake. Non-members see only the links that involve them. */
-export const chainOfCustody = (
-  { link }: Pick<CustodyTables, 'link'>,
-  viewer: Viewer,
-  lot: string,
-): readonly LinkRow[] =>
-  link.list({ where: { lot }, limit: MAX_LINKS }).rows.filter((row) => maySee(viewer, whoMaySeeCustodyLink(row)));
-
-/** The chain as if the handovers that were cancelled had never been entered. */
-export function withoutCancelledLinks(chain: readonly LinkRow[]): LinkRow[] {
-  const cancelled = new Set(chain.filter(({ how }) => how === 'cancelled').map(({ transfer }) => transfer));
-  return chain.filter(({ transfer }) => !cancelled.has(transfer));
-}
-
-/** The first party to whom a lot was handed over. */
-export const findFirstRecipient = (
-  tables: Pick<CustodyTables, 'link'>,
-  viewer: Viewer,
-  lot: string,
-): string | undefined =>
-  withoutCancelledLinks(chainOfCustody(tables, viewer, lot)).find(({ how }) => how === 'handed-over')?.custodian;
-
-export interface Balance {
-  readonly material: string;
-  /** Exact sum, in the dimension's base unit. */
-  readonly quantity: Quantity;
-  readonly lots: number;
-}
-
-export interface Balances {
-  /** By material, in kilograms. */
-  readonly balanced: readonly Balance[];
-  /** Lots that are not measured by mass, summed by material and dimension. They are never converted to kilograms. */
-  readonly unbalanced: readonly Balance[];
-}
-
 /** How many lots to process before pausing for other work. This takes about a millisecond. */
-const LOTS_PER_TURN = 250;
-
-/** Sorts totals by material, and separates masses from other dimensions. */
-function toBalances(sums: readonly Balance[]): Balances {
-  const sortKeyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
-  const all = sums.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
-  const isMass = ({ quantity }: Balance): boolean => dimensionOf(quantity.unit) === 'mass';
-  return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
-}
-
-type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
-
-/** A holder's representatives see all of its lots, so its totals tell them nothing more. */
-const canUseStoredTotals = (viewer: Viewer, { search, owner, place, custodian }: LotSearch): boolean =>
-  maySee(viewer, ['community', ...toPartyAudiences(custodian ?? null)]) &&
-  search === undefined &&
-  owner === undefined &&
-  place === undefined;
-
-/**
- * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
- */
-function readStoredBalances(
-  { stock, holder, holding }: SumTables,
-  viewer: Viewer,
-  asked: LotSearch,
-): Balances | undefined {
-  const { custodian, material } = asked;
-  if (!canUseStoredTotals(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
-  const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
-    (row) => row.lots > 0 && (material ?? row.material) === row.material,
-  );
-  return toBalances(rows.map((row) => ({ material: row.material, quantity: quantityOf(row), lots: row.lots })));
-}
-
-/** How many lots match a filter, for members. Undefined if finding out would mean reading them all. */
-export function countLotsIfCheap(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
-  if (!maySee(viewer, ['community'])) return undefined;
-  const sums = readStoredBalances(tables, viewer, asked);
-  if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
-  const { custodian, material } = asked;
-  return custodian && !material && canUseStoredTotals(viewer, asked) ? tables.lot.count({ custodian }) : undefined;
-}
-
-/**
- * Totals the matching lots that the viewer may see. If the view has no running total for the filter, it reads every lot
- * and yields regularly so that other work can run. Pausing is safe, because the view is read as of a fixed position.
- */
-export function* sumBalances(tables: SumTables, viewer: Viewer, asked: LotSearch = {}): Generator<void, Balances> {
-  return readStoredBalances(tables, viewer, asked) ?? (yield* addUpLots(scanVisibleLots(tables, viewer, asked)));
-}
-
-/**
- * Filters the given lots to those that match and are visible, and totals them. Yields regularly, like `sumBalances`.
- */
-export function* filterAndSumLots(
-  given: Iterable<LotRow>,
-  viewer: Viewer,
-  filter: LotFilter,
-): Generator<void, { rows: LotRow[]; sums: Balances }> {
-  const rows: LotRow[] = [];
-  let read = 0;
-  for (const row of given) {
-    if (++read % LOTS_PER_TURN === 0) yield;
-    if (matchesLotFilter(filter, row) && maySee(viewer, whoMaySeeLot(row))) rows.push(row);
-  }
-  return { rows, sums: yield* addUpLots(rows.map((row) => [row, true])) };
-}
-
-function* addUpLots(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Generator<void, Balances> {
-  const sums = new Map<string, Balance>();
-  let read = 0;
-  for (const [{ material, amount, unit }, isAsked] of seen) {
-    read += 1;
-    if (read % LOTS_PER_TURN === 0) yield;
-    if (!isAsked) continue;
-    const quantity = inBaseUnit({ amount, unit });
-    const key = `${material}/${quantity.unit}`;
-    const before = sums.get(key);
-    sums.set(key, {
-      material,
-      quantity: before ? add(before.quantity, quantity) : quantity,
-      lots: (before?.lots ?? 0) + 1,
-    });
-  }
-  return toBalances([...sums.values()]);
-}
-
-/** Runs `sumBalances` to the end without pausing. */
-export function sumBalancesSync(...args: Parameters<typeof sumBalances>): Balances {
-  const steps = sumBalances(...args);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done) return value;
-  }
-}
+export const LOTS_PER_TURN = 250;
 
 /**
  * Whether a party holds any material that a clause covers, or has received some since the given time. Yields regularly,
- * like `sumBalances`.
+ * so that other work can run.
  */
 export function* holdsOrReceivedSince(
   { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,

@@ -1,6 +1,6 @@
 // Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
 // by viewer.
-import { maySee, defined, type Audience, type Viewer } from '#kernel';
+import { maySee, defined, type Audience, type Instant, type Viewer } from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { materialCustodyView } from './material-custody.view.ts';
 import type { RequestState } from './request.rows.ts';
@@ -78,6 +78,10 @@ export function countTransfersIfCheap(
   if ((state ?? 'offered') !== 'offered') return undefined;
   return transfer.count({ ...defined({ to, from }), state: 'offered' });
 }
+
+/** When a transfer was accepted or ended or, while it is open, when the load left. That can be before it was entered. */
+export const happenedAtOf = ({ arrivedAt, settledAt, sentAt, offeredAt }: TransferRow): Instant =>
+  arrivedAt ?? settledAt ?? sentAt ?? offeredAt;
 
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
   const row = transfer.get(id);

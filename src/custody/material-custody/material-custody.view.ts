@@ -71,6 +71,7 @@ function projectTrustChange(
     custodian,
     inTrustFor: isEntrusted ? person : null,
     heldFrom: instantOf(event.time),
+    limitsFrom: instantOf(event.time),
     overdue: null,
   });
   reassignRequests(rows, lot, custodian);
@@ -102,7 +103,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 18,
+  version: 19,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -189,7 +190,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     Grandfathered({ data: { stays = [] } }, rows) {
       // Skip a lot that has changed hands since the review. Its new holder gets a separate deadline.
       for (const { lot, since, leaveBy } of stays)
-        if (rows.lot.current(lot)?.heldFrom === since) updateLotRow(rows, lot, { leaveBy });
+        if (rows.lot.current(lot)?.limitsFrom === since) updateLotRow(rows, lot, { leaveBy });
     },
 
     MaterialRequested: projectMaterialRequested,

@@ -58,6 +58,8 @@ export const transferTables = {
     },
     [['lot'], ['to', 'state'], ['from', 'state']],
   ),
+  /** The giver's `heldFrom` before a keeper's handover, if that was backdated. Keyed by transfer, for its cancellation. */
+  heldBefore: temporal({ heldFrom: 'instant' }),
   /** The open offers, keyed by lot id. */
   onOffer: temporal({ transfer: 'text' }),
   /** The transfers whose difference the giver has not yet explained. */
@@ -157,6 +159,16 @@ function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAcce
   if (arrival.difference === 'open') rows.unexplained.open(transfer, { from });
 }
 
+function startHolding({ data, time }: RecordedLotEvent<'OfferAccepted'>, rows: Rows) {
+  const limitsFrom = instantOf(time);
+  const { lot, transfer, from, to, entered, occurredAt = limitsFrom } = data;
+  const before = readLotColumn(rows, lot, 'heldFrom');
+  if (entered && before !== readLotColumn(rows, lot, 'limitsFrom'))
+    rows.heldBefore.open(transfer, { heldFrom: before });
+  // Late entries are checked by the day only, so one can be dated before the giver had the lot.
+  return from === to ? {} : { heldFrom: occurredAt < before ? before : occurredAt, limitsFrom };
+}
+
 export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
   const { lot, transfer, from, owner: before, to: custodian, passes, request, leaveBy = null } = event.data;
   const owner = passes === 'custody' ? before : custodian;
@@ -173,13 +185,12 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
     confirmedBy,
   });
   markTransferAccepted(event, rows);
-  const heldFrom = from === custodian ? readLotColumn(rows, lot, 'heldFrom') : instantOf(event.time);
   const stored = { location: readLotColumn(rows, lot, 'location'), place: readLotColumn(rows, lot, 'place') };
   updateLotRow(rows, lot, {
     ...locateAfterHandover(rows, event.data, stored),
     custodian,
     owner,
-    heldFrom,
+    ...startHolding(event, rows),
     leaveBy,
     inTrustFor: null,
     overdue: null,
@@ -193,11 +204,22 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
 
 /** Nothing counts as accepted any more. The other amounts stay, so that the record can say what was cancelled. */
 export function projectTransferCancelled(event: RecordedLotEvent<'TransferCancelled'>, rows: Rows): void {
-  const { lot, transfer, from: custodian, owner, to, location, place = null, heldFrom, leaveBy = null } = event.data;
+  const {
+    lot,
+    transfer,
+    from: custodian,
+    owner,
+    to,
+    location,
+    place = null,
+    heldFrom: limitsFrom,
+    leaveBy = null,
+  } = event.data;
+  const heldFrom = rows.heldBefore.cell(transfer, 'heldFrom') ?? limitsFrom;
   addCustodyLink(rows, event, 'cancelled', { lot, custodian, owner, from: to, formerOwner: to, transfer });
   rows.transfer.change(transfer, { state: 'cancelled', accepted: null });
   const whereabouts = locateAsStated(rows, lot, { location, place });
-  updateLotRow(rows, lot, { custodian, owner, ...whereabouts, heldFrom, leaveBy, overdue: null });
+  updateLotRow(rows, lot, { custodian, owner, ...whereabouts, heldFrom, limitsFrom, leaveBy, overdue: null });
   reassignRequests(rows, lot, custodian);
 }
 

@@ -55,13 +55,13 @@ function addHistoryStep({ type, data, actor, time }: Recorded<RunEvent>, rows: R
 const projectDeliveryOutcome =
   (state: 'delivered' | 'back') =>
   ({ data, time }: Recorded<Extract<LotEvent, { type: `Offer${string}` | 'TransferCancelled' }>>, rows: Rows) => {
-    if (rows.delivery.current(data.transfer))
-      rows.delivery.change(data.transfer, { state, lot: data.lot, at: instantOf(time) });
+    const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
+    if (rows.delivery.current(data.transfer)) rows.delivery.change(data.transfer, { state, lot: data.lot, at });
   };
 
 export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
   name: 'production',
-  version: 1,
+  version: 2,
   tables,
   project: {
     FacilityDescribed: foldFacility,
@@ -111,9 +111,15 @@ export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
       addHistoryStep(event, rows, by === event.actor ? reason : null);
     },
 
-    CustodyOffered({ data: { transfer, lot, owner, to, passes, purpose }, time }, rows) {
+    CustodyOffered({ data: { transfer, lot, owner, to, passes, purpose, occurredAt }, time }, rows) {
       if (passes === 'custody' || to === owner) return;
-      rows.delivery.open(transfer, { owner, account: purpose ?? to, lot, state: 'claimed', at: instantOf(time) });
+      rows.delivery.open(transfer, {
+        owner,
+        account: purpose ?? to,
+        lot,
+        state: 'claimed',
+        at: occurredAt ?? instantOf(time),
+      });
     },
     OfferAccepted: projectDeliveryOutcome('delivered'),
     OfferDeclined: projectDeliveryOutcome('back'),

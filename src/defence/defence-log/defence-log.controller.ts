@@ -4,6 +4,7 @@ import {
   answer,
   Answers,
   Describes,
+  ForAccessKeys,
   ForLinkedPersons,
   Listing,
   notFound,
@@ -16,7 +17,8 @@ import {
   withTotal,
 } from '#http';
 import { Names } from '#community/directory/names.service.ts';
-import type { Viewer } from '#kernel';
+import { withMembersSight, type Viewer } from '#kernel';
+import { mapPage } from '#runtime';
 import { timeZoneOf } from '../day-counts/index.ts';
 import {
   listDeniedOffers,
@@ -49,6 +51,7 @@ export class RefusedRequestController {
 
   @Get('siphon-attempts')
   @ForLinkedPersons()
+  @ForAccessKeys('read', { readsCustody: true })
   @Describes(
     'List siphon attempts',
     'The refused requests of outside parties, newest first. Members see them all, and a party sees its own. ' +
@@ -80,15 +83,17 @@ export class RefusedRequestController {
       outsiders: outsiders && (true as const),
       period: parsePeriod(query, timeZoneOf(tables)),
     };
-    const page = listRefusedRequests(tables, viewer, { ...filter, after: cursor });
+    const reader = withMembersSight(viewer);
+    const found = listRefusedRequests(tables, reader, { ...filter, after: cursor });
+    const page = mapPage(found, (row) => ({ ...row, actor: viewer.accessKey ? null : row.actor }));
     return this.names.answerPage(
       position,
       viewer,
       NAMED_COLUMNS,
       withTotal(page, cursor, () =>
         query.lot === undefined
-          ? countRefusedRequests(tables, viewer, filter)
-          : countRefusedRequestsForLot(tables, viewer, query.lot, filter),
+          ? countRefusedRequests(tables, reader, filter)
+          : countRefusedRequestsForLot(tables, reader, query.lot, filter),
       ),
     );
   }

@@ -55,7 +55,7 @@ export const refusedRow = rowOf(
     party: 'Id of the party that was refused.',
     transfer: 'Id of the offer the party tried to accept; null for a request.',
     charterRevision: 'The charter revision in force at the time.',
-    actor: 'Id of the person who acted for the party.',
+    actor: { type: ['string', 'null'], description: 'Id of the person who acted for the party. Null for a read key.' },
     at: 'When it was refused.',
   },
   {

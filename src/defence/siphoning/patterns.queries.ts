@@ -1,5 +1,6 @@
 // Detects patterns in what a party and its affiliates did. A pattern is only an observation: nothing is scored, and no
 // rule depends on it. Members' reports are ignored, because they are unverified.
+import { msOf } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
 import type { Entry, siphoningTables } from './siphoning.tables.ts';
 
@@ -66,7 +67,7 @@ export const toHandoverEntry = ({ key: id, party, quantity, position, at }: Hand
   at,
 });
 
-const byPosition = (a: Entry, b: Entry): number => a.position - b.position;
+export const byTime = (a: Entry, b: Entry): number => msOf(a.at) - msOf(b.at) || a.position - b.position;
 
 function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, party, later }: Pattern) {
   const listEntries = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
@@ -79,7 +80,7 @@ function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, par
   const after = kinds
     .flatMap((what) => listEntries(later, what, 'newest', LATEST_ENTRIES + 1))
     .filter(({ position }) => position > first.position)
-    .toSorted(byPosition);
+    .toSorted(byTime);
   return { entries: [first, ...after.slice(-LATEST_ENTRIES)], hasMore: after.length > LATEST_ENTRIES };
 }
 
@@ -92,7 +93,7 @@ function handoversAfterRefusal({ followed, handover }: SiphoningTables, { materi
   ]);
   // Remove duplicates: if several handovers follow the same refusal, that refusal was listed once for each.
   const distinct = new Map(entries.map((entry) => [entry.id, entry]));
-  return { entries: [...distinct.values()].toSorted(byPosition), hasMore: next !== undefined };
+  return { entries: [...distinct.values()].toSorted(byTime), hasMore: next !== undefined };
 }
 
 export const withPatternEntries = (tables: SiphoningTables, pattern: Pattern): PatternWithEntries => ({

@@ -56,6 +56,8 @@ export const siphoningTables = {
     },
     [['party']],
   ),
+  /** Keyed by a refusal's id: the one before it, of the same party and material. */
+  earlier: temporal({ refusal: json<Entry>() }),
   /** The parties that have ever been refused a material, keyed by the material's code. */
   refusedTo: temporal({ parties: json<readonly string[]>() }),
   /** Every request by an outside party, whether or not it was refused. */

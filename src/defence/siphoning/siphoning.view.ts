@@ -1,11 +1,11 @@
 // The siphoning view: what each outside party requested, was refused and received, and what members reported about it.
 import type { CharterEvent, PartyEvent } from '#community';
 import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custody';
-import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Recorded } from '#kernel';
+import { instantOf, msOf, negated, quantityOf, subtract, type Instant, type Quantity, type Recorded } from '#kernel';
 import { view, type Row, type RowsOf } from '#runtime';
 import { addEntry, removeEntry, setTimeZone } from '../day-counts/index.ts';
 import type { AttemptReportEvent } from './report.ts';
-import { siphoningTables, tallyKey } from './siphoning.tables.ts';
+import { siphoningTables, tallyKey, type Entry } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** A handover is linked to an earlier refusal of the same material if it happens within this many days. */
@@ -80,6 +80,8 @@ function recordRefusal({ data, position, time }: RecordedOfType<'SiphonAttempted
   const entry = { kind: 'refusal', id, party, quantity, at: instantOf(time) } as const;
   const rules = [...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)];
   rows.asking.add({ ...entry, material });
+  const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal');
+  if (refusal) rows.earlier.open(id, { refusal });
   changeTally(rows, party, material, (before) => ({
     asked: before.asked + 1,
     refused: before.refused + 1,
@@ -107,22 +109,29 @@ function responsibleMember(
   return givers.find((id) => !rows.ours.current(id) && !rows.outsider.current(id));
 }
 
+/** A sale that is entered late can have happened before the latest refusals. */
+function findLastRefusalBy(rows: Rows, tally: string, at: Instant): Entry | undefined {
+  let refusal = rows.tally.cell(tally, 'lastRefusal') ?? undefined;
+  while (refusal && refusal.at > at) refusal = rows.earlier.cell(refusal.id, 'refusal');
+  return refusal;
+}
+
 function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'>, rows: Rows): void {
-  const { transfer, lot, material, from, to, arrival } = data;
+  const { transfer, lot, material, from, to, arrival, occurredAt: at = instantOf(time) } = data;
   // Skip the handover if a party buys a lot that it already holds, since no material moves. Also skip it if the
   // receiver is not an outside party.
   if (from === to || !recordOutsiderActivity(rows, to, time)) return;
   const quantity = lotQuantityOf(rows, lot);
   const turnedAway = arrival?.refused ?? null;
-  const handover = { party: to, from, material, quantity, turnedAway, position, at: instantOf(time) };
+  const handover = { party: to, from, material, quantity, turnedAway, position, at };
   rows.handover.open(transfer, handover);
   addToReceived(rows, handover, quantity);
 
   const member = responsibleMember(data, rows);
   if (member === undefined) return;
   for (const party of listPartiesRefusedMaterial(rows, material)) {
-    const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal');
-    if (refusal && time - msOf(refusal.at) <= FOLLOW_UP_MS)
+    const refusal = findLastRefusalBy(rows, tallyKey(party, material), at);
+    if (refusal && msOf(at) - msOf(refusal.at) <= FOLLOW_UP_MS)
       rows.followed.add({ party, receiver: to, material, refusal, transfer, member });
   }
 }
@@ -165,7 +174,7 @@ function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdra
 
 export const siphoningView = view<SiphoningEvent>()({
   name: 'siphoning',
-  version: 4,
+  version: 5,
   tables: siphoningTables,
   project: {
     CommunityFounded({ data }, rows) {

@@ -6,6 +6,7 @@ import { maySee, negated, type Instant, type Period, type Quantity, type Viewer 
 import { mapPage, toPageOptions, type Page, type Read, type RequestedPage, type Secrets } from '#runtime';
 import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
 import {
+  byTime,
   toHandoverEntry,
   findPatterns,
   type Pattern,
@@ -150,7 +151,7 @@ export const listLatestHandovers = ({ handover }: SiphoningTables, group: Group,
   group
     .flatMap((party) => handover.list({ where: { party }, order: 'newest', limit }).rows)
     .map((row): Entry & { readonly material: string } => ({ ...toHandoverEntry(row), material: row.material }))
-    .toSorted((a, b) => b.position - a.position)
+    .toSorted((a, b) => byTime(b, a))
     .slice(0, limit);
 
 type ReportRow = Read<typeof siphoningTables.report.columns>;

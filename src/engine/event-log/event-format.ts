@@ -8,7 +8,7 @@ import type { Appended, AppendRequest, LogReader, StoredEvent } from './event-lo
  * Raise this in every release that stores a new type of event, or a new property or value in an old one. Format 1 is
  * everything before 1.0.
  */
-export const EVENT_FORMAT = 8;
+export const EVENT_FORMAT = 9;
 
 export const LOG_OPENED_TYPE = 'log.opened.v1';
 export const FORMAT_RAISED_TYPE = 'log.format-raised.v1';
@@ -36,6 +36,12 @@ const isFormatNotice = (type: string): boolean => type === LOG_OPENED_TYPE || ty
 export function readFormatNotice(log: FormatReader): StoredEvent | undefined {
   const last = log.streamHead(FORMAT_STREAM)?.inEffect ?? 'none';
   return last === 'none' ? log.readAll(0, 1)[0] : log.readStream(FORMAT_STREAM, { from: last, limit: 1 })[0];
+}
+
+/** The position of the notice from which the log has this format or a later one. Infinity if it has not reached it. */
+export function findFirstPositionInFormat(log: FormatReader, format: number): number {
+  const notices = [...log.readAll(0, 1), ...log.readStream(FORMAT_STREAM)];
+  return notices.find(({ data }) => (data as FormatNotice).format >= format)?.position ?? Infinity;
 }
 
 /** Why this version cannot go past an event, if it cannot. Without `knowsType`, only the format is checked. */

@@ -15,4 +15,10 @@ export { findBrokenGuard } from './guards.ts';
 export { readStreamHistory } from './past.ts';
 export type { StoredRow } from './sqlite/chain.ts';
 export { readClockKind } from './log-opened.ts';
-export { FORMAT_RAISED_TYPE, LOG_OPENED_TYPE, readFormatNotice, type FormatNotice } from './event-format.ts';
+export {
+  findFirstPositionInFormat,
+  FORMAT_RAISED_TYPE,
+  LOG_OPENED_TYPE,
+  readFormatNotice,
+  type FormatNotice,
+} from './event-format.ts';

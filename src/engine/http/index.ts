@@ -144,7 +144,7 @@ export {
 } from './requests/form-body.ts';
 export { asksForPage, FormRoute, NEGOTIATED_BY, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
-export { parsePeriod, PeriodQuery } from './requests/period.ts';
+export { parseDay, parsePeriod, PeriodQuery } from './requests/period.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';
 export { CallerStanding, LogDisclosures, Renewals } from './auth/standing.ts';
 export { momentOf } from './requests/moment.ts';

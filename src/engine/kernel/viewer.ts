@@ -48,6 +48,9 @@ export interface Viewer {
 /** Whether the viewer reads what members read. An auditor does, even one from outside. To act, ask for `member`. */
 export const readsCommunity = ({ member, roles }: Viewer): boolean => member || roles.includes('auditor');
 
+/** For a query behind a route that is open to access keys. The route must still leave out people and places. */
+export const withMembersSight = (viewer: Viewer): Viewer => (viewer.accessKey ? { ...viewer, member: true } : viewer);
+
 export const seesAllDecisions = (viewer: Viewer): boolean =>
   readsCommunity(viewer) || viewer.decisionsArePublic === true;
 

@@ -3,7 +3,7 @@ import { coversMaterialOrInputs, coversMaterial, type BarrierScope, type Clause,
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../mandates/mandates.view.ts';
-import { findTimeInForce, listProtocolPhases } from './courses.queries.ts';
+import { listProtocolPhases } from './courses.queries.ts';
 import type { Phase } from './courses.rows.ts';
 import type { GovernanceTables } from './protocol-status.queries.ts';
 
@@ -23,7 +23,7 @@ export interface BindingProtocol {
 }
 
 export function protocolsCovering(
-  { protocol }: Pick<GovernanceTables, 'protocol'>,
+  { protocol }: { readonly protocol: Pick<GovernanceTables['protocol'], 'scan'> },
   material: string,
   now: Instant,
   madeOf: readonly string[] = [],
@@ -44,8 +44,6 @@ export function protocolsCovering(
 
 export interface DatedBinding extends BindingProtocol {
   readonly phases: readonly Phase[];
-  /** Later than the protocol's start if an amendment added the material. */
-  readonly coversSince: Instant;
 }
 
 /** Like `protocolsCovering`, with each protocol's past. */
@@ -55,12 +53,10 @@ export function listDatedBindings(
   now: Instant,
   madeOf: readonly string[],
 ): DatedBinding[] {
-  const covers = ({ materials = [] }: Phase): boolean =>
-    [material, ...madeOf].some((one) => coversMaterial({ materials }, one));
-  return protocolsCovering(tables, material, now, madeOf).map((binding) => {
-    const phases = listProtocolPhases(tables, binding.protocol);
-    return { ...binding, phases, coversSince: findTimeInForce(phases.filter(covers))?.since ?? binding.enactedAt };
-  });
+  return protocolsCovering(tables, material, now, madeOf).map((binding) => ({
+    ...binding,
+    phases: listProtocolPhases(tables, binding.protocol),
+  }));
 }
 
 export interface StandingBarrier {
@@ -76,7 +72,7 @@ export interface StandingBarrier {
 type MandateTables = ReaderOf<(typeof mandatesView)['tables']>;
 
 export function barriersCovering(
-  { barrier }: Pick<MandateTables, 'barrier'>,
+  { barrier }: { readonly barrier: Pick<MandateTables['barrier'], 'scan'> },
   material: string,
   now: Instant,
   madeOf: readonly string[] = [],

@@ -1,6 +1,13 @@
 // Each protocol's course over time, with the proposals for it that are under way. Does no access control.
 import type { Instant } from '#kernel';
-import { courseKey, ENACTED_STATES, materialsCoveredBy, type Materials, type Phase } from './courses.rows.ts';
+import {
+  courseKey,
+  ENACTED_STATES,
+  materialsCoveredBy,
+  type CourseRef,
+  type Materials,
+  type Phase,
+} from './courses.rows.ts';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { isElection } from '../proposal-state/measure.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
@@ -55,6 +62,14 @@ export function findTimeInForce(phases: readonly Phase[]): TimeInForce | undefin
 /** Leaves out the proposals that are under way. */
 export const listProtocolPhases = ({ course }: Pick<GovernanceTables, 'course'>, code: string): readonly Phase[] =>
   course.get(courseKey({ kind: 'protocol', rule: code }))?.phases ?? [];
+
+/** The version of a protocol or barrier that had last come into force by a time. */
+export const findPhaseAt = (
+  { course }: Pick<GovernanceTables, 'course'>,
+  ref: CourseRef,
+  at: Instant,
+): Phase | undefined =>
+  course.get(courseKey(ref))?.phases.findLast(({ kind, start }) => kind === 'in-force' && start <= at);
 
 /** The states of admitted proposals that can still be enacted, those closest to it first. */
 const UNDER_WAY: readonly (readonly [ProtocolState, readonly ProposalState[]])[] = [

@@ -1,6 +1,16 @@
-// The reports and marks that belong in a case file. They are for members: other files do not even count them as hidden.
-import { attemptStream, breachStream, saleIdOf, saleStream, type BreachEvent } from '#custody';
-import type { Recorded } from '#kernel';
+// The reports, marks and rules that belong in a case file. They are for members: other files do not even count them as hidden.
+import { CHARTER_STREAM, type CharterEvent } from '#community';
+import {
+  attemptStream,
+  breachStream,
+  saleIdOf,
+  saleStream,
+  type AnyLotEvent,
+  type BreachEvent,
+  type ForbiddingRule,
+  type LotEvent,
+} from '#custody';
+import { defined, instantOf, msOf, type Instant, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
 import { filterEventsByType } from './partial-log.ts';
 
@@ -28,4 +38,70 @@ export function reportsOfRefusal(log: WholeLog, attempt: string): Recorded[] {
     readStreamEvents(log, stream),
   );
   return [...reports, ...ofSales.filter(({ type }) => type === 'BreachRecorded' || type === 'SaleCancelled')];
+}
+
+/** A rule that a sale broke or came before. `since` is when that version came into force, if the file has its entry. */
+export type DatedRule = ForbiddingRule & { readonly since?: Instant };
+
+interface Concerned {
+  readonly rules: readonly ForbiddingRule[];
+  /** The time whose version of the rules counts, in ms. */
+  readonly at: number;
+}
+
+const NONE: Concerned = { rules: [], at: 0 };
+
+/** What a handover's mark says it broke, and which rules its report says it came before. */
+function findConcernedRules(
+  entries: readonly Recorded[],
+  offer: Recorded<LotEvent>,
+): Record<'broke' | 'predates', Concerned> {
+  const events = entries as readonly Recorded<AnyLotEvent | BreachEvent>[];
+  const { lot } = offer.data;
+  const sale = saleIdOf(offer);
+  const mark = filterEventsByType(events, 'BreachRecorded').find(({ data }) => data.sale === sale && data.lot === lot);
+  const confirmed = filterEventsByType(events, 'BreachReportConfirmed').find(({ data }) => data.sale === sale);
+  const report = filterEventsByType(events, 'BreachReported').find(
+    ({ data }) => data.breach === confirmed?.data.breach,
+  );
+  // A report names the lot that the material was taken from.
+  const split = filterEventsByType(events, 'LotSplit').find(
+    ({ data, commandId }) => data.part === lot && commandId === offer.commandId,
+  );
+  const line = report?.data.lines.find((one) => one.lot === (split?.data.lot ?? lot));
+  return {
+    broke: mark ? { rules: mark.data.broke, at: msOf(mark.data.occurredAt) } : NONE,
+    predates: report && line ? { rules: line.predates, at: report.time } : NONE,
+  };
+}
+
+/** The entry that had last put the rule in force by a time. An expulsion has none. */
+const findEnactment = (entries: readonly Recorded[], rule: ForbiddingRule, at: number): Recorded | undefined =>
+  (entries as readonly Recorded<CharterEvent>[]).findLast(({ type, data, time }) => {
+    if (time > at) return false;
+    if (type === 'ProtocolEnacted') return 'protocol' in rule && data.protocol === rule.protocol;
+    return type === 'BarrierRaised' && 'barrier' in rule && data.proposal === rule.barrier;
+  });
+
+/** The enactments of the rules that a handover broke or came before. `entries` has its lot's history and its reports. */
+export function listEnactmentsBehind(
+  log: WholeLog,
+  entries: readonly Recorded[],
+  offer: Recorded<LotEvent>,
+): Recorded[] {
+  return Object.values(findConcernedRules(entries, offer)).flatMap(({ rules, at }) =>
+    rules.flatMap((rule) => findEnactment(readStreamEvents(log, CHARTER_STREAM), rule, at) ?? []),
+  );
+}
+
+export function deriveRulesOfHandover(entries: readonly Recorded[], offer: Recorded<LotEvent>) {
+  function withDates({ rules, at }: Concerned): DatedRule[] | undefined {
+    const dated = rules.map((rule) => {
+      const enactment = findEnactment(entries, rule, at);
+      return enactment ? { ...rule, since: instantOf(enactment.time) } : rule;
+    });
+    return dated.length > 0 ? dated : undefined;
+  }
+  const { broke, predates } = findConcernedRules(entries, offer);
+  return defined({ broke: withDates(broke), predates: withDates(predates) });
 }

@@ -15,13 +15,19 @@ import {
   type Lot,
   type Price,
   type PriceSet,
-  type ForbiddingRule,
 } from '#custody';
-import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
+import { contentHash, defined, instantOf, type Instant, type Quantity, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
 import { filterEventsByType, logUpTo } from './partial-log.ts';
 import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './subject.ts';
-import { keepMarksFor, reportsBehind, reportsOfRefusal } from './breaches.ts';
+import {
+  deriveRulesOfHandover,
+  keepMarksFor,
+  listEnactmentsBehind,
+  reportsBehind,
+  reportsOfRefusal,
+  type DatedRule,
+} from './breaches.ts';
 
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;
 
@@ -119,7 +125,12 @@ export interface HandoverFound {
   /** The latest price, if the file has one. */
   readonly price?: Price;
   /** The rules that it broke, unless it was cancelled. Only a member's file says. */
-  readonly broke?: readonly ForbiddingRule[];
+  readonly broke?: readonly DatedRule[];
+  /** Likewise, the rules that forbade it when it was reported, but not yet when it happened. */
+  readonly predates?: readonly DatedRule[];
+  /** When the material changed hands, and when that was entered. Set once the offer is accepted. */
+  readonly happenedAt?: Instant;
+  readonly enteredAt?: Instant;
   /** The giver's response to a difference between the amounts offered and received. */
   readonly answer?: 'agreed' | 'disputed';
   /** Whether the file has the lot's history up to the offer, so that the offered amount could be checked. */
@@ -170,12 +181,15 @@ export function chooseHandoverEntries(
       ({ position }) => position <= offer.position,
     );
   const ofSale = readStreamEvents(whole, saleStream(saleIdOf(offer)));
+  const reports = reportsBehind(whole, view, events);
+  const history = [...keepMarksFor(view, lotEventsOf(whole, lot)), ...reports];
   return {
     story: [
       ...withCorrections(whole, events),
       ...pricesOf(transfer, ofSale),
       ...cancellationsOf(offer, ofSale),
-      ...reportsBehind(whole, view, events),
+      ...reports,
+      ...listEnactmentsBehind(whole, history, offer),
     ],
     stated: defined({ offered: quantityOffered(whole, offer) }),
   };
@@ -192,7 +206,9 @@ export function deriveHandoverFindings(
   if (!offer || !offered) return undefined;
   const { material, from, to } = offer.data;
   const [end = 'offered'] = events.flatMap(({ type }) => ENDS[type] ?? []);
-  const { arrival, entered } = filterEventsByType(events, 'OfferAccepted')[0]?.data ?? {};
+  const [accepted] = filterEventsByType(events, 'OfferAccepted');
+  const enteredAt = accepted && instantOf(accepted.time);
+  const { arrival, entered, occurredAt: happenedAt = enteredAt } = accepted?.data ?? {};
   const isCancelled = end === 'accepted' && cancellationsOf(offer, entries).length > 0;
   const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
   const reweighed = correction?.data.reweighed;
@@ -210,9 +226,9 @@ export function deriveHandoverFindings(
       correctedAt: correction?.position,
       refused: arrival?.refused,
       price: pricesOf(transfer, entries).at(-1)?.data.price,
-      broke: isCancelled ? undefined : filterEventsByType(events, 'BreachRecorded')[0]?.data.broke,
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),
+    ...(!isCancelled && { ...defined({ happenedAt, enteredAt }), ...deriveRulesOfHandover(entries, offer) }),
     isOfferChecked: view === 'member',
     agrees: view === 'limited' || hasSameContent(quantityOffered(log, offer), offered),
   };

@@ -92,6 +92,7 @@ describe('a lot', () => {
       offeredTo: null,
       requests: [],
       heldFrom: MIDSUMMER,
+      limitsFrom: MIDSUMMER,
       leaveBy: null,
       overdue: null,
     });
@@ -406,7 +407,8 @@ describe('for any history', () => {
             expect(
               [...tables.request.scan()].map(({ key, party, holder, state }) => [key, party, holder, state]),
             ).toEqual(world.requests.map(({ id, party, holder, state }) => [id, party, holder, state]));
-            expect(quantities(sumBalancesSync(tables, member))).toEqual(totalsOf(world.lots));
+            const ours = world.lots.filter(({ owner }) => ![idOf('carts'), idOf('meridian')].includes(owner));
+            expect(quantities(sumBalancesSync(tables, member))).toEqual(totalsOf(ours));
             inStock(tables, world.lots);
             for (const holder of position % 3 === 0 ? HOLDERS : []) {
               for (const filter of [

@@ -8,15 +8,17 @@ import { asksForPage } from '../requests/representation.ts';
 /**
  * Also opens a read to access keys of this kind, whatever its access rule says about people. The viewer is then a
  * visitor with `accessKey` set. The response must have no person's id or name, ballot, evidence or storage place.
+ * With `readsCustody`, only a key that was made with that right opens it.
  */
 export const ForAccessKeys =
-  (kind: AccessKeyKind): MethodDecorator =>
+  (kind: AccessKeyKind, { readsCustody = false } = {}): MethodDecorator =>
   (target, name) =>
-    describeRoute(target, name, { accessKeys: kind });
+    describeRoute(target, name, { accessKeys: kind, readsCustody });
 
 export interface KnownAccessKey {
   readonly accessKey: string;
   readonly kind: AccessKeyKind;
+  readonly readsCustody?: true;
 }
 
 /** The community's access keys. */

@@ -135,9 +135,11 @@ export class AccessGuard implements CanActivate {
   private async admitKey(context: ExecutionContext, { secret, as }: PresentedKey): Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     hideScreenLink(request);
-    const { accessKey, kind } = this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
+    const { accessKey, kind, readsCustody } =
+      this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
     this.enforceRateLimit(accessKey);
-    const isMarked = routeMetadata(context.getHandler()).accessKeys === kind;
+    const route = routeMetadata(context.getHandler());
+    const isMarked = route.accessKeys === kind && (readsCustody || !route.readsCustody);
     const isOpen = isMarked || (kind === 'read' && this.accessOf(context)?.to === 'public');
     if (!isOpen || as !== kind || !suitsKind(request, kind)) throw edgeRejections.AccessKeyNotAllowed({ kind });
     setCaller(

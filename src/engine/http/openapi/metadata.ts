@@ -22,6 +22,8 @@ export interface RouteMetadata {
   evenWhenLocked?: boolean;
   /** The kind of access key that opens the route. */
   accessKeys?: AccessKeyKind;
+  /** Whether that key also needs the right to read custody. */
+  readsCustody?: boolean;
   rejects?: readonly string[];
   takesFile?: boolean;
   /** Whether an upload route supports dry runs. By default it does not. */

@@ -48,7 +48,8 @@ const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   roles: (access) => `Requires one of these roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 
-const READ_KEY_WORDS = 'A read key opens it too, without anything about people or storage places.';
+const describeReadKey = ({ readsCustody }: RouteMetadata): string =>
+  `A read key${readsCustody ? ' with `readsCustody`' : ''} opens it too, without anything about people or storage places.`;
 
 const DESCRIPTION =
   'Governance and custody for communities that reclaim waste and mean to keep it. ' +
@@ -110,7 +111,7 @@ function describeOperation(
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].flatMap(([, name]) => name ?? []);
   const forPeople = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
   const takesReadKey = metadata.accessKeys === 'read';
-  const words = takesReadKey ? `${forPeople} ${READ_KEY_WORDS}` : forPeople;
+  const words = takesReadKey ? `${forPeople} ${describeReadKey(metadata)}` : forPeople;
   const command = metadata.command && schemas.schemaFromClass(metadata.command);
   return {
     operationId: route.id,

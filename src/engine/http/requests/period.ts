@@ -18,7 +18,8 @@ export class PeriodQuery {
   readonly to?: string | undefined;
 }
 
-function parseDay(property: string, text: string | undefined, timeZone: string): Day | undefined {
+/** @throws Rejection InvalidDay */
+export function parseDay(property: string, text: string | undefined, timeZone: string): Day | undefined {
   if (!text) return undefined;
   const time = mendTimestamp(text);
   const isTime = (DAY.test(time) || INSTANT.test(time)) && isISO8601(time, { strict: true });

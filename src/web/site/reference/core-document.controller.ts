@@ -1,15 +1,24 @@
-// The small OpenAPI document, with what a program needs in a community that has been founded.
+// The small OpenAPI document, with what councils, dashboards and disputes need.
 import { Controller, Get, Header } from '@nestjs/common';
 import { Answers, ApiDocument, Describes, OPENAPI_DOCUMENT, Public } from '#http';
-import { CHAPTERS } from './start/steps.ts';
 
 const CORE = {
   description: 'This is the core of the API. `/openapi.json` has the other routes, and the other events of the feed.',
   operations: [
-    CHAPTERS.flatMap(({ steps }) => steps.map(({ route }) => route)),
-    ['TokenController.mint', 'ClockController.read', 'RefusedRequestController.siphonAttempts'],
-    ['SabotageController.list', 'DisputeController.open', 'DisputeController.list'],
-    ['ProofsController.key', 'CheckingController.recount', 'CaseFileController.download'],
+    // Councils
+    ['FoundingController.found', 'FoundingController.read', 'FoundingController.accept', 'TokenController.mint'],
+    ['InvitationController.invite', 'InvitationController.accept', 'MemberController.admit', 'MyPageController.mine'],
+    ['ProposalController.draft', 'ProposalController.submit', 'ProposalController.admit', 'ProposalController.freeze'],
+    ['ProposalController.list', 'ProposalController.one', 'BallotController.cast', 'ClockController.move'],
+    ['MaterialController.register', 'RequestController.ask', 'SabotageController.report', 'SabotageController.list'],
+    // Dashboards
+    ['AccessKeysController.create', 'ProtocolController.list', 'LotController.list', 'EventsController.follow'],
+    ['BalanceController.all', 'HoldingController.list', 'RefusedRequestController.siphonAttempts'],
+    ['DashboardsController.dashboard', 'DashboardsController.series'],
+    // Disputes
+    ['LotController.one', 'CustodyChainController.read', 'CasesController.open', 'CasesController.one'],
+    ['DisputeController.open', 'DisputeController.list', 'CheckingController.recount'],
+    ['RecordController.list', 'ProofsController.key', 'CaseFileController.download'],
   ].flat(),
   events: [
     ['ProposalDrafted', 'ProposalSubmitted', 'ProposalAdmitted', 'ProposalFrozen', 'VotingOpened', 'BallotCast'],
@@ -24,7 +33,10 @@ export class CoreDocumentController {
 
   @Get('openapi-core.json')
   @Public()
-  @Describes('Get the OpenAPI document of the core', 'It has the routes of “Start here”, and those for a dispute.')
+  @Describes(
+    'Get the OpenAPI document of the core',
+    'It has what councils, dashboards and disputes need, from founding on.',
+  )
   @Answers('OpenApiDocument', OPENAPI_DOCUMENT)
   @Header('content-type', 'application/json; charset=utf-8')
   read(): Promise<string> {

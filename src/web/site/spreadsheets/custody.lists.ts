@@ -2,17 +2,18 @@
 import {
   ACCOUNTED,
   findOriginalArrival,
+  isAboutOurStock,
   isArrivalReplaced,
   INCOMING,
   isMixed,
   ledgerView,
   type Balance,
-  type Balances,
+  type HandoverJudged,
   type MovementRow,
   isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { add, subtract, type Quantity, type Unit, readsCommunity } from '#kernel';
+import { add, subtract, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#web/pages/custody/lots/intake.form.ts';
 import { describeLaterWeight, isWeightOfSale } from '#web/pages/custody/recorded-handovers/handover-options.ts';
@@ -263,17 +264,27 @@ function factorColumns(make: Columns): Column[] {
   ];
 }
 
+function findingColumns(make: Columns): Column[] {
+  const handoverOf = (row: Row) => (row['handover'] ?? {}) as Partial<HandoverJudged>;
+  const listTitles = (list: 'inForce' | 'because') => (row: Row) =>
+    handoverOf(row)
+      [list]?.map(({ title }) => title)
+      .join('; ');
+  return [
+    make.text('finding', (row) => handoverOf(row).finding),
+    make.text('rule', listTitles('because')),
+    make.text('inForce', listTitles('inForce')),
+  ];
+}
+
 const byMaterialName = (make: Columns, pages: PagedRows) =>
   sortRowsByName(pages, (row) => make.materialName(row['material']));
 
-/** Like the page's, a member's total leaves out what we have sold, unless the reader asked for a party or searched. */
-const leaveOutSoldLots: ListSheet['table'] = ({ visit }) => {
-  const isOverview =
-    readsCommunity(visit.viewer) && !['search', 'owner', 'custodian'].some((name) => visit.query[name]);
-  return isOverview
+/** Like the page's, a member's total leaves out what we have sold, unless the reader asked for a party. */
+const leaveOutSoldLots: ListSheet['table'] = ({ visit }) =>
+  isAboutOurStock(visit.viewer, visit.query) && !visit.query['ours']
     ? { isInTotal: ({ owner }) => !isOutsider(visit, String(owner)), notes: [visit.words.spreadsheets.withoutSold] }
     : {};
-};
 
 export const CUSTODY_LISTS: ListSheets = {
   '/lots': {
@@ -284,6 +295,7 @@ export const CUSTODY_LISTS: ListSheets = {
     order: ({ visit }, pages) => (visit.query['search'] === undefined ? pages.reversed : pages),
     table: leaveOutSoldLots,
   },
+  '/lots/:lot/custody': { isHistory: true, nested: findingColumns },
   '/lots/overdue': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
   '/loans': {
     title: 'loans',
@@ -334,15 +346,24 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/balances': {
     title: 'balances',
-    rowsIn(body) {
-      const { balanced, unbalanced } = body as Balances;
-      return [...balanced, ...unbalanced].map(({ quantity, ...sum }) => ({ ...sum, ...quantity }));
-    },
+    rowsIn: (body) => (body as { rows: Sums }).rows.map(({ quantity, ...sum }) => ({ ...sum, ...quantity })),
     columns: (make) => [
       make.material(),
       make.wasteCode(),
       ...make.amount().map(summed),
       summed(make.number('lots')),
+      make.materialCode(),
+    ],
+  },
+  '/holdings': {
+    title: 'lots',
+    columns: (make) => [
+      make.lot(),
+      make.material(),
+      ...make.amount().map(summed),
+      make.name('owner'),
+      make.name('custodian'),
+      make.date('heldFrom'),
       make.materialCode(),
     ],
   },

@@ -102,6 +102,8 @@ export const spreadsheets = {
     happened: 'What happened',
     held: 'Held',
     heldFrom: 'Held since',
+    finding: 'Finding',
+    inForce: 'Rules in force',
     inputs: 'Inputs',
     kind: 'Kind',
     leaveBy: 'Must leave by',

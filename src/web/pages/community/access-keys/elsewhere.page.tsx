@@ -29,9 +29,13 @@ function describeLastUse(visit: Visit, at: Instant | null): string {
   return days === 0 ? used.today : days === -1 ? used.yesterday : used.on({ day: visit.say.day(at) });
 }
 
-export const describeKey = (visit: Visit, { kind, createdBy, createdAt, lastUsedAt }: ListedAccessKey): string =>
+export const describeKey = (
+  visit: Visit,
+  { kind, readsCustody, createdBy, createdAt, lastUsedAt }: ListedAccessKey,
+): string =>
   [
     visit.words.accessKeys[kind].createdBy({ name: visit.name(createdBy), day: visit.say.day(createdAt) }),
+    ...(readsCustody ? [visit.words.accessKeys.read.readsCustody] : []),
     describeLastUse(visit, lastUsedAt),
   ].join(' ');
 

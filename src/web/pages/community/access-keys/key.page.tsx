@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { AccessKeyKind } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
+import { Checkbox, ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { QrCode } from '#web/kit/qr.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -50,6 +50,14 @@ export function NewKeyPage({ visit, kind }: Props) {
       <ErrorSummary visit={visit} labels={{ name: words.name }} />
       <PostForm action={`/access-keys/new/${kind}`}>
         <Field visit={visit} name="name" label={words.name} hint={words.nameHint} autocomplete="off" required />
+        {kind === 'read' && (
+          <Checkbox
+            visit={visit}
+            name="readsCustody:boolean"
+            {...visit.words.accessKeys.read.custody}
+            checked={false}
+          />
+        )}
         <p class="consequence">{visit.words.accessKeys.lasts}</p>
         <div class="acts">
           <button class="btn">{words.create}</button>

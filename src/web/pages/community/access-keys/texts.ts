@@ -43,6 +43,11 @@ export const accessKeys = {
     can: 'Anybody who has it can read the dashboard’s figures, the stock and the protocols, even what the charter keeps to members. Otherwise it shows only what is public, and it can change nothing.',
     name: 'What will use it?',
     nameHint: 'For example: Grafana at the depot. Members can read this.',
+    custody: {
+      label: 'Also let it read who holds our stock, and the siphon attempts',
+      hint: 'It shows no person and no storage place. But a facility’s name can say where valuables lie, so keep such a key off public websites.',
+    },
+    readsCustody: 'It also reads who holds our stock, and the siphon attempts.',
     ready: message<{ name: string }>('Here is the read key for “{name}”'),
     use: 'Give it to your tool as its bearer token.',
     copy: 'Copy the key',

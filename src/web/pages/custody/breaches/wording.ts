@@ -13,7 +13,7 @@ import type { PageSources } from './sources.ts';
 type Reader = Pick<Visit, 'say' | 'words'>;
 
 /** Several lines, or several clauses of one protocol, name a rule only once. */
-export const distinctRules = (rules: readonly ForbiddingRule[]): ForbiddingRule[] => [
+export const distinctRules = <R extends ForbiddingRule>(rules: readonly R[]): R[] => [
   ...new Map(rules.map((rule) => [idOfRule(rule), rule])).values(),
 ];
 

@@ -1,5 +1,5 @@
 // The Handovers tab.
-import { saleLineOf, type LoanTables, type TransferRow, type SaleLine } from '#custody';
+import { happenedAtOf, saleLineOf, type LoanTables, type TransferRow, type SaleLine } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem, Badge } from '#web/kit/list.tsx';
@@ -93,7 +93,7 @@ function SettledOffers({ visit, tables, loans, sales, settled: { rows, next } }:
           <ListItem
             href={visit.to(pathOf(row))}
             title={describeMaterialAmount(visit, tables, { ...row, amount: row.accepted ?? row.amount })}
-            detail={describeRoute(visit, giverOf(row), row.to, row.arrivedAt ?? row.settledAt ?? row.offeredAt)}
+            detail={describeRoute(visit, giverOf(row), row.to, happenedAtOf(row))}
           >
             <OutcomeBadge visit={visit} loans={loans} line={lineOf(row)} row={row} />
           </ListItem>

@@ -1,5 +1,12 @@
 // Shows a request that is met in several loads: the loads sent so far, the amount still wanted, and what to offer next.
-import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
+import {
+  happenedAtOf,
+  transferById,
+  type CustodyTables,
+  type LotRow,
+  type RequestRow,
+  type TransferRow,
+} from '#custody';
 import { compare, convert, dimensionOf, isPositive, type Quantity, quantityOf, subtract } from '#kernel';
 import { toAmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
@@ -110,7 +117,7 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
                 amount: formatExactQuantity(visit, loadQuantityOf(load)),
               })}
             </a>{' '}
-            <span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>
+            <span>{visit.say.day(happenedAtOf(load))}</span>
           </li>
         ))}
       </ul>

@@ -49,7 +49,9 @@ export class PlacePages {
     const place = tables.place.get(id);
     if (!place || !maySeePlace(visit.viewer, place)) return notFound('place', id);
     const { material } = parseLotFilters(visit);
-    const { rows, sums } = await runInSteps(filterAndSumLots(lotsAt(tables, place), visit.viewer, { material }));
+    const { rows, sums } = await runInSteps(
+      filterAndSumLots(tables, lotsAt(tables, place), visit.viewer, { material }),
+    );
     const page = paginate(
       visit,
       rows.toSorted((a, b) => b.since - a.since),

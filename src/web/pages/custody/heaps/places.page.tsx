@@ -16,7 +16,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../lots/inline-registration.ts';
 import { partyRelativeToReader } from '../lots/naming.ts';
-import { StockAndLots, type StockPageProps } from '../lots/stock.page.tsx';
+import { hasStock, StockAndLots, type StockPageProps } from '../lots/stock.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
 import { isKeeper } from '../recorded-handovers/handover-options.ts';
 import { readsCommunity } from '#kernel';
@@ -124,7 +124,7 @@ export function PlacePage(seen: StockPageProps & { readonly place: PlaceRow }) {
   const { visit, place, stock } = seen;
   const { heaps, counts, names } = visit.words.custody;
   const actsFor = (party: string): boolean => !visit.isPast && viewerActsFor(visit, party, 'transfers');
-  const isStocked = stock.weighed.length + stock.unweighed.length > 0;
+  const isStocked = hasStock(seen);
   const mayCount = isStocked && [place.party, ...seen.rows.map(({ custodian }) => custodian)].some(actsFor);
   const actions = (
     <>

@@ -1,6 +1,7 @@
 // A loan on its lot's page, with the one step that the reader can take: accept it, give it back, or record its return.
 import type { ComponentChildren } from 'preact';
 import {
+  happenedAtOf,
   isLoanOverdue,
   viewerActsFor,
   type CustodyTables,
@@ -57,10 +58,10 @@ export function PutBackNotice({
   readonly handover: LoanHandoverRow | undefined;
 }) {
   const { cameBack, calledOff } = visit.words.custody.loans.putBack;
-  const { state, from, to, arrivedAt, settledAt, offeredAt } = transfer;
+  const { state, from, to } = transfer;
   const told = {
     goods: describeMaterialAmount(visit, tables, transfer),
-    day: visit.say.day(arrivedAt ?? settledAt ?? offeredAt),
+    day: visit.say.day(happenedAtOf(transfer)),
   };
   return (
     <p class="quote">

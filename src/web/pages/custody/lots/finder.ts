@@ -15,7 +15,6 @@ import { maySee } from '#kernel';
 import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import { describeLoan } from '../loans/describe-loan.ts';
-import { withoutOutsiders } from './community-stock.ts';
 import { describeMaterialAmount, formatLotName, formatLotNumber } from './naming.ts';
 
 /** How many of the materials that match to list the lots of. */
@@ -28,8 +27,7 @@ const ownParties = ({ viewer: { person, parties } }: Visit) => (person === undef
 
 function describeStock(visit: Visit, tables: CustodyTables, material: string): string[] {
   const { search } = visit.words;
-  const all = sumBalancesSync(tables, visit.viewer, { material });
-  const { balanced, unbalanced } = withoutOutsiders(visit, tables, {}, all);
+  const { balanced, unbalanced } = sumBalancesSync(tables, visit.viewer, { material });
   const sums = [...balanced, ...unbalanced].map(({ quantity, lots }) =>
     search.stock({ amount: visit.formatQuantity(quantity), count: lots, formatted: visit.say.number(lots) }),
   );

@@ -9,9 +9,11 @@ import {
   OfferCustody,
   WithdrawOffer,
 } from '#custody/lots/lot.commands.ts';
+import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import {
   chainOfCustody,
+  datedAsItHappened,
   withoutCancelledLinks,
   lotById,
   publicLotFactsOf,
@@ -41,7 +43,7 @@ import type { Visit } from '#web/visit.ts';
 import { loadLotActions } from './actions.ts';
 import { loadLotPageParts } from './capabilities.ts';
 import { withLaterEntries } from '../ledger/later.page.tsx';
-import { custodyTimelineMarks, datedAsItHappened, type PresentLotState } from './lot.ts';
+import { custodyTimelineMarks, type PresentLotState } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
 import { renderAvailability } from './availability.tsx';
 import { inputsOf, formatLotName } from './naming.ts';
@@ -71,6 +73,7 @@ export class LotPages {
     private readonly views: Views,
     private readonly publicUrl: PublicUrl,
     private readonly executor: CommandExecutor,
+    private readonly chains: CustodyChains,
   ) {}
 
   @Page(':lot')
@@ -142,6 +145,7 @@ export class LotPages {
       tables,
       row,
       chain: datedAsItHappened(await visit.read(ledgerView), chain),
+      spans: await this.chains.read(row.key, visit.position, viewer),
       parts,
       availability: await renderAvailability({ visit, row, isOnHold, folds: this.executor.folds }),
       bindings: listDatedBindings(governance, row.material, now, inputsOf(row)),

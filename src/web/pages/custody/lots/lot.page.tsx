@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { CustodyTables, LinkRow, LotRow } from '#custody';
+import type { CustodyTables, LinkRow, LotRow, Span } from '#custody';
 import type { DatedBinding, StandingBarrier } from '#governance';
 import { describeStart } from '#web/pages/governance/proposals/start.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
@@ -18,7 +18,7 @@ import type { LotActionData } from './actions.ts';
 import { LotActions } from './actions.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts, Link } from './custody-pages.ts';
-import { CustodyTimeline } from './custody-timeline.page.tsx';
+import { CustodyTimeline } from '../custody-chain/custody-timeline.page.tsx';
 import {
   describeEventsSinceViewedTime,
   describeDifferencesFromToday,
@@ -40,7 +40,9 @@ export interface LotPageProps {
   readonly row: LotRow;
   readonly parts: readonly LotParts[];
   readonly availability: VNode | undefined;
+  /** The lot's own links. Its `spans` go back through the heaps that it was split off. */
   readonly chain: readonly LinkRow[];
+  readonly spans: readonly Span[];
   readonly bindings: readonly DatedBinding[];
   readonly barriers: readonly StandingBarrier[];
   /** The open votes on protocols for this material that await the reader's ballot. */
@@ -209,12 +211,17 @@ function LotHeadlineActions({ visit, row, chain, parts, actions }: LotPageProps)
   );
 }
 
+/** The chain as if its last span had not begun. */
+const withoutLastSpan = (spans: readonly Span[]): Span[] =>
+  spans.slice(0, -1).map((span, index, rest) => (index === rest.length - 1 ? { ...span, to: null } : span));
+
 export function LotPage(props: LotPageProps) {
-  const { visit, tables, row, chain, bindings, present, actions, refusal, parts } = props;
+  const { visit, tables, row, chain, spans, present, actions, refusal, parts } = props;
   const isFilled = row.amount !== '0';
   const isMixed = parts.some((part) => part.isMixed);
   const custodian = parts.find((part) => part.holder)?.holder ?? row.custodian;
   const isStillLent = custodian !== row.custodian && chain.at(-1)?.how === 'entrusted';
+  const shown = isStillLent ? withoutLastSpan(spans) : spans;
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
@@ -233,13 +240,7 @@ export function LotPage(props: LotPageProps) {
       {actions && <PendingAnswers visit={visit} row={row} actions={actions} parts={parts} />}
       <div class="lead">
         {props.availability}
-        {isFilled && chain.length > 1 && (
-          <CustodyTimeline
-            visit={visit}
-            chain={isStillLent ? chain.slice(0, -1) : chain}
-            bindings={bindings.filter(({ clauses }) => clauses.length > 0)}
-          />
-        )}
+        {shown.length > 1 && <CustodyTimeline visit={visit} spans={shown} />}
       </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
         <div>

@@ -13,7 +13,6 @@ import {
   describeMaterialAmount,
   partyAsObject,
 } from './naming.ts';
-import type { LedgerTables } from '#custody/ledger';
 
 /** Keeps a short name on one line, using non-breaking spaces. */
 const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
@@ -120,17 +119,6 @@ export function describeCustodyLink(
       ].join(' ');
     }
   }
-}
-
-/** Dates each link by when it happened, which is earlier than when it was recorded if it was entered late. */
-export function datedAsItHappened({ entry }: LedgerTables, chain: readonly LinkRow[]): LinkRow[] {
-  let latest = '';
-  return chain.map((link) => {
-    const happenedAt = entry.get(`${link.since}.0`)?.at ?? link.at;
-    // Late entries are checked by the day only, so one can be dated before the link that it follows.
-    if (happenedAt > latest) latest = happenedAt;
-    return { ...link, at: latest };
-  });
 }
 
 /** A timeline mark for each link in the custody chain, titled with the recipient. */

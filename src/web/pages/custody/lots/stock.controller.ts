@@ -9,7 +9,6 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CataloguePage, MaterialPage, type CatalogueData } from './catalogue.page.tsx';
-import { withoutOutsiders } from './community-stock.ts';
 import { loadFactorsOf } from '../factors/factors.ts';
 import { withLaterEntries } from '../ledger/later.page.tsx';
 import { parseLotFilters, loadStockList } from './stock.ts';
@@ -19,8 +18,7 @@ import { renderLockedNotice } from '#web/pages/governance/mandates/locked-notice
 const MATERIALS_PER_PAGE = 20;
 
 async function loadCatalogueData(visit: Visit, tables: CustodyTables): Promise<CatalogueData> {
-  const all = visit.viewer.person === undefined ? undefined : await runInSteps(sumBalances(tables, visit.viewer));
-  const balances = all && withoutOutsiders(visit, tables, {}, all);
+  const balances = visit.viewer.person === undefined ? undefined : await runInSteps(sumBalances(tables, visit.viewer));
   return { visit, tables, balances, governance: await visit.read(protocolStatusView) };
 }
 

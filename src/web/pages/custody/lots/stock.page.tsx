@@ -1,6 +1,6 @@
 // The Stock tab: how much there is of each material, then the lots in short pages.
 import type { VNode } from 'preact';
-import { type CustodyTables, loanOfLot, type LoanTables, type LotRow, type LotSearch } from '#custody';
+import { type CustodyTables, isAboutOurStock, loanOfLot, type LoanTables, type LotRow, type LotSearch } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -38,7 +38,7 @@ export interface StockPageProps {
 /** Any further materials are folded away. */
 const MAX_MATERIALS = 14;
 
-const hasStock = ({ rows, stock }: StockPageProps): boolean =>
+export const hasStock = ({ rows, stock }: StockPageProps): boolean =>
   rows.length + stock.weighed.length + stock.unweighed.length > 0;
 
 /** Weighed materials get a bar relative to the largest. The others cannot be compared. */
@@ -153,7 +153,12 @@ function StockActions(props: StockPageProps) {
         {isStocked && <a href={visit.to('/containers')}>{custody.containers.title}</a>}
         {isStocked && <a href={buildHref(visit, '/labels', { ...asked })}>{custody.ledger.labels.title}</a>}
         {isStocked && (
-          <SpreadsheetLink visit={visit} list="/lots" filters={['search', 'material', 'custodian', 'owner']} />
+          <SpreadsheetLink
+            visit={visit}
+            list="/lots"
+            filters={['search', 'material', 'custodian', 'owner']}
+            always={isAboutOurStock(visit.viewer, asked) ? { ours: 'true' } : {}}
+          />
         )}
       </More>
     </>

@@ -2,6 +2,7 @@
 import type { Sentence } from '#messages';
 import { heapsView, isMixed } from '#custody/heaps';
 import {
+  isAboutOurStock,
   loansView,
   sumBalances,
   type Balance,
@@ -15,7 +16,7 @@ import { add, convert, isUuid, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence, partyRelativeToReader } from './naming.ts';
-import { describeHeldByOutsiders, describeWholeStock, listStock, withoutOutsiders } from './community-stock.ts';
+import { describeHeldByOutsiders, listStock } from './community-stock.ts';
 
 /** Reads the lot filters from the query string, ignoring empty ones. */
 export function parseLotFilters({ query }: Pick<Visit, 'query'>): LotSearch {
@@ -65,7 +66,8 @@ function stockHeadingOf(
   const sum =
     material === undefined ? amount : materials.of({ amount, material: materialInSentence(visit, tables, material) });
   const party = custodian ?? owner;
-  if (party === undefined) return describeWholeStock(visit, tables, asked, sum);
+  if (isAboutOurStock(visit.viewer, asked)) return materials.stock.inStock({ sum });
+  if (party === undefined) return materials.stock.total({ who: materials.stock.has.you, sum });
   const { is, name } = partyRelativeToReader(visit, party);
   return materials.stock.total({ who: materials.stock[custodian === undefined ? 'owns' : 'holds'][is]({ name }), sum });
 }
@@ -75,8 +77,7 @@ const CUBIC_METRES_FROM = 10_000;
 export const inLargeUnits = (quantity: Quantity): Quantity =>
   quantity.unit === 'LTR' && Number(quantity.amount) >= CUBIC_METRES_FROM ? convert(quantity, 'MTQ') : quantity;
 
-export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Stock {
-  const balances = withoutOutsiders(visit, tables, asked, all);
+export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSearch, balances: Balances): Stock {
   const toNumber = ({ amount }: Quantity): number => Number(amount);
   const most = Math.max(...balances.balanced.map(({ quantity }) => toNumber(quantity)));
   const toDisplayedSum = ({ material, quantity }: Balance): Sum => ({

@@ -25,7 +25,6 @@ export const materials = {
     inStock: sentence<{ sum: string }>('We have <b>{sum}</b> in stock.'),
     has: { you: 'Yours, or on offer to you: ' },
     noneLeft: sentence('We have <b>none left.</b>'),
-    booked: 'On the books: ',
     heldOutside: sentence<{ amount: string }>('Held by outsiders: <b>{amount}</b>'),
     ownedBy: message<{ name: string }>('owned by {name}'),
     heldAndOwnedBy: message<{ name: string }>('Held and owned by {name}'),
@@ -129,8 +128,17 @@ export const materials = {
         '{earlier}, {isLast, select, true {and } other {}}since {since} by {owner}',
       ),
     },
-    under: 'Under',
-    since: message<{ day: string }>('since {day}'),
+    from: message<{ began: string }>('From {began}.'),
+    fromLate: message<{ began: string; day: string }>('From {began}, entered on {day}.'),
+    disputed: 'This is the disputed handover.',
+    rule: message<{ rule: string; day: string }>('{rule} (in force from {day})'),
+    noRule: 'No rule covered the material then.',
+    findings: {
+      allowed: message<{ rules: string }>('This was allowed under {rules}.'),
+      breach: message<{ rules: string }>('This went against {rules}.'),
+      'before-the-rule': message<{ rules: string }>('This came before {rules}, so it is no breach.'),
+      'not-judged': message<{ rules: string }>('This was never checked against {rules}, because it was entered later.'),
+    },
   },
 
   rules: {

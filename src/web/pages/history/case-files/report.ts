@@ -23,9 +23,10 @@ import { tellAccount, type Chapter, type Telling } from './account.ts';
 import { tellElection } from './election.ts';
 import { tellMeeting } from './meeting.ts';
 import { capitalise, CaseFileNames } from './names.ts';
-import { valueAt } from '#custody';
+import { isLate, valueAt } from '#custody';
 import { describePrice } from '#web/pages/custody/trade/wording.ts';
-import { nameRules } from '#web/pages/custody/breaches/wording.ts';
+import { distinctRules } from '#web/pages/custody/breaches/wording.ts';
+import { describeFinding } from '#web/pages/custody/custody-chain/wording.ts';
 import { toldOutcomeOf, type TableVote } from '#governance';
 
 export interface Report {
@@ -238,8 +239,7 @@ class CaseFileReportBuilder {
         }),
       this.summary.wording?.loans[transfer],
       outcome.states[state],
-      found.broke &&
-        this.all.custody.breaches.broke({ rules: nameRules({ say: this.say, words: this.all }, found.broke) }),
+      ...this.tellDaysAndRules(found),
       arrived &&
         (firstRecorded
           ? outcome.corrected({ first: this.formatAmount(firstRecorded), last: this.formatAmount(arrived) })
@@ -250,6 +250,28 @@ class CaseFileReportBuilder {
       describePrice({ say: this.say, words: this.all }, { price, value: value ?? null }),
     ];
     return sentences.filter(Boolean).join(' ');
+  }
+
+  private tellDaysAndRules({
+    transfer,
+    happenedAt,
+    enteredAt,
+    broke,
+    predates,
+  }: HandoverFound): (string | undefined)[] {
+    if (!happenedAt || !enteredAt) return [];
+    const { say, all, summary } = this;
+    const { happened, happenedEarlier } = this.words.outcome;
+    const day = say.full(happenedAt);
+    const because = distinctRules(broke ?? predates ?? []).map(({ since = null, ...rule }) =>
+      rule.kind === 'expulsion' ? { kind: rule.kind, title: '', since } : { title: rule.title, since },
+    );
+    return [
+      isLate(happenedAt, enteredAt) ? happenedEarlier({ day, entered: say.full(enteredAt) }) : happened({ day }),
+      because.length > 0
+        ? describeFinding({ say, words: all }, { finding: broke ? 'breach' : 'before-the-rule', because })
+        : summary.wording?.rules?.[transfer],
+    ];
   }
 
   private describeHandoverCheck({ isOfferChecked }: HandoverFound): Lines {

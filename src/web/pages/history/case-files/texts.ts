@@ -103,6 +103,8 @@ export const caseFiles = {
       lapsed: 'The offer ended without being accepted.',
       cancelled: 'A keeper recorded the handover, and it was later cancelled.',
     },
+    happened: message<{ day: string }>('It happened on {day}.'),
+    happenedEarlier: message<{ day: string; entered: string }>('It happened on {day}, and was entered on {entered}.'),
     arrived: message<{ amount: string }>('Recorded on arrival: {amount}.'),
     corrected: message<{ first: string; last: string }>(
       'The amount that arrived was first recorded as {first}, and later corrected to {last}.',

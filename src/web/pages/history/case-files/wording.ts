@@ -11,6 +11,8 @@ import {
   salesView,
   type LoanRow,
 } from '#custody';
+import type { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
+import { describeFinding } from '#web/pages/custody/custody-chain/wording.ts';
 import { describeLoanHandover, returnDayOf } from '#web/pages/custody/loans/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#web/pages/defence/defence-log/refusal.ts';
@@ -123,6 +125,18 @@ async function describeSales(visit: Visit, things: RecordNames, { findings }: Se
   );
 }
 
+/** What the rules said of each handover, for a member's file. A verifier works out a breach from the entries instead. */
+async function describeRules(visit: Visit, things: RecordNames, chains: CustodyChains, { findings }: Selection) {
+  const sentences: Record<string, string> = {};
+  for (const { transfer, broke, predates } of listHandoversFound(findings)) {
+    const lot = things.transferRow(transfer)?.lot;
+    const spans = lot && !broke && !predates ? await chains.read(lot, visit.position, visit.viewer) : [];
+    const judged = spans.find(({ handover }) => handover?.transfer === transfer)?.handover;
+    if (judged) sentences[transfer] = describeFinding(visit.withFullDates(), judged);
+  }
+  return sentences;
+}
+
 async function describeGrounds(visit: Visit, attempt: string): Promise<string[]> {
   const { defence, people, caseFiles } = visit.words;
   const refusal = findRecordedRefusal(await visit.read(defenceLogView), visit.viewer, attempt);
@@ -154,6 +168,7 @@ export async function collectSentences(
   visit: Visit,
   { id }: Subject,
   selection: Selection,
+  chains: CustodyChains,
 ): Promise<Omit<Wording, 'labels'>> {
   const things = await RecordNames.of(visit);
   const { lot, refusal, meeting, votes } = selection.findings;
@@ -165,6 +180,7 @@ export async function collectSentences(
     matters,
     loans: await describeLoans(visit, things, selection, lot?.lot),
     sales: await describeSales(visit, things, selection),
+    rules: await describeRules(visit, things, chains, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],
     ...(votes && { options: await nameOptions(visit, selection, id), majorities: Object.fromEntries(majorities) }),
     ...(meeting && { votes: await describeTermsOfVotes(visit, meeting) }),

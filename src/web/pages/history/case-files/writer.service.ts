@@ -14,6 +14,7 @@ import {
 } from '#history/case-files';
 import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { timingOf } from '#custody';
 import { findInvited } from '#governance';
 import {
@@ -59,6 +60,7 @@ export class CaseFileWriter {
     private readonly log: LogReader,
     private readonly proofs: Proofs,
     private readonly files: EvidenceFiles,
+    private readonly chains: CustodyChains,
   ) {}
 
   /**
@@ -86,7 +88,7 @@ export class CaseFileWriter {
     const title = await buildCaseFileTitle(visit, subject, selection);
     const wording = {
       labels: keepLabelsInFindings(labels, findings),
-      ...(await collectSentences(visit, subject, selection)),
+      ...(await collectSentences(visit, subject, selection, this.chains)),
     };
     const proposal = await describeProposal(visit, subject);
     const tell = await createEventDescriber(visit, IN_FULL);

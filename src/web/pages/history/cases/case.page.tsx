@@ -2,6 +2,8 @@
 import { isOurPartyInView } from '#community';
 import { findPartySpokenFor, listYetToAnswer, judgesOf, type CaseRow, type StatementRow } from '#history/cases';
 import { materialInSentence } from '#web/pages/custody/lots/naming.ts';
+import type { Span } from '#custody';
+import { ChainList } from '#web/pages/custody/custody-chain/custody-timeline.page.tsx';
 import { answerDeadline } from '#governance';
 import {
   DisputeLayout,
@@ -30,6 +32,8 @@ interface Props {
   readonly row: CaseRow;
   readonly statements: readonly StatementRow[];
   readonly history: HistoryLines;
+  /** The chain of custody of the disputed lot. */
+  readonly spans: readonly Span[];
   readonly remedy: Remedy | undefined;
   /** Whoever spoke in or stepped aside from this case, or another about the same subject. */
   readonly leftOut: readonly string[];
@@ -239,6 +243,11 @@ export function CasePage(props: Props) {
       {loan !== undefined && (
         <Section title={visit.words.custody.loans.steps.lent}>
           <p>{loan}</p>
+        </Section>
+      )}
+      {props.spans.length > 0 && (
+        <Section class="hands" title={visit.words.materials.hands.title}>
+          <ChainList visit={visit} spans={props.spans} disputed={row.subject} />
         </Section>
       )}
       <Statements {...props} />

@@ -1,7 +1,8 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { materialCustodyView } from '#custody';
+import { materialCustodyView, type CustodyTables, type Span } from '#custody';
+import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import {
   AddCaseStatement,
   CloseRemedy,
@@ -51,6 +52,7 @@ export class CasePages {
     private readonly log: LogReader,
     private readonly outlooks: CaseOutlooks,
     private readonly pages: Pages,
+    private readonly chains: CustodyChains,
   ) {}
 
   @Page('')
@@ -109,6 +111,7 @@ export class CasePages {
       leftOut: listLeftOutOfDraw(await visit.read(casesView), row.subject),
       rulesPath: await this.findRulesPath(visit, row),
       history: await this.loadSubjectHistory(visit, row),
+      spans: await this.readChain(visit, tables.custody, row),
       remedy: row.state === 'upheld' ? await suggestRemedy(visit, tables, row) : undefined,
       mayJudge: await mayRunCommand(new GiveCaseOpinion(), opinion),
       maySpeak: await mayRunCommand(new AddCaseStatement(), { statement }),
@@ -142,6 +145,16 @@ export class CasePages {
       limit: ENTRIES_BEFORE_HANDOVER,
     });
     return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
+  }
+
+  /** Nothing changed hands in a refusal. */
+  private async readChain(
+    { viewer, position }: Visit,
+    custody: CustodyTables,
+    { about, subject }: CaseRow,
+  ): Promise<Span[]> {
+    const lot = about === 'lot' ? subject : custody.transfer.get(subject)?.lot;
+    return lot === undefined ? [] : this.chains.read(lot, position, viewer);
   }
 
   /** The material's page as it was at the disputed handover or refusal. */

@@ -1,5 +1,5 @@
 // Lists the disputes of votes and of material together.
-import type { TransferRow } from '#custody';
+import { happenedAtOf, type TransferRow } from '#custody';
 import { DisputeListItem } from '#web/pages/governance/disputes/layout.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
@@ -38,11 +38,13 @@ export function DisputeListPage({ visit, tables, disputes: { rows, next }, hando
       {handovers.length > 0 && (
         <Section title={list.handovers}>
           <List>
-            {handovers.map(({ key, material, settledAt, offeredAt }) => (
+            {handovers.map((row) => (
               <ListItem
-                title={describeSubject(visit, tables, { about: 'handover', subject: key, material }).title}
-                href={`/transfers/${key}/arrival`}
-                detail={visit.say.dayAndTime(settledAt ?? offeredAt)}
+                title={
+                  describeSubject(visit, tables, { about: 'handover', subject: row.key, material: row.material }).title
+                }
+                href={`/transfers/${row.key}/arrival`}
+                detail={visit.say.dayAndTime(happenedAtOf(row))}
               />
             ))}
           </List>

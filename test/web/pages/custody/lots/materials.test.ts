@@ -1,11 +1,11 @@
 // The wording and drawings of the material pages: a lot's owner and history, the stock, and each material's look.
 import { describe, expect, test } from '@jest/globals';
 import { PUBLIC, type PartyEvent, type PersonEvent } from '#community';
-import { materialCustodyView, type Balances, type LinkRow, type LotRow } from '#custody';
+import { materialCustodyView, type Balances, type LinkRow, type LotRow, Span } from '#custody';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
 import { toPlainText } from '#messages';
 import { patternStyleOf } from '#web/kit/material.tsx';
-import { placeLabels, splitIntoStays, axisTicks } from '#web/pages/custody/lots/custody-timeline.ts';
+import { placeLabels, splitIntoStays, axisTicks } from '#web/pages/custody/custody-chain/custody-timeline.ts';
 import {
   describeEventsSinceViewedTime,
   lotHeadingOf,
@@ -67,6 +67,7 @@ const LOT: LotRow = {
   mergedInto: null,
   madeOf: null,
   heldFrom: NOON,
+  limitsFrom: NOON,
   location: 'Carnival Ground',
   provenance: 'a dissolved warehouse',
   model: 'segregated',
@@ -178,11 +179,13 @@ describe('the record of who signed', () => {
 describe('the custody bar', () => {
   const days = (n: number): Instant => after(NOON, { days: n });
   const until = msOf(days(100));
+  const span = (custodian: string, from: Instant) => ({ custodian, owner: COMMUNITY, from }) as Span;
+  const first = span(COMMUNITY, NOON);
   const chain = [
-    intake,
-    link('ground', days(50)),
-    link('tidal', days(80)),
-    link('ground', after(days(80), { hours: 2 })),
+    first,
+    span('ground', days(50)),
+    span('tidal', days(80)),
+    span('ground', after(days(80), { hours: 2 })),
   ];
 
   test('has a segment for each stay, and the ownership bar has one for each owner', () => {
@@ -209,9 +212,9 @@ describe('the custody bar', () => {
   });
 
   test('uses a list instead when there are too many labels', () => {
-    const many = Array.from({ length: 12 }, (_, n) => link(`party-${n}`, days(80 + n)));
+    const many = Array.from({ length: 12 }, (_, n) => span(`party-${n}`, days(80 + n)));
     expect(
-      placeLabels(splitIntoStays([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
+      placeLabels(splitIntoStays([first, ...many], 'custodian', until), (who) => `The place called ${who}`),
     ).toBeUndefined();
   });
 

@@ -1,5 +1,5 @@
 // Lays out a lot's custody timeline: a bar with one segment per stay, plus its labels and axis ticks.
-import type { LinkRow } from '#custody';
+import type { Span } from '#custody';
 import { msOf } from '#kernel';
 
 /**
@@ -15,14 +15,14 @@ export interface Stay {
 }
 
 /** Splits a custody chain into consecutive stays, by custodian or by owner. The last one ends at `until` (epoch ms). */
-export function splitIntoStays(chain: readonly LinkRow[], by: 'custodian' | 'owner', until: number): Stay[] {
+export function splitIntoStays(chain: readonly Span[], by: 'custodian' | 'owner', until: number): Stay[] {
   const changes = chain.filter((link, i) => i === 0 || link[by] !== chain[i - 1]?.[by]);
-  const begins = changes[0] ? msOf(changes[0].at) : until;
+  const begins = changes[0] ? msOf(changes[0].from) : until;
   const whole = Math.max(1, until - begins);
   return changes.map((link, i) => {
     const next = changes[i + 1];
-    const from = msOf(link.at);
-    const to = next ? msOf(next.at) : begins + whole;
+    const from = msOf(link.from);
+    const to = next ? msOf(next.from) : begins + whole;
     return { party: link[by], from, to, at: (from - begins) / whole, part: (to - from) / whole };
   });
 }

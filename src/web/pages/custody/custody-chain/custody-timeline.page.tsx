@@ -1,21 +1,26 @@
-import type { LinkRow } from '#custody';
-import type { DatedBinding } from '#governance';
+// A lot's chain of custody, as a list and as bars along its time.
+import { isLate, type Span } from '#custody';
 import { msOf } from '#kernel';
 import { toTimeLeft } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { placeLabels, splitIntoStays, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
-import { describeOwner, partyRelativeToReader } from './naming.ts';
+import { describeOwner, partyRelativeToReader } from '../lots/naming.ts';
+import { describeFinding } from './wording.ts';
 
 const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
 
 const MINUTE = 60_000;
 
-/** A part that is split off to be handed over has such a first stay, however long it lay in its heap. */
-const isInstant = ({ from, to }: Stay): boolean => to - from < MINUTE;
+type Length = Pick<Stay, 'from' | 'to'>;
+
+const nameHolder = (visit: Visit, party: string): string =>
+  visit.words.materials.who(partyRelativeToReader(visit, party));
+
+const isInstant = ({ from, to }: Length): boolean => to - from < MINUTE;
 
 /** Formats the length of a stay in its largest unit, such as `132 days` or `2 hours`. */
-function formatStayLength({ words: { time } }: Visit, { from, to }: Stay): string {
+function formatStayLength({ words: { time } }: Visit, { from, to }: Length): string {
   const { days, hours, minutes } = toTimeLeft(to - from);
   if (days > 0) return time.lasting({ count: days, unit: 'days' });
   return time.lasting(hours > 0 ? { count: hours, unit: 'hours' } : { count: minutes, unit: 'minutes' });
@@ -37,7 +42,7 @@ function describeOwners(visit: Visit, [first, ...later]: readonly Stay[]): strin
   );
 }
 
-function describeStayLength(visit: Visit, stay: Stay, isLast: boolean): string {
+function describeStayLength(visit: Visit, stay: Length, isLast: boolean): string {
   const { hands } = visit.words.materials;
   if (isInstant(stay)) return isLast ? hands.just : hands.until({ day: visit.say.day(stay.to) });
   return isLast
@@ -148,97 +153,66 @@ function TimelineAxis({
   );
 }
 
-/**
- * If a protocol's bar starts after this fraction of the timeline, its label goes to the left of the bar instead of
- * above it.
- */
-const LATE = 0.5;
-
-/** Names each protocol that binds the lot. One that is younger than the lot gets a bar from its start. */
-function ProtocolBands({
-  visit,
-  bindings,
-  from,
-  to,
-}: {
+interface ChainProps {
   readonly visit: Visit;
-  readonly bindings: readonly DatedBinding[];
-  readonly from: number;
-  readonly to: number;
-}) {
-  const { say } = visit;
+  readonly spans: readonly Span[];
+}
+
+/** Each holder, with when the lot came to them and what the rules said. */
+export function ChainList({ visit, spans, disputed }: ChainProps & { readonly disputed?: string }) {
   const { hands } = visit.words.materials;
+  function describe({ from, enteredAt, handover, custodian, owner }: Span): string {
+    const began = visit.say.dayAndTime(from);
+    const isDisputed = handover !== null && handover.transfer === disputed;
+    const isUneventful = handover?.finding === 'allowed' && handover.inForce.length === 0;
+    return [
+      isDisputed && hands.disputed,
+      isLate(from, enteredAt) ? hands.fromLate({ began, day: visit.say.day(enteredAt) }) : hands.from({ began }),
+      owner !== custodian && `${hands.owned.first(describeOwner(visit, owner))}.`,
+      handover && (isDisputed || !isUneventful) && describeFinding(visit, handover),
+    ]
+      .filter(Boolean)
+      .join(' ');
+  }
   return (
-    <>
-      {bindings.map(({ protocol, title, coversSince }) => {
-        const at = Math.max(0, (msOf(coversSince) - from) / (to - from));
-        const href = visit.to(`/protocols/${protocol}`);
-        const since = hands.since({ day: say.day(coversSince) });
-        return (
-          <div class={at > LATE ? 'late' : undefined}>
-            <p>
-              {hands.under}{' '}
-              <a href={href}>
-                <b>{title}</b>
-              </a>{' '}
-              {since}
-            </p>
-            {at > 0 && (
-              <svg class="band" width="100%" height="20">
-                <text class="beside" x={formatPercent(at)} dx="-10" y="16" text-anchor="end">
-                  {hands.under}{' '}
-                  <a href={href}>
-                    <tspan class="strong">{title}</tspan>
-                  </a>{' '}
-                  {since}
-                </text>
-                <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" class="k-defence" />
-                <rect x={formatPercent(at)} width={formatPercent(1 - at)} height="20" fill="url(#c-defence)" />
-              </svg>
+    <ol>
+      {spans.map((span) => (
+        <li>
+          <b>{nameHolder(visit, span.custodian)}</b>{' '}
+          <span>
+            {describeStayLength(
+              visit,
+              { from: msOf(span.from), to: span.to ? msOf(span.to) : visit.say.now },
+              !span.to,
             )}
-          </div>
-        );
-      })}
-    </>
+          </span>{' '}
+          <p>{describe(span)}</p>
+        </li>
+      ))}
+    </ol>
   );
 }
 
-export function CustodyTimeline({
-  visit,
-  chain,
-  bindings,
-}: {
-  readonly visit: Visit;
-  readonly chain: readonly LinkRow[];
-  readonly bindings: readonly DatedBinding[];
-}) {
-  const { say } = visit;
+export function CustodyTimeline({ visit, spans }: ChainProps) {
   const { hands } = visit.words.materials;
-  const first = chain[0];
+  const [first] = spans;
   if (!first) return null;
-  const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));
-  const stays = splitIntoStays(chain, 'custodian', say.now);
-  const owners = splitIntoStays(chain, 'owner', say.now);
-  const placed = stays.length > 1 ? placeLabels(stays, nameOf) : undefined;
-  const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
-  // The holders' bar has its own labels, and the axis would stand far below it.
-  const hasAxis = owners.length > 1 || bindings.some((one) => one.coversSince > first.at);
+  const end = spans.at(-1)?.to;
+  const from = msOf(first.from);
+  const to = Math.max(end ? msOf(end) : visit.say.now, from + 1);
+  const stays = splitIntoStays(spans, 'custodian', to);
+  const owners = splitIntoStays(spans, 'owner', to);
+  // The labels speak of the last holder as the present one.
+  const placed = stays.length > 1 && !end ? placeLabels(stays, (party) => nameHolder(visit, party)) : undefined;
   return (
     <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
       {placed && <StayLabelsAbove visit={visit} placed={placed} />}
       {stays.length > 1 && <StaysBar stays={stays} kind="custody" height={56} />}
       {placed && <StayLabelsBelow visit={visit} placed={placed} />}
-      <ol>
-        {stays.map((stay, i) => (
-          <li>
-            <b>{nameOf(stay.party)}</b> <span>{describeStayLength(visit, stay, i === stays.length - 1)}</span>
-          </li>
-        ))}
-      </ol>
+      <ChainList visit={visit} spans={spans} />
       <p>{describeOwners(visit, owners)}</p>
       {owners.length > 1 && <StaysBar stays={owners} kind="community" height={20} />}
-      <ProtocolBands visit={visit} bindings={bindings} {...span} />
-      {hasAxis && <TimelineAxis visit={visit} {...span} />}
+      {owners.length > 1 && <TimelineAxis visit={visit} from={from} to={to} />}
     </Section>
   );
 }

@@ -1,0 +1,46 @@
+// The protocols and barriers that covered a material at earlier moments.
+import { CHARTER_STREAM } from '#community';
+import { readStreamHistory } from '#event-log';
+import { barriersCovering, mandatesView, protocolsCovering, protocolStatusView } from '#governance';
+import type { LogReader, Views } from '#http';
+import { msOf, type Instant } from '#kernel';
+import type { Covering } from './finding.ts';
+
+/** A lot's material, and what it was made of. */
+export interface Covered {
+  readonly material: string;
+  readonly madeOf: readonly string[];
+}
+
+/** Reads the rules once for each state of the charter, since a long chain has far more handovers than that. */
+export class PastRules {
+  private changes: number[] | undefined;
+  private readonly states = new Map<number, ReturnType<PastRules['readState']>>();
+
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+  ) {}
+
+  /** @param entry the log position of what happened then. Rules that came later in the same instant do not count. */
+  async covering({ material, madeOf }: Covered, time: Instant, entry: number): Promise<Covering> {
+    this.changes ??= Array.from(readStreamHistory(this.log, CHARTER_STREAM), ({ position }) => position);
+    const position = Math.min(this.log.positionAt(msOf(time)), entry);
+    const changedAt = this.changes.findLast((change) => change <= position) ?? 0;
+    const reading = this.states.get(changedAt) ?? this.readState(changedAt);
+    this.states.set(changedAt, reading);
+    const state = await reading;
+    return {
+      // After an outage, a protocol's end is recorded later than it was due.
+      protocols: protocolsCovering(state, material, time, madeOf).filter(({ until }) => until === null || time < until),
+      barriers: barriersCovering(state, material, time, madeOf),
+    };
+  }
+
+  private async readState(position: number) {
+    const at = { asOf: position, waitFor: position };
+    const protocols = [...(await this.views.read(protocolStatusView, at)).tables.protocol.scan()];
+    const barriers = [...(await this.views.read(mandatesView, at)).tables.barrier.scan({ state: 'raised' })];
+    return { protocol: { scan: () => protocols }, barrier: { scan: () => barriers } };
+  }
+}
