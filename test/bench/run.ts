@@ -9,6 +9,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['append', () => import('./append.bench.ts')],
   ['asof', () => import('./asof.bench.ts')],
   ['backup', () => import('./backup.bench.ts')],
+  ['chain', () => import('./chain.bench.ts')],
   ['crawl', () => import('./crawl.bench.ts')],
   ['custody', () => import('./custody.bench.ts')],
   ['dashboard', () => import('./dashboard.bench.ts')],

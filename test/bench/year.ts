@@ -20,7 +20,7 @@ const partyOf = (n: number): string => idOf('party', n);
 /** Protocol `n` keeps material `n` here. The other materials are sold. */
 const protocolOf = (n: number): string => `keep-${n}`;
 
-function enactProtocol(n: number): Chapter {
+export function enactProtocol(n: number): Chapter {
   const data = {
     proposal: idOf('enacting proposal', n),
     protocol: protocolOf(n),
