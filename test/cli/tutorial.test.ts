@@ -104,7 +104,24 @@ test('the tutorial has the setup and the commands of “Start here”', () => {
 
   const squeeze = (script: string): string => script.replace(/\\\n|\s|\/tmp\//g, '');
   const steps = squeeze(CHAPTERS.flatMap((chapter) => chapter.steps.map(({ script }) => script)).join(''));
-  const commands = tutorial.match(/^curl -sS \$URL\/proposals [^`]+|^api \$\w+ (POST|PUT) [^|]+/gm) ?? [];
+  const shared = tutorial.replace(/^### Ask who held it[^#]+/m, '');
+  const commands = shared.match(/^curl -sS \$URL\/proposals [^`]+|^api \$\w+ (POST|PUT) [^|]+/gm) ?? [];
   expect(commands).toHaveLength(7);
   expect(commands.filter((command) => !steps.includes(squeeze(command)))).toEqual([]);
+});
+
+shellTest('the API manual’s short path leads from an empty service to a community with members', async () => {
+  const place = temporaryDirectory();
+  const service = begin(['start', '--data', place.path, '--port', '0']);
+  try {
+    const [, url = ''] = await service.seen(/(http:\/\/[\d.]+:\d+)\D/);
+    const founding = `{\n${blocksOf(read('docs/api.md'), 'sh')}} > /dev/null`;
+    const members = `api $kaito GET "/members?waitFor=$(last .position)" | jq -r '.rows[].status'`;
+    const script = [`PATH=$PWD/bin:$PATH URL=${url}`, 'source examples/helpers.sh', founding, members];
+    expect(await runInBash(script.join('\n'), { url, data: place.path })).toBe('member\n'.repeat(4));
+  } finally {
+    service.interrupt();
+    await service.ended;
+    place.remove();
+  }
 });

@@ -14,7 +14,14 @@ const filesIn = (directory: string, ending: string): string[] =>
     .filter((file) => file.endsWith(ending))
     .map((file) => join(directory, file));
 
-const documents = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'src/README.md', ...filesIn('docs', '.md')];
+const documents = [
+  'README.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+  'src/README.md',
+  ...filesIn('docs', '.md'),
+];
 const source = filesIn('src', '.ts').map(read).join('\n');
 /** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
