@@ -32,7 +32,10 @@ const HANDOVER = objectOf<HandoverJudged>({
       'checked against a rule of that day which had ended or changed since.',
   },
   inForce: listOf(RULE, 'The protocols and barriers that covered the material at `statedAt`.'),
-  because: listOf(RULE, 'The rules that it broke, came before, or was never checked against. Empty if it was allowed.'),
+  because: listOf(
+    RULE,
+    'The rules that it broke, came before, or was never checked against. A rule that came later is in the first version that would have forbidden it. Empty if it was allowed.',
+  ),
 });
 
 export const NAMED = ['custodian', 'owner'] as const;

@@ -74,11 +74,20 @@ export class CustodyChains {
       const report = sold && breaches.ofSale.get(sold.sale);
       const breach = report && breaches.breach.require(report.breach);
       const line = breach?.lines.find((one) => one.transfer === transfer);
-      if (breach && line) return { ...facts, ...readOutcomeOfReport(governance, line, breach) };
+      if (breach && line) {
+        const { occurredAt, enteredAt: reportedAt } = breach;
+        const broke = line.broke.map((rule) => [rule, occurredAt] as const);
+        const predates = await Promise.all(
+          line.predates.map(async (rule) => [rule, await rules.findStart(rule, occurredAt, reportedAt)] as const),
+        );
+        return { ...facts, ...readOutcomeOfReport(governance, broke, predates) };
+      }
 
       const isKeepersLateSale = sold?.kind === 'outside' && sentAt !== null && enteredFor?.includes(to) === true;
       const whenEntered = statedAt === enteredAt ? then : await rules.covering(covered, enteredAt, since);
-      return { ...facts, ...findOutcomeOfEntry(then, whenEntered, isKeepersLateSale && since > judgingSince) };
+      const isJudgedOnItsDay = isKeepersLateSale && since > judgingSince;
+      const isToOutsider = custody.outsider.get(to) !== undefined;
+      return { ...facts, ...findOutcomeOfEntry(then, whenEntered, { isJudgedOnItsDay, isToOutsider }) };
     };
   }
 

@@ -1,9 +1,8 @@
 // Which rules covered a handover when it happened, and what came of them. Nothing is judged again here: a finding only
 // says what the service decided when the handover was entered.
-import { rulesOf } from '#community';
+import { rulesOf, type Clause } from '#community';
 import { findPhaseAt, type BindingProtocol, type GovernanceTables, type StandingBarrier } from '#governance';
-import { canonicalJson, type Instant } from '#kernel';
-import type { BreachLine } from '../breaches/breaches.view.ts';
+import { canonicalJson, msOf, type Instant } from '#kernel';
 import { idOfRule, type ForbiddingRule } from '../lot-state/sold-lot.events.ts';
 
 export const FINDINGS = ['allowed', 'breach', 'before-the-rule', 'not-judged'] as const;
@@ -52,9 +51,13 @@ export const listRules = ({ protocols, barriers }: Covering): RuleInForce[] => [
   })),
 ];
 
-/** Each rule once, in its version of that time. */
-function listVersionsAt(governance: GovernanceTables, rules: readonly ForbiddingRule[], at: Instant): RuleInForce[] {
-  return [...new Map(rules.map((one) => [idOfRule(one), one]))].map(([rule, one]) => {
+/** A rule, and a time at which the version that counts was in force. */
+type RuleAt = readonly [rule: ForbiddingRule, at: Instant];
+
+/** Each rule once, in the earliest of its versions. */
+function listVersions(governance: GovernanceTables, rules: readonly RuleAt[]): RuleInForce[] {
+  const latestFirst = rules.toSorted(([, a], [, b]) => msOf(b) - msOf(a));
+  return [...new Map(latestFirst.map((one) => [idOfRule(one[0]), one]))].map(([rule, [one, at]]) => {
     if (one.kind === 'expulsion')
       return { kind: one.kind, rule, title: governance.proposal.require(rule).title, proposal: rule, since: null };
     const kind = one.kind === 'barrier' ? one.kind : 'protocol';
@@ -70,25 +73,38 @@ const ALLOWED: Outcome = { finding: 'allowed', because: [] };
 /** The outcome of a sale that was reported, or marked as a breach. */
 export function readOutcomeOfReport(
   governance: GovernanceTables,
-  { broke, predates }: BreachLine,
-  { occurredAt, enteredAt }: { readonly occurredAt: Instant; readonly enteredAt: Instant },
+  broke: readonly RuleAt[],
+  predates: readonly RuleAt[],
 ): Outcome {
-  if (broke.length > 0) return { finding: 'breach', because: listVersionsAt(governance, broke, occurredAt) };
-  if (predates.length === 0) return ALLOWED;
-  return { finding: 'before-the-rule', because: listVersionsAt(governance, predates, enteredAt) };
+  if (broke.length > 0) return { finding: 'breach', because: listVersions(governance, broke) };
+  return predates.length > 0 ? { finding: 'before-the-rule', because: listVersions(governance, predates) } : ALLOWED;
+}
+
+interface Entering {
+  /** Whether it was also checked against its day's barriers, and such clauses as can be. */
+  readonly isJudgedOnItsDay: boolean;
+  readonly isToOutsider: boolean;
 }
 
 /**
  * The outcome of any other handover. It passed the rules in force when it was entered. But if it was backdated, rules
- * of its own day may have ended or changed by then.
- * @param isJudgedOnItsDay whether it was also checked against its day's barriers, and such clauses as can be
+ * of its own day that could have refused it may have ended or changed by then.
  */
-export function findOutcomeOfEntry(then: Covering, whenEntered: Covering, isJudgedOnItsDay: boolean): Outcome {
+export function findOutcomeOfEntry(
+  then: Covering,
+  whenEntered: Covering,
+  { isJudgedOnItsDay, isToOutsider }: Entering,
+): Outcome {
   const asked = new Set(whenEntered.protocols.flatMap(({ clauses }) => clauses.map((one) => canonicalJson(one))));
-  const protocols = then.protocols.filter(({ clauses }) =>
-    clauses.some((one) => !asked.has(canonicalJson(one)) && !(isJudgedOnItsDay && rulesOf(one).isJudgedOnItsDay)),
-  );
+  function isUnchecked(clause: Clause): boolean {
+    const rules = rulesOf(clause);
+    const couldRefuse = rules.effects(clause).includes('closes') && (isToOutsider || !rules.targetsOutsiders(clause));
+    return couldRefuse && !asked.has(canonicalJson(clause)) && !(isJudgedOnItsDay && rules.isJudgedOnItsDay);
+  }
   const hasEnded = ({ barrier }: StandingBarrier) => !whenEntered.barriers.some((one) => one.barrier === barrier);
-  const because = listRules({ protocols, barriers: isJudgedOnItsDay ? [] : then.barriers.filter(hasEnded) });
+  const because = listRules({
+    protocols: then.protocols.filter(({ clauses }) => clauses.some(isUnchecked)),
+    barriers: isToOutsider && !isJudgedOnItsDay ? then.barriers.filter(hasEnded) : [],
+  });
   return because.length === 0 ? ALLOWED : { finding: 'not-judged', because };
 }

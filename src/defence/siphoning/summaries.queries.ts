@@ -146,10 +146,13 @@ export function summariseGroup(tables: SiphoningTables, viewer: Viewer, group: G
   };
 }
 
+/** The latest handovers are among the last so many entered, even after a pile of old slips. */
+const LAST_ENTERED = 500;
+
 /** The group's latest handovers, newest first. */
 export const listLatestHandovers = ({ handover }: SiphoningTables, group: Group, limit: number) =>
   group
-    .flatMap((party) => handover.list({ where: { party }, order: 'newest', limit }).rows)
+    .flatMap((party) => handover.list({ where: { party }, order: 'newest', limit: LAST_ENTERED }).rows)
     .map((row): Entry & { readonly material: string } => ({ ...toHandoverEntry(row), material: row.material }))
     .toSorted((a, b) => byTime(b, a))
     .slice(0, limit);

@@ -10,7 +10,7 @@ import {
   type ForbiddingRule,
   type LotEvent,
 } from '#custody';
-import { defined, instantOf, msOf, type Instant, type Recorded } from '#kernel';
+import { canonicalJson, defined, instantOf, msOf, type Instant, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
 import { filterEventsByType } from './partial-log.ts';
 
@@ -47,6 +47,8 @@ interface Concerned {
   readonly rules: readonly ForbiddingRule[];
   /** The time whose version of the rules counts, in ms. */
   readonly at: number;
+  /** When the sale happened, if that was earlier. The first version after it with the same clause then counts. */
+  readonly after?: number;
 }
 
 const NONE: Concerned = { rules: [], at: 0 };
@@ -71,17 +73,24 @@ function findConcernedRules(
   const line = report?.data.lines.find((one) => one.lot === (split?.data.lot ?? lot));
   return {
     broke: mark ? { rules: mark.data.broke, at: msOf(mark.data.occurredAt) } : NONE,
-    predates: report && line ? { rules: line.predates, at: report.time } : NONE,
+    predates: report && line ? { rules: line.predates, at: report.time, after: msOf(report.data.occurredAt) } : NONE,
   };
 }
 
-/** The entry that had last put the rule in force by a time. An expulsion has none. */
-const findEnactment = (entries: readonly Recorded[], rule: ForbiddingRule, at: number): Recorded | undefined =>
-  (entries as readonly Recorded<CharterEvent>[]).findLast(({ type, data, time }) => {
-    if (time > at) return false;
-    if (type === 'ProtocolEnacted') return 'protocol' in rule && data.protocol === rule.protocol;
-    return type === 'BarrierRaised' && 'barrier' in rule && data.proposal === rule.barrier;
-  });
+/** The entries that put a rule in force: first the one that counts, then any that it is compared with. */
+function listEnactments(entries: readonly Recorded[], rule: ForbiddingRule, { at, after }: Concerned): Recorded[] {
+  const events = (entries as readonly Recorded<CharterEvent>[]).filter(({ time }) => time <= at);
+  if (rule.kind === 'expulsion') return [];
+  if (rule.kind === 'barrier')
+    return filterEventsByType(events, 'BarrierRaised').filter(({ data }) => data.proposal === rule.barrier);
+  const versions = filterEventsByType(events, 'ProtocolEnacted').filter(({ data }) => data.protocol === rule.protocol);
+  const latest = versions.at(-1);
+  if (!latest) return [];
+  const clauseOf = ({ data }: typeof latest) =>
+    canonicalJson(data.clauses.find(({ id }) => id === rule.clause) ?? null);
+  const first = versions.find((one) => one.time > (after ?? at) && clauseOf(one) === clauseOf(latest));
+  return [...new Set([first ?? latest, latest])];
+}
 
 /** The enactments of the rules that a handover broke or came before. `entries` has its lot's history and its reports. */
 export function listEnactmentsBehind(
@@ -89,15 +98,15 @@ export function listEnactmentsBehind(
   entries: readonly Recorded[],
   offer: Recorded<LotEvent>,
 ): Recorded[] {
-  return Object.values(findConcernedRules(entries, offer)).flatMap(({ rules, at }) =>
-    rules.flatMap((rule) => findEnactment(readStreamEvents(log, CHARTER_STREAM), rule, at) ?? []),
+  return Object.values(findConcernedRules(entries, offer)).flatMap((concerned) =>
+    concerned.rules.flatMap((rule) => listEnactments(readStreamEvents(log, CHARTER_STREAM), rule, concerned)),
   );
 }
 
 export function deriveRulesOfHandover(entries: readonly Recorded[], offer: Recorded<LotEvent>) {
-  function withDates({ rules, at }: Concerned): DatedRule[] | undefined {
-    const dated = rules.map((rule) => {
-      const enactment = findEnactment(entries, rule, at);
+  function withDates(concerned: Concerned): DatedRule[] | undefined {
+    const dated = concerned.rules.map((rule) => {
+      const [enactment] = listEnactments(entries, rule, concerned);
       return enactment ? { ...rule, since: instantOf(enactment.time) } : rule;
     });
     return dated.length > 0 ? dated : undefined;

@@ -51,7 +51,7 @@ export interface Wording {
   readonly loans: Readonly<Record<string, string>>;
   /** Who sold what to whom, by the id of the transfer. Files from earlier versions tell a sale as an offer. */
   readonly sales?: Readonly<Record<string, string>>;
-  /** By transfer, what the rules said of a handover that neither broke nor came before one. Versions before 2.0 lack it. */
+  /** By transfer, what the rules forbid that a handover broke or came before, or else their finding. Versions before 2.0 lack it. */
   readonly rules?: Readonly<Record<string, string>>;
   /** Why a refusal was made, as its page says it. */
   readonly grounds: readonly string[];

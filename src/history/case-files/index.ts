@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { caseFileCheck } from './check.ts';
 import { caseFileEntries, caseFileRoster, smallCaseFileEntries } from './choose.ts';
 
+export type { DatedRule } from './breaches.ts';
 export type { CaseOpening } from './cases.ts';
 export * from './check.ts';
 export * from './choose.ts';

@@ -97,15 +97,17 @@ describe('a sale that was forbidden on its day, and entered after the repeal', (
   test('the chain’s spreadsheet has the finding and the rule', async () => {
     const headers = { authorization: `Bearer ${town.mara.token}` };
     const csv = await (await fetch(`${town.url}/lots/${sold.part}/custody.csv`, { headers })).text();
-    expect(csv).toContain(`,breach,${sold.protocol},${sold.protocol}`);
+    expect(csv).toContain(`,Breach,${sold.protocol},${sold.protocol}`);
+    expect(csv).not.toContain('{');
   });
 });
 
-test('a sale from before the rule is no breach, and its case file has the rule and all three days', async () => {
+test('a sale from before the rule’s first version is no breach, and its case file has the rule and all three days', async () => {
   const { material, heap, protocol } = await openHeap();
   const soldAt = town.in({});
   await town.passes({ days: 2 });
   const enactedAt = await enact(protocol, keepsAtHome(material));
+  await enact(protocol, [...keepsAtHome(material), { ...keepsAtHome(town.glass)[0], id: 'glass' }]);
   const part = await town.report(heap, 57, soldAt);
   const enteredAt = town.in({});
   const { handover } = (await town.chainOf(part))[1]!;
@@ -116,15 +118,17 @@ test('a sale from before the rule is no breach, and its case file has the rule a
   });
 
   const dispute = await town.disputes(town.oren, { lot: part, transfer: handover!.transfer });
-  const { told, summary } = await town.file(town.oren, `case/${dispute}`);
+  const { told } = await town.file(town.oren, `case/${dispute}`);
   expect(told).toMatch(
     new RegExp(
       `It happened on \\w+ ${inWords(soldAt)}.*, and was entered on \\w+ ${inWords(enteredAt)}.* ` +
-        `This came before “${protocol}” \\(in force from ${inWords(enactedAt)} \\d{4}\\), so it is no breach`,
+        `This came before “${protocol}” \\(in force from ${inWords(enactedAt)} \\d{4}, \\d\\d:\\d\\d\\), so it is no breach\\. Nobody from outside may take lead`,
     ),
   );
-  // The verifier took the rule from the entries, and not from the service's word.
-  expect(summary.wording?.rules).toEqual({});
+  expect((await town.file(town.oren, `case/${dispute}?with=names`)).text).toMatch(
+    /Kim[^a-z]+offered the material.{1,8}recorded the handover/,
+  );
+  await town.repeals(protocol);
 });
 
 test('an allowed sale names the rules that let it pass, also in its case file', async () => {
@@ -150,6 +154,40 @@ test('a buyer’s backdated acceptance was never checked against a rule that has
     handover: { finding: 'not-judged', because: [{ rule: protocol }] },
   });
   expect(await town.textOf(`/lots/${heap}`, town.rana)).not.toContain('never checked');
+});
+
+test('a rule against outsiders casts no doubt on a member’s backdated acceptance', async () => {
+  const { material, heap, protocol } = await openHeap();
+  await enact(protocol, keepsAtHome(material));
+  const occurredAt = town.in({});
+  await town.repeals(protocol);
+  const transfer = await town.makes(town.kim, `POST /lots/${heap}/offers`, {
+    to: town.mara.id,
+    passes: 'custody',
+    occurredAt,
+  });
+  await town.does(town.mara, `POST /lots/${heap}/offers/${transfer}/acceptance`, { occurredAt });
+  expect((await town.chainOf(heap))[1]?.handover).toMatchObject({ finding: 'allowed', inForce: [{ rule: protocol }] });
+});
+
+test('a late sale from behind a barrier that has ended is a breach of it', async () => {
+  const { material, heap } = await openHeap();
+  const scope = { materials: [material], parties: 'all-external' };
+  await town.decide('Blockade', { kind: 'raise-barrier', scope, reasons: 'Lorries', until: town.in({ days: 2 }) });
+  await town.passes({ hours: 5 });
+  const soldAt = town.in({});
+  await town.passes({ days: 3 });
+  const { handover } = (await town.chainOf((await town.sell(heap, 5, soldAt)).part))[1]!;
+  const barrier = { kind: 'barrier', title: 'Blockade' };
+  expect(handover).toMatchObject({ finding: 'breach', inForce: [barrier], because: handover!.inForce });
+});
+
+test('an outsider who disputes a handover is not shown who holds the lot since', async () => {
+  const { lot, transfer } = await town.sale();
+  const dispute = await town.disputes(town.rana, { lot, transfer });
+  expect(await town.textOf(`/cases/${dispute}`)).toContain('Who has held it');
+  const theirs = await town.textOf(`/cases/${dispute}`, town.rana);
+  expect([theirs.includes('It was short.'), theirs.includes('Who has held it')]).toEqual([true, false]);
 });
 
 test('a cancelled sale leaves no span, and the lot is held from its backdated intake again', async () => {

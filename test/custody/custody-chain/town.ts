@@ -34,6 +34,7 @@ export async function openDealingTown() {
 
   return Object.assign(town, {
     dealer,
+    decide,
     async sell(...sold: Parameters<typeof terms>) {
       const sale = await makes(kim, 'POST /sales', terms(...sold));
       return { sale, part: await findNewestSoldLot() };

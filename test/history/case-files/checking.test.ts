@@ -40,7 +40,7 @@ describe('a file from an earlier version still verifies', () => {
   test.each([
     ['vote', '7 yes, 3 no and 2 abstaining, with 125 on the roll'],
     ['lot', '12.5 kg of glass cullet, owned by Biolithic Estuary'],
-    ['handover', 'It happened on Saturday 30 December 2147. Recorded on arrival: 11,400 kg.'],
+    ['handover', 'The offer was accepted. It happened on Saturday 30 December 2147'],
     ['refusal', 'Aurelia Commodities was not allowed to have 21.2 kg of biosilk'],
   ] as const)('for a %s', (kind, outcome) => {
     expect(accountIn(sample(kind))).toContain(outcome);

@@ -8,7 +8,8 @@ import {
   isMixed,
   ledgerView,
   type Balance,
-  type HandoverJudged,
+  type RuleInForce,
+  type Span,
   type MovementRow,
   isOfOpeningStock,
 } from '#custody';
@@ -264,16 +265,20 @@ function factorColumns(make: Columns): Column[] {
   ];
 }
 
-function findingColumns(make: Columns): Column[] {
-  const handoverOf = (row: Row) => (row['handover'] ?? {}) as Partial<HandoverJudged>;
-  const listTitles = (list: 'inForce' | 'because') => (row: Row) =>
-    handoverOf(row)
-      [list]?.map(({ title }) => title)
-      .join('; ');
+function spanColumns(make: Columns): Column[] {
+  const { beginnings, findings } = make.visit.words.spreadsheets;
+  const titleOf = ({ title }: RuleInForce) => title;
   return [
-    make.text('finding', (row) => handoverOf(row).finding),
-    make.text('rule', listTitles('because')),
-    make.text('inForce', listTitles('inForce')),
+    make.date('from'),
+    make.date('until', ({ to }) => to),
+    make.name('custodian'),
+    make.name('owner'),
+    make.lot(),
+    make.choice('happened', beginnings, 'how'),
+    make.date('recordedAt', ({ enteredAt }) => enteredAt),
+    make.choice('finding', findings),
+    make.joined('rule', titleOf, 'because'),
+    make.joined('inForce', titleOf),
   ];
 }
 
@@ -295,7 +300,12 @@ export const CUSTODY_LISTS: ListSheets = {
     order: ({ visit }, pages) => (visit.query['search'] === undefined ? pages.reversed : pages),
     table: leaveOutSoldLots,
   },
-  '/lots/:lot/custody': { isHistory: true, nested: findingColumns },
+  '/lots/:lot/custody': {
+    title: 'chain',
+    isHistory: true,
+    rowsIn: (body) => (body as { rows: Span[] }).rows.map(({ handover, ...span }) => ({ ...span, ...handover })),
+    columns: spanColumns,
+  },
   '/lots/overdue': { title: 'lots', columns: lotColumns, nested: lentLotColumns },
   '/loans': {
     title: 'loans',

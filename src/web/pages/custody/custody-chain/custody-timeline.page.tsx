@@ -161,18 +161,22 @@ interface ChainProps {
 /** Each holder, with when the lot came to them and what the rules said. */
 export function ChainList({ visit, spans, disputed }: ChainProps & { readonly disputed?: string }) {
   const { hands } = visit.words.materials;
-  function describe({ from, enteredAt, handover, custodian, owner }: Span): string {
+  function describe({ enteredAt, handover, custodian, owner, ...span }: Span) {
+    const from = handover?.statedAt ?? span.from;
     const began = visit.say.dayAndTime(from);
     const isDisputed = handover !== null && handover.transfer === disputed;
     const isUneventful = handover?.finding === 'allowed' && handover.inForce.length === 0;
-    return [
+    const facts = [
       isDisputed && hands.disputed,
       isLate(from, enteredAt) ? hands.fromLate({ began, day: visit.say.day(enteredAt) }) : hands.from({ began }),
       owner !== custodian && `${hands.owned.first(describeOwner(visit, owner))}.`,
-      handover && (isDisputed || !isUneventful) && describeFinding(visit, handover),
-    ]
-      .filter(Boolean)
-      .join(' ');
+    ];
+    const finding = handover && (isDisputed || !isUneventful) && describeFinding(visit, handover);
+    return (
+      <p>
+        {facts.filter(Boolean).join(' ')} {handover?.finding === 'breach' ? <strong>{finding}</strong> : finding}
+      </p>
+    );
   }
   return (
     <ol>
@@ -186,7 +190,7 @@ export function ChainList({ visit, spans, disputed }: ChainProps & { readonly di
               !span.to,
             )}
           </span>{' '}
-          <p>{describe(span)}</p>
+          {describe(span)}
         </li>
       ))}
     </ol>
@@ -209,10 +213,10 @@ export function CustodyTimeline({ visit, spans }: ChainProps) {
       {placed && <StayLabelsAbove visit={visit} placed={placed} />}
       {stays.length > 1 && <StaysBar stays={stays} kind="custody" height={56} />}
       {placed && <StayLabelsBelow visit={visit} placed={placed} />}
-      <ChainList visit={visit} spans={spans} />
       <p>{describeOwners(visit, owners)}</p>
       {owners.length > 1 && <StaysBar stays={owners} kind="community" height={20} />}
       {owners.length > 1 && <TimelineAxis visit={visit} from={from} to={to} />}
+      <ChainList visit={visit} spans={spans} />
     </Section>
   );
 }

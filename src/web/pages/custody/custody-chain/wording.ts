@@ -18,7 +18,7 @@ export function describeFinding(
   function nameRule({ kind, title, since }: NamedRule): string {
     if (kind === 'expulsion') return words.custody.breaches.expulsion;
     const rule = words.people.said({ text: title });
-    return since === null ? rule : hands.rule({ rule, day: say.day(since) });
+    return since === null ? rule : hands.rule({ rule, day: say.dayAndTime(since) });
   }
   const rules = (finding === 'allowed' ? inForce : because).map(nameRule);
   return rules.length === 0 ? hands.noRule : hands.findings[finding]({ rules: say.list(rules) });

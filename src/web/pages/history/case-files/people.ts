@@ -36,7 +36,7 @@ function listRolesInEvent({ type, actor, data }: Recorded): (readonly [person: s
   const said: Readonly<Record<string, unknown>> = { ...(data as object), actor };
   const keeper = (said['entered'] as KeeperEntry | undefined)?.by;
   if (type === 'CustodyOffered' && keeper) return [[keeper, 'offered']];
-  if (type === 'OfferAccepted' && keeper) return [[actor, 'recorded']];
+  if (type === 'OfferAccepted' && keeper) return [[keeper, 'recorded']];
   if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
   // At a table, nobody called or closed the vote.
   if (said['atTable']) return [];

@@ -262,15 +262,17 @@ class CaseFileReportBuilder {
     if (!happenedAt || !enteredAt) return [];
     const { say, all, summary } = this;
     const { happened, happenedEarlier } = this.words.outcome;
-    const day = say.full(happenedAt);
-    const because = distinctRules(broke ?? predates ?? []).map(({ since = null, ...rule }) =>
+    const day = say.moment(happenedAt);
+    const latestFirst = (broke ?? predates ?? []).toSorted((a, b) => (b.since ?? '').localeCompare(a.since ?? ''));
+    const because = distinctRules(latestFirst).map(({ since = null, ...rule }) =>
       rule.kind === 'expulsion' ? { kind: rule.kind, title: '', since } : { title: rule.title, since },
     );
     return [
-      isLate(happenedAt, enteredAt) ? happenedEarlier({ day, entered: say.full(enteredAt) }) : happened({ day }),
+      isLate(happenedAt, enteredAt) ? happenedEarlier({ day, entered: say.moment(enteredAt) }) : happened({ day }),
       because.length > 0
         ? describeFinding({ say, words: all }, { finding: broke ? 'breach' : 'before-the-rule', because })
-        : summary.wording?.rules?.[transfer],
+        : undefined,
+      summary.wording?.rules?.[transfer],
     ];
   }
 

@@ -1,5 +1,13 @@
 // A case file's title and the sentences that need the views. The visit decides what people are called.
-import { listHandoversFound, type CaseOpening, type Selection, type Subject, type Wording } from '#history/case-files';
+import type { CharterEvent } from '#community';
+import {
+  listHandoversFound,
+  type CaseOpening,
+  type DatedRule,
+  type Selection,
+  type Subject,
+  type Wording,
+} from '#history/case-files';
 import {
   broughtView,
   loanOfLot,
@@ -11,14 +19,16 @@ import {
   salesView,
   type LoanRow,
 } from '#custody';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { describeBarrierScope } from '#web/pages/governance/mandates/barriers.page.tsx';
 import type { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { describeFinding } from '#web/pages/custody/custody-chain/wording.ts';
 import { describeLoanHandover, returnDayOf } from '#web/pages/custody/loans/describe-loan.ts';
 import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#web/pages/defence/defence-log/refusal.ts';
-import { protocolStatusView, sharedTermOf } from '#governance';
+import { mandatesView, protocolStatusView, sharedTermOf } from '#governance';
 import { describeNeeded, describeTermsOfVotes } from '#web/pages/governance/sessions/minutes/terms.ts';
-import { quantityOf, type Quantity } from '#kernel';
+import { instantOf, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { RecordNames } from '../record/record-names.ts';
 import { describeExactAmount } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -125,14 +135,34 @@ async function describeSales(visit: Visit, things: RecordNames, { findings }: Se
   );
 }
 
-/** What the rules said of each handover, for a member's file. A verifier works out a breach from the entries instead. */
-async function describeRules(visit: Visit, things: RecordNames, chains: CustodyChains, { findings }: Selection) {
+/** What a rule forbade, from its enactment among the file's entries. */
+async function quoteRule(visit: Visit, { entries }: Selection, rule: DatedRule): Promise<string | undefined> {
+  if (rule.kind === 'expulsion') return undefined;
+  if (rule.kind === 'barrier') {
+    const barrier = (await visit.read(mandatesView)).barrier.get(rule.barrier);
+    return barrier && describeBarrierScope({ visit, custody: await visit.read(materialCustodyView) }, barrier);
+  }
+  const clause = (entries as readonly Recorded<CharterEvent>[])
+    .flatMap(({ type, data, time }) =>
+      type === 'ProtocolEnacted' && data.protocol === rule.protocol && instantOf(time) === rule.since
+        ? data.clauses
+        : [],
+    )
+    .find(({ id }) => id === rule.clause);
+  return clause && clauseInWords(visit, clause);
+}
+
+/** What the rules said of each handover, for a member's file. A verifier works out a breach from the entries itself. */
+async function describeRules(visit: Visit, things: RecordNames, chains: CustodyChains, selection: Selection) {
   const sentences: Record<string, string> = {};
-  for (const { transfer, broke, predates } of listHandoversFound(findings)) {
+  for (const { transfer, broke, predates } of listHandoversFound(selection.findings)) {
+    const rules = broke ?? predates;
     const lot = things.transferRow(transfer)?.lot;
-    const spans = lot && !broke && !predates ? await chains.read(lot, visit.position, visit.viewer) : [];
+    const spans = lot && !rules ? await chains.read(lot, visit.position, visit.viewer) : [];
     const judged = spans.find(({ handover }) => handover?.transfer === transfer)?.handover;
-    if (judged) sentences[transfer] = describeFinding(visit.withFullDates(), judged);
+    const quotes = await Promise.all((rules ?? []).map((rule) => quoteRule(visit, selection, rule)));
+    const said = judged ? describeFinding(visit.withFullDates(), judged) : quotes.join(' ').trim();
+    if (said) sentences[transfer] = said;
   }
   return sentences;
 }

@@ -17,7 +17,7 @@ import { toNamedSubject } from '#history/cases/matter.ts';
 import { CaseOutlooks } from './outlook.service.ts';
 import { listPeopleToName } from '#web/pages/governance/disputes/naming.tsx';
 import { Acting, Command, Commands, ForLinkedPersons, LogReader, notFound, SeeOther, type Html } from '#http';
-import { defined, isUuid, msOf, type Rejection } from '#kernel';
+import { defined, isUuid, msOf, type Rejection, readsCommunity } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -147,14 +147,14 @@ export class CasePages {
     return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
   }
 
-  /** Nothing changed hands in a refusal. */
+  /** Nothing changed hands in a refusal. An outsider may dispute a lot that they can no longer see. */
   private async readChain(
     { viewer, position }: Visit,
     custody: CustodyTables,
     { about, subject }: CaseRow,
   ): Promise<Span[]> {
     const lot = about === 'lot' ? subject : custody.transfer.get(subject)?.lot;
-    return lot === undefined ? [] : this.chains.read(lot, position, viewer);
+    return lot === undefined || !readsCommunity(viewer) ? [] : this.chains.read(lot, position, viewer);
   }
 
   /** The material's page as it was at the disputed handover or refusal. */
