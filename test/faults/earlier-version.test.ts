@@ -190,7 +190,9 @@ test('an early close, a show of hands, sales without accounts and corrected name
   for (const one of [soup, bench])
     expect(await read(`/proposals/${one!['key']}/recount`)).toMatchObject({ agrees: true });
   expect((await rows('/transfers')).filter(({ enteredBy }) => enteredBy !== null)).toHaveLength(3);
-  expect(totalMassOfFlows((await read('/balances'))['rows'] as never)).toEqual({ amount: '620', unit: 'KGM' });
+  expect(totalMassOfFlows((await rows('/balances')) as never)).toEqual({ amount: '580', unit: 'KGM' });
+  // The lots also have the 40 kg that were sold.
+  expect((await rows('/lots')).reduce((sum, { amount }) => sum + Number(amount), 0)).toBe(620);
   expect(await rows('/parties')).toMatchObject([{ formerNames: ['Meridian'] }, {}, {}, { standing: 'retired' }]);
   expect((await rows('/members')).map(({ name }) => name)).toContain('Mara Lind');
 });

@@ -126,7 +126,7 @@ async function requests(town: WatchedTown): Promise<void> {
     '/transfers?limit=1',
   );
   await readsAll(zara, '/requests?limit=2', `/requests/${met}`, '/flows', '/deadlines');
-  await readsAll(zara, '/balances', `/balances?owner=${meridian}`);
+  await readsAll(zara, '/balances', `/balances?owner=${meridian}`, '/holdings?limit=2', `/lots/${second}/custody`);
   await readsAll(merle, `/requests?party=${meridian}`);
 }
 

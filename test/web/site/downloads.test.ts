@@ -5,6 +5,7 @@ import readWorkbook, { readSheet } from 'read-excel-file/node';
 import type { JsonSchema } from '#http';
 import { journey } from '../../support/journey.ts';
 import type { Somebody } from '../../support/person.ts';
+import { decodeEntities } from '../../support/plain-browser.ts';
 import { positionOf } from '../../support/requests.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { linesOf, sheetsOf, withoutFoot } from '../../support/workbook.ts';
@@ -68,7 +69,7 @@ const csvHeadings = async (path: string) => (await (await get(path)).text()).tri
 describe('a workbook', () => {
   test('is downloaded from the page’s link, with the page’s filters', async () => {
     const page = await (await get('/lots?material=film', town.mara, { accept: 'text/html' })).text();
-    const [, link = ''] = /href="([^"]+)">Download as a spreadsheet/.exec(page) ?? [];
+    const link = decodeEntities(/href="([^"]+)">Download as a spreadsheet/.exec(page)?.[1] ?? '');
     expect((await get(link)).headers.get('content-disposition')).toMatch(/Stock%20\d{4}-\d\d-\d\d\.xlsx$/);
     expect((await workbook(link)).map((row) => row['Material'])).toEqual(Array(4).fill('Film, from farms'));
   });

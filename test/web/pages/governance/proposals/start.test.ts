@@ -23,7 +23,7 @@ async function lotHandedOver(material: string): Promise<string> {
 beforeAll(async () => {
   town = await openTownWithYard({ rules: { token: { days: 365 } } });
   [copper, tin] = [await town.material('Copper'), await town.material('Tin')];
-  [copperLot, tinLot] = [await lotHandedOver(copper), await lotHandedOver(tin)];
+  copperLot = await lotHandedOver(copper);
 });
 afterAll(() => town.close());
 
@@ -62,6 +62,7 @@ test('a renewal neither moves the start nor counts as an amendment', async () =>
 });
 
 test('an amendment is named after the start, also once it has been renewed', async () => {
+  tinLot = await lotHandedOver(tin);
   amended = await enact(copper, tin);
   await expectEverywhere(`${start}, amended ${amended}`);
   await renew();
@@ -72,9 +73,9 @@ test('an amendment is named after the start, also once it has been renewed', asy
   expect(await textOf('/protocols')).toContain(`${start} 2147, 3 to 0 · Amended ${amended} · Renewed `);
 });
 
-test('a lot has been under the protocol only since it covered its material', async () => {
-  expect(await textOf(copperLot)).toContain(`Under metals since ${start}`);
-  expect(await textOf(tinLot)).toContain(`Under metals since ${amended}`);
+test('a handover was under the protocol only if it covered the material then', async () => {
+  expect(await textOf(tinLot)).not.toContain('allowed under');
+  expect(await textOf(await lotHandedOver(tin))).toMatch(/allowed under .+metals.+ \(in force from /);
 });
 
 test('after a repeal, it starts anew', async () => {
