@@ -1,2 +1,2 @@
 export * from './custody-chain.ts';
-export type { Finding, HandoverJudged, RuleInForce } from './finding.ts';
+export type { Finding, RuleInForce } from './finding.ts';
