@@ -1,13 +1,14 @@
 // Runs long reads in steps, so that other requests are served in between.
 import { setImmediate as turn } from 'node:timers/promises';
 
-let lastStep: Promise<void> = Promise.resolve();
+/** Returns a function that lets the event loop turn. Each turn resumes only one of its callers. */
+export function createTurns(): () => Promise<void> {
+  let last: Promise<void> = Promise.resolve();
+  return () => (last = last.then(() => turn()));
+}
 
-/**
- * Lets the event loop turn. Each turn resumes only one caller, so a short request waits for one step at a time, however
- * many long ones are under way.
- */
-export const nextStep = (): Promise<void> => (lastStep = lastStep.then(() => turn()));
+/** A pause between two steps. A short request waits for one step at a time, however many long ones are under way. */
+export const nextStep = createTurns();
 
 /** A pause can last for a step of every other caller, so it is not taken sooner than this. */
 const STEP_MS = 10;

@@ -115,7 +115,7 @@ test('only a few megabytes of events are kept in memory, and a reader who falls 
   const { feed, socket } = all;
   const large = 'x'.repeat(300_000);
   for (let n = 0; n < 40; n += 1) await happens(all, 'board-b', `${n} ${large}`);
-  expect(socket.text.match(/^id: /gm)).toHaveLength(40);
+  expect(socket.text.match(/^data: /gm)).toHaveLength(40);
   // From the beginning, and from the middle of what is remembered: the same events.
   for (const after of [1, 20, 35]) {
     const seen: number[] = [];
@@ -128,4 +128,25 @@ test('only a few megabytes of events are kept in memory, and a reader who falls 
     expect(seen).toEqual(Array.from({ length: 41 - after }, (_, n) => after + 1 + n));
   }
   feed.close();
+});
+
+test('a reader gets a position to resume from before anything has happened', () => {
+  const { log, feed, socket } = reading(() => SEES);
+  expect(socket.text).toBe(`retry: 1000\nid: ${log.head().position}\n\n`);
+  feed.close();
+});
+
+test('readers that are catching up take turns: one reads the log in each turn of the event loop', async () => {
+  const all = reading(() => SEES);
+  await happens(all, 'board-b', 'one');
+  const options = { after: 0, types: undefined, sight: () => SEES, isEntitled: () => true, onEnd: () => undefined };
+  const sockets = Array.from({ length: 60 }, () => new Socket());
+  const readers = sockets.map((socket) => new FeedReader(all.feed, socket as object as ServerResponse, options));
+  const countServed = () => sockets.filter(({ text }) => text.includes('"text":"one"')).length;
+  while (countServed() < readers.length) {
+    const before = countServed();
+    await turn();
+    expect(countServed() - before).toBeLessThanOrEqual(1);
+  }
+  all.feed.close();
 });

@@ -66,8 +66,8 @@ export class FeedReader {
     response.on('close', () => this.end());
     response.on('error', () => this.end());
     response.on('drain', () => this.handleDrain());
-    // The first write opens the stream at once, and tells the client to reconnect quickly.
-    this.write('retry: 1000\n\n');
+    // The first write opens the stream at once, and tells the client to reconnect quickly, and from which position.
+    this.write(`retry: 1000\nid: ${options.after}\n\n`);
     this.schedule();
   }
 
@@ -116,7 +116,8 @@ export class FeedReader {
   private schedule(): void {
     if (this.state !== 'idle') return;
     this.state = 'scheduled';
-    if (!this.options.positions || this.isBehind) setImmediate(() => this.sendNextBatch());
+    if (!this.feed.hasInBuffer(this.cursor)) void this.feed.awaitTurnAtLog().then(() => this.sendNextBatch());
+    else if (!this.options.positions || this.isBehind) setImmediate(() => this.sendNextBatch());
     else setTimeout(() => this.sendNextBatch(), this.gatheringTime()).unref();
   }
 

@@ -1,7 +1,7 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
 import { type Audience, type EventCatalogue, type Recorded } from '#kernel';
-import { currentAudienceOf, toPublishedEvent, toRecordedEvent } from '#runtime';
+import { createTurns, currentAudienceOf, toPublishedEvent, toRecordedEvent } from '#runtime';
 
 export interface FeedEntry {
   readonly position: number;
@@ -33,6 +33,8 @@ type LogOfFeed = Pick<EventLog, 'head' | 'readAll' | 'readStream' | 'subscribe'>
 export class Feed {
   /** Increases whenever an event may have changed what somebody is allowed to see. */
   standingChanges = 0;
+  /** Readers that are catching up take turns, so that other requests wait for one page however many there are. */
+  readonly awaitTurnAtLog = createTurns();
   private readonly log: LogOfFeed;
   readonly catalogue: EventCatalogue;
   private readonly onFailure: (error: Error) => void;
@@ -63,9 +65,14 @@ export class Feed {
     return this.listeners.size;
   }
 
+  /** Whether the events after a position can be sent without reading the log. */
+  hasInBuffer(position: number): boolean {
+    return this.following !== undefined && position >= this.from;
+  }
+
   /** The next events after a position. If there are none, `upTo` equals that position. */
   readBatchAfter(position: number): FeedBatch {
-    if (this.following && position >= this.from) {
+    if (this.hasInBuffer(position)) {
       if (position >= this.head) return { entries: [], upTo: position };
       return { entries: this.recent.slice(this.indexOfFirstAfter(position)), upTo: this.head };
     }
