@@ -1,7 +1,7 @@
 // Queries for lots: lists and searches.
 import { coversMaterial, type Clause } from '#community';
 import { maySee, defined, readsCommunity, type Audience, type Instant, type Viewer } from '#kernel';
-import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
+import { mapPage, readVisiblePage, slicePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { withoutLabelWord } from '../lot-state/label-word.ts';
 import { toPartyAudiences, type CustodyTables, type LotRow } from './material-custody.queries.ts';
 
@@ -146,10 +146,7 @@ export function searchLots(
   const own = found.toSorted((a, b) =>
     a.heldFrom === b.heldFrom ? (a.key < b.key ? -1 : 1) : a.heldFrom < b.heldFrom ? 1 : -1,
   );
-  const from = after === undefined ? 0 : own.findIndex(({ key }) => key === after) + 1;
-  const rows = own.slice(from, from + limit);
-  const last = rows.at(-1);
-  return last === undefined || from + limit >= own.length ? { rows } : { rows, next: last.key };
+  return slicePage(own, ({ key }) => key, { after, limit });
 }
 
 export const findLots = (tables: Lots, viewer: Viewer, asked: RequestedPage & LotSearch): Page<LotRow> =>

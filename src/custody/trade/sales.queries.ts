@@ -1,6 +1,6 @@
 // Reads sales. A line is visible to whoever may see its handover, and its price only to members and the buyer.
 import { compare, isInPeriod, maySee, type Period, subtractAmounts, type Viewer } from '#kernel';
-import { cursorRejections, type Page, type Read, type ReaderOf } from '#runtime';
+import { cursorRejections, slicePage, type Page, type Read, type ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { Money } from './money.ts';
 import { valueAt } from './price.ts';
@@ -129,10 +129,9 @@ export function* listSoldLines(
 ): Generator<void, Page<SaleLine>> {
   const last = cursor === undefined ? filter.period.to : tables.line.get(cursor)?.day;
   if (last === undefined || !isInPeriod(last, filter.period)) throw cursorRejections.InvalidCursor();
-  const afterCursor = (lines: readonly SaleLine[]) => lines.slice(lines.findIndex(({ key }) => key === cursor) + 1);
   const period = { from: filter.period.from, to: last };
-  const isEnough = (lines: readonly SaleLine[]) => afterCursor(lines).length > limit;
-  const rest = afterCursor(yield* readSoldLines(tables, viewer, { ...filter, period }, isEnough));
-  const next = rest.length > limit ? rest[limit - 1]?.key : undefined;
-  return { rows: rest.slice(0, limit), ...(next && { next }) };
+  // The first month that is read is the cursor's, so the cursor is refused at once if its line was cancelled.
+  const toPage = (lines: readonly SaleLine[]) => slicePage(lines, ({ key }) => key, { after: cursor, limit });
+  const isEnough = (lines: readonly SaleLine[]) => toPage(lines).next !== undefined;
+  return toPage(yield* readSoldLines(tables, viewer, { ...filter, period }, isEnough));
 }

@@ -1,6 +1,7 @@
 // Pages through a view's lists: from the request to the rows that the viewer may see.
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page } from './view.ts';
+import { cursorRejections } from './views/cursor.ts';
 
 /** How many pages with no visible rows to skip before returning an empty page. */
 const MAX_SKIPPED_PAGES = 20;
@@ -61,3 +62,20 @@ export const toListOptions = <F extends { readonly cursor?: string }>({
   ...rest,
   ...(cursor === undefined ? {} : { after: cursor }),
 });
+
+/**
+ * One page of a list that is in memory. Its cursor names its last row. If that row has left the list, nobody can tell
+ * where to go on, so the cursor is refused.
+ * @throws Rejection InvalidCursor
+ */
+export function slicePage<R>(
+  all: readonly R[],
+  cursorOf: (row: R) => string,
+  { after, limit = Infinity }: RequestedPage,
+): Page<R> {
+  const start = after === undefined ? 0 : all.findIndex((row) => cursorOf(row) === after) + 1;
+  if (after !== undefined && start === 0) throw cursorRejections.InvalidCursor();
+  const rows = all.slice(start, start + limit);
+  const last = rows.at(-1);
+  return last !== undefined && start + limit < all.length ? { rows, next: cursorOf(last) } : { rows };
+}

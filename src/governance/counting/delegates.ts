@@ -1,5 +1,5 @@
 // Computes from the log how many votes each delegate carries in a proposal's current vote.
-import { cursorRejections, type Inquiry, type Page } from '#runtime';
+import { slicePage, type Inquiry, type Page } from '#runtime';
 import { readBallots, readCurrentVote } from './counting.ts';
 import { uncappedVotesByDelegate } from '../delegation/loads.ts';
 
@@ -44,10 +44,6 @@ export const delegateLoadsInquiry: Inquiry<DelegateLoadQuery, Page<DelegateLoad>
         : [],
     );
     const ordered = loads.toSorted((a, b) => b.carried - a.carried || (a.person < b.person ? -1 : 1));
-    const from = after === undefined ? 0 : ordered.findIndex(({ person }) => person === after) + 1;
-    if (after !== undefined && from === 0) throw cursorRejections.InvalidCursor();
-    const rows = ordered.slice(from, from + limit);
-    const last = rows.at(-1);
-    return from + limit < ordered.length && last ? { rows, next: last.person } : { rows };
+    return slicePage(ordered, ({ person }) => person, { after, limit });
   },
 };

@@ -1,6 +1,6 @@
 // Lists the votes that were decided in a period, each with its proposal, as far as the viewer may see them.
 import { defined, maySee, type Period, type Viewer } from '#kernel';
-import { cursorRejections, mapPage, type Page, type RequestedPage } from '#runtime';
+import { mapPage, slicePage, type Page, type RequestedPage } from '#runtime';
 import { voteKey } from '../voting/vote-key.ts';
 import { isVoidedAtTable } from './council.queries.ts';
 import {
@@ -69,10 +69,5 @@ export function pageOfVotes(
 }
 
 /** @throws Rejection InvalidCursor */
-export function sliceVotes(votes: readonly VoteRow[], { after, limit = PAGE_SIZE }: RequestedPage): Page<VoteRow> {
-  const start = after === undefined ? 0 : votes.findIndex((vote) => cursorAt(vote) === after) + 1;
-  if (after !== undefined && start === 0) throw cursorRejections.InvalidCursor();
-  const rows = votes.slice(start, start + limit);
-  const last = start + limit < votes.length ? rows.at(-1) : undefined;
-  return { rows, ...defined({ next: last && cursorAt(last) }) };
-}
+export const sliceVotes = (votes: readonly VoteRow[], { after, limit = PAGE_SIZE }: RequestedPage): Page<VoteRow> =>
+  slicePage(votes, cursorAt, { after, limit });

@@ -10,7 +10,7 @@ import {
   admissionsOf,
 } from '#community';
 import { hasVote } from '../proposal-state/on-roll.ts';
-import { contentHash, maySee, msOf, seesAllDecisions, defined, type Viewer, type Instant } from '#kernel';
+import { contentHash, maySee, msOf, seesAllDecisions, type Viewer, type Instant } from '#kernel';
 import {
   mapPage,
   toPageOptions,
@@ -19,6 +19,7 @@ import {
   type ReaderOf,
   type RequestedPage,
   type TableReader,
+  slicePage,
 } from '#runtime';
 import { isElection, type ChooseOne, type Measure } from '../proposal-state/measure.ts';
 import { decideElection, type ElectionTerms } from '../voting/election.ts';
@@ -222,7 +223,7 @@ export function listProposals(
 function pageOfOwnProposals(
   viewer: Viewer,
   find: (page: RequestedPage) => Page<ProposalRow>,
-  { after, limit = Infinity }: RequestedPage,
+  asked: RequestedPage,
 ): Page<ProposalRow> {
   if (!viewer.isInvolvedIn) return { rows: [] };
   const own: ProposalRow[] = [];
@@ -232,9 +233,7 @@ function pageOfOwnProposals(
     own.push(...page.rows.filter((row) => mayRead(viewer, row)));
     next = page.next;
   } while (next !== undefined);
-  const rest = own.slice(own.findIndex(({ key }) => key === after) + 1);
-  const last = rest.length > limit ? rest[limit - 1] : undefined;
-  return { rows: rest.slice(0, limit), ...defined({ next: last?.key }) };
+  return slicePage(own, ({ key }) => key, asked);
 }
 
 /**
