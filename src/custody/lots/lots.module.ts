@@ -8,6 +8,7 @@ import { lotsRegistry } from './index.ts';
 import { LotController } from './lot.controller.ts';
 import * as lotsHandlers from './lots.handlers.ts';
 import { MaterialController } from './material.controller.ts';
+import { RequestLimit } from './request-limit.service.ts';
 import { RequestController } from './request.controller.ts';
 import { TransferController } from './transfer.controller.ts';
 
@@ -16,6 +17,7 @@ import { TransferController } from './transfer.controller.ts';
     imports: [DirectoryModule],
     registry: lotsRegistry,
     handlers: [lotsHandlers],
+    providers: [RequestLimit],
     controllers: [
       MaterialController,
       LotController,

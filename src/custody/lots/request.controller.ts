@@ -25,6 +25,7 @@ import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { requestById, countRequestsIfCheap, listRequests } from '../material-custody/material-custody.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { REQUEST_STATES, type RequestState } from '../material-custody/request.rows.ts';
+import { RequestLimit } from './request-limit.service.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Doc, Optional } from '#validation';
 import { REQUEST_COLUMNS } from './columns.schemas.ts';
@@ -61,6 +62,7 @@ export class RequestController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly names: Names,
+    private readonly limit: RequestLimit,
   ) {}
 
   @Post()
@@ -70,12 +72,13 @@ export class RequestController {
     'For representatives of a registered party. If a protocol denies the request, it is refused with ' +
       '`DeniedByProtocol` and recorded: from an outside party, that is a siphon attempt. Otherwise the holder ' +
       'answers next, by declining it or by making an offer with `POST /lots/{lot}/offers` that names it in ' +
-      '`request`.',
+      '`request`. An outside party may make 100 requests an hour.',
   )
   @Creates()
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('LotIsEmpty', 'AskForLotOrMaterial', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole')
-  ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting) {
+  async ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
+    await this.limit.take(command, viewer, acting);
     return this.commands.run(command, acting);
   }
 

@@ -23,9 +23,13 @@ export class RateLimit {
     this.most = most;
   }
 
+  get isOff(): boolean {
+    return this.most === 0;
+  }
+
   /** Uses up one request for this key, or returns false if none is left. `now` is monotonic time in ms. */
   take(who: string, now: number = performance.now()): boolean {
-    if (this.most === 0) return true;
+    if (this.isOff) return true;
     const bucket = this.buckets.get(who);
     if (bucket === undefined) {
       if (this.buckets.size >= MAX_BUCKETS) this.buckets.delete(this.buckets.keys().next().value as string);
@@ -40,7 +44,7 @@ export class RateLimit {
 
   /** Whether a request is left, without taking it. */
   hasRequestLeft(who: string, now: number = performance.now()): boolean {
-    if (this.most === 0) return true;
+    if (this.isOff) return true;
     const bucket = this.buckets.get(who);
     return bucket === undefined || this.requestsLeftIn(bucket, now) >= 1;
   }

@@ -10,6 +10,7 @@ import {
   WithdrawOffer,
 } from '#custody/lots/lot.commands.ts';
 import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
+import { RequestLimit } from '#custody/lots/request-limit.service.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import {
   chainOfCustody,
@@ -74,6 +75,7 @@ export class LotPages {
     private readonly publicUrl: PublicUrl,
     private readonly executor: CommandExecutor,
     private readonly chains: CustodyChains,
+    private readonly requestLimit: RequestLimit,
   ) {}
 
   @Page(':lot')
@@ -122,7 +124,12 @@ export class LotPages {
 
   @Form(':lot/requests', 'lot')
   @ForLinkedPersons()
-  ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting): Promise<SeeOther> {
+  async ask(
+    @Command(RequestMaterial) command: RequestMaterial,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    await this.requestLimit.take(command, visit.viewer, acting);
     return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
   }
 
