@@ -79,8 +79,7 @@ services:
       BIOLITHIC_BACKUPS: ${BIOLITHIC_BACKUPS:-/backups}
       # Nobody but Caddy reaches it: no port is published.
       BIOLITHIC_TRUST_PROXY: ${BIOLITHIC_TRUST_PROXY:-172.30.22.0/24}
-      # MAIL is the name in older .env files. Some shells set it too, and then override the file.
-      BIOLITHIC_MAIL: ${BIOLITHIC_MAIL:-${MAIL:-file:///data/mail}}
+      BIOLITHIC_MAIL: ${BIOLITHIC_MAIL:-file:///data/mail}
       # These may also come from the shell.
       BIOLITHIC_ISSUER:
       BIOLITHIC_ISSUER_NAME:
