@@ -38,11 +38,11 @@ export class CustodyChains {
   async read(lot: string, position: number, viewer: Viewer): Promise<Span[]> {
     const tables = await this.readTables(position);
     const links = listLinksSinceIntake(tables, viewer, lot);
-    const readHandover = await this.createHandoverReader(tables.custody, position);
+    const readHandover = readsCommunity(viewer) ? await this.createHandoverReader(tables.custody, position) : undefined;
     const spans: Span[] = [];
     for (const [index, link] of links.entries()) {
       if (index % SPANS_PER_TURN === SPANS_PER_TURN - 1) await nextStep();
-      const handover = readsCommunity(viewer) ? await readHandover(link) : null;
+      const handover = readHandover ? await readHandover(link) : null;
       spans.push(toSpan(link, links[index + 1]?.at ?? findEndOfLot(tables, lot), handover));
     }
     return spans;

@@ -2,13 +2,26 @@
 import { expect, test } from '@jest/globals';
 import { findOutcomeOfEntry, type Covering } from '#custody/custody-chain/finding.ts';
 import { findFirstPositionInFormat } from '#event-log';
+import { instantOf } from '#kernel';
 
-const clause = { kind: 'untouchable', id: 'kept', materials: ['lead'], parties: 'all-external', exceptions: [] };
-const NO_RULES = { protocols: [], barriers: [] };
-const THEN = {
-  protocols: [{ protocol: 'lead-stays', clauses: [clause] }],
-  barriers: [{ barrier: 'blockade' }],
-} as unknown as Covering;
+const since = instantOf(0);
+const scope = { materials: ['lead'], parties: 'all-external', exceptions: [] } as const;
+const NO_RULES: Covering = { protocols: [], barriers: [] };
+const THEN: Covering = {
+  protocols: [
+    {
+      protocol: 'lead-stays',
+      title: 'Lead stays',
+      proposal: 'vote',
+      decidedBy: 'members',
+      enactedAt: since,
+      until: null,
+      clauses: [{ kind: 'untouchable', id: 'kept', ...scope }],
+      suspended: [],
+    },
+  ],
+  barriers: [{ barrier: 'blockade', title: 'Blockade', scope, raisedAt: since, until: instantOf(1), isOrdered: false }],
+};
 
 test('an unmarked late sale passed its day’s rules only if it was checked against them', () => {
   const findOutcome = (isJudgedOnItsDay: boolean, whenEntered: Covering = NO_RULES) =>
