@@ -1,48 +1,17 @@
-// Programs rely on the feed's names and properties, so those of a release stay for good.
-import { readFileSync } from 'node:fs';
+// Programs rely on the feed's names and properties, so they stay for good.
 import { expect, test } from '@jest/globals';
-import type { Schema } from '#engine/http/openapi/api-schemas.ts';
 import { EventCatalogue, type Recorded } from '#kernel';
-import { catalogue } from '#registry.ts';
 import { toPublishedEvent } from '#runtime';
-import { readDataSchemas, withoutProperties } from '#web/site/meanings/data-schemas.ts';
+import { withoutProperties } from '#web/site/meanings/data-schemas.ts';
+import { listBroken, listUnpinned, readFeedSchemas } from './promised-events.ts';
 
-type Schemas = Readonly<Record<string, Schema>>;
+const today = readFeedSchemas();
 
-/** The feed's events in 1.4, without their descriptions. */
-const promised = JSON.parse(readFileSync(new URL('./promised-events.json', import.meta.url), 'utf8'));
+test('every name and property of the feed is pinned, by `npm run record`', () => {
+  expect(listUnpinned(today)).toEqual([]);
+});
 
-/** Everything that a program can rely on: each path with its type or its values, and whether it is always there. */
-function listPromises({ events, definitions }: { events: Schemas; definitions: Schemas }): Set<string> {
-  const promises = new Set<string>();
-  function walk(path: string, schema: Schema, within: readonly string[]): void {
-    const { $ref, anyOf, oneOf = anyOf ?? [], properties = {}, required = [], items, additionalProperties } = schema;
-    if ($ref)
-      return void (within.includes($ref) || walk(path, definitions[$ref.split('/').at(-1)!]!, [...within, $ref]));
-    for (const type of [schema.type ?? []].flat()) promises.add(`${path}: ${type}`);
-    for (const value of schema.enum ?? ('const' in schema ? [schema.const] : [])) promises.add(`${path} = ${value}`);
-    for (const name of required) promises.add(`${path}.${name} is always there`);
-    for (const one of oneOf) walk(path, one, within);
-    for (const [name, one] of Object.entries(properties)) walk(`${path}.${name}`, one, within);
-    for (const one of [items, additionalProperties]) if (typeof one === 'object') walk(`${path}[]`, one, within);
-  }
-  for (const [name, schema] of Object.entries(events)) walk(name, schema, []);
-  return promises;
-}
-
-function listBroken(events: Schemas): string[] {
-  const kept = listPromises({ events, definitions: readDataSchemas().definitions });
-  return [...listPromises(promised)].filter((promise) => !kept.has(promise));
-}
-
-const today: Schemas = Object.fromEntries(
-  Object.entries(readDataSchemas().events).map(([type, schema]) => [
-    catalogue.publishedNameOf(type),
-    withoutProperties(schema, catalogue.describe(type).withheld ?? []),
-  ]),
-);
-
-test('the feed has every name and property that it had in 1.4', () => {
+test('the feed has every name and property that was pinned', () => {
   expect(listBroken(today)).toEqual([]);
 });
 
