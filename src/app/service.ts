@@ -39,6 +39,7 @@ import { openStores, type Stores } from './stores.ts';
 import { isVoterOrSubject } from '#governance';
 import { DENIAL_DETAILS } from '#custody/enforcement/denial.schemas.ts';
 import { privateDecisionRejections } from '#governance/proposals/private-decisions.guard.ts';
+import { listFilterRejections } from '#history/filters/known-filters.guard.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { recordRestore } from './backups/restore-marker.ts';
 import { createIssuers, founderIdOf, foundingPath } from './issuers.ts';
@@ -275,7 +276,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
       app: getEdge().app,
       events: reference?.describeEvents(catalogue),
       groups: reference?.groups,
-      rejectionsByPath: privateDecisionRejections,
+      guardRejections: [privateDecisionRejections, listFilterRejections],
       refusalDetails: [DENIAL_DETAILS],
     })),
     viewKeeping: runtime.projections.togetherWith(views),

@@ -153,6 +153,7 @@ export function refusalText(visit: Visit, { name, details }: Rejection): string 
   const { words } = visit;
   if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
   if (name === 'NotInLotThen') return describeShortfall(visit, details);
+  if (name === 'UnknownFilter') return words.refused.unknownFilter({ value: String(details['value']) });
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && typeof details['earliest'] === 'string' && !('until' in details))
     return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest']) })}`;

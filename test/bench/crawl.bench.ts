@@ -80,7 +80,6 @@ const PICKED_OUT = [
   '/movements',
   '/facilities/:/runs',
   '/denied-offers',
-  '/defence-log',
   '/sabotage',
 ];
 

@@ -84,11 +84,11 @@ async function compareSeries(name: string, site: Site, rounds: number): Promise<
     );
   const contenders = {
     ours: timeOf([[`/series?${query}`, 'material-11']]),
-    theirs: timeOf(divideIntoSteps(year, 'week').map(({ to }) => [`/totals?asOf=${to}`, 'material-11'])),
+    theirs: timeOf(divideIntoSteps(year, 'week').map(({ to }) => [`/balances?asOf=${to}`, 'material-11'])),
   };
   await interleaved(Math.ceil(rounds / 3), contenders);
   const took = await interleaved(rounds, contenders);
-  const against = '52 reads of /totals?asOf=';
+  const against = '52 reads of /balances?asOf=';
   return compared({ name, unit: 'ms', ...took, against, bound: ['at most', 0.1] });
 }
 

@@ -33,7 +33,7 @@ beforeAll(async () => {
     body: { kind: 'carrier', name: 'Tidal' },
   });
   head = positionOf(last);
-  for (const path of ['/lots', '/community', '/proposals', '/my-page', '/defence-log'])
+  for (const path of ['/lots', '/community', '/proposals', '/my-page', '/sabotage'])
     await done(service.url, 'GET', `${path}?waitFor=${head}`, { token: town.zara.token });
 });
 

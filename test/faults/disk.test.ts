@@ -135,7 +135,7 @@ test('the service refuses writes with a named error, keeps serving reads, and re
   expect(headers.get('retry-after')).toBe('1');
   const lots = await read('/lots?limit=500');
   expect([lots.status, (lots.body['rows'] as object[]).length]).toEqual([200, 10]);
-  for (const path of ['/community', '/my-page', '/defence-log', `/lots?asOf=${last - 3}`])
+  for (const path of ['/community', '/my-page', '/sabotage', `/lots?asOf=${last - 3}`])
     expect([path, (await read(path)).status]).toEqual([path, 200]);
   expect((await fetch(`${service.url}/events?asOf=${last}`)).status).toBe(200);
   expect((await read('/health/live')).status).toBe(200);

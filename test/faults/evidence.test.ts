@@ -42,7 +42,7 @@ async function file(text: string): Promise<string> {
   });
   expect(response.status).toBe(200);
   const { hash, position } = (await response.json()) as { hash: string; position: number };
-  await call(service.url, 'GET', `/defence-log?waitFor=${position}`, { token: zara.token });
+  await call(service.url, 'GET', `/sabotage?waitFor=${position}`, { token: zara.token });
   return hash;
 }
 

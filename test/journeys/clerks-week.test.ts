@@ -87,7 +87,6 @@ describe('on Monday, the board', () => {
     ['kind=coup'],
     ['decisionClass=high'],
     ['proposer=mara'],
-    ['protocol=Night%20Ferry'],
   ])('refuses %s', async (query) =>
     expect(told(await clerk.reads(`/proposals?${query}`))).toBe('400 MalformedRequest'),
   );

@@ -4,6 +4,7 @@ import type { Count } from '#custody/counts';
 import type { Somebody } from '../support/person.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { sellOnPage } from '../support/sale-form.ts';
 
 let town: TownWithYard;
 let glass: string;
@@ -450,7 +451,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     const kim = await browserOf(town.service, town.kim.id);
     await use(lot, 70, day(5));
     const sells = async (n: number) =>
-      (await kim.send(`/lots/${lot}/sale`, { to: dealer, amount: '600', when: day(n).slice(0, 16) })).text;
+      (await sellOnPage(kim, lot, { to: dealer, amount: '600', when: day(n).slice(0, 16) })).text;
     expect(await sells(-10)).toMatch(
       /there was nothing in this lot yet\. In the books, it arrived on \w+ \d+ \w+ \d{4}/,
     );

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Somebody } from '../support/person.ts';
 import { browserOf } from '../support/plain-browser.ts';
+import { sellOnPage } from '../support/sale-form.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 let town: TownWithYard;
@@ -185,13 +186,13 @@ test('a sale without a purpose is refused with advice to name one, if a clause a
   const to = await town.party('external', 'Weavers');
   const shares = [{ to: 'repairs', share: { n: 1, d: 2 } }];
   await town.enacts(wool, [{ kind: 'allocation', id: 'shares', materials: [wool], days: 30, shares }]);
-  const path = `/lots/${await town.lot(wool, 100)}/sale`;
+  const lot = await town.lot(wool, 100);
   const kim = await browserOf(town.service, town.kim.id);
   await town.passes({});
-  const { text } = await kim.send(path, { to, amount: '10' });
+  const { text } = await sellOnPage(kim, lot, { to, amount: '10' });
   expect(text).toMatch(/What you can do now It can be given for one of the purposes/);
   expect(text).not.toContain('smaller');
-  expect((await kim.send(path, { to, amount: '10', purpose: 'repairs' })).status).toBe(303);
+  expect((await sellOnPage(kim, lot, { to, amount: '10', purpose: 'repairs' })).status).toBe(303);
 });
 
 test('an outsider with an open offer learns that the lot is on hold, and nothing about the hold', async () => {

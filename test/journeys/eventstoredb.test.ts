@@ -36,13 +36,13 @@ test('the council votes that copper stays here', async () => {
 
 test('an outsider who asks for it is refused, and put on record', async () => {
   await town.refuses('DeniedByProtocol', town.rana, 'POST /requests', { party: town.meridian, lot, purpose: 'Cables' });
-  expect(await read('/defence-log')).toMatchObject({ refusedRequests: { rows: [{ party: town.meridian, lot }] } });
+  expect(await read('/siphon-attempts')).toMatchObject({ rows: [{ party: town.meridian, lot }] });
   expect(await read(`/lots/${lot}`)).toMatchObject({ owner: town.community, custodian: town.community });
   expect(server.store.records.map(({ type }) => type)).toContain('defence.siphon-attempted.v1');
 });
 
 test('rebuilt views say the same', async () => {
-  const readAll = () => Promise.all(['/protocols', '/lots', '/defence-log'].map(read));
+  const readAll = () => Promise.all(['/protocols', '/lots', '/siphon-attempts'].map(read));
   const before = await readAll();
   const operator = await town.operator();
   const views = [protocolStatusView, materialCustodyView, defenceLogView].map(({ name }) => name);

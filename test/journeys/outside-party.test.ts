@@ -157,8 +157,10 @@ describe('given a protocol that makes silk untouchable', () => {
   });
 
   test('then the defence log has three refused requests from Meridian and, separately, one denied offer', async () => {
-    const log = (await town.oren.reads('/defence-log', deniedOffer)).body;
-    const rows = log.refusedRequests.rows as readonly Record<string, unknown>[];
+    const rows = (await town.oren.reads('/refused-requests', deniedOffer)).body.rows as readonly Record<
+      string,
+      unknown
+    >[];
     expect(rows.map(({ act, party, called, charterRevision }) => ({ act, party, called, charterRevision }))).toEqual(
       ['request', 'request', 'acceptance'].map((act) => ({
         act,
@@ -167,7 +169,7 @@ describe('given a protocol that makes silk untouchable', () => {
         charterRevision: 2,
       })),
     );
-    expect(log.deniedOffers.rows).toHaveLength(1);
+    expect((await town.oren.reads('/denied-offers', deniedOffer)).body.rows).toHaveLength(1);
   });
 
   test('then Rana sees what was refused to her party, and not what Kim tried', async () => {

@@ -75,7 +75,7 @@ describe('given evidence on file', () => {
 
   test('when Mara reports, then her statement is encrypted in the log, and readable by members and the facility’s representative', async () => {
     report = await reports(mara, { occurredAt: town.ago(3_600_000) });
-    expect(told(report)).toBe('200 SabotageReported');
+    expect(told(report)).toBe('200 SabotageReported, IncidentOpened');
     expect(JSON.stringify(report.body.events)).not.toContain('cut the lock');
     for (const who of [nils, warden]) {
       const { body } = await who.reads(`/sabotage/${report.body.id}`, report);

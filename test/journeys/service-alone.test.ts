@@ -119,7 +119,11 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
 
   // That night, somebody cuts a lock.
   const report = await post(zara, '/sabotage', { newPlace: 'North gate', statement: 'The lock was cut.' });
-  expect(report.events).toMatchObject([{ type: 'PlaceRegistered' }, { type: 'SabotageReported' }]);
+  expect(report.events).toMatchObject([
+    { type: 'PlaceRegistered' },
+    { type: 'SabotageReported' },
+    { type: 'IncidentOpened' },
+  ]);
 
   // The two projections, as they are now, and as they were when the vote was called.
   const readProjections = async (query = '') => ({

@@ -72,8 +72,8 @@ const VOCABULARY = {
   },
 };
 
-/** Spreadsheet headings and generated titles are read by programs, so they never change. */
-const FROZEN = /^(spreadsheets(?!\.titles)|generatedTitles)\.|\.generatedTitles\./;
+/** A name is taken out of a stored title by that title's words, so they never change. */
+const STORED = /(^|\.)generatedTitles\./;
 
 /** The search also understands words that no page uses. */
 const NEVER_SHOWN = /^search\.vocabulary\./;
@@ -97,7 +97,7 @@ const wordsOf = (parsed: ParsedPattern): string =>
 test.each(Object.entries(VOCABULARY))('no text in %s uses a word that another has replaced', (language, words) => {
   const catalogue = language === 'en' ? englishCatalogue() : readCatalogue(language as Language);
   const found = Object.entries(catalogue).flatMap(([key, pattern]) => {
-    const isExempt = FROZEN.test(key) || NEVER_SHOWN.test(key) || CODE.test(pattern);
+    const isExempt = STORED.test(key) || NEVER_SHOWN.test(key) || CODE.test(pattern);
     const text = isExempt ? '' : wordsOf(parsePattern(pattern));
     return Object.entries(words).flatMap(([word, replaced]) => (replaced.test(text) ? `${key}: say ${word}` : []));
   });

@@ -8,12 +8,17 @@ const ROOT = '00000000-0000-5000-8000-0000000000aa';
 let commands = 0;
 
 /** Appends one command's events to a stream. Returns the last event's position. */
-export async function append(log: MemoryLog, stream: string, ...events: readonly Event[]): Promise<number> {
+export async function append(
+  log: Pick<MemoryLog, 'append' | 'streamHead' | 'touchedAt'>,
+  stream: string,
+  ...events: readonly Event[]
+): Promise<number> {
+  const [expected, touchedAt] = [log.streamHead(stream)?.revision ?? 'none', log.touchedAt(stream)] as const;
   const { lastPosition } = await log.append({
     stream,
-    expected: log.streamHead(stream)?.revision ?? 'none',
+    expected,
     events: events.map((event) => catalogue.encode(event)),
-    guards: [],
+    guards: touchedAt === 0 ? [] : [{ stream, revision: expected, touchedAt }],
     commandId: derivedId(ROOT, String((commands += 1))),
     attempt: 0,
     metadata: { actor: 'system' },

@@ -11,7 +11,7 @@ import { SimulatedService } from '../support/simulated-service.ts';
 import { foundTown, kg } from '../support/town-builders.ts';
 import { addCast, CAST_RULES, FOUNDER_NAMES, FULL_NAMES, type TownWithCast } from '../support/town-with-cast.ts';
 
-const READS = ['/balances', '/dashboard', '/materials', '/protocols', '/series', '/totals'];
+const READS = ['/balances', '/dashboard', '/materials', '/protocols', '/series'];
 /** These ignore whatever credentials are sent, and answer as to a visitor. */
 const EMBEDS = ['/embed/custody', '/embed/protocols'];
 const PAGE = { accept: 'text/html' };
@@ -168,7 +168,7 @@ test('neither kind works in the other’s place', async () => {
 
 test('what a read key opens beyond the public data names no person and no place, in any format', async () => {
   const asked = [
-    ...['/balances', '/dashboard', '/materials', '/protocols', '/totals'].map((path) => [path, ''] as const),
+    ...['/balances', '/dashboard', '/materials', '/protocols'].map((path) => [path, ''] as const),
     ['/protocols', '?state=suspended'],
   ] as const;
   for (const [path, query] of asked)
@@ -190,10 +190,11 @@ test('a read key gets a member’s figures, but cannot ask who has the material 
   const { mira, reads, refuses } = town;
   const key = { id: '', token: read };
   expect(await reads(key, '/balances')).toMatchObject({ rows: [{ material: 'hemp', quantity: kg(200) }] });
-  for (const path of ['/balances?material=hemp', '/totals', '/series?measure=takenIn&by=material'])
+  for (const path of ['/balances?material=hemp', '/series?measure=takenIn&by=material'])
     expect(await reads(key, path)).toEqual(await reads(mira, path));
-  for (const filter of [`custodian=${mira.id}`, `owner=${mira.id}`, `place=${place}`, `search=${LOCATION}`])
+  for (const filter of [`custodian=${mira.id}`, `owner=${mira.id}`, `search=${LOCATION}`])
     await refuses('MalformedRequest', key, `GET /balances?${filter}`);
+  await refuses('UnknownFilter', key, `GET /balances?place=${place}`);
 });
 
 test('a key that reads custody opens two more lists than a read key, and nothing else', async () => {
@@ -221,7 +222,7 @@ test('it learns who holds the stock and who was refused, but of no person and no
 });
 
 test('a visitor who asks right after a key gets a visitor’s answer', async () => {
-  for (const path of ['/dashboard', '/totals']) {
+  for (const path of ['/dashboard']) {
     expect((await get(path, bearing(read))).text).toContain('"200"');
     expect((await get(path)).text).not.toContain('"200"');
   }

@@ -32,7 +32,7 @@ import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
 import { dashboardSchema, seriesSchema, tonnageSchema } from './dashboards.schemas.ts';
 import { DIMENSIONS, MEASURES, type Dimension, type Measure } from './measures.ts';
 import { closePeriod } from './periods.ts';
-import { assertFiltersExist, assertMayRead, readSeries } from './series.queries.ts';
+import { assertMayRead, readSeries } from './series.queries.ts';
 import { readSinceTheVote } from './since-the-vote.queries.ts';
 import { sinceTheVoteSchema } from './since-the-vote.schemas.ts';
 import { toTonnage } from './tonnage.ts';
@@ -117,13 +117,12 @@ export class DashboardsController {
       `Steps in which nothing happened are included. ${PUBLICITY}`,
   )
   @Answers('Series', seriesSchema)
-  @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'UnknownSeriesFilter', 'SeriesTooLong')
+  @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'SeriesTooLong')
   async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
     const { position, read, period, clearance } = await this.open(at, listing, viewer);
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
     const query = { measure, period, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
-    await assertFiltersExist(read, query);
     return timeDependentAnswer(position, { rows: await readSeries(read, query) });
   }
 
@@ -135,7 +134,7 @@ export class DashboardsController {
     `${PERIOD} ${PUBLICITY} Withheld figures are null.`,
   )
   @Answers('Dashboard', dashboardSchema)
-  @Rejects(...BAD_PERIOD, 'TooManyYears', 'UnknownSeriesFilter')
+  @Rejects(...BAD_PERIOD, 'TooManyYears')
   async dashboard(
     @Reading() at: Reading,
     @Listing(DashboardListing) asked: DashboardListing,
@@ -143,7 +142,6 @@ export class DashboardsController {
   ) {
     const { position, read, ...query } = await this.open(at, asked, viewer);
     const { material, compare } = asked;
-    await assertFiltersExist(read, { material });
     return timeDependentAnswer(position, await readComparedDashboard(read, { ...query, material, compare }));
   }
 

@@ -11,11 +11,6 @@ export const dashboardRejections = defineRejections({
     'this measure cannot be grouped or filtered that way',
     'Use one of the choices in `possible`, or leave it out.',
   ],
-  UnknownSeriesFilter: [
-    404,
-    'there is no such material, protocol or outside party',
-    'Use its code or id, not its name. To find it, read the series with `by` and look at each row’s `group`.',
-  ],
   SeriesTooLong: [
     422,
     `the series would have more than ${MAX_ROWS.toLocaleString('en')} rows`,

@@ -74,15 +74,6 @@ async function readNames(read: ReadView, dimension: Dimension): Promise<(key: st
   };
 }
 
-/** @throws Rejection UnknownSeriesFilter */
-export async function assertFiltersExist(read: ReadView, filters: Pick<SeriesQuery, Dimension>): Promise<void> {
-  for (const dimension of DIMENSIONS) {
-    const key = filters[dimension];
-    if (key !== undefined && (await readNames(read, dimension))(key) === undefined)
-      throw dashboardRejections.UnknownSeriesFilter({ [dimension]: key });
-  }
-}
-
 /** One step's amounts, keyed by their line. */
 function sumByLine(query: SeriesQuery, parts: readonly Part[]) {
   const filters = DIMENSIONS.filter((one) => query[one] !== undefined);

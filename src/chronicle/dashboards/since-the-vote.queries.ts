@@ -221,13 +221,11 @@ export async function readSinceTheVote(
     from: dayOf(msOf(cover.start), timeZone),
     to: cover.end === null ? today : dayOf(msOf(cover.end), timeZone),
   });
-  const present = { ...withDays(last), isDropped: false, wait: null };
-  const about = { from: present.from, to: present.to, hasEnded: last.end !== null, materials: last.materials };
-  if (!clearance.totals)
-    return { ...about, totals: null, otherBreaches: null, notCovered: null, sinceFirstCovered: null };
+  const whole = withDays({ ...first, end: last.end });
+  const about = { from: whole.from, to: whole.to, hasEnded: last.end !== null, materials: last.materials };
+  if (!clearance.totals) return { ...about, sinceFirstCovered: null };
 
   const sources = await loadSources(read, ref, clearance, last.end === null);
-  const whole = withDays({ ...first, end: last.end });
   const counted = groupByTimeCovered(covers, sources.addedAt)
     .map(withDays)
     .map((group) => ({ ...group, wait: sumWait(sources, group, timeZone) }));
@@ -236,10 +234,6 @@ export async function readSinceTheVote(
     return { from, to, materials, isDropped, totals: sumGroup(sources, group, counted), wait };
   });
   const outside = listOutside(sources, whole, counted);
-  const ofPresentList =
-    covers.length === 1
-      ? { totals: groups[0]?.totals ?? [], ...outside }
-      : { totals: sumGroup(sources, present, [present]), ...listOutside(sources, present, [present]) };
   const sinceFirstCovered = { from: whole.from, to: whole.to, totals: sumKeptGroups(groups), groups, ...outside };
-  return { ...about, ...ofPresentList, sinceFirstCovered };
+  return { ...about, sinceFirstCovered };
 }

@@ -87,26 +87,10 @@ const sinceFirstCovered = objectOf<SinceFirstCovered>({
   },
 });
 
-const superseded = (schema: object, name: string) => ({
-  ...orNull(
-    schema,
-    `Use \`sinceFirstCovered.${name}\`. This one restarts when the list of materials changes. Null if withheld.`,
-  ),
-  deprecated: true,
-});
-
 export const sinceTheVoteSchema = objectOf<SinceTheVote>({
   ...period,
-  from: {
-    ...period.from,
-    description: 'Use `sinceFirstCovered.from`. This is when the present list of materials took effect.',
-    deprecated: true,
-  },
   hasEnded: flag('Whether it is no longer in force. The period then ends on its last day.'),
   materials: materialCodes('The materials that it keeps here. Empty for a protocol without an `untouchable` clause.'),
-  totals: superseded(listOf(whereabouts), 'totals'),
-  otherBreaches: superseded(byMaterial, 'otherBreaches'),
-  notCovered: superseded(byMaterial, 'notCovered'),
   sinceFirstCovered: orNull(
     sinceFirstCovered,
     'The figures of its page, which no amendment restarts. Each material counts from when it was first covered without a gap. Null if withheld.',

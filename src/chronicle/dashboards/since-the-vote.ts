@@ -79,14 +79,10 @@ export function findLastDayUncovered(
   return first && addDays(first, -1);
 }
 
+/** Its days are those of `sinceFirstCovered`, and are public even if the figures are not. */
 export interface SinceTheVote extends Period {
   readonly hasEnded: boolean;
   /** Empty for a protocol without an `untouchable` clause. */
   readonly materials: Materials;
-  readonly totals: readonly Whereabouts[] | null;
-  /** What left against it but is outside the totals: products, and what left under an earlier list of materials. */
-  readonly otherBreaches: readonly MaterialAmounts[] | null;
-  /** The materials added since that list was proposed of which most went to outsiders. */
-  readonly notCovered: readonly MaterialAmounts[] | null;
   readonly sinceFirstCovered: SinceFirstCovered | null;
 }

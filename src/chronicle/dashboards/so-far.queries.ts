@@ -1,7 +1,7 @@
-// The dashboard's public figures for the whole time on record, which stories quote.
+// The dashboard's public figures as they stand, which stories quote and live pages count from.
 import { ledgerView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
-import { ALL_TIME, LAST_DAY } from '#kernel';
+import { ALL_TIME, LAST_DAY, type Period } from '#kernel';
 import type { ReadView } from '#runtime';
 import type { Clearance } from './clearance.ts';
 import { sumStock } from './custody.queries.ts';
@@ -13,15 +13,15 @@ const TOTALS_ONLY: Clearance = { everything: false, names: false, totals: true, 
 export type FiguresSoFar = Awaited<ReturnType<typeof readFiguresSoFar>>;
 
 /** Does no access control. Check that the charter makes totals public before showing them to a visitor. */
-export async function readFiguresSoFar(read: ReadView) {
+export async function readFiguresSoFar(read: ReadView, period: Period = ALL_TIME) {
   const [ledger, { material }, defence, { recordsFrom }] = await Promise.all([
     read(ledgerView),
     read(materialCustodyView),
     read(defenceLogView),
     readBeginning(read, TOTALS_ONLY, LAST_DAY),
   ]);
-  const { totals, materials } = sumStock(ledger, { period: ALL_TIME, clearance: TOTALS_ONLY });
-  const refusals = readRefusals(defence, {}, [ALL_TIME]);
+  const { totals, materials } = sumStock(ledger, { period, clearance: TOTALS_ONLY });
+  const refusals = readRefusals(defence, {}, [period]);
   return {
     from: recordsFrom,
     totals,

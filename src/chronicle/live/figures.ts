@@ -1,9 +1,10 @@
 // The figures on a live page. They cover the whole community, so they do not reveal where any material is.
+import { communityView, readCommunity } from '#community';
 import { callsView, listCalls } from '#defence/calls-for-help';
-import { add, negated, type Instant, type Quantity } from '#kernel';
+import { dayOf, LAST_DAY, msOf, subtractAmounts, type Instant, type Quantity } from '#kernel';
 import type { ReadView } from '#runtime';
 import { countOffersBlockedSince, defenceLogView } from '#defence/defence-log';
-import { computeTotals } from '../stories/index.ts';
+import { readFiguresSoFar, type FiguresSoFar } from '../dashboards/index.ts';
 
 export interface LiveFigures {
   /** When the gathering or incident began. */
@@ -15,20 +16,28 @@ export interface LiveFigures {
   readonly helpers: number;
 }
 
-/** Computes the figures for the period between two log positions. */
+const weighTakenIn = ({ totals }: FiguresSoFar): string => totals.find(({ unit }) => unit === 'KGM')?.takenIn ?? '0';
+
+/** What the dashboard's figures gained between two log positions, on the first day and after it. */
 export async function computeLiveFigures(
   page: string,
   from: Instant,
   start: ReadView,
   end: ReadView,
 ): Promise<LiveFigures> {
-  const [before, since, calls] = await Promise.all([computeTotals(start), computeTotals(end), end(callsView)]);
+  const timeZone = readCommunity(await end(communityView))?.timeZone ?? 'UTC';
+  const days = { from: dayOf(msOf(from), timeZone), to: LAST_DAY };
+  const [before, since, calls] = await Promise.all([
+    readFiguresSoFar(start, days),
+    readFiguresSoFar(end, days),
+    end(callsView),
+  ]);
   const needs = listCalls(calls, from, { subject: page }).rows.flatMap((call) => call.needs);
   return {
     from,
-    refusals: since.refusals - before.refusals,
+    refusals: since.kept.siphonAttempts - before.kept.siphonAttempts,
     deniedOffers: countOffersBlockedSince(await start(defenceLogView), await end(defenceLogView)),
-    takenIn: add(since.takenIn, negated(before.takenIn)),
+    takenIn: { amount: subtractAmounts(weighTakenIn(since), weighTakenIn(before)), unit: 'KGM' },
     helpers: needs.filter(({ kind }) => kind === 'hands').reduce((sum, { here }) => sum + here, 0),
   };
 }

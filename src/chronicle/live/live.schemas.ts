@@ -23,14 +23,14 @@ const heading = {
 
 const figures = objectOf<LiveFigures>({
   from: instant('When the gathering or incident began. The figures count from then.'),
-  refusals: { type: 'integer', description: 'The requests for material that were refused.' },
-  deniedOffers: { type: 'integer', description: 'The sales and other offers that were refused.' },
+  refusals: { type: 'integer', description: 'The siphon attempts, as on the dashboard.' },
+  deniedOffers: { type: 'integer', description: 'The blocked offers, as on the dashboard.' },
   takenIn: {
     ...objectOf<Quantity>({
       amount: { type: 'string', description: 'An exact decimal.' },
       unit: { enum: UNITS, description: 'Always kilograms.' },
     }),
-    description: 'The mass that the whole community took in.',
+    description: 'The mass that was taken in, as on the dashboard.',
   },
   helpers: { type: 'integer', description: 'The people who arrived after its calls for help.' },
 });

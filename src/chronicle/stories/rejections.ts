@@ -1,4 +1,4 @@
-// Why a command on a story, or a read of totals, is refused.
+// Why a command on a story is refused.
 import { defineRejections } from '#kernel';
 
 /** The maximum number of quotes and media in one story, counted together. */
@@ -27,7 +27,7 @@ export const storyRejections = defineRejections({
   StoryAlreadyPublished: [409, 'this story is already published', 'To change it, publish a correction.'],
   StoryNotPublished: [409, 'this story is not published yet', 'Change the draft, and publish it.'],
   NothingToWithdraw: [409, 'this is not public, or has been withdrawn already', 'You do not need to do anything.'],
-  // Not 410: programs written before stories could be withdrawn know only 404 for one that is not there.
+  // Not 410, which says that it is gone for good: a correction can publish the story again.
   StoryIsWithdrawn: [404, 'this version of the story has been withdrawn', 'Members can still find it in the record.'],
   StoryUnchanged: [409, 'this story has no unpublished changes', 'Edit the story first.'],
   StoryChangedMeanwhile: [409, 'the draft has changed since you read it', 'Read it again before you publish it.'],

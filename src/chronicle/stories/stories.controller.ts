@@ -1,4 +1,4 @@
-// Routes for stories, their drafts, and the totals that they quote.
+// Routes for stories and their drafts.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import {
   Acting,
@@ -7,7 +7,6 @@ import {
   Command,
   Commands,
   Creates,
-  Deprecated,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -20,12 +19,11 @@ import {
   Secrets,
   Viewing,
   Views,
-  ForAccessKeys,
 } from '#http';
 import type { Viewer } from '#kernel';
 import { mapPage, PRESENT } from '#runtime';
 import { findStoryDraft, listStoryDrafts, PublishedStories, type PublishedStory } from './stories.queries.ts';
-import { draftRow, storyRow, resolvedDraftSchema, resolvedStorySchema, totalsSchema } from './stories.schemas.ts';
+import { draftRow, storyRow, resolvedDraftSchema, resolvedStorySchema } from './stories.schemas.ts';
 import { storiesView } from './stories.view.ts';
 import { StoryResolver } from './story-resolver.service.ts';
 import {
@@ -198,22 +196,6 @@ export class StoriesController {
     const { position, tables } = await this.views.read(storiesView, at);
     const draft = findStoryDraft(tables, viewer, id) ?? notFound('story', id);
     return answer(position, { ...draft, quotes: (await this.teller.resolve(draft, position)).quotes });
-  }
-
-  @Get('totals')
-  @Public()
-  @ForAccessKeys('read')
-  @Deprecated()
-  @Describes(
-    'Get the community’s totals since its founding',
-    'Deprecated: use `/dashboard`. These totals count entries by when they were recorded, and include loads of ' +
-      'outside owners. For members and read keys, and for everybody if the charter makes totals public.',
-  )
-  @Answers('Totals', totalsSchema)
-  @Rejects('TotalsNotPublic')
-  async totals(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position } = await this.views.read(storiesView, at);
-    return answer(position, await this.teller.readTotals(viewer, position));
   }
 
   private async readStories(at: Reading, viewer: Viewer) {

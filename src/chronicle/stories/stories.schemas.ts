@@ -8,30 +8,12 @@ import type { QuotedProtocol, QuotedRefusal, QuotedVote } from './quotes.ts';
 import { storiesView, type Correction } from './stories.view.ts';
 import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
-import type { MaterialTotals, Totals } from './totals.ts';
 import { type PublishedStory } from './stories.queries.ts';
 
 const quoteKindSchema = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
 const quantitySchema = (description: string) => ({
   ...objectOf<Quantity>({ amount: text('An exact decimal.'), unit: { enum: UNITS, description: 'Its unit.' } }),
   description,
-});
-
-const masses = {
-  takenIn: quantitySchema('What was taken in since the founding.'),
-  made: quantitySchema('What facilities have made since the founding.'),
-  handedOut: quantitySchema('What has gone to outside parties, minus what came back.'),
-  inStock: quantitySchema('What is on the books, minus what outside parties own.'),
-};
-
-export const totalsSchema = objectOf<Totals>({
-  ...masses,
-  refusals: integer('The number of requests that a protocol or a barrier has refused.'),
-  deniedOffers: integer('The number of sales and other offers that a protocol or a barrier has refused.'),
-  materials: listOf(
-    objectOf<MaterialTotals>({ material: text('The material’s code.'), name: text('Its name.'), ...masses }),
-    'The same totals for each material.',
-  ),
 });
 
 const counts = objectOf<NonNullable<QuotedVote['counts']>>({
@@ -73,7 +55,7 @@ const total = objectOf<QuotedTotal>({
     description: 'An amount, or a number of refusals.',
   },
   from: textOrNull(
-    'With this `from`, `/dashboard` has the same figure. Null for a quote from before 1.1, which has that of `/totals`.',
+    'With this `from`, `/dashboard` has the same figure. Null for a quote from before 1.1, which counts entries by when they were recorded.',
   ),
 });
 

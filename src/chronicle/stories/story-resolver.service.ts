@@ -2,16 +2,14 @@
 import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, PUBLIC, publicityOf, type Publicity } from '#community';
 import { LogReader, createPositionTimeLookup, Views } from '#http';
-import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
+import { instantOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
 import { PRESENT, type ReadView } from '#runtime';
 import { resolveQuote, type Quoted } from './quotes.ts';
-import { storyRejections } from './rejections.ts';
 import type { PublishedStory, StoryDraft } from './stories.queries.ts';
 import type { Items, Quote } from './story.events.ts';
-import { computeTotals, type Totals } from './totals.ts';
 
 export interface ResolvedQuote extends Quote {
   /** The timestamp of the log position that is quoted. */
@@ -45,13 +43,6 @@ export class StoryResolver {
   async readPublicityRules(): Promise<Publicity> {
     const { tables } = await this.views.read(communityView, PRESENT);
     return publicityOf(readCommunity(tables));
-  }
-
-  /** @throws Rejection TotalsNotPublic */
-  async readTotals(viewer: Viewer, position: number): Promise<Totals> {
-    if (!maySee(viewer, ['community']) && !viewer.accessKey && !viewer.totalsArePublic)
-      throw storyRejections.TotalsNotPublic();
-    return computeTotals(this.viewReaderAt(position));
   }
 
   /**

@@ -30,7 +30,7 @@ export class QuoteReference implements Reference {
   readonly kind!: QuoteKind;
 
   @Doc(
-    `A proposal’s id, a protocol’s code, the id of a refused request or denied offer, or one of the totals: ${[...QUOTABLE_AMOUNTS, ...QUOTABLE_COUNTS].join(', ')}. \`handedOut\` is taken as \`passedOn\`.`,
+    `A proposal’s id, a protocol’s code, the id of a refused request or denied offer, or one of the totals: ${[...QUOTABLE_AMOUNTS, ...QUOTABLE_COUNTS].join(', ')}.`,
   )
   @Matches(CODE)
   readonly subject!: string;

@@ -23,7 +23,7 @@ export interface Reference {
   readonly unit?: FigureUnit;
   /**
    * Set on a total that has the dashboard's figures. Totals that were quoted before 1.1 lack it, and keep the figures
-   * of `/totals`.
+   * that they had: by when entries were recorded, and with outside owners' loads.
    */
   readonly countsByDay?: true;
   readonly position: number;

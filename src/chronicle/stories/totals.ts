@@ -1,5 +1,5 @@
-// The community's totals at one log position. They name no party, person or place. The masses include only material
-// that is measured by weight.
+// The totals that stories and reports from before 1.1 were published with. They count entries by when they were
+// recorded, and include outside owners' loads. The masses include only material that is measured by weight.
 import { communityView, type CommunityTables } from '#community';
 import { ledgerView, materialCustodyView } from '#custody';
 import { countBlockedOffers, defenceLogView } from '#defence/defence-log';
@@ -17,7 +17,7 @@ export const TOTALS = [...MASSES, 'refusals', 'deniedOffers'] as const;
  */
 export type Masses = Readonly<Record<Mass, Quantity>>;
 
-export interface MaterialTotals extends Masses {
+interface MaterialTotals extends Masses {
   readonly material: string;
   readonly name: string;
 }

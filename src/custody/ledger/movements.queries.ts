@@ -13,7 +13,7 @@ import {
 import { cursorRejections, type Page, type RequestedPage, type Seek } from '#runtime';
 import { listDaysWithEntries } from './calendar.rows.ts';
 import { createDayCheck, sumByUnit, sumMeasure, sumTradeByParty } from './figures.queries.ts';
-import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure, type StockChange } from './figures.ts';
+import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure } from './figures.ts';
 import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 
@@ -124,16 +124,6 @@ function joinSeeks(seeks: readonly Seek[]): Seek {
   };
 }
 
-/** Programs that read the list of `inStock` know these changes by the measures that combine them. */
-const NAMES_IN_STOCK: Partial<Record<StockChange, MaterialMeasure>> = {
-  openingStock: 'found',
-  otherFinds: 'found',
-  passedOn: 'wentOut',
-  received: 'wentOut',
-  recovered: 'disposed',
-  destroyed: 'disposed',
-};
-
 function contributionsByDay(
   tables: LedgerTables,
   viewer: Viewer,
@@ -170,7 +160,7 @@ function contributionsByDay(
       return {
         ...redactEntry(tables, viewer, entry),
         day: part.day,
-        measure: measure === 'inStock' ? (NAMES_IN_STOCK[part.measure] ?? part.measure) : measure,
+        measure: measure === 'inStock' ? part.measure : measure,
         counted: amountOf(measure, { [part.measure]: part.amount }),
         outsideParty: part.party,
       };

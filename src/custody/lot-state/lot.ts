@@ -20,7 +20,6 @@ import {
 } from './late-entry.ts';
 import type { MovementEvent } from './movement.events.ts';
 import {
-  saleIdOf,
   type CustodyModel,
   type KeeperEntry,
   type Loan,
@@ -57,8 +56,6 @@ export interface OpenOffer extends OfferEnds {
   readonly loan?: Loan;
   /** The roles that must confirm the sale of which this is a line. Until they have, no line leaves. */
   readonly saleNeeds?: readonly Role[];
-  /** That sale's id. */
-  readonly sale?: string;
   /** The command that made the offer, if a keeper recorded it. */
   readonly enteredIn?: string;
 }
@@ -98,8 +95,6 @@ export interface HeldLot {
   readonly lentFrom?: Whereabouts;
   /** The last offer that lapsed because a protocol came into force. */
   readonly forbidden?: OpenOffer;
-  /** Set if the lot left with a waiting sale that a keeper recorded: its offer, and the command that completed it. */
-  readonly leftWithSale?: OpenOffer & { readonly commandId: string };
   /**
    * Set while the community holds the lot in trust. `ended` is true if the person has left rather than being suspended.
    */
@@ -216,18 +211,13 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
   }
 }
 
-/** Programs may still confirm or accept such a line, as earlier versions required. */
-export const findLeftWithSale = (lot: Lot, transfer: string): HeldLot['leftWithSale'] =>
-  lot.status === 'held' && lot.leftWithSale?.transfer === transfer ? lot.leftWithSale : undefined;
-
 function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
   switch (event.type) {
     case 'CustodyOffered': {
       const { transfer, from, owner, to, passes } = event.data;
       const { request, purpose, expiresAt, entered, occurredAt, loan, saleNeeds } = event.data;
-      const sale = saleNeeds && saleIdOf(event);
       const enteredIn = entered && event.commandId;
-      const terms = defined({ request, purpose, expiresAt, entered, enteredIn, occurredAt, loan, saleNeeds, sale });
+      const terms = defined({ request, purpose, expiresAt, entered, enteredIn, occurredAt, loan, saleNeeds });
       return {
         ...lot,
         offer: { transfer, from, owner, to, passes, ...terms, offeredBy: event.actor, confirmedBy: [] },
@@ -255,7 +245,6 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
         ...held,
         ...defined({ location, place: location === undefined ? before : place, loan, lentFrom }),
         ...(keepsFormerLocation && { hasFormerLocation: true }),
-        ...(offer?.sale && offer.entered && { leftWithSale: { ...offer, commandId: event.commandId } }),
         ...(reserved ? { drawn: { ...held.drawn, [transfer]: instantOf(event.time) } } : {}),
         ...(to === held.custodian ? {} : { custodian: to, heldSince: event.position, heldFrom: instantOf(event.time) }),
         owner: passes === 'ownership-and-custody' ? to : held.owner,
@@ -264,14 +253,7 @@ function applyTransferEvent(lot: HeldLot, event: Recorded<LotEvent>): HeldLot {
     }
     case 'TransferCancelled': {
       const { from: custodian, owner, location, place, heldSince, heldFrom } = event.data;
-      const {
-        overdue: _late,
-        movedUnder: _free,
-        place: _theirs,
-        leftWithSale: _sold,
-        hasFormerLocation: _former,
-        ...held
-      } = lot;
+      const { overdue: _late, movedUnder: _free, place: _theirs, hasFormerLocation: _former, ...held } = lot;
       return { ...held, custodian, owner, location, ...defined({ place }), heldSince, heldFrom };
     }
     case 'LoanExtended': {

@@ -1,14 +1,5 @@
 // Joins the decisions on several lots into one, for a sale or a container.
-import {
-  accept,
-  acceptAfter,
-  acceptAsDoneBy,
-  refuse,
-  Rejection,
-  type Decision,
-  type Event,
-  type Prerequisite,
-} from '#kernel';
+import { accept, acceptAfter, refuse, Rejection, type Decision, type Event, type Prerequisite } from '#kernel';
 import type { LotId } from '../lot-state/lot.events.ts';
 
 /** An unauthorised actor must not learn which lots are involved. */
@@ -36,15 +27,12 @@ export function decideAllOrNone<T extends { readonly lot: { readonly lot: LotId 
 ): Decision<E> {
   const events: E[] = [];
   let first: Prerequisite | undefined;
-  let doneBy: string | undefined;
   for (const line of lines) {
     const { lot } = line.lot;
     const decision = namingLot(lot, () => decide(line));
     if (!decision.accepted) return refuse(withLot(decision.rejection, lot), ...decision.record);
     first ??= decision.first && { ...decision.first, orElse: withLot(decision.first.orElse, lot) };
-    doneBy ??= decision.doneBy;
     events.push(...decision.events);
   }
-  if (doneBy !== undefined && events.length === 0) return acceptAsDoneBy(doneBy);
   return first ? acceptAfter(first, ...events) : accept(...events);
 }

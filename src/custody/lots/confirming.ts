@@ -1,11 +1,12 @@
 // Decides on confirming an offer. A two-person clause requires confirmation from somebody other than the giver and the
 // receiver.
 import { isMember } from '#community';
-import { accept, acceptAsDoneBy, refuse, type Decision, type Rejection } from '#kernel';
+import { accept, decider, refuse, type Decision, type Rejection } from '#kernel';
 import { custodyRejections as rejections } from '../lot-state/rejections.ts';
 import { completeRecordedHandover, type RecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
-import { findLeftWithSale, type AnyLotEvent, type Lot, type OpenOffer } from '../lot-state/lot.ts';
+import { lotFold, type AnyLotEvent, type Lot, type OpenOffer } from '../lot-state/lot.ts';
+import type { ConfirmTransfer } from './lot.commands.ts';
 import { transferFieldsOf } from './receiving.ts';
 import { isOpenOffer, findOpenOffer } from './transfer.ts';
 
@@ -22,18 +23,22 @@ export function decideConfirmation(
   transfer: string,
   context: RecordedHandoverContext,
 ): Decision<AnyLotEvent> {
-  const left = findLeftWithSale(state, transfer);
-  if (left) {
-    const unfit = whyCannotConfirm(left, context);
-    return unfit ? refuse(unfit) : acceptAsDoneBy(left.commandId);
-  }
   const found = findOpenOffer(state, transfer);
   if (!isOpenOffer(found)) return refuse(found);
   const unfit = whyCannotConfirm(found.offer, context);
   if (unfit) return refuse(unfit);
+  if (found.offer.saleNeeds) return refuse(rejections.SaleLeavesAsAWhole());
   const confirmed: AnyLotEvent = {
     type: 'TransferConfirmed',
     data: { ...transferFieldsOf(found.lot, found.offer), by: context.actor },
   };
   return completeRecordedHandover(found, context, confirmed) ?? accept(confirmed);
 }
+
+export const transferConfirmationDecider = decider<AnyLotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    ConfirmTransfer: ({ transfer }: ConfirmTransfer, lot: Lot, context: RecordedHandoverContext) =>
+      decideConfirmation(lot, transfer, context),
+  },
+});

@@ -194,9 +194,17 @@ export class LotController {
     'Confirm an offer as a second person',
     'For a member who is neither making nor accepting the offer. If a clause requires confirmation, it must come before acceptance. ' +
       'A handover that a keeper recorded takes effect with its last confirmation, if the protocols still allow it. ' +
-      'A sale does so as a whole. Confirming its other lines or accepting it afterwards records nothing, and repeats that response.',
+      'Confirm a sale of several lots with `POST /sales/{sale}/confirmation`.',
   )
-  @Rejects('NoSuchLot', 'NoSuchOffer', 'MayNotConfirm', 'InAnotherName', 'OwnOffer', 'ConfirmedAlready')
+  @Rejects(
+    'NoSuchLot',
+    'NoSuchOffer',
+    'MayNotConfirm',
+    'InAnotherName',
+    'OwnOffer',
+    'ConfirmedAlready',
+    'SaleLeavesAsAWhole',
+  )
   @Rejects('CannotHold', 'CustodyHasMoved', 'DeniedByProtocol', 'DeniedByBarrier', 'TakingNotReserved')
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'LotOnHold')
   confirm(@Command(ConfirmTransfer) command: ConfirmTransfer, @Acting() acting: Acting) {

@@ -4,8 +4,18 @@ import { materialStream, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { LapseForbiddenOffer, LapseForbiddenRequest } from '../impact/grandfathering.commands.ts';
+import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
+import { transferConfirmationDecider } from './confirming.ts';
 import { loadIntakeContext, lotRegistrationDecider } from './intake.ts';
-import { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, RegisterLot, WithdrawOffer } from './lot.commands.ts';
+import {
+  AcceptOffer,
+  ConfirmTransfer,
+  DeclineOffer,
+  LapseOffer,
+  OfferCustody,
+  RegisterLot,
+  WithdrawOffer,
+} from './lot.commands.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import type { Lot } from '../lot-state/lot.ts';
 import { RegisterMaterial } from './material.commands.ts';
@@ -51,6 +61,12 @@ export class RegisterLotHandler extends DeciderHandler(lotRegistrationDecider, R
 export class OfferCustodyHandler extends DeciderHandler(offerDecider, OfferCustody, {
   stream: ({ lot }) => lotStream(lot),
   context: (command, load, act, lot: Lot) => loadOfferContext(lot, command, load, act),
+}) {}
+
+@CommandHandler(ConfirmTransfer)
+export class ConfirmTransferHandler extends DeciderHandler(transferConfirmationDecider, ConfirmTransfer, {
+  stream: ({ lot }) => lotStream(lot),
+  context: (command, load, act, lot: Lot) => loadRecordedHandoverContext(lot, command, load, act),
 }) {}
 
 @CommandHandler(DeclineOffer)

@@ -27,7 +27,9 @@ export const LOT_PERMISSIONS = {
       },
     }),
     withdraw: actionSchema('Take the open offer back.', { as: party }),
-    confirm: actionSchema('Confirm the open offer, where a clause requires a second person.'),
+    confirm: actionSchema(
+      'Confirm the open offer, where a clause requires a second person. If it is one of several lines of a sale, confirm the sale.',
+    ),
     ask: actionSchema('Request the lot.', {
       as: { type: 'array', items: party, description: 'The parties that the caller can request it for.' },
     }),

@@ -18,7 +18,7 @@ import { placeFold, placeStream, type Place } from '../movements/place.ts';
 import { loadHolder, isUnrepresented, type Holder } from '../lot-state/holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
 import { lotStream, type FreedRation, type LotId } from '../lot-state/lot.events.ts';
-import { findLeftWithSale, lotFold, type Lot } from '../lot-state/lot.ts';
+import { lotFold, type Lot } from '../lot-state/lot.ts';
 import { requestFold, requestStream, type Request } from '../lot-state/request.events.ts';
 import { type PartialOfferTerms, shareRecipientOf } from '../limits/yield.ts';
 import type { QuotaFacts } from '../enforcement/attempt.events.ts';
@@ -146,7 +146,7 @@ export function loadAnswerContext(
 ): Omit<AnswerContext, keyof Act> {
   if (terms.refused) guardNewPartStream(lot, load, act);
   const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};
-  const offer = forbidden?.transfer === terms.transfer ? forbidden : (findLeftWithSale(lot, terms.transfer) ?? open);
+  const offer = forbidden?.transfer === terms.transfer ? forbidden : open;
   const leftAt = offer?.entered && offer.occurredAt;
   return {
     ...loadTransferContext(lot, { ...offer, occurredAt: terms.occurredAt, leftAt }, load, act),

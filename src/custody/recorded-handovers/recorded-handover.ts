@@ -2,7 +2,7 @@
 // an ordinary offer and acceptance, marked `entered`. So every clause and quota still applies, and the views need no
 // special case.
 import { holdsRole, memberStream, membership, type Charter, type Membership } from '#community';
-import { accept, acceptAsDoneBy, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
+import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import {
   toRejection,
@@ -16,7 +16,7 @@ import { requireAllowedPlace, type Destination } from '../movements/destination.
 import { actsFor, isInNameOf, isUnrepresented, isOurs, type Holder } from '../lot-state/holder.ts';
 import type { OnOffer } from '../lots/lot.commands.ts';
 import type { KeeperEntry, Passes } from '../lot-state/lot.events.ts';
-import { findLeftWithSale, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import {
   completeHandover,
   buildOnwardTransferChecks,
@@ -129,8 +129,8 @@ export const confirmerMemberships = ({ seconds }: AnswerContext, except?: string
   seconds.filter(({ person }) => person !== except).map(({ standing }) => standing);
 
 /**
- * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, for the
- * rest of its sale, or for a newly appointed representative to accept.
+ * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, or for
+ * a newly appointed representative to accept.
  * @param confirmed the actor's confirmation, unless that is for another line of the sale
  */
 export function completeRecordedHandover(
@@ -140,7 +140,6 @@ export function completeRecordedHandover(
 ): Decision<AnyLotEvent> | undefined {
   const { lot, offer } = open;
   const { charter, recipient, keeper, now } = context;
-  if (offer.saleNeeds) return undefined;
   if (!offer.entered || (offer.entered.for.includes(recipient.id) && !isUnrepresented(recipient, now)))
     return undefined;
   const unfit = whyOfferCannotBeAccepted(open, context);
@@ -239,8 +238,6 @@ export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
       state: Lot,
       context: RecordedHandoverContext,
     ): Decision<AnyLotEvent> {
-      const left = findLeftWithSale(state, transfer);
-      if (left && holdsRole(context.membership, 'keeper')) return acceptAsDoneBy(left.commandId);
       const open = findOpenOffer(state, transfer);
       if (!isOpenOffer(open)) return refuse(open);
       const { charter, actor, recipient, now } = context;

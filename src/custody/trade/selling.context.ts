@@ -3,18 +3,16 @@ import { defined, inBaseUnit, massOf, type Act, type Event, type Fold, type Quan
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '#community';
 import { accountFold, type AccountTaking } from '../limits/account.events.ts';
-import { accountStream, lotStream, saleStream } from '../lot-state/lot.events.ts';
-import { findLeftWithSale, lotFold, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { accountStream, lotStream } from '../lot-state/lot.events.ts';
+import { lotFold, type HeldLot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
-import type { ConfirmTransfer } from '../lots/lot.commands.ts';
 import { buildRecipientCheck, drawsOnAllowance } from '../lots/receiving.ts';
 import { loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
 import { loadRecordedHandoverContext } from '../recorded-handovers/recorded-handover.ts';
 import type { QuotaFacts } from '../enforcement/attempt.events.ts';
 import { tradeRejections } from './rejections.ts';
-import { saleFold, MAX_LIMITED_LINES, type OnLine, type Sale } from './sale.events.ts';
+import { MAX_LIMITED_LINES, type OnLine, type Sale } from './sale.events.ts';
 import type { AcceptSale, Sell, WeighedLine } from './trade.commands.ts';
-import { lacksSecondPerson } from './waiting.ts';
 
 const passes = 'ownership-and-custody' as const;
 
@@ -131,29 +129,8 @@ function loadLinesToAnswer(chosen: readonly WeighedLine[], load: Load, act: Act,
  */
 export function loadLinesOnOffer({ lines: named }: AcceptSale, load: Load, act: Act, sale: Sale) {
   const open = sale.lines.filter((line) => isOnOffer(line, load));
-  const left = sale.lines.filter(({ lot, transfer }) => findLeftWithSale(requireLot(lot, load), transfer));
-  const chosen = named ?? (open.length > 0 ? open : left);
+  const chosen = named ?? open;
   if (chosen.length === 0) throw custodyRejections.NoSuchOffer();
   const others = open.filter(({ lot }) => !chosen.some((one) => one.lot === lot));
   return { lines: loadLinesToAnswer(chosen, load, act, sale), others: loadLinesToAnswer(others, load, act, sale) };
-}
-
-/**
- * The lines of a sale that are on offer, or none if another line still lacks its second person. Every loaded lot guards
- * the append, so the search begins after the confirmed line and stops early: lines confirmed at once then seldom conflict.
- */
-function loadLinesToComplete(id: string, confirmed: string, load: Load, act: Act) {
-  const sale = load(saleFold, saleStream(id));
-  const own = sale.lines.findIndex(({ lot }) => lot === confirmed);
-  const anotherWaits = [...sale.lines.slice(own + 1), ...sale.lines.slice(0, own)].some(
-    (line) => isOnOffer(line, load) && loadLinesToAnswer([line], load, act, sale).some(lacksSecondPerson),
-  );
-  return anotherWaits ? [] : loadLinesOnOffer({ sale: id }, load, act, sale).lines;
-}
-
-/** `lines` are those of the keeper's waiting sale that this confirmation may complete. */
-export function loadConfirmationContext(command: ConfirmTransfer, load: Load, act: Act, lot: Lot) {
-  const sale = lot.status === 'held' && lot.offer?.entered && lot.offer.sale;
-  const lines = sale ? loadLinesToComplete(sale, command.lot, load, act) : [];
-  return { ...loadRecordedHandoverContext(lot, command, load, act), lines };
 }

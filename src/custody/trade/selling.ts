@@ -2,12 +2,11 @@
 import { holdsRole, isMember } from '#community';
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { isUnrepresented } from '../lot-state/holder.ts';
-import { lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { type AnyLotEvent, type HeldLot } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import type { RequestAnswered } from '../lot-state/request.events.ts';
 import { decideAllOrNone } from '../lots/all-or-none.ts';
 import { decideConfirmation } from '../lots/confirming.ts';
-import type { ConfirmTransfer } from '../lots/lot.commands.ts';
 import { withRequestAnswers } from '../lots/request.ts';
 import type { TransferContext } from '../lots/transfer.context.ts';
 import { findOpenOffer, isOpenOffer, offerAnswerDecider, offerDecider } from '../lots/transfer.ts';
@@ -19,14 +18,13 @@ import {
 import { requireValidPrice } from './price.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import { priceSetEvent, saleFold, MAX_LIMITED_LINES, type OnLine, type Sale, type SaleEvent } from './sale.events.ts';
-import type { loadConfirmationContext, loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
+import type { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
 import type { AcceptSale, ConfirmSale, DeclineSale, LineToSell, Sell, WithdrawSale } from './trade.commands.ts';
 import { checkSecondPerson, completeTogether, isAcceptance, markWaitingOffers } from './waiting.ts';
 
 type Events = SaleEvent | AnyLotEvent | RequestAnswered;
 export type LoadedLine = ReturnType<typeof loadLinesToSell>[number];
 type Selling = Act & { readonly lines: readonly LoadedLine[] };
-type Confirming = Act & ReturnType<typeof loadConfirmationContext>;
 type Answering = Act & ReturnType<typeof loadLinesOnOffer>;
 
 function decideLines<T extends { readonly lot: HeldLot; readonly isLimited: boolean }, E extends Events>(
@@ -91,7 +89,10 @@ export const sellingDecider = decider<Events, Sale>()({
   },
 });
 
-/** Confirms the chosen lines, and completes the sale if no line then lacks its second person. */
+/**
+ * Confirms the chosen lines, and completes the sale if no line then lacks its second person. Before 2.0, a person could
+ * confirm only some lines, so the others may have their confirmation already.
+ */
 function confirmLines(lines: Answering['lines'], chosen: Answering['lines']): Decision<AnyLotEvent> {
   const each = decideLines(lines, (line): Decision<AnyLotEvent> => {
     const { lot, terms, context } = line;
@@ -102,18 +103,6 @@ function confirmLines(lines: Answering['lines'], chosen: Answering['lines']): De
   });
   return completeTogether(each, lines.length);
 }
-
-export const transferConfirmationDecider = decider<AnyLotEvent, Lot>()({
-  ...lotFold,
-  decide: {
-    /** If something else holds the sale back, the confirmation still counts. Accepting the sale then says what. */
-    ConfirmTransfer({ transfer }: ConfirmTransfer, lot: Lot, context: Confirming): Decision<AnyLotEvent> {
-      const own = context.lines.find(({ terms }) => terms.transfer === transfer);
-      const whole = own && confirmLines(context.lines, [own]);
-      return whole?.accepted ? whole : decideConfirmation(lot, transfer, context);
-    },
-  },
-});
 
 export const saleAnswerDecider = decider<Events, Sale>()({
   ...saleFold,

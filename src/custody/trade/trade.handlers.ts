@@ -2,13 +2,12 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { defined } from '#kernel';
 import type { StreamsOf } from '#runtime';
-import { lotStream, saleStream } from '../lot-state/lot.events.ts';
-import { ConfirmTransfer } from '../lots/lot.commands.ts';
+import { saleStream } from '../lot-state/lot.events.ts';
 import { loadCancellationContext, loadSoldLines } from './cancelling.context.ts';
 import { loadSaleCorrectionContext } from './correcting.context.ts';
 import { requireWaiting, saleCorrectionDecider } from './correcting.ts';
-import { loadConfirmationContext, loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
-import { saleAnswerDecider, sellingDecider, transferConfirmationDecider } from './selling.ts';
+import { loadLinesOnOffer, loadLinesToSell } from './selling.context.ts';
+import { saleAnswerDecider, sellingDecider } from './selling.ts';
 import {
   AcceptSale,
   CancelSale,
@@ -39,13 +38,6 @@ export class AcceptSaleHandler extends DeciderHandler(saleAnswerDecider, AcceptS
 
 @CommandHandler(ConfirmSale)
 export class ConfirmSaleHandler extends DeciderHandler(saleAnswerDecider, ConfirmSale, answerStreams) {}
-
-/** Confirms any offer. It is here because the offer may be a line of a sale, which then leaves as a whole. */
-@CommandHandler(ConfirmTransfer)
-export class ConfirmTransferHandler extends DeciderHandler(transferConfirmationDecider, ConfirmTransfer, {
-  stream: ({ lot }) => lotStream(lot),
-  context: loadConfirmationContext,
-}) {}
 
 @CommandHandler(DeclineSale)
 export class DeclineSaleHandler extends DeciderHandler(saleAnswerDecider, DeclineSale, answerStreams) {}

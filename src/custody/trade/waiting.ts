@@ -19,7 +19,7 @@ const COMPLETING = ['OfferAccepted', 'BreachRecorded', 'LotMerged'];
 
 /** Drops the lines' acceptances, unless every line has one. */
 export function completeTogether<E extends Event>(decision: Decision<E>, lines: number): Decision<E> {
-  if (!decision.accepted || decision.doneBy || decision.events.filter(isAcceptance).length === lines) return decision;
+  if (!decision.accepted || decision.events.filter(isAcceptance).length === lines) return decision;
   return accept(...decision.events.filter(({ type }) => !COMPLETING.includes(type)));
 }
 
@@ -44,9 +44,6 @@ export function markWaitingOffers<E extends Event>(events: readonly E[], lines: 
     event.type === 'CustodyOffered' ? { ...event, data: { ...(event.data as object), saleNeeds } } : event,
   );
 }
-
-export const lacksSecondPerson = (line: Line<AnswerContext>): boolean =>
-  findMissingSeconds(line, confirmerMemberships(line.context)).roles.length > 0;
 
 /**
  * Refuses if the line still lacks its second person. Other clauses stop only the line that they forbid.

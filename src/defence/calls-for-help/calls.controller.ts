@@ -34,7 +34,7 @@ import {
   RemovePledge,
 } from './call.commands.ts';
 import { callById, listCalls, listPledges } from './calls.queries.ts';
-import { callRow, callWithPledges, toPublishedState } from './calls.schemas.ts';
+import { callRow, callWithPledges } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
 import { callLinkCode } from './links.ts';
 
@@ -139,7 +139,6 @@ export class CallsController {
     const call = callById(tables, id, now) ?? notFound('call for help', id);
     const pledges = listPledges(tables, id, now).map((one) => ({
       ...one,
-      ...toPublishedState(one),
       name: one.name && (this.secrets.open(one.name) ?? null),
     }));
     return timeDependentAnswer(position, { ...call, code: callLinkCode(this.secrets, id), pledges });

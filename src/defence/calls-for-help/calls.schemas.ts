@@ -50,22 +50,14 @@ const pledged = {
   need: integer('The number of the need.'),
   amount: integer('How much was pledged; once it is here, how much came.'),
   dueAt: { type: 'string', format: 'date-time', description: 'When the helper said they would be there.' },
-  state: { enum: PLEDGE_STATES.filter((one) => one !== 'unconfirmed'), description: 'The status of the pledge.' },
+  state: {
+    enum: PLEDGE_STATES,
+    description:
+      'The status of the pledge. If its gathering has moved, it is `unconfirmed`, and counts as missing, until its helper says that they are still coming.',
+  },
 };
 
-const isUnconfirmed = {
-  type: 'boolean',
-  description:
-    'Its gathering has moved. It is `late`, and counts as missing, until its helper says that they are still coming.',
-};
-
-/** Released programs know no state `unconfirmed`. They get `late`, which also counts as missing. */
-export const toPublishedState = ({ state }: Pledge) => ({
-  state: state === 'unconfirmed' ? 'late' : state,
-  isUnconfirmed: state === 'unconfirmed',
-});
-
-export const ownPledge = withProperties(objectOf<Pledge>(pledged), { isUnconfirmed });
+export const ownPledge = objectOf<Pledge>(pledged);
 
 const pledgeRow = rowOf(callsView.tables.pledge, {
   ...pledged,
@@ -79,7 +71,7 @@ export const callWithPledges = withProperties(callRow, {
   code: { type: 'string', description: 'The secret part of the link to share, which is `/help/{call}/{code}`.' },
   pledges: {
     type: 'array',
-    items: withProperties(pledgeRow, { isUnconfirmed }),
+    items: pledgeRow,
     description: 'Oldest first, without withdrawn and removed ones.',
   },
 });

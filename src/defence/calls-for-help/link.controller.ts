@@ -22,7 +22,7 @@ import {
 } from '#http';
 import { PledgeHelp, WithdrawPledge, ConfirmPledge } from './call.commands.ts';
 import { toPublicBoard, callByLink, pledgeByReceipt } from './calls.queries.ts';
-import { board, ownPledge, PledgeAnswer, toPublishedState } from './calls.schemas.ts';
+import { board, ownPledge, PledgeAnswer } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
 import { isCallCode, createPledgeReceipt } from './links.ts';
 import { callRejections, PLEDGES_AN_HOUR } from './rejections.ts';
@@ -92,12 +92,12 @@ export class CallLinkController {
     const found = pledgeByReceipt(tables, this.secrets, { call, receipt }, momentOf(at, this.log, this.clock));
     if (!found || !isCallCode(this.secrets, call, code)) throw callRejections.NoSuchPledge();
     const { need, amount, dueAt } = found;
-    return timeDependentAnswer(position, { need, amount, dueAt, ...toPublishedState(found) });
+    return timeDependentAnswer(position, { need, amount, dueAt, state: found.state });
   }
 
   @Post('pledges/:receipt/confirmation')
   @Public()
-  @Describes('Say that you are still coming', 'For a pledge with `isUnconfirmed`, because its gathering has moved.')
+  @Describes('Say that you are still coming', 'For a pledge that is `unconfirmed`, because its gathering has moved.')
   @Rejects('NoSuchCall', 'NoSuchPledge', 'CallEnded', 'PledgeCountsAlready')
   confirm(@Command(ConfirmPledge) command: ConfirmPledge, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,4 +1,4 @@
-// Routes for refused requests, denied offers and the defence log as a whole.
+// Routes for refused requests and denied offers.
 import { Controller, Get } from '@nestjs/common';
 import {
   answer,
@@ -34,13 +34,8 @@ import {
   NAMED_COLUMNS,
   namedRefusal,
   OfferListing,
-  pageSchema,
-  refusedRow,
   SiphonListing,
 } from './defence-log.schemas.ts';
-import { listSabotageReports } from '../sabotage/sabotage.queries.ts';
-import { Statements } from '../sabotage/statements.service.ts';
-import { reportRow } from '../sabotage/sabotage.schemas.ts';
 
 @Controller()
 export class RefusedRequestController {
@@ -137,37 +132,5 @@ export class DeniedOfferController {
       period: parsePeriod(query, timeZoneOf(tables)),
     };
     return answer(position, listDeniedOffers(tables, viewer, { ...filter, after: cursor }));
-  }
-}
-
-@Controller('defence-log')
-export class DefenceLogController {
-  constructor(
-    private readonly views: Views,
-    private readonly statements: Statements,
-  ) {}
-
-  @Get()
-  @ForLinkedPersons()
-  @Describes(
-    'Get the latest refused requests, denied offers and sabotage reports',
-    'For the full lists, use `/refused-requests`, `/denied-offers` and `/sabotage`.',
-  )
-  @Answers('DefenceLog', {
-    type: 'object',
-    properties: {
-      refusedRequests: { ...pageSchema(refusedRow), description: 'The latest refused requests.' },
-      deniedOffers: { ...pageSchema(deniedRow), description: 'The latest denied offers.' },
-      sabotage: { ...pageSchema(reportRow), description: 'The latest sabotage reports.' },
-    },
-    required: ['refusedRequests', 'deniedOffers', 'sabotage'],
-  })
-  async glance(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(defenceLogView, at);
-    return answer(position, {
-      refusedRequests: listRefusedRequests(tables, viewer),
-      deniedOffers: listDeniedOffers(tables, viewer),
-      sabotage: listSabotageReports(tables, viewer, await this.statements.readerFor(viewer)),
-    });
   }
 }

@@ -3,7 +3,7 @@ import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { Statements } from '../sabotage/statements.service.ts';
-import { DefenceLogController, DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
+import { DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
 import { RefusalController } from './refusal.controller.ts';
@@ -12,13 +12,7 @@ import { RefusalController } from './refusal.controller.ts';
   featureModule({
     imports: [DirectoryModule, EvidenceModule],
     registry: defenceLogRegistry,
-    controllers: [
-      EvidenceController,
-      RefusedRequestController,
-      DeniedOfferController,
-      DefenceLogController,
-      RefusalController,
-    ],
+    controllers: [EvidenceController, RefusedRequestController, DeniedOfferController, RefusalController],
     providers: [Statements],
   }),
 )

@@ -43,7 +43,7 @@ const REFUSAL_FIELDS = {
     description: 'Every barrier that blocked it.',
   },
 };
-export const refusedRow = rowOf(
+const refusedRow = rowOf(
   shapes.attempt,
   {
     ...REFUSAL_FIELDS,

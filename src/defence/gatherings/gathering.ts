@@ -114,7 +114,7 @@ function decideIfOrganiser(
 
 const toUtc = (at: string): Instant => instantOf(msOf(at));
 
-/** An item stays cancelled unless the command says otherwise, because released programs cannot say. */
+/** An item stays cancelled unless the command says otherwise, so that no edit brings it back by accident. */
 function toPlan(command: PlanGathering, cancelled: readonly string[] = []): Plan {
   const { title, description, where, site, startsAt, endsAt, programme = [] } = command;
   const items = programme.map((item) => ({

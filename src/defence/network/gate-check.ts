@@ -4,7 +4,7 @@ import { defined, type Instant } from '#kernel';
 import type { Inquiry, ReaderOf } from '#runtime';
 import { networkRejections } from './rejections.ts';
 
-export const GATE_ANSWERS = ['yes', 'no', 'wait'] as const;
+export const GATE_ANSWERS = ['yes', 'no', 'wait', 'not-yet'] as const;
 
 export interface GateCheck {
   readonly answer: (typeof GATE_ANSWERS)[number];
@@ -46,6 +46,19 @@ function resolveLabel({ custody, containers }: Sources, label: string): string[]
   return found.map(({ key }) => key);
 }
 
+/** The grounds that decide each answer. */
+export const GATE_GROUNDS: Readonly<Record<GateCheck['answer'], readonly LotLeaving['ground'][]>> = {
+  no: ['refused'],
+  wait: ['depends', 'not-for-sale'],
+  'not-yet': ['free', 'offered'],
+  yes: ['handed-over'],
+};
+
+/** At the gate, Yes means "let it through", so it takes a handover. */
+const answerOf = (lots: readonly LotLeaving[]): GateCheck['answer'] =>
+  (['no', 'wait', 'not-yet'] as const).find((one) => lots.some(({ ground }) => GATE_GROUNDS[one].includes(ground))) ??
+  'yes';
+
 /**
  * Checks whether the lot or container with this label may leave. A container may leave only if every lot in it may.
  * @throws Rejection NoSuchLabel, LabelNotUnique
@@ -61,7 +74,5 @@ export async function checkAtGate(
   const container = containers.container.get(id) ? id : null;
   const ids = container === null ? [id] : Array.from(containers.packed.scan({ container }), ({ key }) => key);
   const lots = await inquiries.answer(mayLeaveInquiry, { lots: ids, now, ...defined({ to }) }, { by, asOf: position });
-  const grounds = new Set(lots.map(({ ground }) => ground));
-  if (grounds.has('refused')) return { answer: 'no', container, lots };
-  return { answer: grounds.has('depends') || grounds.has('not-for-sale') ? 'wait' : 'yes', container, lots };
+  return { answer: answerOf(lots), container, lots };
 }

@@ -43,8 +43,8 @@ const lotLeaving = objectOf<LotLeaving>({
   ground: {
     enum: LEAVING_GROUNDS,
     description:
-      'The reason for the answer. A lot may leave if it is `free` of restrictions, or was `offered` or ' +
-      '`handed-over` to the outsider. With `depends`, it may be kept from some outsiders: ask again with `to`. ' +
+      'The reason for the answer. A lot may leave once it is `handed-over` to the outsider. That is possible if it is ' +
+      '`free` of restrictions, or `offered` to them. With `depends`, it may be kept from some outsiders: ask again with `to`. ' +
       'With `not-for-sale`, only its custody may pass: make the offer, and ask again.',
   },
   to: { type: ['string', 'null'], description: 'Id of the party that would take it; null for any outsider.' },
@@ -54,7 +54,8 @@ const lotLeaving = objectOf<LotLeaving>({
 export const gateCheck = objectOf<GateCheck>({
   answer: {
     enum: GATE_ANSWERS,
-    description: 'Whether it may leave. `wait`: that depends on who is taking it, or on what terms.',
+    description:
+      'Whether it may leave now. `not-yet`: nothing forbids it, but it has not been handed over. `wait`: that depends on who is taking it, or on what terms.',
   },
   container: { type: ['string', 'null'], description: 'The container’s id; null if the label is a lot’s.' },
   lots: { type: 'array', items: lotLeaving, description: 'The lot, or each lot in the container.' },

@@ -2,7 +2,7 @@
 import { checkCorrection, isMember } from '#community';
 import { accept, decider, defined, instantOf, msOf, refuse, type Decision } from '#kernel';
 import type { CorrectSabotageReport, WithdrawSabotageStatement } from './sabotage.commands.ts';
-import { sabotageFold, sabotageRejections as rejections } from './sabotage.ts';
+import { isLongAgo, sabotageFold, sabotageRejections as rejections } from './sabotage.ts';
 import type { CorroborationContext, Sabotage, SabotageEvent } from './sabotage.ts';
 
 /** Runs `decide` if the report is the actor's own. */
@@ -16,6 +16,8 @@ function changeOwnReport(
   return actor === state.reporter ? decide(state) : refuse(rejections.NotTheReporter());
 }
 
+const TO_THE_MINUTE = 'yyyy-mm-ddThh:mm'.length;
+
 export const reportCorrectionDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,
   decide: {
@@ -24,6 +26,9 @@ export const reportCorrectionDecider = decider<SabotageEvent, Sabotage>()({
         const { sabotage, statement } = command;
         const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
         if (occurredAt !== undefined && occurredAt > report.reportedAt) return refuse(rejections.HappenedAfterReport());
+        // A report from before 2.0 can have any date, and its author may keep it. The form drops its seconds.
+        const isKept = occurredAt?.slice(0, TO_THE_MINUTE) === report.occurredAt?.slice(0, TO_THE_MINUTE);
+        if (!isKept && isLongAgo(occurredAt, report.reportedAt)) return refuse(rejections.HappenedLongAgo());
         const fault = checkCorrection(report);
         if (fault) return refuse(fault);
         const data = { sabotage, by: context.actor, statement, ...defined({ facility: report.facility, occurredAt }) };

@@ -18,7 +18,7 @@ import {
   type IncidentEvent,
 } from '../incidents/index.ts';
 import type { ReportSabotage } from './sabotage.commands.ts';
-import { findUnfiledHashes, sabotageRejections, type SabotageEvent } from './sabotage.ts';
+import { findUnfiledHashes, isLongAgo, sabotageRejections, type SabotageEvent } from './sabotage.ts';
 
 type ReportEvent = SabotageEvent | IncidentEvent | PlaceEvent;
 
@@ -65,6 +65,7 @@ export const reportSabotageDecider = decider<ReportEvent, null>()({
       const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
       if (occurredAt !== undefined && occurredAt > now)
         return refuse(sabotageRejections.NotYetHappened({ occurredAt }));
+      if (isLongAgo(occurredAt, now)) return refuse(sabotageRejections.HappenedLongAgo());
       const report = {
         sabotage: newId(),
         ...(scene.site.facility === undefined ? scene.site : { facility: scene.site.facility }),

@@ -48,7 +48,7 @@ export class SabotageController {
     'Report sabotage at a place or a facility',
     'Members only. Upload any files with `POST /evidence` first. The statement is stored encrypted. Next, other ' +
       'members confirm the report with `POST /sabotage/{sabotage}/corroborations`. Unless it names an ' +
-      '`incident`, reporting also raises the alarm. The response lists only the events for the report and any new place.',
+      '`incident`, reporting also raises the alarm.',
   )
   @Creates()
   @Rejects(
@@ -61,11 +61,10 @@ export class SabotageController {
     'ReportNeedsPlace',
     'EvidenceNotFiled',
     'NotYetHappened',
+    'HappenedLongAgo',
   )
-  async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
-    const done = await this.commands.run(command, acting);
-    // Leave out the incident's event, which comes last, because existing API clients expect the report to be the only event.
-    return Object.assign(done, { events: done.events.slice(0, -1) });
+  report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
   }
 
   @Put(':sabotage/statement')
@@ -74,7 +73,14 @@ export class SabotageController {
     'Correct a sabotage report',
     'For its author. It replaces the words and the time. Witnesses, evidence and `state` stay, and members can still read the earlier wording.',
   )
-  @Rejects('MayNotReport', 'NoSuchReport', 'NotTheReporter', 'HappenedAfterReport', 'TooManyCorrections')
+  @Rejects(
+    'MayNotReport',
+    'NoSuchReport',
+    'NotTheReporter',
+    'HappenedAfterReport',
+    'HappenedLongAgo',
+    'TooManyCorrections',
+  )
   correct(@Command(CorrectSabotageReport) command: CorrectSabotageReport, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

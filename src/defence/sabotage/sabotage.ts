@@ -2,12 +2,14 @@
 import { evidenceRejections, isMember, type Evidence, type EvidenceHash, type Membership } from '#community';
 import {
   accept,
+  after,
   decider,
   defined,
   defineRejections,
   describeEvents,
   ignoreUnknown,
   instantOf,
+  msOf,
   refuse,
   type Act,
   type Audience,
@@ -117,6 +119,11 @@ export const sabotageRejections = defineRejections({
   NotAFacility: [422, 'this is not a registered facility', 'Choose one that is, or name the place instead.'],
   NotYetHappened: [422, 'the time you entered is in the future', 'Enter when the incident happened.'],
   HappenedAfterReport: [422, 'the time you entered is after you made the report', 'Enter when it happened.'],
+  HappenedLongAgo: [
+    422,
+    'this is over a year before the report',
+    'Check the year. If it is right, give the date in your text instead.',
+  ],
   NoSuchReport: [404, 'this report could not be found', 'Check the link, or look for it in the list.'],
   ReportNeedsPlace: [409, 'this incident has no place yet', 'Say where it is on the incident’s page first.'],
   NotTheReporter: [403, 'only its author can change a report', 'Write what you know in a note on the incident.'],
@@ -155,6 +162,7 @@ export type Sabotage =
       readonly declined: readonly string[];
       readonly evidence: readonly EvidenceHash[];
       readonly reportedAt: Instant;
+      readonly occurredAt: Instant | undefined;
       readonly corrections: number;
       readonly isWithdrawn: boolean;
     };
@@ -168,13 +176,17 @@ export interface AddEvidenceContext extends CorroborationContext {
   readonly evidence: readonly Evidence[];
 }
 
+/** Catches a mistyped year. */
+export const isLongAgo = (occurredAt: Instant | undefined, reportedAt: Instant): boolean =>
+  occurredAt !== undefined && msOf(occurredAt) < msOf(after(reportedAt, { days: -366 }));
+
 export const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
   hashes.filter((_, index) => states[index]?.status !== 'filed');
 
 function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   if (event.type === 'SabotageReported') {
-    const { facility, reporter, needed, evidence } = event.data;
-    const wording = { reportedAt: instantOf(event.time), corrections: 0, isWithdrawn: false };
+    const { facility, reporter, needed, evidence, occurredAt } = event.data;
+    const wording = { reportedAt: instantOf(event.time), occurredAt, corrections: 0, isWithdrawn: false };
     return { status: 'reported', facility, reporter, needed, evidence, corroborators: [], declined: [], ...wording };
   }
   if (state.status === 'absent') return state;
@@ -188,7 +200,7 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
     case 'SabotageConfirmed':
       return { ...state, status: 'confirmed' };
     case 'SabotageReportCorrected':
-      return { ...state, corrections: state.corrections + 1, isWithdrawn: false };
+      return { ...state, occurredAt: event.data.occurredAt, corrections: state.corrections + 1, isWithdrawn: false };
     case 'SabotageStatementWithdrawn':
       return { ...state, isWithdrawn: true };
     default:

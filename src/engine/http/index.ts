@@ -82,7 +82,6 @@ export { DeciderHandler } from './commands/decider-handler.ts';
 export {
   Answers,
   Creates,
-  Deprecated,
   Describes,
   makeNullable,
   objectOf,
@@ -143,6 +142,7 @@ export {
   submittedFieldsOf,
 } from './requests/form-body.ts';
 export { asksForPage, FormRoute, NEGOTIATED_BY, PageRoute } from './requests/representation.ts';
+export { routeMetadata } from './openapi/metadata.ts';
 export { Listing, Paging, PathId, Reading, parseReading } from './requests/reading.ts';
 export { parseDay, parsePeriod, PeriodQuery } from './requests/period.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';

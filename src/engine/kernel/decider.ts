@@ -22,7 +22,7 @@ export interface Prerequisite {
 /** The outcome of a decision: events to append, or a refusal, optionally with events that record it. */
 export type Decision<E extends Event> =
   /** Append `events`. If `first` is set, the service runs that command instead, and then decides this one again. */
-  | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Prerequisite; readonly doneBy?: string }
+  | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Prerequisite }
   | { readonly accepted: false; readonly rejection: Rejection; readonly record: readonly Event[] };
 
 export function accept<E extends Event>(...events: readonly E[]): Decision<E> {
@@ -43,11 +43,6 @@ export function refuse(rejection: Rejection, ...record: readonly Event[]): Decis
  */
 export function acceptAfter<E extends Event>(first: Prerequisite, ...events: readonly E[]): Decision<E> {
   return { accepted: true, events, first };
-}
-
-/** Appends nothing, because an earlier command has done what was asked. The sender gets that command's response. */
-export function acceptAsDoneBy(commandId: string): Decision<never> {
-  return { accepted: true, events: [], doneBy: commandId };
 }
 
 /** The context that every decision gets: who is acting, the current time, and the command's id. */

@@ -40,6 +40,12 @@ export function offsetIfAmbiguous(ms: number, timeZone: string): string {
   return ` UTC${offsetAt(ms, timeZone).text}`;
 }
 
+/** ISO 8601 in the zone's local time, to the second: `2026-10-25T02:40:00+02:00`. */
+export function formatWithOffset(ms: number, timeZone: string): string {
+  const offset = offsetAt(ms, timeZone);
+  return new Date(ms + offset.ms).toISOString().replace(/\.\d+Z$/, offset.text);
+}
+
 /** Numbers the calendar days of a zone, counting from 1 January 1970. */
 export const localDayNumber = (ms: number, timeZone: string): number =>
   Math.floor((ms + offsetAt(ms, timeZone).ms) / DAY);

@@ -124,7 +124,7 @@ export class DecisionLoop {
         // no append, so catch up with the other replicas before checking.
         if (decision.accepted || decision.record.length === 0) await this.catchUpWithLog();
         if (basis.isCurrent(this.log) && !this.findPriorOutcome(execution).inEffect) {
-          if (decision.accepted) return this.answerWithoutEvents(decision.doneBy);
+          if (decision.accepted) throw runtimeRejections.NothingToDo();
           throw decision.record.length > 0
             ? await this.appendRefusal(execution, basis, attempt, decision)
             : decision.rejection;
@@ -166,7 +166,6 @@ export class DecisionLoop {
     const withAudiences = (events: readonly Event[]) =>
       events.map((event) => ({ ...event, audience: this.catalogue.audienceOf(event) }));
     if (!decision.accepted) return { position, rejection: decision.rejection, events: withAudiences(decision.record) };
-    if (decision.doneBy !== undefined) return { position, events: [] };
     if (decision.events.length === 0) return { position, rejection: runtimeRejections.NothingToDo(), events: [] };
     try {
       assertValidAppend(this.buildAppendRequest(execution, basis, 0, decision.events));
@@ -254,13 +253,6 @@ export class DecisionLoop {
       return touches.length === 0 ? this.catalogue.encode(event) : { ...this.catalogue.encode(event), touches };
     });
     return { stream, expected, events, guards, commandId, attempt, metadata, causedAt };
-  }
-
-  /** @throws Rejection NothingToDo, unless the decision names a command that has done it already */
-  private answerWithoutEvents(doneBy: string | undefined): Acknowledgement {
-    const earlier = priorOutcomeOf(doneBy === undefined ? undefined : this.log.findCommand(doneBy));
-    if (!earlier.inEffect) throw runtimeRejections.NothingToDo();
-    return replayAcknowledgement(this.catalogue, earlier.events);
   }
 
   private async appendAccepted(

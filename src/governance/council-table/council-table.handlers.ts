@@ -9,8 +9,12 @@ import { disputes } from '../disputes/dispute.ts';
 import { proposalStream } from '../proposal-state/proposal.ts';
 import { tableVoteFold } from '../proposal-state/table-vote.ts';
 import { loadFreezeContext } from '../proposals/proposal.context.ts';
+import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
+import { ApproveMinutes } from '../sessions/minutes/minutes.commands.ts';
+import { loadMinutesContext } from '../sessions/minutes/minutes.context.ts';
 import { minutesStream } from '../sessions/minutes/minutes.events.ts';
-import { lastPosition } from '../sessions/minutes/minutes.ts';
+import { readApproving } from '../sessions/minutes/minutes.queries.ts';
+import { lastPosition, minutesDecider } from '../sessions/minutes/minutes.ts';
 import { SESSIONS_STREAM } from '../sessions/session.events.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
 import { computeRollSeal } from '../voting/roll.ts';
@@ -23,6 +27,7 @@ import {
 } from './council-table.commands.ts';
 import { councilTableDecider } from './council-table.decider.ts';
 import { loadCouncilThatMet, readCouncil, readTableMeeting, type TableMeeting } from './meeting.ts';
+import { hasWaitingRecord } from './standing.ts';
 
 /** The fold of sessions forgets those that have ended, so this reads the view as of their last change. */
 function loadTableMeeting(session: string, load: Load): Promise<TableMeeting | undefined> {
@@ -71,3 +76,24 @@ export class TakeBackCouncilVoteHandler extends DeciderHandler(
   TakeBackCouncilVote,
   tableStreams,
 ) {}
+
+/** It is here because approval must wait for the council's records, which the minutes know nothing of. */
+@CommandHandler(ApproveMinutes)
+export class ApproveMinutesHandler extends DeciderHandler(minutesDecider, ApproveMinutes, {
+  stream: ({ session }) => minutesStream(session),
+  async context(command, load, act) {
+    const context = await loadMinutesContext(command, load, act);
+    // Records and check-ins have streams of their own, so these are read as they stand, and do not guard the append.
+    const position = load.positionAt(act.now);
+    const [governance, sessions, community] = await Promise.all([
+      load.closedSet(protocolStatusView, position, (tables) => tables),
+      load.closedSet(sessionsView, position, (tables) => tables),
+      load.closedSet(communityView, position, (tables) => tables),
+    ]);
+    return {
+      ...context,
+      approving: context.later?.canApprove ? readApproving(sessions, command.session, command.approvedIn) : undefined,
+      hasWaitingRecord: hasWaitingRecord({ governance, sessions, community }, command.session, act.now),
+    };
+  },
+}) {}

@@ -51,5 +51,9 @@ export function whyRecordLapsed(tables: RecordTables, table: TableVote, now: Ins
   );
 }
 
+/** Whether a record of this meeting can still be confirmed. */
+export const hasWaitingRecord = (tables: RecordTables, session: string, now: Instant): boolean =>
+  [...tables.governance.tableVote.scan({ session })].some((table) => !whyRecordLapsed(tables, table, now));
+
 /** Its recorder is told of a record's fate for this long after the meeting: ten days beyond the time to confirm it. */
 export const TIME_TO_TELL = { days: 41 };

@@ -24,7 +24,6 @@ export const disputeCorrectionDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'correcting-disputes',
   decide: {
-    /** Unlike other texts, a complaint can be corrected any number of times, because API clients rely on that. */
     CorrectDispute(
       { dispute: claim, affected, reasons }: CorrectDispute,
       state,
@@ -34,7 +33,9 @@ export const disputeCorrectionDecider = decider<DisputeEvent, Disputes>()({
       if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
       if (claimantOf(dispute, claim) !== by) return refuse(disputeRejections.NotTheDisputant());
       const fault =
-        checkNotJudged(dispute, proposal, now) ?? checkRemedy(dispute.remedy, affected, proposal.certificate);
+        checkNotJudged(dispute, proposal, now) ??
+        checkCorrection({ corrections: dispute.corrected[claim] ?? 0 }) ??
+        checkRemedy(dispute.remedy, affected, proposal.certificate);
       if (fault) return refuse(fault);
       return accept({
         type: 'DisputeCorrected',

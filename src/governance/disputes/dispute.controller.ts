@@ -75,7 +75,14 @@ export class DisputeController {
     'You can change the number affected and your reasons until an arbiter gives an opinion. ' +
       'The irregularity and remedy are fixed, because others may have joined. Earlier wordings are kept.',
   )
-  @Rejects('NoSuchDispute', 'NotTheDisputant', 'DisputeSettled', 'HeardAlready', 'CouldNotChangeOutcome')
+  @Rejects(
+    'NoSuchDispute',
+    'NotTheDisputant',
+    'DisputeSettled',
+    'HeardAlready',
+    'TooManyCorrections',
+    'CouldNotChangeOutcome',
+  )
   correct(@Command(CorrectDispute) command: CorrectDispute, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

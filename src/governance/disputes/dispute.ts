@@ -54,6 +54,8 @@ export interface Dispute {
   readonly by: Persons;
   /** The opening claim and the claims that joined it. */
   readonly claims: Claims;
+  /** How often a claim was corrected, by its id. */
+  readonly corrected: Readonly<Record<string, number>>;
   readonly remedy: Remedy;
   /** The members whom the complaint names. */
   readonly named: readonly string[];
@@ -117,6 +119,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
           round,
           by: withPerson(NOBODY, by),
           claims: withClaim(emptyBuckets({}), dispute, by),
+          corrected: {},
           irregularity,
           remedy,
           named,
@@ -173,8 +176,10 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':
       return updateDispute(() => ({ status: event.data.annuls ? 'upheld' : 'settled', recounted: true }));
-    case 'DisputeCorrected':
-      return state;
+    case 'DisputeCorrected': {
+      const { claim } = event.data;
+      return updateDispute(({ corrected }) => ({ corrected: { ...corrected, [claim]: (corrected[claim] ?? 0) + 1 } }));
+    }
     default:
       return ignoreUnknown(state, event);
   }

@@ -139,6 +139,7 @@ export const refused = {
   title: message<{ status: number; isOurFault: boolean }>(
     '{status, plural, =404 {There is nothing here} =429 {Please wait a little} other {{isOurFault, select, true {That did not work} other {That is not possible}}}}',
   ),
+  unknownFilter: message<{ value: string }>('There is no “{value}” here, or you may not see it. Check the address.'),
   earliestLastDay: message<{ day: string }>(
     'If the vote is called today, the earliest last day that works is {day}. Allow a few days more.',
   ),
@@ -190,8 +191,6 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
   payable: 'Enter an amount above 0, with no more decimals than its currency has.',
   pin: 'Use 4 to 8 digits.',
   samePin: 'The two PINs were not the same. Type both again.',
-  overAYearBack:
-    'This is over a year before the report. Check the year. If it is right, give the date in your text instead.',
   missing: 'Fill this in.',
   isLength: 'This is too short or too long.',
   catalogued: 'The catalogue already has this name. Choose that material, or use another name.',

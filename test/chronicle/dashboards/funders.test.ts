@@ -143,7 +143,7 @@ describe('one material', () => {
     expect(await linkOn(path, 'Download')).toContain(`material=${glass}`);
     expect(await linkOn(path, '<span class="long">Last 30 days')).toContain(`material=${glass}`);
     expect(await textOf(await linkOn(path, '650 kg'))).toContain('(Glass)');
-    await town.refuses('UnknownSeriesFilter', town.mara, 'GET /dashboard?material=glas');
+    await town.refuses('UnknownFilter', town.mara, 'GET /dashboard?material=glas');
     expect((await member.open('/dashboard?material=glas')).status).toBe(404);
   });
 

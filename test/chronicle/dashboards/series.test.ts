@@ -106,7 +106,7 @@ describe('a series', () => {
     ['MeasureNotKeptThatWay', '/series?measure=votes&by=material'],
     ['MeasureNotKeptThatWay', '/series?measure=takenIn&protocol=glass-stays'],
     ['MeasureNotKeptThatWay', '/series?measure=votes&unit=KGM'],
-    ['UnknownSeriesFilter', '/series?measure=takenIn&material=glas'],
+    ['UnknownFilter', '/series?measure=takenIn&material=glas'],
     ['InvalidDay', '/series?measure=takenIn&from=2147-02-30'],
     ['InvalidDay', '/dashboard?to=01/03/2147'],
     ['InvalidDay', '/dashboard?to=9999-12-31T23:59:59-12:00'],
@@ -200,5 +200,4 @@ test('a blocked offer to a facility is listed under the community, because a fac
   const { name } = await town.reads<{ name: string }>(mara, '/community');
   const rows = await rowsOf(`measure=blockedOffers&by=party&material=${flax}&step=year&${SPRING}`);
   expect(rows).toMatchObject([{ group: 'community', name, amount: '1' }]);
-  await town.refuses('UnknownSeriesFilter', mara, `GET /series?measure=blockedOffers&party=${loom}`);
 });

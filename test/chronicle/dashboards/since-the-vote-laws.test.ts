@@ -152,20 +152,20 @@ test('the history has every change of stock since the vote, and breaches in ever
   );
   expect(new Set(measures)).toEqual(new Set(STOCK_CHANGES.filter((one) => one !== 'openingStock')));
   const broken = [...answers.values()]
-    .flatMap(({ totals }) => totals!)
+    .flatMap(({ sinceFirstCovered }) => sinceFirstCovered!.totals)
     .filter(({ leftAgainst }) => leftAgainst !== '0');
   expect(new Set(broken.map(({ unit }) => unit)).size).toBe(3);
 });
 
-/** The present list's figures, and each group's. */
+/** Each group's figures. */
 const listCounts = () =>
   [...answers].flatMap(([position, answer]) =>
-    [answer, ...answer.sinceFirstCovered!.groups].map(({ from, to, materials, totals }) => ({
+    answer.sinceFirstCovered!.groups.map(({ from, to, materials, totals }) => ({
       position,
       from,
       to,
       materials: materials as string[],
-      totals: totals!,
+      totals,
     })),
   );
 
@@ -181,7 +181,7 @@ test('what we had, and where it went, each add up to the whole', () => {
 test('each material counts from when it was first covered without a gap, and a dropped one until then', () => {
   const [first, added, dropped, , again] = texts;
   const last = [...answers.values()].at(-1)!;
-  expect(last.from).toBe(again!.from);
+  expect(last.from).toBe(first!.from);
   expect(last.sinceFirstCovered!.groups).toMatchObject([
     { materials: [silk], from: first!.from, to: last.to, isDropped: false, wait: { from: first!.passed } },
     { materials: [glass], from: again!.from, to: last.to, isDropped: false, wait: { from: again!.passed } },
@@ -240,7 +240,7 @@ test('so does what each former member owns', () => {
         total(owned.map(([, amount]) => amount)),
       );
     }
-  expect([...answers.values()].at(-1)!.totals![0]!.ofFormerMembers).not.toBe('0');
+  expect([...answers.values()].at(-1)!.sinceFirstCovered!.totals[0]!.ofFormerMembers).not.toBe('0');
 });
 
 test('the totals are the sums of the groups that were not dropped', () => {

@@ -25,7 +25,7 @@ const textOf = async (path: string, who = town.mara) =>
   (await open(path, who)).text.replace(/\s+/g, ' ').replace(/ ([.,])/g, '$1');
 /** What can be read without opening a fold. */
 const unfolded = async (path: string) => (await textOf(path)).split('Exact figures, and who holds it')[0];
-const figures = () => town.reads<SinceTheVote>(town.zara, API);
+const figures = async () => (await town.reads<SinceTheVote>(town.zara, API)).sinceFirstCovered!;
 
 test('the page names each way and its amount', async () => {
   const text = await textOf(PAGE);
@@ -85,14 +85,18 @@ test('a quota says how much is used, there and in its refusal, but not to anothe
 
 test('a read key gets every amount, and a visitor only what the dashboard publishes', async () => {
   const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Grafana' })).body;
-  const withoutNames = JSON.stringify(await figures(), (key, value) => (key === 'byName' ? null : value));
+  const withoutNames = JSON.stringify(await town.reads(town.zara, API), (key, value) =>
+    key === 'byName' ? null : value,
+  );
   expect((await call(town.service.url, 'GET', API, { token: secret as string })).body).toEqual(
     JSON.parse(withoutNames),
   );
   expect((await call(town.service.url, 'GET', API)).body).toMatchObject({
-    totals: [{ whole: '600', inStock: '360', passedOn: '160', otherLosses: '80', stolen: null, leftAgainst: null }],
-    otherBreaches: null,
-    sinceFirstCovered: { groups: [{ totals: [{ leftAgainst: null, ofFormerMembers: null, byName: null }] }] },
+    sinceFirstCovered: {
+      totals: [{ whole: '600', inStock: '360', passedOn: '160', otherLosses: '80', stolen: null, leftAgainst: null }],
+      otherBreaches: null,
+      groups: [{ totals: [{ leftAgainst: null, ofFormerMembers: null, byName: null }] }],
+    },
   });
   expect(await textOf(PAGE, town.rana)).toContain(
     'Passed on to outsiders 160 kg Other changes 80 kg All that we had 600 kg',
@@ -136,7 +140,7 @@ test('so are a load that became an open matter, and what members and outsiders h
 test('Not covered has the five of which most went', async () => {
   for (const amount of [1, 50, 3, 40, 2])
     await sell(town, town.alder, { lot: await town.lot(await town.material(), amount) });
-  expect((await figures()).notCovered!.flatMap(({ amounts }) => amounts)).toEqual(
+  expect((await figures()).notCovered.flatMap(({ amounts }) => amounts)).toEqual(
     [50, 40, 33, 3, 2].map((one) => kg(one)),
   );
 });
@@ -148,16 +152,12 @@ test('a product that left against it stands outside the sum', async () => {
   );
 });
 
-test('`totals` begins again only when an amendment changes the materials, and the page’s count never does', async () => {
+test('no amendment restarts the count', async () => {
   const { from } = await figures();
   await town.enacts('copper-stays', [{ ...town.clause, quotas: [] }]);
   expect(await figures()).toMatchObject({ from, totals: [{ leftAgainst: '120' }] });
   await town.enacts('copper-stays', [{ ...town.clause, materials: [town.copper, town.iron] }]);
-  expect(await figures()).toMatchObject({
-    totals: [{ whole: '360', leftAgainst: '0' }],
-    otherBreaches: [{ amounts: [kg(120)] }, { amounts: [kg(10)] }],
-    notCovered: [],
-  });
+  expect(await figures()).toMatchObject({ from, totals: [{ passedOn: '160', leftAgainst: '120' }] });
   expect(await textOf(PAGE)).toMatch(/Passed on to outsiders 160 kg of which against this protocol 120 kg/);
   const [, earlier] = /class="versions".*?<h3><a href="([^"]+)"/s.exec((await open(PAGE)).html)!;
   expect(await textOf(earlier!)).toContain('Passed on to outsiders 160 kg');

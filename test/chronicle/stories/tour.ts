@@ -35,6 +35,6 @@ export const stories: YardTour = {
     await does(zara, `POST ${path}/earlier-versions/withdrawal`, { reason: 'It had the wrong figure.' });
     await does(zara, `POST ${path}/withdrawal`, { reason: 'The buyer has asked us to.' });
     await does(zara, `POST ${path}/publication`);
-    for (const read of ['/stories', path, '/stories.atom', '/totals']) await reads(zara, read);
+    for (const read of ['/stories', path, '/stories.atom']) await reads(zara, read);
   },
 };

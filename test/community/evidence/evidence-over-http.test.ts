@@ -278,11 +278,7 @@ describe('over HTTP', () => {
       token: mira.token,
     });
     expect(before.body).toMatchObject({ state: 'reported', corroborations: 0, corroborators: { rows: [] } });
-    const glance = await call(here.url, 'GET', showing('/defence-log', replies), { token: mira.token });
-    expect(glance.body).toMatchObject({
-      refusedRequests: { rows: [] },
-      deniedOffers: { rows: [] },
-      sabotage: { rows: [{ key: sabotage, state: 'confirmed' }] },
-    });
+    const glance = await call(here.url, 'GET', showing('/sabotage', replies), { token: mira.token });
+    expect(glance.body).toMatchObject({ rows: [{ key: sabotage, state: 'confirmed' }] });
   });
 });

@@ -53,8 +53,6 @@ test('it is found, not taken in, and pages show it on a line of its own', async 
     inStock: '5030',
     co2e: { avoided: '0' },
   });
-  const { materials } = await town.reads<{ materials: { material: string }[] }>(kim, '/totals');
-  expect(materials.find((one) => one.material === material)).toMatchObject({ takenIn: kg(0), inStock: kg(5030) });
   expect((await town.reads(kim, `/ledger?material=${material}`))['rows']).toMatchObject([
     { intake: '0', found: '5030', openingStock: '5000', difference: '0' },
   ]);

@@ -20,6 +20,7 @@ test('the response to a report that joins an incident names the place, and regis
   expect(registered?.type).toBe('PlaceRegistered');
   expect(second.body['events']).toMatchObject([
     { type: 'SabotageReported', data: { place: registered?.data.place, location: 'North gate' } },
+    { type: 'AlarmJoined' },
   ]);
 });
 

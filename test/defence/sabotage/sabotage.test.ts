@@ -7,6 +7,7 @@ import { incidentsView } from '#defence/incidents';
 import { CloseFalseAlarm, CloseIncident, LocateIncident, RaiseAlarm } from '#defence/incidents/incident.commands.ts';
 import { reportsToCorroborate, defenceLogView, findSabotageReport, listSabotageReports } from '#defence/defence-log';
 import { corroborationDecider, type SabotageEvent } from '#defence/sabotage';
+import { reportCorrectionDecider } from '#defence/sabotage/correction.decider.ts';
 import { reportSabotageDecider } from '#defence/sabotage/report.decider.ts';
 import {
   AddSabotageEvidence,
@@ -373,4 +374,17 @@ describe('evidence that comes later', () => {
     for (const hash of fifty) await file(hash);
     expect((await refusal(add(await report(), 'zara', fifty))).name).toBe('TooMuchEvidence');
   });
+});
+
+test('the author of a report from before 2.0 can keep its old date, but not enter another', () => {
+  const [actor, occurredAt] = [idOf('zara'), '2020-01-04T03:00:30.000Z'];
+  const data = { sabotage: HASH, reporter: actor, statement: SAID, evidence: [], needed: 2, occurredAt };
+  const correct = (to: string) =>
+    given(reportCorrectionDecider, [{ type: 'SabotageReported', data }] as never).when(
+      'CorrectSabotageReport',
+      { sabotage: HASH, statement: SAID, occurredAt: to },
+      { actor, membership: { ...membership.initial, status: 'member' } } as never,
+    );
+  expect(correct('2020-01-04T03:00:00Z').decision.accepted).toBe(true);
+  correct('2021-01-04T03:00:00Z').thenRefused('HappenedLongAgo');
 });

@@ -52,13 +52,7 @@ export const sabotage: CastTour = {
     await does(mira, `PUT ${path}/statement`, { statement, occurredAt: town.in({ days: -2 }) });
     await does(goro, `POST ${path}/corroborations`, {});
     await refuses('SabotageConfirmedAlready', zara, `POST ${path}/corroborations`, {});
-    await readsAll(
-      zara,
-      '/sabotage',
-      `/sabotage?facility=${facility}&state=confirmed`,
-      `${path}?limit=1`,
-      '/defence-log',
-    );
+    await readsAll(zara, '/sabotage', `/sabotage?facility=${facility}&state=confirmed`, `${path}?limit=1`);
     // The statement is stored, although no file holds it unencrypted.
     expect(await town.reads(wilma, '/sabotage')).toMatchObject({ rows: [{ statement }] });
   },

@@ -209,7 +209,7 @@ describe('a council approves its minutes', () => {
     expect(await isAsked(h.oren, earlier)).toBe(false);
   });
 
-  test('but falls short with one present, and cannot add to a meeting whose own minutes are approved', async () => {
+  test('but not with one present, and cannot add to a meeting whose own minutes are approved', async () => {
     const sessions: string[] = [];
     for (const present of [h.councillors, h.councillors, [h.oren]]) {
       const { session, at, closes } = await meets([], present);
@@ -218,9 +218,10 @@ describe('a council approves its minutes', () => {
       sessions.push(session);
     }
     const [first = '', second = '', third = ''] = sessions;
-    await approves(h.oren, second, third);
-    expect(await h.reads(h.zara, `/sessions/${second}/approval`)).toMatchObject({ approvalLacks: ['too-few'] });
-    for (const copy of await copiesOf(second)) expect(copy).toContain('This approval falls short');
+    await approves(h.oren, second, third, 'TooFewToApprove');
+    const fourth = await meets([], h.councillors);
+    await approves(h.oren, second, fourth.session);
+    await fourth.closes();
     await approves(h.oren, first, second, 'NotALaterSession');
   });
 

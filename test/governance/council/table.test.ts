@@ -39,8 +39,9 @@ async function approvesMinutes(session: string, body: object, present: readonly 
   await h.does(h.zara, `POST /sessions/${approvedIn}/opening`);
   for (const one of present) await h.does(one, `PUT /sessions/${approvedIn}/presence`);
   const { revision } = await h.reads(h.zara, `/sessions/${session}/approval`);
-  await h.does(h.oren, `POST /sessions/${session}/approval`, { approvedIn, revision });
-  await h.does(h.zara, `POST /sessions/${approvedIn}/close`);
+  await h
+    .does(h.oren, `POST /sessions/${session}/approval`, { approvedIn, revision })
+    .finally(() => h.does(h.zara, `POST /sessions/${approvedIn}/close`));
 }
 
 async function roundsInFile(proposal: string) {
@@ -186,11 +187,9 @@ describe('a vote at the table', () => {
     await refuses('MeetingTooLongAgo', 'yes yes yes yes yes');
   });
 
-  test('can no longer be confirmed once a later meeting has approved the minutes', async () => {
-    const { session, refuses } = await recorded('yes yes yes yes yes');
-    await approvesMinutes(session, { council: true }, h.councillors);
-    await refuses('MinutesAreApproved', h.oren, 'confirmation');
-    expect(await h.sees(h.zara, '/')).toContain('has lapsed, and does not count');
+  test('holds back the approval of its minutes while it waits', async () => {
+    const { session } = await recorded('yes yes yes yes yes');
+    await expect(approvesMinutes(session, { council: true }, h.councillors)).rejects.toThrow('VoteStillWaits');
   });
 
   test('gives way to what the members decide during its wait', async () => {

@@ -278,7 +278,9 @@ describe('a dispute', () => {
     correct([opened(), joined], { id: OTHER }).thenRefused('NotTheDisputant');
     correct([opened()], { id: OTHER }).thenRefused('NoSuchDispute');
     correct([opened(), drawn(), opinion('a', 'upheld')]).thenRefused('HeardAlready');
-    correct([opened(), ...Array.from({ length: MAX_CORRECTIONS }, () => corrected())]).then(corrected());
+    correct([opened(), ...Array.from({ length: MAX_CORRECTIONS }, () => corrected())]).thenRefused(
+      'TooManyCorrections',
+    );
     // An opinion given before somebody joined still blocks a correction.
     correct([opened(), drawn(), opinion('a', 'upheld'), joined]).thenRefused('HeardAlready');
     correct([opened(), lapsed('NoRuling')]).thenRefused('DisputeSettled');

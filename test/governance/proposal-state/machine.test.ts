@@ -154,6 +154,7 @@ const dispute = (status: Dispute['status'], state: Proposal): Dispute => ({
   named: [],
   unheard: [],
   answers: {},
+  corrected: {},
   answerBy: NOON,
   steppedAside: [],
   panel: 1,

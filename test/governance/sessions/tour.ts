@@ -108,6 +108,8 @@ async function weekly(town: WatchedTown): Promise<void> {
 
   await refuses('NotAtSession', mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
   await does(mira, `PUT ${path}/presence`);
+  await refuses('TooFewToApprove', mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
+  await does(zara, `PUT ${path}/presence`);
   await does(mira, `POST /sessions/${past}/approval`, { approvedIn: session, revision });
   await refuses('MinutesAreApproved', zara, `PUT /sessions/${past}/title`, { title: 'The very first' });
   await refuses('MayNotConvene', mira, `PUT ${path}/title`, { title: 'Summer' });

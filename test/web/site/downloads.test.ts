@@ -129,7 +129,9 @@ describe('a workbook', () => {
   });
 
   test('of an empty record has headings', async () => {
-    expect(await cellsOf('/record.xlsx?about=material:none')).toEqual([expect.arrayContaining(['Type', 'Time'])]);
+    expect(await cellsOf('/record.xlsx?about=material:film&asOf=1')).toEqual([
+      expect.arrayContaining(['Type', 'Time']),
+    ]);
   });
 
   test('has its rows in the order of the page, while CSV keeps that of the API', async () => {
@@ -200,7 +202,7 @@ describe('CSV', () => {
   });
 
   test('of an empty list has headings', async () => {
-    expect(await csvHeadings('/lots.csv?material=none')).toMatch(
+    expect(await csvHeadings('/lots.csv?material=film&asOf=1')).toMatch(
       /^Lot,Material,Amount,Unit,.*Owner,Owner \(id\),.*,Kilograms$/,
     );
     expect(await csvHeadings('/quotas.csv')).toBe('Protocol,Clause,Party,Quantity (kg),Taken (kg),Left (kg)');
@@ -214,13 +216,7 @@ describe('the figures', () => {
     const response = await get(`/dashboard.xlsx?${SPRING}`);
     expect(response.headers.get('content-disposition')).toMatch(/UTF-8''\w.*%202147-03-01%20to%202147-05-31\.xlsx$/);
     const sheets = await sheetsOf(response);
-    expect(Object.keys(sheets)).toEqual([
-      'Materials',
-      'By week',
-      'Protocols',
-      'Kept from outsiders',
-      'About these figures',
-    ]);
+    expect(Object.keys(sheets)).toEqual(['Materials', 'By week', 'Protocols', 'Refused', 'About these figures']);
     expect(sheets['Materials']?.slice(1, 6)).toEqual([
       ['Film, from farms', 'tonnes', 0, 1.78, 0, 0, 0, 0, 0, 0, 0, 0, 1.78, 0, 0],
       ['Leaves', 'tonnes', 0, 0.1, 0, 0, 0, 0, 0.1, 0, 0, 0, 0, 0, 0],
@@ -230,17 +226,17 @@ describe('the figures', () => {
     ]);
     expect(sheets['By week']?.[1]?.slice(0, 4)).toEqual([new Date('2147-03-01'), new Date('2147-03-05'), 0, 1.78]);
     expect(sheets['Protocols']?.[1]).toEqual(['ours', 'Protocol', 'In force', expect.any(Date), null, 1, 0, 1]);
-    expect(sheets['Kept from outsiders']?.slice(1)).toEqual([
+    expect(sheets['Refused']?.slice(1)).toEqual([
       ['Meridian', 1, 0, 1],
       ['Total', 1, 0, 1],
     ]);
   });
 
-  test('of one material have its CO₂e with the source, after the older columns of the CSV', async () => {
+  test('of one material have its CO₂e with the source, and the workbook’s headings in CSV', async () => {
     await town.does(town.zara, 'PUT /materials/film/carbon-factor', { unit: 'LTR', amount: '0.5', source: '=Study' });
     const asked = `${SPRING}&material=film`;
     expect(await csvHeadings(`/dashboard.csv?${asked}`)).toMatch(
-      /^Material,Unit,Stock at the start,Taken in,Made,Found,Went to outsiders,Used,Disposed of,Lost,Stolen,Stock at the end,Material code,Passed on/,
+      /^Material,Unit,Stock at the start,Taken in,Came from outsiders,Made,Stock that was already here,Found,Passed on to outsiders,Used,/,
     );
     expect(await csv(`/dashboard.csv?${asked}`)).toMatchObject([
       { 'CO₂e avoided (kg)': '' },
@@ -307,7 +303,7 @@ describe('the figures', () => {
     const { secret } = (await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Funder' })).body;
     const key = { id: '', token: secret as string };
     let all = '';
-    for (const path of ['/dashboard', '/series', '/totals', '/balances', '/materials', '/protocols']) {
+    for (const path of ['/dashboard', '/series', '/balances', '/materials', '/protocols']) {
       const query = path === '/series' ? '?measure=siphonAttempts&by=party' : '';
       all += JSON.stringify(await sheetsOf(await get(`${path}.xlsx${query}`, key)));
       all += await (await get(`${path}.csv${query}`, key)).text();
@@ -343,10 +339,6 @@ describe('the figures', () => {
       'Taken in': '1780',
       'Material code': 'film',
     });
-    expect(await csv('/totals.csv')).toContainEqual(
-      expect.objectContaining({ Material: 'Compost', 'Made (kg)': '80' }),
-    );
-    expect(await workbook('/totals.xlsx')).toContainEqual(expect.objectContaining({ 'In stock (kg)': 1780 }));
   });
 });
 
@@ -418,4 +410,19 @@ test('a visitor is told when the totals are not public, rather than given an emp
   );
   expect(JSON.stringify(sheets)).toContain('has not made its totals public');
   expect(JSON.stringify(sheets)).not.toMatch(/Taken in|Siphon attempts/);
+});
+
+test('times in CSV keep their order in the hour that the clocks repeat', async () => {
+  const own = await openTownWithYard();
+  const cans = await own.material();
+  Object.assign(own.kim, await own.service.service.issuer?.mint(own.kim.id, 'all-year', own.in({ days: 365 })));
+  for (const at of ['2147-10-29T00:40:00Z', '2147-10-29T01:10:00Z']) {
+    await own.passes({ minutes: (Date.parse(at) - Date.parse(own.in({}))) / 60_000 });
+    await own.lot(cans, 10);
+  }
+  const headers = { authorization: `Bearer ${own.kim.token}` };
+  const file = await (await fetch(`${own.service.url}/movements.csv?waitFor=${await own.head()}`, { headers })).text();
+  await own.close();
+  const rows: Record<string, string>[] = parse(file, { columns: true, bom: true });
+  expect(rows.map((row) => row['At'])).toEqual(['2147-10-29T01:10:00+00:00', '2147-10-29T01:40:00+01:00']);
 });

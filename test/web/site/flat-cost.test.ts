@@ -64,9 +64,9 @@ test('the totals count blocked offers without reading them', async () => {
   await offers();
   const earlier = await town.passes({ days: 40 });
   await repeat(2, offers);
-  expect(await countRowsRead('deniedOffer', () => reads(kim, '/totals'))).toBe(0);
-  expect(await reads(kim, '/totals')).toMatchObject({ deniedOffers: 3 });
-  expect(await reads(kim, `/totals?asOf=${earlier}`)).toMatchObject({ deniedOffers: 1 });
+  expect(await countRowsRead('deniedOffer', () => reads(kim, '/series?measure=blockedOffers'))).toBe(0);
+  expect(await reads(kim, '/dashboard')).toMatchObject({ blockedOffers: { count: 3 } });
+  expect(await reads(kim, `/dashboard?asOf=${earlier}`)).toMatchObject({ blockedOffers: { count: 1 } });
 });
 
 test('old holds are not read, nor are the lots that were moved under them', async () => {

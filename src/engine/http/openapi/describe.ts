@@ -9,9 +9,6 @@ export const Describes =
   (target, name) =>
     describeRoute(target, name, { summary, ...(description === undefined ? {} : { description }) });
 
-/** Marks a route that another has superseded. It keeps working. Its description says what to use instead. */
-export const Deprecated = (): MethodDecorator => (target, name) => describeRoute(target, name, { deprecated: true });
-
 type Body = [
   of: ResponseShape['of'] | (abstract new (...args: never[]) => object),
   as?: ResponseShape['as'],

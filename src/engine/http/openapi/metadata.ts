@@ -11,7 +11,6 @@ export interface RouteMetadata {
   pathIds?: Readonly<Record<string, string | undefined>>;
   summary?: string;
   description?: string;
-  deprecated?: true;
   answers?: ResponseShape;
   /** Whether the command's acknowledgement always has an `id`. */
   creates?: boolean;

@@ -31,7 +31,6 @@ export interface Operation {
   readonly tags: readonly string[];
   readonly summary: string | undefined;
   readonly description: string;
-  readonly deprecated: true | undefined;
   readonly security: readonly object[];
   readonly parameters: readonly Parameter[];
   readonly requestBody: { readonly required: boolean; readonly content: Content } | undefined;
@@ -59,8 +58,8 @@ export interface ApiSources {
   readonly app: INestApplication;
   readonly events?: ApiEvents | undefined;
   readonly groups?: readonly ApiGroup[] | undefined;
-  /** The rejections that a global guard adds to a route, given its path. */
-  readonly rejectionsByPath?: (path: string) => readonly string[];
+  /** For each global guard, the rejections that it adds to a route. */
+  readonly guardRejections?: readonly ((path: string, hasFilter: (name: string) => boolean) => readonly string[])[];
   readonly refusalDetails?: readonly RefusalDetails[];
 }
 
@@ -68,13 +67,14 @@ export function describeApi({
   app,
   events = { types: [], definitions: {} },
   groups = [],
-  rejectionsByPath = () => [],
+  guardRejections = [],
   refusalDetails = [],
 }: ApiSources) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
   for (const { metadata, ...route } of listApiRoutes(app)) {
-    const rejects = [...(metadata.rejects ?? []), ...rejectionsByPath(route.path)];
+    const hasFilter = (name: string) => metadata.listing !== undefined && docOf(metadata.listing, name) !== undefined;
+    const rejects = [...(metadata.rejects ?? []), ...guardRejections.flatMap((list) => list(route.path, hasFilter))];
     (paths[route.path] ??= {})[route.method] = describeOperation(
       { ...route, metadata: { ...metadata, rejects } },
       schemas,
@@ -118,7 +118,6 @@ function describeOperation(
     tags,
     summary: metadata.summary,
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
-    deprecated: metadata.deprecated,
     security: [
       ...(access && access.to !== 'public' ? [] : [{}]),
       { bearer: [] },

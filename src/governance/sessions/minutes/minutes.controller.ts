@@ -175,9 +175,9 @@ export class MinutesController {
   @Describes(
     'Confirm that a later session approved the minutes',
     'For a member who is present at the later session, and who wrote none of the notes and agreements. ' +
-      'The minutes cannot be corrected afterwards. Every copy marks an approval on the same day, or before two members ' +
-      'had checked in themselves. At a council’s meeting, being ticked as present counts too, and a councillor who ' +
-      'attended can confirm after its close. Approval ends any record of a vote that still waits for witnesses.',
+      'The later session must be on a later day, and two members must have checked themselves in. At a council’s ' +
+      'meeting, being ticked as present counts too, and a councillor who attended can confirm after its close. ' +
+      'The minutes cannot be corrected afterwards.',
   )
   @Rejects(
     'NoSuchSession',
@@ -186,6 +186,9 @@ export class MinutesController {
     'OtherBodysMinutes',
     'NotAtSession',
     'WroteTheMinutes',
+    'ApprovalOnSameDay',
+    'VoteStillWaits',
+    'TooFewToApprove',
     'MinutesChanged',
   )
   approve(@Command(ApproveMinutes) command: ApproveMinutes, @Acting() acting: Acting) {

@@ -5,7 +5,6 @@ import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
 import { SESSIONS_STREAM } from '../session.events.ts';
 import {
-  ApproveMinutes,
   BeginMinutesAfterwards,
   CorrectAgreement,
   CorrectAttendance,
@@ -44,9 +43,6 @@ export class StrikeAgreementHandler extends DeciderHandler(minutesDecider, Strik
 
 @CommandHandler(TickAgreement)
 export class TickAgreementHandler extends DeciderHandler(minutesDecider, TickAgreement, minutesStreams) {}
-
-@CommandHandler(ApproveMinutes)
-export class ApproveMinutesHandler extends DeciderHandler(minutesDecider, ApproveMinutes, minutesStreams) {}
 
 @CommandHandler(EnterPastSession)
 export class EnterPastSessionHandler extends DeciderHandler(minutesDecider, EnterPastSession, {

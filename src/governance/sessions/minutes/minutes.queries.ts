@@ -18,6 +18,7 @@ import type { AgendaItem } from '../session.events.ts';
 import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import type { Minutes, Objection } from './document.ts';
 import type { minutesTables } from './minutes.rows.ts';
+import { approvingOf, type Approving } from './shortfall.ts';
 import { hasOutcome, titlePositionOf, type MinutesItem, type MinutesText, type Stamp, heldAtOf } from './text.ts';
 import { listCertifiedRounds } from '../../protocol-status/votes.queries.ts';
 
@@ -172,3 +173,7 @@ export function minutesBefore(
     .filter((one) => one.minutes.approvedIn === later.key || approvesMinutesOf(later, one.row, rules))
     .toSorted((a, b) => b.row.kind.localeCompare(a.row.kind) || b.row.beginsAt.localeCompare(a.row.beginsAt));
 }
+
+/** The facts by which a later session may or may not approve a session's minutes. */
+export const readApproving = (tables: SessionTables, earlier: string, later: string): Approving =>
+  approvingOf(textOf(tables, earlier), textOf(tables, later), tables.attendance.require(later));

@@ -46,6 +46,7 @@ import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
 import { approvesMinutesOf, type AgreementRow, type MinutesRow } from './minutes.queries.ts';
 import { termsOf } from './minutes.rows.ts';
 import { minutesRejections } from './rejections.ts';
+import { listShortfalls, type Approving } from './shortfall.ts';
 import type { MinutesItem } from './text.ts';
 
 export const MAX_AGREEMENTS = 100;
@@ -77,6 +78,9 @@ export interface MinutesContext extends Act {
         readonly isPresent: boolean;
       })
     | undefined;
+  readonly approving?: Approving | undefined;
+  /** Whether a council's record of this session waits to be confirmed. Approval would end it. */
+  readonly hasWaitingRecord?: boolean;
 }
 
 interface Editable {
@@ -226,7 +230,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
     },
 
     ApproveMinutes(command: ApproveMinutes, _, context: MinutesContext): Decision<MinutesEvent> {
-      const { session, minutes, later, charter, membership, actor, onBehalfOf } = context;
+      const { session, minutes, later, approving, charter, membership, actor, onBehalfOf } = context;
       if (!session || !minutes) return refuse(sessionRejections.NoSuchSession());
       if (minutes.state === 'approved') return refuse(minutesRejections.MinutesAreApproved());
       if (
@@ -242,6 +246,10 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
         return refuse(minutesRejections.NotAtSession());
       if (minutes.writers.includes(actor)) return refuse(minutesRejections.WroteTheMinutes());
+      const lacks = approving && isInForce(charter) ? listShortfalls(approving, charter.timeZone) : [];
+      if (lacks.includes('same-day')) return refuse(minutesRejections.ApprovalOnSameDay());
+      if (context.hasWaitingRecord) return refuse(minutesRejections.VoteStillWaits());
+      if (lacks.includes('too-few')) return refuse(minutesRejections.TooFewToApprove());
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',

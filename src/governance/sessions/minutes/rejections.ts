@@ -41,6 +41,16 @@ export const minutesRejections = defineRejections({
   ],
   NotAtSession: [403, 'only a member who is at the meeting can confirm this', 'Check in first.'],
   WroteTheMinutes: [403, 'you wrote part of these minutes', 'Ask another member who is at the meeting to confirm.'],
+  ApprovalOnSameDay: [
+    409,
+    'minutes cannot be approved on the day of their meeting',
+    'Approve them at a meeting on a later day.',
+  ],
+  TooFewToApprove: [
+    409,
+    'too few people are at this meeting to approve minutes',
+    'Two members must check themselves in. At a council’s meeting, two people must be ticked as present.',
+  ],
   VoteStillWaits: [
     409,
     'a vote of that meeting still waits for a councillor to vouch for it',

@@ -1,4 +1,4 @@
-// What pages ask of a meeting before they offer it an approval. The API asks for less, so copies say what was missing.
+// What a meeting needs to approve minutes. Before 2.0 the API asked for less, so copies say what was missing.
 import { dayOf } from '#kernel';
 import { heldAtOf, isEarlierEdition, type MinutesText } from './text.ts';
 

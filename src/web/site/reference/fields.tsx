@@ -40,7 +40,6 @@ const LIMITS: Readonly<Record<string, (value: string) => string>> = {
   minItems: (value) => (value === '1' ? 'not empty' : `at least ${value} items`),
   maxItems: (value) => `up to ${value} items`,
   multipleOf: (value) => `a multiple of ${value}`,
-  deprecated: () => 'deprecated',
   uniqueItems: () => 'no item twice',
   pattern: (value) => (value === NOT_BLANK ? 'not blank' : `matches \`${value}\``),
 };

@@ -190,7 +190,6 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'RefusedRequestController',
         'DeniedOfferController',
         'RefusalController',
-        'DefenceLogController',
         'SummariesController',
         'ReportedAttemptsController',
         'BarrierController',

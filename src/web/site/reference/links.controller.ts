@@ -11,7 +11,7 @@ const LINKS = {
   protocols: ['/protocols', 'Protocol status: the rules that were voted in.'],
   meetings: ['/sessions', 'Meetings and their minutes.'],
   lots: ['/lots', 'Material custody: who owns and who holds each lot.'],
-  siphonAttempts: ['/refused-requests', 'All refused requests. `/siphon-attempts` has only those of outsiders.'],
+  siphonAttempts: ['/siphon-attempts', 'The refused requests of outside parties.'],
   sabotage: ['/sabotage', 'Sabotage reports.'],
   dashboard: ['/dashboard', 'The dashboard’s figures.'],
   record: ['/record', 'The events so far, newest first.'],

@@ -1,8 +1,7 @@
-// Writes a list as CSV. Adds names beside ids, formats numbers and times for the viewer's language, and escapes
-// formulas.
+// Writes a list as CSV. Adds names beside ids, formats numbers for the viewer's language, and escapes formulas.
 import { ACCOUNTED, INCOMING } from '#custody';
 import type { PagedRows } from '#http';
-import { INSTANT, isUuid } from '#kernel';
+import { formatWithOffset, INSTANT, isUuid, msOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { propertyToHeading, type Column, type Row } from './columns.ts';
 import { keepNeededColumns } from './survey.ts';
@@ -40,7 +39,7 @@ function formatCsvValue({ visit, decimalSign, isOwn }: Reader, name: string, val
     return String(value).replace('.', decimalSign);
   if (typeof value === 'boolean') return visit.words.readable[value ? 'yes' : 'no'];
   if (typeof value !== 'string') return JSON.stringify(value);
-  if (!isOwn && INSTANT.test(value)) return visit.say.local(value).replace('T', ' ');
+  if (!isOwn && INSTANT.test(value)) return formatWithOffset(msOf(value), visit.say.timeZone);
   return value.replace(FORMULA, "$1'");
 }
 

@@ -166,7 +166,7 @@ function countingColumns(make: Columns): Column[] {
   const { query, words } = make.visit;
   const day = make.column('day', 'countsOn', (row) => row['day']);
   if (query['measure'] === undefined) return [day];
-  return [day, make.choice('countsAs', words.spreadsheets.figures.names, 'measure'), make.name('outsideParty')];
+  return [day, make.choice('countsAs', words.dashboards.measures, 'measure'), make.name('outsideParty')];
 }
 
 const nestedMovementColumns = (make: Columns): Column[] => [...countingColumns(make), ...loanMovementColumns(make)];

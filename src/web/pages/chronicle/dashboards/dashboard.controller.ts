@@ -10,7 +10,7 @@ import { incidentsView } from '#defence/incidents';
 import { loadOpenIncidents } from '#web/pages/defence/incidents/open-incidents.tsx';
 import { describeIncidentOfReport } from '#web/pages/defence/sabotage/report.ts';
 import { listCoursesUnderWay, protocolStatusView } from '#governance';
-import { parsePeriod, SeeOther, notFound, type Html } from '#http';
+import { parsePeriod, SeeOther, type Html } from '#http';
 import { dayOf, lastTwelveMonths, msOf, Rejection, type AskedPeriod, type Day, readsCommunity } from '#kernel';
 import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
@@ -56,14 +56,9 @@ export class DashboardPages {
   ) {}
 
   @Page('dashboard')
-  async dashboard(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    // Screens that were set up for an earlier release have this address.
-    if (visit.query['wall'] !== undefined) return new SeeOther(visit.to('/?wall'));
+  async dashboard(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) return this.pages.show(visit, { title: '', main: NoCommunity({ visit }) });
     const { dashboard, wrongDates } = await loadAskedPeriod(visit);
-    // At an earlier moment, the material may not have been in the catalogue yet.
-    if (dashboard.material !== null && !visit.isPast && visit.materialName(dashboard.material) === undefined)
-      notFound('material', dashboard.material);
     const governance = await visit.read(protocolStatusView);
     const sold = await loadPricedOrWeighed(visit, dashboard, dashboard.material ?? undefined);
     const shortfalls = readsCommunity(visit.viewer)

@@ -46,8 +46,8 @@ export async function renderResults(visit: Visit, ref: CourseRef): Promise<RuleR
   const { since, method } = visit.words.dashboards;
   const found = await readSinceTheVote((view) => visit.read(view), ref, queryOf(visit));
   if (!found) return { working: undefined, folds: undefined };
-  const { sinceFirstCovered: shown, hasEnded } = found;
-  const period = shown ?? found;
+  const { sinceFirstCovered: shown, hasEnded, from, to } = found;
+  const period = { from, to };
   const props = shown ? { visit, shown, hasEnded, ...ref } : undefined;
   const isProtocol = ref.kind === 'protocol';
   const breaches = await loadBreachesAbout(visit, ref.rule);

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { heapsView, ledgerView, listStockChanges, loansView, materialCustodyView } from '#custody';
 import { withLaterEntries } from '#web/pages/custody/ledger/later.page.tsx';
-import { notFound, type Html } from '#http';
+import { type Html } from '#http';
 import { addDays, readsCommunity } from '#kernel';
 import { Headline } from '#web/kit/headline.tsx';
 import { parseSpan } from '#web/kit/two-days.tsx';
@@ -30,8 +30,6 @@ export class StockChangesPages {
     const custody = await visit.read(materialCustodyView);
     const ledger = await visit.read(ledgerView);
     const material = query['material'] || undefined;
-    // At an earlier moment, the material may not have been in the catalogue yet.
-    if (material !== undefined && !visit.isPast && !custody.material.get(material)) notFound('material', material);
     const span = parseSpan(visit, (later) => addDays(later, -USUAL_DAYS));
     const period = { from: addDays(span.earlier.day, 1), to: span.later.day };
     const asked = { period, material, limit: ENTRIES_PER_PAGE, after: query['cursor'] || undefined };

@@ -8,7 +8,7 @@ import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ChosenPlace, ChosenRecipient } from '../lots/inline-registration.ts';
+import { ChosenPlace } from '../lots/inline-registration.ts';
 
 class FilledLoad extends PickType(RecordHandover, ['lot', 'purpose'] as const) {
   @Optional()
@@ -19,8 +19,6 @@ class FilledLoad extends PickType(RecordHandover, ['lot', 'purpose'] as const) {
   @IsText(40)
   readonly when?: string;
 }
-
-export class FilledLotSale extends IntersectionType(FilledLoad, ChosenRecipient) {}
 
 export class FilledReturn extends IntersectionType(FilledLoad, ChosenPlace) {
   @IsIn(['custody', 'ownership-and-custody'])

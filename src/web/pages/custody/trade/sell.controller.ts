@@ -13,8 +13,7 @@ import { buildLotHoldNotice } from '../holds/on-lot.tsx';
 import { InlineRegistration, type ChosenRecipient } from '../lots/inline-registration.ts';
 import { refuseIfOnHold } from '../lots/refused-buyers.ts';
 import { renderForeseenRefusal } from '../recorded-handovers/foreseen-refusal.tsx';
-import { handedOverLotPath, loadRequestedLot } from '../recorded-handovers/return.controller.ts';
-import { FilledLotSale, parseLoadFields } from '../recorded-handovers/handover.form.ts';
+import { loadRequestedLot } from '../recorded-handovers/return.controller.ts';
 import { Sell } from '#custody/trade/trade.commands.ts';
 import { FilledSale, typedOnLine, parseSale } from './lines.form.ts';
 import { assignRequests } from './requests.tsx';
@@ -61,21 +60,6 @@ export class SellPages {
     const lines = typed.map((line) => ({ ...line, ...answers.get(line.lot) }));
     const command = await toValidatedCommand(Sell, { to, lines, ...defined({ occurredAt }) });
     return this.forms.carryOut(command, acting, ({ id }) => `/sales/${id}`);
-  }
-
-  /** Takes the form of version 1.0, which had one lot and no price. */
-  @Form('lots/:lot/sale', 'sellingLot')
-  @ForLinkedPersons()
-  async sellLot(
-    @Command(FilledLotSale) filled: FilledLotSale,
-    @Acting() acting: Acting,
-    @Visiting() visit: Visit,
-  ): Promise<SeeOther> {
-    const row = await loadRequestedLot(visit);
-    const { occurredAt, ...line } = parseLoadFields(visit, row, filled);
-    const to = await this.resolveBuyer(visit, acting, filled, [row]);
-    const command = Object.assign(new Sell(), { to, lines: [line], ...defined({ occurredAt }) });
-    return this.forms.carryOut(command, acting, handedOverLotPath);
   }
 
   private async resolveBuyer(

@@ -1,8 +1,7 @@
 // Defence's front page. Members see everything, and representatives see their own parties' records.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { SeeOther, type Html } from '#http';
-import { defined } from '#kernel';
+import { type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -31,13 +30,9 @@ export class DefenceOverviewPages {
   ) {}
 
   @Page('')
-  async overview(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const { viewer, query, position, say } = visit;
+  async overview(@Visiting() visit: Visit): Promise<Html> {
+    const { viewer, position, say } = visit;
     if (viewer.parties.length === 0) assertMembersOnly(viewer);
-    const ofAttempts = new URLSearchParams(
-      defined({ party: query['party'] || undefined, cursor: query['cursor'] || undefined }),
-    );
-    if (ofAttempts.size > 0) return new SeeOther(visit.to(`/refused-requests?${ofAttempts.toString()}`));
     const [defence, siphoning] = await Promise.all([visit.read(defenceLogView), visit.read(siphoningView)]);
     const names = await loadSummaryNames(visit);
     const countRefusals = (group: Group): number =>

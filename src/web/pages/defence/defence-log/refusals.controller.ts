@@ -5,7 +5,7 @@ import { heapsView, listThefts, materialCustodyView } from '#custody';
 import { describeMaterialAmount, materialInSentence } from '#web/pages/custody/lots/naming.ts';
 import { renderRefusalCases } from '#web/pages/history/cases/on-subject.tsx';
 import { Histories } from '#web/pages/history/record/histories.ts';
-import { notFound, type Html } from '#http';
+import { notFound, SeeOther, type Html } from '#http';
 import { mapPage } from '#runtime';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -56,6 +56,11 @@ export class RefusalPages {
     private readonly pages: Pages,
     private readonly histories: Histories,
   ) {}
+
+  @Page('siphon-attempts')
+  siphonAttempts(@Visiting() visit: Visit): SeeOther {
+    return new SeeOther(`/refused-requests?${new URLSearchParams({ ...visit.query, outsiders: 'true' }).toString()}`);
+  }
 
   @Page('refused-requests')
   async attempts(@Visiting() visit: Visit): Promise<Html> {

@@ -2,7 +2,7 @@
 import { ANY_OUTSIDER, findLotUnchecked, type CustodyTables, type loansView, type LotLeaving } from '#custody';
 import type { GovernanceTables, mandatesView } from '#governance';
 import { Rejection } from '#kernel';
-import type { GateCheck } from '#defence/network';
+import { GATE_GROUNDS, type GateCheck } from '#defence/network';
 import type { ReaderOf } from '#runtime';
 import { refusalText } from '#web/refused.tsx';
 import { AsOfField } from '#web/kit/as-of-field.tsx';
@@ -91,30 +91,16 @@ function RecipientForm({ visit, checked }: Props) {
   );
 }
 
-type GateWord = GateCheck['answer'] | 'not-yet';
-
-/** The API's `yes` says that nothing forbids a handover. At the gate, Yes means "let it through", so it needs one. */
-const toGateWord = ({ answer, lots }: GateCheck): GateWord =>
-  answer === 'yes' && lots.some(({ ground }) => ground !== 'handed-over') ? 'not-yet' : answer;
-
 /** If a container may not leave, only the lots that hold it back are listed. */
-const DECIDING_GROUNDS: Readonly<Record<GateWord, readonly LotLeaving['ground'][]>> = {
-  no: ['refused'],
-  wait: ['depends', 'not-for-sale'],
-  'not-yet': ['free', 'offered'],
-  yes: ['handed-over'],
-};
-
 function GateAnswer(props: Props) {
   const { visit, checked } = props;
   const { check } = visit.words.network;
-  const { container, containerName, lots } = checked;
-  const word = toGateWord(checked);
-  const deciding = lots.filter(({ ground }) => DECIDING_GROUNDS[word].includes(ground));
+  const { answer, container, containerName, lots } = checked;
+  const deciding = lots.filter(({ ground }) => GATE_GROUNDS[answer].includes(ground));
   return (
     <div id="answer">
-      <p class={`gate-word ${word === 'not-yet' ? 'wait' : word}`} role="alert">
-        {check.answers[word]}
+      <p class={`gate-word ${answer === 'not-yet' ? 'wait' : answer}`} role="alert">
+        {check.answers[answer]}
       </p>
       <section>
         {container !== null && (

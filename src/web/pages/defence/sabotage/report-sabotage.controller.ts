@@ -14,7 +14,6 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { assertWithinAYear } from './report.ts';
 import { ReportSabotagePage } from './report-sabotage.page.tsx';
 
 class FilledReport {
@@ -70,7 +69,6 @@ export class ReportSabotagePages {
   ): Promise<SeeOther> {
     const { statement, incident } = filled;
     const occurredAt = parseTypedTime(visit, filled.when);
-    assertWithinAYear('when', occurredAt, visit.now);
     // The photo of a note may have been chosen again.
     const evidence = [...new Set(filled.evidence)];
     const where = incident === undefined ? await readChosenSite(visit, filled) : { incident };

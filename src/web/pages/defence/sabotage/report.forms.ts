@@ -4,7 +4,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 import { incidentsView } from '#defence/incidents';
 import { CorrectSabotageReport, WithdrawSabotageStatement } from '#defence/sabotage/sabotage.commands.ts';
-import { assertWithinAYear, describeIncidentOfReport, reportSectionPath, requireReport } from './report.ts';
+import { describeIncidentOfReport, reportSectionPath, requireReport } from './report.ts';
 
 async function loadSubject(visit: Visit) {
   const { report } = await requireReport(visit, visit);
@@ -22,11 +22,6 @@ export const reportForms = [
     }),
     saved: ({ report }) =>
       defined({ statement: report.statement ?? undefined, occurredAt: report.occurredAt ?? undefined }),
-    async check({ occurredAt }, { report }, { say }) {
-      // An old date that came through the API must not keep its author from correcting the words.
-      const isKept = occurredAt && report.occurredAt && say.local(occurredAt) === say.local(report.occurredAt);
-      if (!isKept) assertWithinAYear('occurredAt', occurredAt, report.reportedAt);
-    },
     skipsUnchanged: true,
     sample: () => ({ statement: '…' }),
   }),

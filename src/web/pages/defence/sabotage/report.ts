@@ -1,6 +1,6 @@
 // Prepares a sabotage report for its page, and works out what the reader can do about it.
-import { malformedField, notFound } from '#http';
-import { after, maySee, msOf, type Instant } from '#kernel';
+import { notFound } from '#http';
+import { maySee } from '#kernel';
 import {
   defenceLogView,
   findSabotageReport,
@@ -27,15 +27,6 @@ export const sabotageSiteName = (
   visit: Pick<Visit, 'name'>,
   { facility, location }: Pick<SabotageRow, 'facility' | 'location'>,
 ): string => location ?? visit.name(facility ?? '');
-
-/**
- * Catches a mistyped year in a form. The API accepts any past date, because programs may rely on that.
- * @throws Rejection MalformedRequest
- */
-export function assertWithinAYear(field: string, occurredAt: Instant | undefined, reportedAt: Instant): void {
-  if (occurredAt !== undefined && msOf(occurredAt) < msOf(after(reportedAt, { days: -366 })))
-    throw malformedField(field, `${field} is over a year before the report`, 'overAYearBack');
-}
 
 type ReportEnding = 'falseAlarm' | 'confirmed' | 'unconfirmed';
 

@@ -11,7 +11,7 @@ import { decisionsTag } from '#history/record';
 import { RecordReader } from '#history/record/record.service.ts';
 import { ComparePage, type State } from './compare.page.tsx';
 import { FACTS } from './facts.ts';
-import { isPosition, parseFilter } from './filter.ts';
+import { parseFilter } from './filter.ts';
 import { Histories } from './histories.ts';
 import { findRecordSubject } from './subjects.ts';
 
@@ -36,7 +36,7 @@ export class ComparePages {
     if (!subject?.kind) return notFound('thing', about);
     const { kind, since } = subject;
     const first = Math.min(since ?? (await this.record.findNextPosition(visit.viewer, about, 0)) ?? 1, visit.position);
-    const range = this.readPositions(visit, first) ?? this.readDays(visit, first);
+    const range = this.readDays(visit, first);
     const loadState = async (moment: Moment, position: number): Promise<State> => ({
       moment,
       facts: await FACTS[kind](visit.atPosition(position), about),
@@ -67,16 +67,5 @@ export class ComparePages {
     const positionOf = ({ day }: Moment): number =>
       Math.min(visit.position, this.log.positionAt(boundsOfDay(day, visit.say.timeZone).end - 1));
     return { ...span, after: positionOf(span.earlier), upTo: positionOf(span.later) };
-  }
-
-  /** Addresses from earlier releases have log positions instead of days. Undefined for any other address. */
-  private readPositions(visit: Visit, first: number): Range | undefined {
-    const { from, to } = visit.query;
-    if (!(from || to) || [from, to].some((text) => text && !isPosition(text))) return undefined;
-    const ends = [Number(from || first), Number(to || visit.position)];
-    const after = Math.min(...ends);
-    const upTo = Math.max(...ends);
-    if (after === 0 || upTo > visit.position) return notFound('entry', String(after === 0 ? after : upTo));
-    return { earlier: this.momentOf(visit, after), later: this.momentOf(visit, upTo), isMistyped: false, after, upTo };
   }
 }

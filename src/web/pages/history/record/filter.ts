@@ -8,7 +8,7 @@ export type Filter = {
   readonly [Name in 'about' | 'by' | 'from' | 'to' | 'after' | 'before' | 'ballots']?: string | undefined;
 };
 
-export const isPosition = (text: string): boolean => /^\d{1,15}$/.test(text);
+const isPosition = (text: string): boolean => /^\d{1,15}$/.test(text);
 
 const isDay = (text: string): boolean =>
   parseLocalTime(`${text}T12:00`, 'UTC') !== undefined && new Date(text).toISOString().startsWith(text);

@@ -7,14 +7,6 @@ import type { Table } from '../workbook.ts';
 
 export type Figure = keyof Words['spreadsheets']['figures']['names'];
 
-/** A workbook names figures as the pages do, and says which are net. Only a CSV file keeps the older headings. */
-export const namesInWorkbook = ({ spreadsheets, dashboards: { measures } }: Words): Record<Figure, string> => ({
-  ...spreadsheets.figures.names,
-  passedOn: measures.passedOn,
-  wentOut: measures.wentOut,
-  stolen: spreadsheets.figures.stolenLessBack,
-});
-
 /** Builds a column of a table whose rows are all of one type. */
 export const columnOf = <R>(
   heading: string,
@@ -40,8 +32,7 @@ interface Subject {
 
 export function describeFigures(visit: Visit, { period, position, figures, filters = [] }: Subject): Table {
   const { say, words, now, community } = visit;
-  const { about, definitions } = words.spreadsheets.figures;
-  const names = namesInWorkbook(words);
+  const { about, names, definitions } = words.spreadsheets.figures;
   const moment = `${say.dayAndYear(now)}, ${say.time(now)}`;
   const lines: Line[] = [
     [about.community, community?.name ?? ''],

@@ -28,7 +28,7 @@ import type { Visit, Words } from '#web/visit.ts';
 import type { Column, Columns } from '../columns.ts';
 import { namePeriod } from '../naming.ts';
 import type { Table, Workbook } from '../workbook.ts';
-import { columnOf, describeFigures, namesInWorkbook, type Figure } from './about.ts';
+import { columnOf, describeFigures, type Figure } from './about.ts';
 
 const COUNTS = ['siphonAttempts', 'blockedOffers', 'keptFromOutsiders', 'reportedAttempts', 'sabotageReports'] as const;
 /** Shows tonnes to the kilogram. The cell keeps every digit. */
@@ -49,6 +49,13 @@ const listMeasures = (custody: CustodyShown) =>
     'inStock',
     ...(showsLosses(custody) ? (['recovered', 'destroyed'] as const) : []),
   ] as const;
+
+/** A material's row shows thefts apart from what came back, as the page does. */
+export const nameMaterialTerms = ({ spreadsheets, dashboards: { measures } }: Words) => ({
+  ...spreadsheets.figures.names,
+  stolen: measures.stolen,
+  cameBack: measures.cameBack,
+});
 
 export const co2eColumns = ({ spreadsheets: { figures } }: Words): Column[] => [
   columnOf<MaterialLine>(figures.names.co2e, 'number', ({ co2e }) => co2e?.avoided),
@@ -76,12 +83,7 @@ function tabulateMaterials(visit: Visit, dashboard: Dashboard, custody: CustodyS
   const terms = listMeasures(custody).flatMap((term): ShownMeasure[] =>
     term === 'stolen' && hasComeBack ? [term, 'cameBack'] : [term],
   );
-  const names = {
-    ...namesInWorkbook(visit.words),
-    lost,
-    stolen: figures.names.stolen,
-    cameBack: visit.words.dashboards.measures.cameBack,
-  };
+  const names = { ...nameMaterialTerms(visit.words), lost };
   const total: MaterialLine = {
     ...custody,
     ...splitThefts(custody.materials.filter(isWeighed)),
@@ -145,7 +147,7 @@ interface StepLine {
 function listStepColumns(visit: Visit, dashboard: Dashboard, lost: string): (readonly [Figure, Column])[] {
   const { words } = visit;
   const { custody, votes } = dashboard;
-  const names = { ...namesInWorkbook(words), lost };
+  const names = { ...words.spreadsheets.figures.names, lost };
   const massesOf = ({ index }: StepLine) => (index === undefined ? custody : custody?.bySteps[index]);
   const countOf = (counted: Counted | null, { index }: StepLine) =>
     index === undefined ? counted?.count : counted?.bySteps[index];

@@ -1,43 +1,53 @@
-// Downloads of the community's figures: a series, a period's dashboard, and the totals since the founding.
-import { clearanceOf, type Dashboard, dashboardRejections, type Tonnage } from '#chronicle/dashboards';
-import { MASSES, type Totals } from '#chronicle/stories';
-import { summed, type Column, type Columns } from '../columns.ts';
+// Downloads of the community's figures: a series, a period's dashboard, and the town hall's sheet.
+import {
+  clearanceOf,
+  type Dashboard,
+  dashboardRejections,
+  type MaterialShown,
+  splitThefts,
+  type Tonnage,
+} from '#chronicle/dashboards';
+import type { Column, Columns, Row } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
-import { co2eColumns, layOutDashboard } from './dashboard.ts';
+import { co2eColumns, layOutDashboard, nameMaterialTerms } from './dashboard.ts';
 import { layOutSeries } from './series.ts';
 import { layOutTonnage, tonnageColumns } from './tonnage.ts';
 
+/** The workbook's terms. A CSV file has all of them, even where they are zero. */
 const TERMS = [
   'stockAtStart',
   'takenIn',
+  'received',
   'made',
-  'found',
-  'wentOut',
+  'openingStock',
+  'otherFinds',
+  'passedOn',
   'used',
   'disposed',
   'lost',
   'stolen',
+  'cameBack',
   'inStock',
+  'recovered',
+  'destroyed',
 ] as const;
-/** These came later, and follow the older columns. */
-const PARTS = ['passedOn', 'received', 'recovered', 'destroyed'] as const;
-
-const materialNameColumn = ({ text }: Columns): Column => text('material', ({ name }) => name);
 
 /** @throws Rejection FigureNotPublic, because a file without rows would say that there was no material */
 function dashboardCsvColumns(make: Columns): Column[] {
   if (!clearanceOf(make.visit.viewer).totals) throw dashboardRejections.FigureNotPublic();
-  const { names } = make.words.spreadsheets.figures;
-  const column = (term: keyof typeof names): Column => ({ ...make.column('number', term), heading: names[term] });
+  const names = nameMaterialTerms(make.words);
   return [
-    materialNameColumn(make),
+    make.text('material', ({ name }) => name),
     make.text('unit'),
-    ...TERMS.map(column),
-    make.materialCode(),
-    ...PARTS.map(column),
+    ...TERMS.map((term) => ({ ...make.column('number', term), heading: names[term] })),
     ...co2eColumns(make.words),
-    column('openingStock'),
+    make.materialCode(),
   ];
+}
+
+function listMaterialRows({ custody }: Dashboard): Row[] {
+  const thefts = (one: MaterialShown) => (one.stolen === null ? {} : splitThefts([one]));
+  return custody?.materials.map((one) => ({ ...one, ...thefts(one) })) ?? [];
 }
 
 export const FIGURE_LISTS: ListSheets = {
@@ -52,7 +62,7 @@ export const FIGURE_LISTS: ListSheets = {
     workbook: layOutSeries,
   },
   '/dashboard': {
-    rowsIn: (body) => (body as Dashboard).custody?.materials.map((one) => ({ ...one })) ?? [],
+    rowsIn: (body) => listMaterialRows(body as Dashboard),
     columns: dashboardCsvColumns,
     workbook: layOutDashboard,
   },
@@ -60,14 +70,5 @@ export const FIGURE_LISTS: ListSheets = {
     rowsIn: (body) => (body as Tonnage).materials.map((one) => ({ ...one })),
     columns: tonnageColumns,
     workbook: layOutTonnage,
-  },
-  '/totals': {
-    title: 'totals',
-    rowsIn: (body) => (body as Totals).materials.map((one) => ({ ...one })),
-    columns: (make) => [
-      materialNameColumn(make),
-      ...MASSES.flatMap((mass) => make.quantity(mass, undefined, make.words.spreadsheets.totals[mass]).map(summed)),
-      make.materialCode(),
-    ],
   },
 };

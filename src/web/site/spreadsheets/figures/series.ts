@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import type { Column, Columns, Row } from '../columns.ts';
 import { namePeriod } from '../naming.ts';
 import type { Workbook } from '../workbook.ts';
-import { describeFigures, namesInWorkbook } from './about.ts';
+import { describeFigures } from './about.ts';
 
 /** The route has already checked the query. */
 type Asked = {
@@ -22,7 +22,7 @@ function nameFilter(visit: Visit, dimension: Dimension, key: string): string {
 }
 
 function listAmountColumns(make: Columns, measure: Measure): Column[] {
-  const heading = namesInWorkbook(make.words)[measure];
+  const heading = make.words.spreadsheets.figures.names[measure];
   if (isMaterialMeasure(measure)) return make.quantity(measure, (row: Row) => row, heading);
   return [{ ...make.column(measure === 'turnout' ? 'share' : 'number', 'amount'), heading }];
 }
@@ -30,7 +30,7 @@ function listAmountColumns(make: Columns, measure: Measure): Column[] {
 export function layOutSeries(make: Columns, { pages, answer: { position } }: WholeList): Workbook {
   const { visit } = make;
   const { say, query, words } = visit;
-  const { dimensions, firstDay, steps } = words.spreadsheets.figures;
+  const { dimensions, firstDay, names, steps } = words.spreadsheets.figures;
   const { measure, step = 'month', by, unit, ...asked } = query as Asked;
   const period = closePeriod(parsePeriod(query, say.timeZone), dayOf(say.now, say.timeZone));
   const filters = DIMENSIONS.flatMap((dimension) => {
@@ -47,5 +47,5 @@ export function layOutSeries(make: Columns, { pages, answer: { position } }: Who
     { title: steps[step], columns, rows: pages },
     describeFigures(visit, { period, position, figures: [measure], filters }),
   ];
-  return { ...namePeriod(visit, namesInWorkbook(words)[measure], period), tables };
+  return { ...namePeriod(visit, names[measure], period), tables };
 }

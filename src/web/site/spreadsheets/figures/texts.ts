@@ -1,4 +1,4 @@
-// Texts for downloaded figures. `names` are also headings in CSV files, so they never change.
+// Texts for downloaded figures.
 import { message } from '#messages';
 
 export const figures = {
@@ -6,15 +6,14 @@ export const figures = {
     stockAtStart: 'Stock at the start',
     takenIn: 'Taken in',
     made: 'Made',
-    found: 'Found',
+    found: 'Found, or already here',
     openingStock: 'Stock that was already here',
     otherFinds: 'Found',
-    /** Net. Workbooks say so. */
-    wentOut: 'Went to outsiders',
+    wentOut: 'Went to outsiders, net',
     used: 'Used',
     disposed: 'Disposed of',
     lost: 'Lost',
-    stolen: 'Stolen',
+    stolen: 'Stolen, less what came back',
     inStock: 'Stock at the end',
     received: 'Came from outsiders',
     passedOn: 'Passed on to outsiders',
@@ -26,7 +25,7 @@ export const figures = {
     diverted: 'Diverted from disposal',
     divertedAmount: 'Diverted from disposal',
     co2e: 'CO₂e avoided (kg)',
-    keptFromOutsiders: 'Kept from outsiders',
+    keptFromOutsiders: 'Refused',
     siphonAttempts: 'Siphon attempts',
     blockedOffers: 'Blocked offers',
     reportedAttempts: 'Reported siphon attempts',
@@ -38,7 +37,7 @@ export const figures = {
     stockAtStart: 'What the community, its facilities and its members owned before the first day.',
     takenIn: 'Reclaimed material that came in for the community, its facilities or its members.',
     made: 'What production turned out.',
-    found: 'What turned up beyond the books, such as in a stock count.',
+    found: 'What turned up beyond the books, plus the stock that was already here.',
     openingStock: 'What the yard held before its books began. It is not counted as taken in.',
     otherFinds: 'What turned up beyond the books, such as in a stock count.',
     wentOut: 'What was sold or given to outside parties, less what came from them.',
@@ -68,7 +67,6 @@ export const figures = {
     votes: 'Votes that were decided.',
     turnout: 'Those who voted, as a share of those entitled to, across the votes that were decided.',
   },
-  stolenLessBack: 'Stolen, less what came back',
   steps: { day: 'By day', week: 'By week', month: 'By month', quarter: 'By quarter', year: 'By year' },
   dimensions: { material: 'Material', protocol: 'Protocol', party: 'Party' },
   kinds: { protocol: 'Protocol', barrier: 'Barrier' },

@@ -157,6 +157,22 @@ describe('a live page', () => {
     expect((await visit(path)).text).toContain('413 kg taken in');
   });
 
+  test('leaves out an outsider’s load and a late entry for an earlier day, as the dashboard does', async () => {
+    const glass = await town.material();
+    const dealer = await town.party('external', 'Bottle dealer');
+    const { path } = await opened(0);
+    await town.lot(glass, 30);
+    await town.lot(glass, 200, { owner: dealer });
+    const ours = { owner: town.community, custodian: town.community, place: town.place, provenance: 'Bins' };
+    await town.does(town.kim, 'POST /intakes', {
+      ...ours,
+      material: glass,
+      quantity: kg(900),
+      occurredAt: town.in({ days: -2 }),
+    });
+    expect(await town.reads(NOBODY, path)).toMatchObject({ figures: { takenIn: kg(30) } });
+  });
+
   test('counts a denied offer apart from siphon attempts', async () => {
     const silk = await town.material();
     const lot = await town.lot(silk, 5);

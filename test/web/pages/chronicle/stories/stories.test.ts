@@ -5,7 +5,7 @@ import type { HeldLot } from '#custody';
 import { add, type Quantity, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
-import type { QuotedTotal, Totals } from '#chronicle/stories';
+import type { QuotedTotal } from '#chronicle/stories';
 import { foldInto, randomActs } from '../../../../custody/random-acts.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../../../chronicle/media/pictures.ts';
 import { journey } from '../../../../support/journey.ts';
@@ -79,7 +79,7 @@ async function allPublicAbout(path: string, asOf = head()): Promise<string> {
     '/record',
     `/record?about=${id}`,
   ];
-  const data = ['/stories', path, `${path}/draft`, '/story-drafts', '/stories.atom', '/totals', '/events'];
+  const data = ['/stories', path, `${path}/draft`, '/story-drafts', '/stories.atom', '/events'];
   const then = (one: string) => `${one}${one.includes('?') ? '&' : '?'}asOf=${asOf}`;
   const seen = await Promise.all([
     ...pages.map(async (one) => (await visitor.open(then(one))).html),
@@ -131,7 +131,7 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
   const { page } = await town.decides({ kind: 'grant-role', person, role: 'keeper' });
   expect(page).toMatchObject({ state: 'enacted' });
   const iva = await browserOf(town.service, person);
-  const before = await town.reads<Totals>(ANYBODY, '/totals');
+  const before = await town.reads(ANYBODY, '/dashboard');
   const offer = `/lots/${lot}/offers`;
   const form = fieldsOn((await iva.open(`/lots/${lot}`)).html, offer);
   const denied = await iva.send(offer, { ...form, to: town.meridian, passes: 'custody' });
@@ -147,7 +147,10 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
     { kind: 'total', subject: 'deniedOffers' },
   );
   expect((await visitor.open(path)).text).toMatch(/We count 1 blocked offer.*It was refused under/);
-  expect(await town.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
+  expect(await town.reads(ANYBODY, '/dashboard')).toMatchObject({
+    siphonAttempts: before['siphonAttempts'] as object,
+    blockedOffers: { count: 1 },
+  });
   const totals = await zara.open(linkOn((await zara.open('/dashboard')).html, 'Quote a total'));
   expect(totals.text).toMatch(/the dashboard’s figures.*Blocked offers in all 1/);
   expect((await zara.open(linkOn(totals.html, 'Silk: In stock'))).text).toContain('312.5 kg');
@@ -288,11 +291,7 @@ test('data that the charter stops publishing disappears from stories, including 
   const releases = (publicity: object) =>
     town.decides({ kind: 'change-rules', rules: { publicity: { ...EVERYTHING_PUBLIC, ...publicity } } });
   const told = async () => {
-    const paths = [
-      path,
-      `${path}?asOf=${before}`,
-      ...['/totals', '/dashboard', '/stories'].map((one) => `${one}?asOf=${before}`),
-    ];
+    const paths = [path, `${path}?asOf=${before}`, ...['/dashboard', '/stories'].map((one) => `${one}?asOf=${before}`)];
     const all = paths.flatMap((one) => [fetched(one), visitor.open(one).then(({ html }) => html)]);
     return (await Promise.all([...all, fetched(`/stories.atom?asOf=${before}`)])).join();
   };

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { told, type Person } from '../../../../support/person.ts';
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
+import { sellOnPage } from '../../../../support/sale-form.ts';
 
 const OWN = 'ownership-and-custody';
 const pieces = (amount: number) => ({ amount: String(amount), unit: 'H87' });
@@ -194,10 +195,9 @@ describe('given a ration', () => {
   test('a keeper gives some to a member with “Sell or give away”, and it counts once it is accepted', async () => {
     const wood = await rationed();
     const heap = await town.lot(wood, 100);
-    const { location } = await kim.send(`/lots/${heap}/sale`, { to: town.mara.id, amount: '2' });
+    const { location } = await sellOnPage(kim, heap, { to: town.mara.id, amount: '2' });
     expect(await sees(mara, heap)).toContain('You have 5 kg');
-    const [, transfer] = /\/transfers\/([^/]+)\/arrival/.exec((await mara.open(location ?? '')).html) ?? [];
-    await town.does(town.mara, `POST ${location?.split('?')[0]}/offers/${transfer}/acceptance`, {});
+    await town.does(town.mara, `POST ${location}/acceptance`, {});
     expect(await sees(mara, heap)).toContain('You have 3 kg');
   });
 

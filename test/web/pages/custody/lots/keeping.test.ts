@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { journey } from '../../../../support/journey.ts';
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
+import { sellOnPage, soldOnPage } from '../../../../support/sale-form.ts';
 
 journey();
 
@@ -122,7 +123,7 @@ describe('a lot', () => {
 
   test('that is sold straight from a heap was ours until that day, not for 0 minutes', async () => {
     const lot = await lotOf(await town.material());
-    const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glaziers', amount: '40' })).location ?? '';
+    const sold = await soldOnPage(kim, lot, { to: ':new', newParty: 'Glaziers', amount: '40' });
     expect((await kim.open(sold)).text).toMatch(/^(?!.*0 minutes).*All of us until \d+ \w+/);
   });
 });
@@ -132,7 +133,7 @@ describe('a sale', () => {
     const lot = await lotOf(await town.material());
     expect((await kim.open(lot)).html).toContain(`<a class="btn" href="${lot}/sale">Sell or give away</a>`);
     expect((await mara.open(lot)).html).not.toContain(`${lot}/sale`);
-    const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glassworks', amount: '40' })).location ?? '';
+    const sold = await soldOnPage(kim, lot, { to: ':new', newParty: 'Glassworks', amount: '40' });
     const { text } = await kim.open(sold);
     expect(text).toContain('40 kg of glass, held and owned by Glassworks');
     expect(text).toContain('Entered by Kim, not confirmed by Glassworks.');
@@ -149,14 +150,14 @@ describe('a sale', () => {
     const lot = await lotOf(await town.material());
     for (const keeper of [kim, lee]) {
       const to = optionIn((await keeper.open(`${lot}/sale`)).html, 'Private buyers');
-      expect((await keeper.send(`${lot}/sale`, { to, amount: '1' })).status).toBe(303);
+      expect((await sellOnPage(keeper, lot, { to, amount: '1' })).status).toBe(303);
     }
     expect((await kim.open(`${lot}/sale`)).html.match(/>Private buyers</g)).toHaveLength(1);
   });
 
   test('to a party with a representative becomes an offer, which stays on record if it is declined', async () => {
     const lot = await lotOf(await town.material());
-    await kim.send(`${lot}/sale`, { to: town.meridian });
+    await sellOnPage(kim, lot, { to: town.meridian });
     const rana = await browserOf(town.service, town.rana.id);
     expect((await rana.open('/transfers')).text).toMatch(/One offer is waiting.*Waiting for you An offer to Meridian/);
     expect((await mara.open('/transfers')).text).toMatch(/On offer 100 kg of glass From all of us to Meridian/);
@@ -168,10 +169,10 @@ describe('a sale', () => {
 
   test('with a wrong name or amount is refused, and the form keeps what was typed', async () => {
     const lot = await lotOf(await town.material());
-    const nameless = await kim.send(`${lot}/sale`, { to: ':new', amount: '40' });
+    const nameless = await sellOnPage(kim, lot, { to: ':new', amount: '40' });
     expect(nameless.text).toContain('Name of the business or organisation : Fill this in.');
     expect(nameless.html).toContain('value="40"');
-    const unreadable = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Bottle Co', amount: 'lots' });
+    const unreadable = await sellOnPage(kim, lot, { to: ':new', newParty: 'Bottle Co', amount: 'lots' });
     expect(unreadable).toMatchObject({ status: 400, html: expect.stringContaining('value="Bottle Co"') });
   });
 
@@ -182,7 +183,7 @@ describe('a sale', () => {
       { kind: 'untouchable', id: 'stays', materials: [copper], parties: 'all-external', exceptions: [] },
     ]);
     kim = await browserOf(town.service, town.kim.id);
-    const { status, text, html } = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Scrap Ltd' });
+    const { status, text, html } = await sellOnPage(kim, lot, { to: ':new', newParty: 'Scrap Ltd' });
     expect(status).toBe(422);
     expect(text).toMatch(/It stays here.*Adopted by the members,/);
     expect(html).toMatch(/href="\/proposals\/[\w-]+">Adopted by the members/);
@@ -200,7 +201,7 @@ describe('a sale', () => {
     const terms = { quantity: { amount: '1', unit: 'H87' }, method: 'counted' };
     const lot = `/lots/${await town.lot(await town.material('Anvil'), 1, terms)}`;
     expect((await kim.open(`${lot}/sale`)).text).toMatch(/Anvil, 1 piece((?!Amount).)* Price/);
-    expect((await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Smithy' })).location).toBe(lot);
+    expect(await soldOnPage(kim, lot, { to: ':new', newParty: 'Smithy' })).toBe(lot);
   });
 
   test('that is entered late gets the date on which it happened', async () => {
@@ -212,7 +213,7 @@ describe('a sale', () => {
       await browserOf(town.service, town.lee.id),
       await browserOf(town.service, town.mara.id),
     ];
-    await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Mosaicist', when });
+    await sellOnPage(kim, lot, { to: ':new', newParty: 'Mosaicist', when });
     expect((await kim.open(lot)).text).toContain('Mosaicist 4 days so far');
   });
 
@@ -222,7 +223,7 @@ describe('a sale', () => {
     await kim.send(`${lot}/offers`, { to, passes: 'custody' });
     await kim.send(actionIn((await kim.open(lot)).html, 'collection'));
     expect((await kim.open(lot)).text).toContain('Entered by Kim, not confirmed by Potter.');
-    await kim.send(`${lot}/sale`, { to });
+    await sellOnPage(kim, lot, { to });
     expect((await kim.open(lot)).text).toContain('held and owned by Potter');
   });
 });
@@ -307,7 +308,7 @@ test('under a two-person clause, another keeper confirms a sale on its page, and
   const gold = await town.material('Gold');
   await town.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
   const lot = await lotOf(gold);
-  await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Goldsmith' });
+  await sellOnPage(kim, lot, { to: ':new', newParty: 'Goldsmith' });
   expect((await kim.open(lot)).text).toContain('takes effect once a second person confirms it');
   const [sale] = /\/sales\/[\w-]{36}/.exec((await lee.open(lot)).html)!;
   await lee.send(actionIn((await lee.open(sale)).html, 'confirmation'));
@@ -377,7 +378,7 @@ test('a report is filed from its task or its lot, and by a keeper for a buyer wi
     { kind: 'reporting', id: 'monthly', report: 'what became of it', materials: [material], every: { days: 30 } },
   ]);
   const sold = await lotOf(material);
-  await kim.send(`${sold}/sale`, { to: ':new', newParty: 'Foundry' });
+  await sellOnPage(kim, sold, { to: ':new', newParty: 'Foundry' });
   const held = `/lots/${await town.lot(material, 5, { custodian: town.mara.id })}`;
   await town.passes({});
   const formOn = async (reader: Browser, page: string) =>

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
+import { soldOnPage } from '../../../../support/sale-form.ts';
 
 let town: TownWithYard;
 let kim: Browser;
@@ -112,7 +113,7 @@ test('materials whose names differ after a comma can be told apart', async () =>
 test('sold material does not count as our stock until it comes back', async () => {
   const material = await town.material('Zinc');
   const lot = await town.lot(material, 80);
-  const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;
+  const sold = await soldOnPage(kim, lot, { to: ':new', newParty: 'Huber', amount: '50' });
   const stock = async () => (await kim.open(`/lots?material=${material}`)).text;
   expect(await stock()).toContain('We have 30 kg of zinc in stock.');
   expect(await stock()).not.toContain('owned by Huber');

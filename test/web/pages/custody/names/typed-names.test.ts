@@ -5,6 +5,7 @@ import { answerOn, answersOfferedOn } from '../../../../support/name-question.ts
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
 import { lineFields } from '../../../../custody/trade/selling.ts';
+import { sellOnPage } from '../../../../support/sale-form.ts';
 
 let town: TownWithYard;
 let kim: Browser;
@@ -64,7 +65,7 @@ describe('an expelled dealer', () => {
       const typed = { to: ':new', newParty: name };
       for (const refused of [
         await sellTo(name, lot),
-        await kim.send(`/lots/${lot}/sale`, typed),
+        await sellOnPage(kim, lot, typed),
         await kim.send(`/lots/${lot}/handover`, { ...typed, passes: 'custody', unit: 'KGM' }),
         await kim.send(`/lots/${lot}/loan`, { ...typed, until: town.in({ days: 9 }).slice(0, 10) }),
       ]) {

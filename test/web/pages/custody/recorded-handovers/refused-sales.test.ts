@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
 import { lineFields } from '../../../../custody/trade/selling.ts';
+import { sellOnPage } from '../../../../support/sale-form.ts';
 
 const WARNING = 'This will be refused, and recorded as a blocked offer.';
 
@@ -111,7 +112,7 @@ describe('before a handover is sent', () => {
 describe('a forbidden sale that is sent anyway', () => {
   test('is on the lot’s page for members, and not for outsiders', async () => {
     const lot = await lotOf(copper);
-    expect((await kim.send(`${lot}/sale`, { to: smithy, amount: '30' })).status).toBe(422);
+    expect((await sellOnPage(kim, lot, { to: smithy, amount: '30' })).status).toBe(422);
     expect((await mara.open(lot)).text).toMatch(
       /Blocked offers .*30 kg of copper From all of us to Smithy.*Blocked by/,
     );
@@ -128,10 +129,10 @@ describe('a forbidden sale that is sent anyway', () => {
       const pages = await Promise.all([`${glass}/sale`, `${glass}/handover`, '/yard'].map((path) => kim.open(path)));
       return pages.filter(({ html }) => html.includes('Night Haulage')).length;
     };
-    expect((await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Night Haulage' })).status).toBe(422);
+    expect((await sellOnPage(kim, lot, { to: ':new', newParty: 'Night Haulage' })).status).toBe(422);
     expect(await formsWithBuyer()).toBe(0);
     expect((await mara.open('/denied-offers')).text).toContain('Night Haulage');
-    expect((await kim.send(`${glass}/sale`, { to: ':new', newParty: 'night haulage', amount: '1' })).status).toBe(303);
+    expect((await sellOnPage(kim, glass, { to: ':new', newParty: 'night haulage', amount: '1' })).status).toBe(303);
     expect(await formsWithBuyer()).toBe(3);
   });
 });

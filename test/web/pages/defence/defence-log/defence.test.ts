@@ -57,8 +57,9 @@ describe('a siphon attempt', () => {
     ]);
     expect((await as('oren').open('/defence')).text).toContain('Last 30 days Siphon attempts 1 Reported by members 0');
     expect((await as('rana').open('/defence')).text).toContain('One of your requests has been refused.');
-    for (const query of [`party=${meridian}`, 'cursor=7', `party=${meridian}&cursor=7`])
-      expect((await as('oren').open(`/defence?${query}`)).location).toBe(`/refused-requests?${query}`);
+    expect((await as('oren').open(`/siphon-attempts?party=${meridian}`)).location).toBe(
+      `/refused-requests?party=${meridian}&outsiders=true`,
+    );
     expect((await as('oren').open('/refused-requests')).text).toMatch(
       /One siphon attempt has been refused.*Meridian asked for 80 kg of silk .* Refused under “sovereignty”/,
     );

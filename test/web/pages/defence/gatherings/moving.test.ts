@@ -64,7 +64,7 @@ test('its call follows, and pledges count again only once their helpers say that
   const { path, call, link, board, change, pims } = await planFair();
   expect((await board()).state).toBe('enough');
   await change({ where: 'Town hall', startsAt: at(12), endsAt: at(12, 6) });
-  const asked = { state: 'late', isUnconfirmed: true, dueAt: at(12) };
+  const asked = { state: 'unconfirmed', dueAt: at(12) };
   expect(await board()).toMatchObject({ until: at(12, 6), where: 'Town hall', state: 'open', pledges: [asked, asked] });
 
   expect((await visit(pims)).text).toMatch(
@@ -95,7 +95,7 @@ test('after two moves, others can take the places, and a confirmation is for the
     until: at(19, 1),
     where: 'Side door',
     pledges: [
-      { state: 'late', isUnconfirmed: true, dueAt: at(19) },
+      { state: 'unconfirmed', dueAt: at(19) },
       { state: 'on-its-way', dueAt: at(19) },
       { state: 'on-its-way', dueAt: at(19, 1) },
     ],

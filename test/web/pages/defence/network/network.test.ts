@@ -164,7 +164,7 @@ describe('at a gate', () => {
     ]);
   });
 
-  test('the page says Yes only after the handover, while the API says yes to whatever nothing forbids', async () => {
+  test('page and API say Yes only after the handover', async () => {
     const alone = await town.lot('timber', 4);
     const packed = await town.lot('timber', 6);
     const crate = await town.makes(town.kim, 'POST /containers', {
@@ -174,13 +174,16 @@ describe('at a gate', () => {
     });
     for (const label of [alone, crate]) {
       expect(await atTheGate(label)).toMatch(/leave\? Not yet .* Nobody has handed it over/);
-      expect(await town.reads(town.mara, `/network/gate?label=${label}`)).toMatchObject({ answer: 'yes' });
+      expect(await town.reads(town.mara, `/network/gate?label=${label}`)).toMatchObject({ answer: 'not-yet' });
     }
     const terms = { to: town.meridian, passes: 'custody' };
     await town.does(town.kim, `POST /lots/${alone}/handovers`, { ...terms, to: deepwell });
     const transfer = await town.makes(town.kim, `POST /containers/${crate}/offers`, terms);
     await town.does(town.rana, `POST /containers/${crate}/offers/${transfer}/acceptance`);
-    for (const label of [alone, crate]) expect(await atTheGate(label)).toMatch(/leave\? Yes .* has been handed over/);
+    for (const label of [alone, crate]) {
+      expect(await atTheGate(label)).toMatch(/leave\? Yes .* has been handed over/);
+      expect(await town.reads(town.mara, `/network/gate?label=${label}`)).toMatchObject({ answer: 'yes' });
+    }
   });
 
   test('the page names the member who has borrowed a lot', async () => {
@@ -250,7 +253,7 @@ describe('at a gate', () => {
     const lot = await town.lot('silk', 4);
     const check = (query = '') => town.reads<GateCheck>(town.mara, `/network/gate?label=${lot}${query}`);
     expect(await check()).toMatchObject({ answer: 'wait', lots: [{ ground: 'depends' }] });
-    for (const to of [deepwell, ANY_OUTSIDER]) expect(await check(`&to=${to}`)).toMatchObject({ answer: 'yes' });
+    for (const to of [deepwell, ANY_OUTSIDER]) expect(await check(`&to=${to}`)).toMatchObject({ answer: 'not-yet' });
     const { answer, lots } = await check(`&to=${town.meridian}`);
     const { body } = await town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
     expect(answer).toBe('no');

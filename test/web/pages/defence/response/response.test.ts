@@ -9,6 +9,7 @@ import { Browser, browserOf } from '../../../../support/plain-browser.ts';
 import type { Somebody } from '../../../../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
 import { fieldsOn } from '../../../form-fields.ts';
+import { sellOnPage } from '../../../../support/sale-form.ts';
 
 journey();
 
@@ -198,7 +199,7 @@ describe('a hold', () => {
     );
     const sale = await kim.open(`/lots/${lot}/sale`);
     expect([sale.text.includes('On hold. Kim put'), sale.html.includes('name="to"')]).toEqual([true, false]);
-    expect((await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Kray' })).text).toContain('Kim put the lots');
+    expect((await sellOnPage(kim, lot, { to: ':new', newParty: 'Kray' })).text).toContain('Kim put the lots');
     expect((await kim.open('/parties')).text).not.toContain('Kray');
     expect(await refusalOf(town.rana, accept)).toBe('LotOnHold');
     expect(await refusalOf(town.kim, `POST /lots/${elsewhere}/merges`, { lots: [lot] })).toBe('LotOnHold');

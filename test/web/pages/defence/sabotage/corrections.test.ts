@@ -61,7 +61,7 @@ test('withdrawn words reach no outsider and no printout, not even as of an earli
   await mara.send(`${path}/withdrawal`);
   expect(await refusalOf(town.mara, `DELETE ${path}/statement`)).toBe('StatementWithdrawnAlready');
   for (const moment of ['', before]) {
-    for (const route of [path, '/sabotage', '/defence-log'])
+    for (const route of [path, '/sabotage'])
       expect(JSON.stringify(await town.reads(operator, route + moment))).toMatch(/^(?!.*Ugo).*"isWithdrawn":true/);
     for (const page of [path, '/sabotage', '/defence'])
       expect((await agent.open(page + moment)).text).toMatch(/^(?!.*Ugo).*(withdrew the words|Words withdrawn)/);
@@ -132,8 +132,10 @@ test('the form for a report refuses a date over a year back, and keeps the words
   expect((await mara.send('/sabotage', filled(-360))).location).toMatch(/^\/sabotage\//);
 });
 
-test('a correction refuses a new date over a year back, but can keep one that came through the API', async () => {
-  const { path } = await report({ newPlace: 'Mill', occurredAt: town.in({ days: -800 }) });
+test('the API refuses such a date too, and so does a correction', async () => {
+  const longAgo = { facility, statement: ACCUSATION, occurredAt: town.in({ days: -800 }) };
+  await town.refuses('HappenedLongAgo', town.mara, 'POST /sabotage', longAgo);
+  const { path } = await report({ newPlace: 'Mill', occurredAt: town.in({ days: -300 }) });
   const form = `${path}/correction`;
   const correct = async (changes: Record<string, string>) =>
     mara.send(form, { ...fieldsOn((await mara.open(form)).html, form), ...changes });

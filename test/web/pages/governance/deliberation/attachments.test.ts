@@ -83,12 +83,13 @@ test('the text form keeps a file, and the history still has it after it is remov
   await atOren.send(`${at}/revisions`, { ...form, prose: 'The old one leaks oil.' });
   expect((await atIva.open(at)).text).toMatch(/leaks oil.*Hartley/);
 
-  const before = await town.head();
+  const [before, day] = [await town.head(), town.in({}).slice(0, 10)];
+  await town.passes({ days: 1 });
   await atOren.send(`${download}/removal`);
   expect((await atIva.open(at)).text).not.toContain('Hartley');
   expect((await atIva.open(`${at}?asOf=${before}`)).text).toContain('Hartley');
   expect((await atIva.open(download)).html).toBe(PRICE);
-  expect((await atIva.open(`/record/compare?about=${id}&from=${before}`)).text).toMatch(
+  expect((await atIva.open(`/record/compare?about=${id}&from=${day}`)).text).toMatch(
     /Attached files Hartley’s quote.pdf \(.+?\) – .*Oren removed a file from/,
   );
 });

@@ -5,6 +5,8 @@ import { catalogue } from '#registry.ts';
 import { keyShownTo } from '../../../../support/case-file.ts';
 import { journey } from '../../../../support/journey.ts';
 import type { Townsperson } from '../../../../support/person.ts';
+import { minutesStream } from '#governance/sessions/minutes/minutes.events.ts';
+import { append } from '../../../../support/log-of.ts';
 import { Browser, browserOf } from '../../../../support/plain-browser.ts';
 import { openTown } from '../../../../support/town-builders.ts';
 import type { TestTown } from '../../../../support/town.ts';
@@ -263,7 +265,7 @@ test('an agreement that is struck out afterwards leads to the minutes, and whoev
   expect((await oren.open(`/agreements/${id}`)).location).toBe(`${second}/minutes`);
 });
 
-test('an approval by a steward alone, on the same day, is not offered, and every copy marks it', async () => {
+test('an approval by a steward alone, on the same day, is refused, and every copy marks one from before 2.0', async () => {
   const hold = async () => {
     const id = await town.makes(town.zara, 'POST /sessions', { title: 'Quick one', place: 'The shed' });
     await zara.send(`/sessions/${id}/opening`);
@@ -275,7 +277,12 @@ test('an approval by a steward alone, on the same day, is not offered, and every
   await town.passes({ minutes: 5 });
   const approvedIn = await hold();
   expect((await zara.open(`/sessions/${approvedIn}`)).html).not.toContain('/approval');
-  await town.does(town.zara, `POST ${earlier}/approval`, { approvedIn, revision: 1 });
+  await town.refuses('ApprovalOnSameDay', town.zara, `POST ${earlier}/approval`, { approvedIn, revision: 1 });
+  const session = earlier.slice(-36);
+  await append(town.service.service.stores.log, minutesStream(session), {
+    type: 'MinutesApproved',
+    data: { session, by: town.zara.id, approvedIn, edition: 4 },
+  });
   await town.does(town.iva, `PUT /sessions/${approvedIn}/presence`);
   await town.passes({});
 

@@ -12,6 +12,7 @@ import type { Somebody } from '../../../../support/person.ts';
 import { kg, openTown, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
 import { until } from '../../../../support/until.ts';
 import { fieldsOn } from '../../../form-fields.ts';
+import { sellOnPage } from '../../../../support/sale-form.ts';
 
 journey();
 
@@ -258,10 +259,7 @@ test('a former keeper is asked about a sale that they recorded, although they sp
 test('a private sale offers no invitation, and nothing says that its buyer accepted it', async () => {
   const lot = await town.lot(material, 5);
   const to = derivedId(derivedId(town.community, 'private buyers'));
-  await kim.send(`/lots/${lot}/sale`, {
-    ...fieldsOn((await kim.open(`/lots/${lot}/sale`)).html, `/lots/${lot}/sale`),
-    to,
-  });
+  await sellOnPage(kim, lot, { to });
   const { html } = await zara.open(`/lots/${lot}`);
   expect(html).not.toContain(`/parties/${to}/invitations`);
   const [, transfer] = /transfer=([\w-]+)/.exec(html) ?? [];

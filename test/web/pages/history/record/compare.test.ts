@@ -5,9 +5,9 @@ import { kg, openTownWithYard, type TownWithYard } from '../../../../support/tow
 
 let town: TownWithYard;
 let member: Browser, outsider: Browser, visitor: Browser;
-let lot: string, busy: string, registered: number, used: number;
+let lot: string, busy: string, used: number;
 
-const compare = (about: string, from: string | number, to: string | number): string =>
+const compare = (about: string, from: string, to: string): string =>
   `/record/compare?about=${about}&from=${from}&to=${to}`;
 const linkTo = (html: string, label: string): string =>
   (new RegExp(`href="([^"#]+)[^"]*"[^>]*>${label}<`).exec(html)?.[1] ?? `no link ${label}`).replaceAll('&amp;', '&');
@@ -22,7 +22,6 @@ beforeAll(async () => {
     does(kim, `POST /lots/${from}/write-offs`, { cause: 'used', quantity: kg(amount), occurredAt });
   const keep = (materials: string[]) => [{ kind: 'untouchable', id: 'keep', materials, parties: 'all-external' }];
   lot = await town.lot(glass, 500);
-  registered = await town.head();
   busy = await town.lot(glass, 900);
   await use(busy, 77);
   // Each vote takes ten days.
@@ -114,17 +113,12 @@ test.each([
   ['', '1000-01-01', 200, 'It had not been recorded by the later date.'],
   ['2147-02-30', '', 400, 'One of the days is not a date.'],
   ['12', '2147-04-01', 400, 'One of the days is not a date.'],
-  ['0', '', 404, ''],
-  ['1', '999999', 404, ''],
 ])('the dates "%s" and "%s" get %i: %s', async (from, to, status, said) => {
   expect(await member.open(compare(lot, from, to))).toMatchObject({ status, text: expect.stringContaining(said) });
   expect((await member.open(compare('charter', from, to))).status).toBe(status);
 });
 
-test('an older address compares its two positions, and an earlier moment ends the comparison', async () => {
-  expect((await member.open(compare(lot, used, registered))).text).toMatch(
-    /From 1 March 2147, 09:00 to 1 April 2147, 00:30\..* Amount 500 kg 400 kg/,
-  );
+test('an earlier moment ends the comparison', async () => {
   expect(await whatChanged(member, `/lots/${lot}?asOf=${used}`)).toMatch(/to 1 April 2147, 00:30\..* 500 kg 400 kg/);
 });
 

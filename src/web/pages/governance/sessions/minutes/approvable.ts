@@ -2,24 +2,19 @@
 import { isForCouncil } from '#community';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { assessRecord } from '../../council-table/table-vote.ts';
+import { hasWaitingRecord } from '#governance/council-table/standing.ts';
 import { readRoomTables } from '../../room/room.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
 import {
   canApproveAt,
   isListedAt,
   minutesBefore,
+  readApproving,
   textOf,
   type MinutesRow,
 } from '#governance/sessions/minutes/minutes.queries.ts';
-import { approvingOf, listShortfalls } from '#governance/sessions/minutes/shortfall.ts';
+import { listShortfalls } from '#governance/sessions/minutes/shortfall.ts';
 import type { SessionRow } from '#governance/sessions/sessions.queries.ts';
-
-/** Approval would end such a record. */
-export const hasWaitingRecord = (visit: Visit, room: RoomTables, session: string): boolean =>
-  [...room.governance.tableVote.scan({ session })].some(
-    (table) => assessRecord(visit, room, room.governance.proposal.require(table.proposal), table).isWaiting,
-  );
 
 /** Whether a vote of the meeting was recorded after that log position. */
 const hasRecordSince = ({ governance: { tableVote } }: RoomTables, session: string, position: number | undefined) =>
@@ -44,10 +39,9 @@ export function assessApproval({ visit, room, row, isPresent }: Approver, { key,
   if (state !== 'unapproved' || !canApproveAt(sessions, row, key) || !viewer.member || isPast) return undefined;
   if (isCouncil && !viewer.roles.includes('steward')) return undefined;
   if (hasRecordSince(room, key, textOf(sessions, row.key).closed?.position)) return undefined;
-  const attendance = sessions.attendance.require(row.key);
-  const lacks = listShortfalls(approvingOf(textOf(sessions, key), textOf(sessions, row.key), attendance), say.timeZone);
+  const lacks = listShortfalls(readApproving(sessions, key, row.key), say.timeZone);
   if (lacks.includes('same-day')) return 'laterDay';
-  if (hasWaitingRecord(visit, room, key)) return 'VoteStillWaits';
+  if (hasWaitingRecord({ ...room, community: visit.people }, key, visit.now)) return 'VoteStillWaits';
   if (lacks.includes('too-few')) return isCouncil ? 'twoPresent' : 'twoCheckIns';
   if (writers.includes(person)) return 'byAnother';
   if (isPresent || (isCouncil && isListedAt(sessions, row.key, person))) return 'offered';

@@ -3,18 +3,14 @@ import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { readRoomTables } from '../../room/room.ts';
 import { ApproveMinutes } from '#governance/sessions/minutes/minutes.commands.ts';
-import { minutesRejections } from '#governance/sessions/minutes/rejections.ts';
 import { loadSession } from '../subject.ts';
-import { hasWaitingRecord } from './approvable.ts';
 import { ObjectionsTo } from './approval.tsx';
 
 async function loadMinutesToApprove(visit: Visit) {
   const { row, tables, href } = await loadSession(visit);
   const { key: session, title, beginsAt } = row;
   const { revision } = tables.minutes.get(session) ?? notFound('minutes', session);
-  if (hasWaitingRecord(visit, await readRoomTables(visit), session)) throw minutesRejections.VoteStillWaits();
   const objections = [...tables.objection.scan({ session })];
   const details = objections.length > 0 && (
     <Section title={visit.words.minutes.approval.objections}>
