@@ -572,7 +572,7 @@ test('a log of 1.3.0 has every new event, and reads as before', async () => {
     ]),
   );
   expect(await read('/protocols/little-brass-leaves/since-the-vote')).toMatchObject({
-    totals: [{ whole: '580', inStock: '460', leftAgainst: '120' }],
+    sinceFirstCovered: { groups: [{ totals: [{ whole: '580', inStock: '460', leftAgainst: '120' }] }] },
   });
   expect(await rows('/open-matters')).toMatchObject([{ typedParty: 'Alder Metal' }]);
   expect(await rows('/sabotage')).toMatchObject([

@@ -54,12 +54,15 @@ test.each([
   '/record?about=material:coper',
   `/record?by=${NOBODY}`,
   '/breaches?about=coper',
+  `/transfers?to=${NOBODY}`,
+  `/transfers/unexplained?from=${NOBODY}`,
 ])('so does %s', async (path) => {
   await town.refuses('UnknownFilter', town.kim, `GET ${path}`);
 });
 
 test.each([
   '/lots?material=coper',
+  '/lots?material=coper&material=coper',
   '/sales?buyer=coper',
   '/dashboard?material=coper',
   '/refused-requests?protocol=coper',

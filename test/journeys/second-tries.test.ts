@@ -143,13 +143,15 @@ test('a report’s form says that it will have no tonnage, and takes no withdraw
   await h.does(h.mara, `PUT /documentaries/${published}`, { ...report, title: 'Our first year' });
 });
 
-test('the form for a claim refuses a company’s name while the charter keeps names private', async () => {
+test('a claim refuses a company’s name while the charter keeps names private', async () => {
   const kim = await browserOf(h.service, h.kim.id);
   const save = (by: string) =>
     kim.send('/stories/new', { title: 'Not so', text: 'It is ours.', 'claim.by': by, 'claim.text': 'It is theirs.' });
   await h.carries('members', { kind: 'grant-role', person: h.kim.id, role: 'chronicler' });
   await h.passes({ days: 3 });
   expect((await save('MERIDIAN Ltd')).text).toContain('This looks like an outside party’s name');
+  const claim = { by: 'Meridian', text: 'It is theirs.' };
+  await h.refuses('MalformedRequest', h.kim, 'POST /stories', { title: 'Not so', claim });
   expect((await save('A company from upriver')).status).toBe(303);
 });
 

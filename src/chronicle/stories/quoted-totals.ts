@@ -31,7 +31,8 @@ export function pickTotal(figures: FiguresSoFar, { subject, material, unit = 'KG
     const figure = { keptFromOutsiders: kept.count, refusals: kept.siphonAttempts, deniedOffers: blockedOffers }[count];
     return { kind: 'total', total: count, materialName: null, figure, from };
   }
-  const total = QUOTABLE_AMOUNTS.find((one) => one === subject);
+  // Stored quotes can call it `handedOut`.
+  const total = subject === 'handedOut' ? 'passedOn' : QUOTABLE_AMOUNTS.find((one) => one === subject);
   const own = figures.materials.find((one) => one.material === material && one.unit === unit);
   if (!total || (material !== undefined && !own)) return undefined;
   const amounts = own ?? figures.totals.find((one) => one.unit === unit);

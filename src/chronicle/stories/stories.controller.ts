@@ -4,6 +4,7 @@ import {
   Acting,
   answer,
   Answers,
+  CallerStanding,
   Command,
   Commands,
   Creates,
@@ -53,7 +54,12 @@ export class StoriesController {
     private readonly views: Views,
     private readonly secrets: Secrets,
     private readonly teller: StoryResolver,
-  ) {}
+    standing: CallerStanding,
+  ) {
+    commands.screen<DraftStory | SaveStoryDraft>([DraftStory, SaveStoryDraft], async ({ claim }, { actor }) => {
+      if (claim?.by !== undefined && standing.viewerOf(actor).member) await teller.assertClaimantUnnamed(claim.by);
+    });
+  }
 
   @Post('stories')
   @ForLinkedPersons()

@@ -1,7 +1,8 @@
 // Resolves a story's quotes and media. The current charter decides what is public, even when reading a past position.
 import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, PUBLIC, publicityOf, type Publicity } from '#community';
-import { LogReader, createPositionTimeLookup, Views } from '#http';
+import { isLongerOrShorterForm } from '#engine/kernel/names';
+import { malformedField, LogReader, createPositionTimeLookup, Views } from '#http';
 import { instantOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
@@ -43,6 +44,14 @@ export class StoryResolver {
   async readPublicityRules(): Promise<Publicity> {
     const { tables } = await this.views.read(communityView, PRESENT);
     return publicityOf(readCommunity(tables));
+  }
+
+  /** @throws Rejection MalformedRequest if it is a registered party's name, and the charter keeps those private */
+  async assertClaimantUnnamed(by: string): Promise<void> {
+    const { tables } = await this.views.read(communityView, PRESENT);
+    if (publicityOf(readCommunity(tables)).names) return;
+    if ([...tables.party.scan({ kind: 'external' })].some(({ name }) => isLongerOrShorterForm(by, name)))
+      throw malformedField('claim.by', 'claim.by must not name an outside party', 'namesParty');
   }
 
   /**

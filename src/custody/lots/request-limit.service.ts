@@ -1,26 +1,39 @@
-// Limits an outside party's requests for material, because even a refused one stays in the log for ever.
+// Limits what an outside party may try in an hour, because even a refused request or offer stays in the log for ever.
 import { Injectable } from '@nestjs/common';
-import { HourlyLimits, Views, type Acting } from '#http';
-import type { Viewer } from '#kernel';
+import { CallerStanding, Commands, HourlyLimits, LogReader, Views, type Acting } from '#http';
+import { AcceptContainer, OfferContainer } from '../containers/container.commands.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
-import type { RequestMaterial } from './request.commands.ts';
+import { AcceptSale } from '../trade/trade.commands.ts';
+import { AcceptOffer, OfferCustody } from './lot.commands.ts';
+import { RequestMaterial } from './request.commands.ts';
 
-const REQUESTS_PER_HOUR = 100;
+const PER_HOUR = { 'requests for material': 100, handovers: 1_000 };
 
 @Injectable()
 export class RequestLimit {
   constructor(
+    commands: Commands,
     private readonly limits: HourlyLimits,
     private readonly views: Views,
-  ) {}
+    private readonly standing: CallerStanding,
+    private readonly log: LogReader,
+  ) {
+    commands.screen([RequestMaterial], ({ party }, acting) => this.take('requests for material', acting, party));
+    commands.screen<object>([OfferCustody, OfferContainer, AcceptOffer, AcceptContainer, AcceptSale], (_, acting) =>
+      this.take('handovers', acting),
+    );
+  }
 
   /**
-   * Call it before the request is judged. Only the party's own representatives use up its limit.
+   * Only a party's own representatives use up its limit. A retry of what is already on record costs nothing.
    * @throws Rejection TooManyRequests
    */
-  async take({ party }: Pick<RequestMaterial, 'party'>, viewer: Viewer, { dryRun }: Acting): Promise<void> {
-    if (dryRun || !viewer.parties.includes(party)) return;
-    const { tables } = await this.views.read(materialCustodyView);
-    if (tables.outsider.get(party)) this.limits.takeFor('requests for material', party, REQUESTS_PER_HOUR);
+  private async take(what: keyof typeof PER_HOUR, acting: Omit<Acting, 'as'>, party?: string): Promise<void> {
+    const { member, parties } = this.standing.viewerOf(acting.actor);
+    if (member && party === undefined) return;
+    const { outsider } = (await this.views.read(materialCustodyView)).tables;
+    const limited = parties.find((one) => (party ?? one) === one && outsider.get(one));
+    if (limited && !acting.dryRun && !this.log.findCommand(acting.commandId))
+      this.limits.takeFor(what, limited, PER_HOUR[what]);
   }
 }

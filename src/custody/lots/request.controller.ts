@@ -25,7 +25,6 @@ import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { requestById, countRequestsIfCheap, listRequests } from '../material-custody/material-custody.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { REQUEST_STATES, type RequestState } from '../material-custody/request.rows.ts';
-import { RequestLimit } from './request-limit.service.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Doc, Optional } from '#validation';
 import { REQUEST_COLUMNS } from './columns.schemas.ts';
@@ -62,7 +61,6 @@ export class RequestController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly names: Names,
-    private readonly limit: RequestLimit,
   ) {}
 
   @Post()
@@ -77,8 +75,7 @@ export class RequestController {
   @Creates()
   @Rejects('MayNotRequest', 'InAnotherName', 'NoSuchLot', 'HeldAlready', 'DeniedByProtocol', 'DeniedByBarrier')
   @Rejects('LotIsEmpty', 'AskForLotOrMaterial', 'NotInTheCatalogue', 'NothingThere', 'PiecesAreWhole')
-  async ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
-    await this.limit.take(command, viewer, acting);
+  ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -2,7 +2,6 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { EvidenceModule } from '#community/evidence/evidence.module.ts';
-import { Statements } from '../sabotage/statements.service.ts';
 import { DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
@@ -13,7 +12,6 @@ import { RefusalController } from './refusal.controller.ts';
     imports: [DirectoryModule, EvidenceModule],
     registry: defenceLogRegistry,
     controllers: [EvidenceController, RefusedRequestController, DeniedOfferController, RefusalController],
-    providers: [Statements],
   }),
 )
 export class DefenceLogModule {}

@@ -7,6 +7,9 @@ import { isUuid } from '#kernel';
 import { PRESENT, type ReadView } from '#runtime';
 import { CHECKED_FILTERS, filterRejections, isKnown, listNamedThings, type NamedThing } from './known-filters.ts';
 
+/** Only its author knows what the columns of an operator's own projection hold. The others are forms to fill in. */
+const UNCHECKED = [PROJECTIONS_PATH, '/proposals/new', '/yard/'];
+
 /** The API's own validation refuses a malformed id. A page asks a visitor to sign in before it looks at people or places. */
 function isLeftToRoute({ kind, key }: NamedThing, isPage: boolean, isVisitor: boolean): boolean {
   if (kind === 'material' || kind === 'protocol') return false;
@@ -25,8 +28,7 @@ export class KnownFiltersGuard implements CanActivate {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (request.method !== 'GET' && request.method !== 'HEAD') return true;
     const { url: path = '' } = request.routeOptions;
-    // Only its author knows what the columns of an operator's own projection hold.
-    const named = path.startsWith(PROJECTIONS_PATH) ? [] : listNamedThings(request.query, path);
+    const named = UNCHECKED.some((one) => path.startsWith(one)) ? [] : listNamedThings(request.query, path);
     return named.length === 0 || this.check(named, request, routeMetadata(context.getHandler()).forBrowsers === true);
   }
 

@@ -1,6 +1,6 @@
 // What a query's filters name, and whether the reader can know of it. What is hidden counts as unknown.
 import { communityView, readCommunity } from '#community';
-import { materialCustodyView, maySeePlace } from '#custody';
+import { listLots, materialCustodyView, maySeePlace } from '#custody';
 import { courseKey, listProposals, protocolStatusView } from '#governance';
 import { defineRejections, isUuid, maySee, type Viewer } from '#kernel';
 import type { ReadView } from '#runtime';
@@ -24,13 +24,15 @@ export interface NamedThing {
 
 const NAMED_AFTER_KIND = ['material', 'protocol', 'place'] as const;
 const PARTY_FILTERS = ['party', 'owner', 'custodian', 'holder', 'buyer', 'facility', 'proposer', 'reader'];
-/** These can also hold a name to search for, or a way to group. */
-const FILTERS_IF_ID = ['person', 'member', 'by'];
+/** These can also hold a name to search for, a way to group, or a day. */
+const FILTERS_IF_ID = ['person', 'member', 'by', 'from', 'to'];
 
 function listNamedBy(filter: string, value: string, path: string): [Kind, string][] {
   const ownKind = NAMED_AFTER_KIND.find((one) => one === filter);
   if (ownKind) return [[ownKind, value]];
   if (filter === 'materials') return value.split(',').map((code) => ['material', code]);
+  // The gate's `to` can also be the nil id, which stands for any outsider.
+  if (path === '/network/gate' && filter === 'to') return [];
   if (PARTY_FILTERS.includes(filter) || (FILTERS_IF_ID.includes(filter) && isUuid(value))) return [['party', value]];
   if (filter !== 'about') return [];
   const [kind, code = ''] = value.split(':');
@@ -38,14 +40,15 @@ function listNamedBy(filter: string, value: string, path: string): [Kind, string
   return path === '/breaches' ? [['subject', value]] : [];
 }
 
-export const CHECKED_FILTERS = [...NAMED_AFTER_KIND, ...PARTY_FILTERS, ...FILTERS_IF_ID, 'about'];
+export const CHECKED_FILTERS = [...NAMED_AFTER_KIND, ...PARTY_FILTERS, 'person', 'member', 'by', 'about'];
 
 /** An empty filter is one that a form left open. */
 export const listNamedThings = (query: Readonly<Record<string, unknown>>, path: string): NamedThing[] =>
-  Object.entries(query).flatMap(([filter, value]) =>
-    typeof value === 'string' && value !== ''
-      ? listNamedBy(filter, value, path).map(([kind, key]) => ({ filter, kind, key }))
-      : [],
+  Object.entries(query).flatMap(([filter, values]) =>
+    [values]
+      .flat()
+      .flatMap((value) => (typeof value === 'string' && value !== '' ? listNamedBy(filter, value, path) : []))
+      .map(([kind, key]) => ({ filter, kind, key })),
   );
 
 const hasProposal = async (read: ReadView, viewer: Viewer, about: { protocol: string } | { proposer: string }) =>
@@ -57,12 +60,14 @@ async function isKnownRule(rule: string, read: ReadView, viewer: Viewer): Promis
   return wasEnacted || hasProposal(read, viewer, { protocol: rule });
 }
 
-/** Parties are public. People are known to members and to themselves, and to all who can read a proposal of theirs. */
+/** Parties are public. People are known to members, to themselves, and to all who see a proposal or lot of theirs. */
 async function isKnownParty(id: string, read: ReadView, viewer: Viewer): Promise<boolean> {
   const people = await read(communityView);
   if (people.party.get(id) || readCommunity(people)?.community === id) return true;
   if (!people.person.get(id)) return false;
-  return maySee(viewer, ['community', { person: id }]) || hasProposal(read, viewer, { proposer: id });
+  if (maySee(viewer, ['community', { person: id }]) || (await hasProposal(read, viewer, { proposer: id }))) return true;
+  const custody = await read(materialCustodyView);
+  return [{ custodian: id }, { owner: id }].some((one) => listLots(custody, viewer, { ...one, limit: 1 }).rows[0]);
 }
 
 export async function isKnown({ kind, key }: NamedThing, read: ReadView, viewer: Viewer): Promise<boolean> {

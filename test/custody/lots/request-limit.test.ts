@@ -46,3 +46,18 @@ test('another outside party has a limit of its own, and our facility has none', 
   expect(await ask(await town.representative(party, 'Bea'), party, 1)).toEqual({ DeniedByProtocol: 1 });
   expect(await ask(town.kim, town.loom, 101)).not.toHaveProperty('TooManyRequests');
 });
+
+test('nor can it fill the log with offers of what it holds', async () => {
+  const party = await town.party('external', 'Vortex');
+  const dealer = await town.representative(party, 'Ugo');
+  const names: unknown[] = [];
+  // The general limit allows a burst of 200 a second, so the hourly one is told by how long it asks to wait.
+  while (names.length < 1_100) {
+    const { body } = await town.tries(dealer, `POST /lots/${lot}/offers`, { to: party, passes: 'custody' });
+    const wait = (body['details'] as { retryAfter?: number } | undefined)?.retryAfter;
+    if (wait === 4) break;
+    if (wait === undefined) names.push(body['name']);
+  }
+  expect(names.length).toBeGreaterThanOrEqual(1_000);
+  expect(names.length).toBeLessThan(1_100);
+});

@@ -1,6 +1,6 @@
 // Sends a controller's command to its handler, over Nest's CommandBus.
 import { randomUUID } from 'node:crypto';
-import { Injectable } from '@nestjs/common';
+import { Injectable, type Type } from '@nestjs/common';
 import { CommandBus } from '@nestjs/cqrs';
 import { Rejection } from '#kernel';
 import { CommandExecutor, type Acknowledgement as Executed, type Submission } from '#runtime';
@@ -12,12 +12,21 @@ import { pinRuleOf } from '#validation';
 import type { SharedPhone } from '../auth/shared-phone.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
+type Screen<C> = (command: C, acting: Omit<Acting, 'as'>) => Promise<void>;
+
 @Injectable()
 export class Commands {
+  private readonly screens = new Map<unknown, Screen<never>>();
+
   constructor(
     private readonly bus: CommandBus,
     private readonly executor: CommandExecutor,
   ) {}
+
+  /** Lets a feature refuse these commands before their deciders see them, whichever route or form sends them. */
+  screen<C>(types: readonly Type<C>[], screen: Screen<C>): void {
+    for (const type of types) this.screens.set(type, screen);
+  }
 
   /**
    * Resolves once the command's events are durable and in effect.
@@ -40,10 +49,10 @@ export class Commands {
     return done;
   }
 
-  private async send(
-    command: object,
-    { actor, onBehalfOf, commandId, ifPosition, dryRun, onRecorded }: Omit<Acting, 'as'>,
-  ): Promise<Acknowledgement> {
+  private async send(command: object, acting: Omit<Acting, 'as'>): Promise<Acknowledgement> {
+    const { actor, onBehalfOf, commandId, ifPosition, dryRun, onRecorded } = acting;
+    const screen = this.screens.get(command.constructor);
+    if (screen) await screen(command as never, acting);
     const submission: Submission = {
       command,
       actor,

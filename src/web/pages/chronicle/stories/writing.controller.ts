@@ -1,8 +1,7 @@
 // The pages for writing a story: the editor, the draft preview, and "Quote this".
-import { isLongerOrShorterForm } from '#engine/kernel/names';
 import { Controller } from '@nestjs/common';
 import { protocolStatusView } from '#governance';
-import { Acting, Command, ForLinkedPersons, type Html, malformedField, SeeOther, toValidatedCommand } from '#http';
+import { Acting, Command, ForLinkedPersons, type Html, SeeOther, toValidatedCommand } from '#http';
 import { defined } from '#kernel';
 import { mayWrite } from '#chronicle/media';
 import {
@@ -65,12 +64,7 @@ export class StoryWritingPages {
 
   @Form('new', 'start')
   @ForLinkedPersons()
-  async create(
-    @Visiting() visit: Visit,
-    @Command(DraftStory) command: DraftStory,
-    @Acting() acting: Acting,
-  ): Promise<SeeOther> {
-    await this.assertClaimantUnnamed(visit, command.claim?.by);
+  create(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, ({ id }) => savedDraftPath(id as string));
   }
 
@@ -97,7 +91,6 @@ export class StoryWritingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const saved = editableFieldsOf(await requireDraft(visit));
-    await this.assertClaimantUnnamed(visit, command.claim?.by);
     return this.forms.edit(command, acting, savedDraftPath(command.story), { visit, saved });
   }
 
@@ -197,13 +190,6 @@ export class StoryWritingPages {
         ? await toValidatedCommand(DraftStory, { title: visit.submittedField('title') || undefined, quote })
         : await toValidatedCommand(QuoteInStory, { ...quote, story });
     return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id}/edit`);
-  }
-
-  /** @throws Rejection MalformedRequest if it is a registered party's name, and the charter keeps those private */
-  private async assertClaimantUnnamed({ people, viewer }: Visit, by: string | undefined): Promise<void> {
-    if (by === undefined || !viewer.member || (await this.teller.readPublicityRules()).names) return;
-    if ([...people.party.scan({ kind: 'external' })].some(({ name }) => isLongerOrShorterForm(by, name)))
-      throw malformedField('claim.by', 'claim.by must not name an outside party', 'namesParty');
   }
 
   /**

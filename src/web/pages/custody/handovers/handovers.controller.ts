@@ -1,6 +1,5 @@
 // The Handovers tab, and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
-import { RequestLimit } from '#custody/lots/request-limit.service.ts';
 import { assertMembersOnly } from '#community';
 import { loadLaterSteps } from '../trade/later-steps.ts';
 import { AddArrivalPhotos } from '#custody/handovers/photos.commands.ts';
@@ -77,7 +76,6 @@ export class HandoverPages {
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
     private readonly executor: CommandExecutor,
-    private readonly requestLimit: RequestLimit,
   ) {}
 
   @Page('transfers')
@@ -193,12 +191,11 @@ export class HandoverPages {
 
   @Form('requests', 'asking')
   @ForLinkedPersons()
-  async ask(
+  ask(
     @Command(FilledRequest) filled: FilledRequest,
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    await this.requestLimit.take(filled, visit.viewer, acting);
     return this.forms.carryOut(toRequestMaterialCommand(visit, filled), acting, ({ id }) => `/requests/${id}`);
   }
 }

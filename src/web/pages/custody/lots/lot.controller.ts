@@ -10,7 +10,6 @@ import {
   WithdrawOffer,
 } from '#custody/lots/lot.commands.ts';
 import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
-import { RequestLimit } from '#custody/lots/request-limit.service.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import {
   chainOfCustody,
@@ -75,7 +74,6 @@ export class LotPages {
     private readonly publicUrl: PublicUrl,
     private readonly executor: CommandExecutor,
     private readonly chains: CustodyChains,
-    private readonly requestLimit: RequestLimit,
   ) {}
 
   @Page(':lot')
@@ -124,12 +122,7 @@ export class LotPages {
 
   @Form(':lot/requests', 'lot')
   @ForLinkedPersons()
-  async ask(
-    @Command(RequestMaterial) command: RequestMaterial,
-    @Acting() acting: Acting,
-    @Visiting() visit: Visit,
-  ): Promise<SeeOther> {
-    await this.requestLimit.take(command, visit.viewer, acting);
+  ask(@Command(RequestMaterial) command: RequestMaterial, @Acting() acting: Acting): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
   }
 

@@ -68,9 +68,8 @@ export const listChosenLots = (visit: Visit): string[] =>
 
 const malformed = (property: string, code: string) => malformedField(property, `${property} is not valid`, code);
 
-/** A refused form of version 1.0 has its one lot in the path, and plain field names. */
 export const typedOnLine = (visit: Visit, lot: string, field: LineField): string | undefined =>
-  typedIn(visit, visit.params['lot'] === lot ? field : fieldOf(lot, field))?.trim() || undefined;
+  typedIn(visit, fieldOf(lot, field))?.trim() || undefined;
 
 /** @throws Rejection MalformedRequest */
 export function parseLineAmount(visit: Visit, lot: string, unit: Unit): Quantity | undefined {

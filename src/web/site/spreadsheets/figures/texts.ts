@@ -85,7 +85,7 @@ export const figures = {
   until: message<{ end: string }>('up to {end}'),
   caption: message<{ community: string; period: string }>('{community}, {period}.'),
   equation:
-    'Stock at the start + taken in + came from outsiders + made + found − passed on to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',
+    'Stock at the start + taken in + came from outsiders + made + stock that was already here + found − passed on to outsiders − used − disposed of − lost − stolen + came back after a theft = stock at the end.',
   partial:
     'The figures do not add up to the stock. Only members see what was found, used, disposed of, lost or stolen.',
   turnoutOf: message<{ count: number }>(
