@@ -68,11 +68,7 @@ test('it is found, not taken in, and pages show it on a line of its own', async 
   const [headings, row] = (await browser.open(`/dashboard.csv?material=${material}`)).html
     .split('\r\n')
     .map((line) => line.split(','));
-  expect([row![headings!.indexOf('Found')], headings!.at(-1), row!.at(-1)]).toEqual([
-    '5030',
-    'Stock that was already here',
-    '5000',
-  ]);
+  expect(['Found', 'Stock that was already here'].map((name) => row![headings!.indexOf(name)])).toEqual(['30', '5000']);
   expect(faultInBooks(town)).toBeUndefined();
 });
 

@@ -458,15 +458,15 @@ describe('for example', () => {
     expect((await mara.open('/movements?measure=sold')).status).toBe(400);
   });
 
-  test('the file of a figure has the counted amount first, and the list of the stock keeps its names', async () => {
+  test('the file of a figure has the counted amount first, and the list of the stock names each change', async () => {
     const material = await correctSoldLoad('Chert');
     const mara = await browserOf(town.service, town.mara.id);
     const lines = (await mara.open(`/movements.csv?measure=passedOn&material=${material}`)).html.trim().split('\r\n');
     expect(lines.map((line) => line.split(',')[0])).toEqual(['Counted (kg)', '-10', '100']);
     const rows = await listAll(`/movements?measure=inStock&material=${material}`);
     expect(rows.map(({ measure, counted }) => `${measure} ${counted}`)).toEqual([
-      'wentOut 10',
-      'wentOut -100',
+      'passedOn 10',
+      'passedOn -100',
       'takenIn -10',
       'takenIn 100',
     ]);

@@ -116,6 +116,6 @@ test('a protocol on the input shows the rejects under what was used, until the r
   );
   await corrects(path, 'cancellation');
   expect(await town.reads(town.mara, '/protocols/stays/since-the-vote')).toMatchObject({
-    totals: [{ used: '0', rejects: '0' }],
+    sinceFirstCovered: { groups: [{ totals: [{ used: '0', rejects: '0' }] }] },
   });
 });

@@ -129,9 +129,9 @@ describe('a sale', () => {
       });
       expect(body).toMatchObject({ details: { lot: guarded.lot } });
       await town.refuses('SaleLeavesAsAWhole', kim, `POST ${await offerOf(free)}/collection`);
-      await town.does(mara, `POST ${await offerOf(free)}/confirmation`);
+      await town.refuses('SaleLeavesAsAWhole', mara, `POST ${await offerOf(free)}/confirmation`);
       expect(await statesOf(sale)).toBe('offered,offered');
-      await town.does(lee, `POST ${await offerOf(guarded)}/confirmation`);
+      await town.does(lee, `POST ${sale}/confirmation`);
       expect(await statesOf(sale)).toBe('accepted,accepted');
     });
 

@@ -49,13 +49,13 @@ const rows = [
 
 test('columns are named, empty ones left out, and text stays text', async () => {
   expect(await toCsv(reader(), rows)).toBe(
-    '\uFEFFKey,Amount,Waste code,Title,At\r\na,12.5,010203,"\'=HYPERLINK(""x"")",2026-06-21 12:00\r\nb,3,170401,"Glass, green",2026-06-21 12:00\r\n',
+    '\uFEFFKey,Amount,Waste code,Title,At\r\na,12.5,010203,"\'=HYPERLINK(""x"")",2026-06-21T12:00:00+00:00\r\nb,3,170401,"Glass, green",2026-06-21T12:00:00+00:00\r\n',
   );
 });
 
 test('semicolons separate the columns where the decimal sign is a comma', async () => {
   expect((await toCsv(reader({ language: 'de' }), rows)).split('\r\n')[2]).toBe(
-    'b;3;170401;Glass, green;2026-06-21 12:00',
+    'b;3;170401;Glass, green;2026-06-21T12:00:00+00:00',
   );
   expect(await toCsv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
 });

@@ -234,7 +234,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       page: 'figures',
       name: 'Figures and ledger',
       description: 'Chart stock and other figures over time, and trace each one to its movements.',
-      members: ['DashboardsController', 'FlowController', 'LedgerController', 'StoriesController.totals'],
+      members: ['DashboardsController', 'FlowController', 'LedgerController'],
     },
     {
       page: 'feed',

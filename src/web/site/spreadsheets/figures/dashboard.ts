@@ -53,6 +53,8 @@ const listMeasures = (custody: CustodyShown) =>
 /** A material's row shows thefts apart from what came back, as the page does. */
 export const nameMaterialTerms = ({ spreadsheets, dashboards: { measures } }: Words) => ({
   ...spreadsheets.figures.names,
+  // This term is listed only where there is no opening stock.
+  found: spreadsheets.figures.names.otherFinds,
   stolen: measures.stolen,
   cameBack: measures.cameBack,
 });

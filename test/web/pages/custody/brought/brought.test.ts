@@ -303,7 +303,7 @@ test('wrong addresses are explained, and open periods work', async () => {
     '/statements?from=2147-03-02&to=2147-03-01': 400,
     '/loads?cursor=x': 400,
     '/loads?unit=x': 400,
-    '/loads?member=x&material=%00': 200,
+    '/loads?member=x&material=%00': 404,
     '/statements?member=x&cursor=-1': 200,
     '/statements?from=2147-01-01': 200,
     '/statements?to=9999-12-31': 200,
