@@ -24,15 +24,15 @@ export interface NamedThing {
 
 const NAMED_AFTER_KIND = ['material', 'protocol', 'place'] as const;
 const PARTY_FILTERS = ['party', 'owner', 'custodian', 'holder', 'buyer', 'facility', 'proposer', 'reader'];
-/** These can also hold a name to search for, a way to group, or a day. */
-const FILTERS_IF_ID = ['person', 'member', 'by', 'from', 'to'];
+/** These can also hold a name to search for, or a way to group. */
+const FILTERS_IF_ID = ['person', 'member', 'by'];
 
 function listNamedBy(filter: string, value: string, path: string): [Kind, string][] {
   const ownKind = NAMED_AFTER_KIND.find((one) => one === filter);
   if (ownKind) return [[ownKind, value]];
   if (filter === 'materials') return value.split(',').map((code) => ['material', code]);
-  // The gate's `to` can also be the nil id, which stands for any outsider.
-  if (path === '/network/gate' && filter === 'to') return [];
+  // Elsewhere these are days, or what a form begins with.
+  if (filter === 'from' || filter === 'to') return path.startsWith('/transfers') ? [['party', value]] : [];
   if (PARTY_FILTERS.includes(filter) || (FILTERS_IF_ID.includes(filter) && isUuid(value))) return [['party', value]];
   if (filter !== 'about') return [];
   const [kind, code = ''] = value.split(':');
@@ -40,7 +40,7 @@ function listNamedBy(filter: string, value: string, path: string): [Kind, string
   return path === '/breaches' ? [['subject', value]] : [];
 }
 
-export const CHECKED_FILTERS = [...NAMED_AFTER_KIND, ...PARTY_FILTERS, 'person', 'member', 'by', 'about'];
+export const CHECKED_FILTERS = [...NAMED_AFTER_KIND, ...PARTY_FILTERS, ...FILTERS_IF_ID, 'about'];
 
 /** An empty filter is one that a form left open. */
 export const listNamedThings = (query: Readonly<Record<string, unknown>>, path: string): NamedThing[] =>
