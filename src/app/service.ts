@@ -36,12 +36,13 @@ import { recordServiceAddress } from './service-address.ts';
 import { ServiceReadiness } from './service-readiness.ts';
 import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
-import { isVoterOrSubject } from '#governance';
+import { isAccusation, isVoterOrSubject } from '#governance';
 import { DENIAL_DETAILS } from '#custody/enforcement/denial.schemas.ts';
 import { privateDecisionRejections } from '#governance/proposals/private-decisions.guard.ts';
 import { listFilterRejections } from '#history/filters/known-filters.guard.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
-import { recordRestore } from './backups/restore-marker.ts';
+import { readRestoreMarker, recordRestore } from './backups/restore-marker.ts';
+import { keepRevocations } from './backups/revocations.ts';
 import { createIssuers, founderIdOf, foundingPath } from './issuers.ts';
 
 /**
@@ -160,7 +161,9 @@ async function assembleService(
   runtime.readiness.isPlaying = example?.playing !== undefined;
   const parts = createEdgeParts(runtime, () => edge, example);
   registerGauges(runtime, parts.readers);
-  const edge: Edge = await openServiceEdge(runtime, parts);
+  const restore = readRestoreMarker(config.data);
+  const restored = Promise.withResolvers<void>();
+  const edge: Edge = await openServiceEdge(runtime, parts, restore && restored.promise);
   try {
     url = await edge.listen(config.host, config.port);
   } catch (error) {
@@ -174,12 +177,16 @@ async function assembleService(
   runtime.outages.start();
   runtime.erasureRunner.start();
   runtime.backups?.start();
-  // Alerts start at once, whereas mail waits until the overdue obligations have run.
-  const ready = Promise.all([recordRestore(runtime).then(() => obligations.start()), alerts.start()])
+  const revocations = keepRevocations(config.data, log, (error) =>
+    logger.error({ err: error }, 'a restore would undo a sign-out'),
+  );
+  restored.resolve(restore && recordRestore(runtime, restore));
+  // Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run.
+  const ready = Promise.all([restored.promise.then(() => obligations.start()), alerts.start()])
     .then(() => obligations.ready)
     .then(() => post.start());
-  // If the obligations view cannot be read, the service stays up but not ready, and logs why.
-  ready.catch((error: unknown) => logger.error({ err: error }, 'what is owed cannot be read'));
+  // If a restore cannot be recorded, or the obligations view cannot be read, the service stays up but not ready, and logs why.
+  ready.catch((error: unknown) => logger.error({ err: error }, 'deadlines cannot fire'));
   logger.info({ url, position: log.head().position, clock: clock.kind, now: instantOf(clock.now()) }, 'listening');
   let closing: Promise<void> | undefined;
   return {
@@ -195,7 +202,10 @@ async function assembleService(
     edge,
     logger,
     ready,
-    close: () => (closing ??= shutDown(runtime, parts, edge).then(() => stores.close())),
+    close: () =>
+      (closing ??= shutDown(runtime, parts, edge)
+        .then(() => revocations.close())
+        .then(() => stores.close())),
     get isFounded() {
       return log.streamHead(CHARTER_STREAM) !== undefined;
     },
@@ -270,7 +280,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     },
     feed: new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
     readers: new FeedReaders(runtime.outages),
-    standing: new Standing(log, executor.folds, clock, isVoterOrSubject),
+    standing: new Standing(log, executor.folds, clock, { isInvolved: isVoterOrSubject, isAccusation }),
     ...createIssuers(config, clock, site, runtime.issuer),
     document: new ApiDocument(() => ({
       app: getEdge().app,
@@ -312,6 +322,7 @@ class RootModule {}
 const openServiceEdge = (
   { root, reference, config, logger, log, clock, clockWatch, executor, metrics, outages }: Runtime,
   parts: EdgeParts,
+  heldUntil: Promise<void> | undefined,
 ) =>
   // The engine comes first, so that its guard runs before any feature's.
   openEdge(
@@ -333,6 +344,7 @@ const openServiceEdge = (
       },
       staleness: outages,
       clockWatch,
+      heldUntil,
       onProblem: (name) => metrics.countRejection(name),
     },
   );

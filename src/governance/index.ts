@@ -113,7 +113,7 @@ export type { UnsealingEvent } from './privacy/unsealing.ts';
 export type { Certificate, Counted, Extended } from './proposal-state/certificate.ts';
 export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
 export { generateTitle } from './proposal-state/generated-titles.ts';
-export { isVoterOrSubject } from './proposal-state/involvement.ts';
+export { isAccusation, isVoterOrSubject } from './proposal-state/involvement.ts';
 export { PENDING_STATES, type ProposalState } from './proposal-state/machine.ts';
 export {
   decidedTextOf,
@@ -237,11 +237,12 @@ export { TIME_TO_TELL, whyRecordLapsed, type RecordTables } from './council-tabl
 export { councilTableRegistry } from './council-table/index.ts';
 export {
   evolveTableVote,
+  isSettledBy,
   isTableVoteEvent,
   listStandingVotes,
   TABLE_MARKS,
   tookPart,
-  WITNESSES_NEEDED,
+  MIN_WITNESSES,
   type TableMark,
   type TableVote,
   type TableVoteEvent,

@@ -26,7 +26,7 @@ inBrowser('a council’s evening', (browser) => {
   beforeEach(async () => void (h = await openHall()));
   afterEach(() => h.close());
 
-  test('takes at most 45 taps, and leaves minutes that say what was decided', async () => {
+  test('takes at most 45 taps with all confirmations, and leaves minutes that say what was decided', async () => {
     let taps = 0;
     const tap = (target: Locator) => target.click().then(() => void (taps += 1));
     const fill = (field: Locator, text: string) => field.fill(text).then(() => void (taps += 1));
@@ -49,7 +49,6 @@ inBrowser('a council’s evening', (browser) => {
     zara = await opensToday(h.zara);
     await tap(link(zara, /Council/));
     await tap(button(zara, 'Open the meeting'));
-    await tap(link(zara, 'Tick off who is here'));
     await inspect(zara, 'evening-attendance');
     await tap(button(zara, 'Save the list'));
     await sees(zara, '5 of 5 councillors are present.');
@@ -111,9 +110,13 @@ inBrowser('a council’s evening', (browser) => {
     await tap(link(oren, 'Check the record'));
     for (const decision of DECISIONS) await sees(oren, decision);
     await inspect(oren, 'evening-vouching');
-    await tap(button(oren, 'Yes, that is how we voted'));
-    await sees(oren, 'You have vouched.');
+    await tap(button(oren, 'Yes, that is how I voted'));
+    await sees(oren, 'You have confirmed.');
     await inspect(oren, 'evening-vouched');
+    const iva = await opensToday(h.iva);
+    await tap(link(iva, 'Check the record'));
+    await tap(button(iva, 'Yes, that is how I voted'));
+    await sees(iva, 'You have confirmed.');
 
     const { rows } = await h.reads<{ rows: { state: string; beginsAt: string }[] }>(h.zara, '/sessions');
     const next = rows.find(({ state }) => state === 'convened')!;
@@ -121,9 +124,8 @@ inBrowser('a council’s evening', (browser) => {
     oren = await opensToday(h.oren);
     await tap(link(oren, /Council/));
     await tap(button(oren, 'Open the meeting'));
-    expect(await readText(main(oren))).not.toContain('Not reached last time');
-    await tap(link(oren, 'Tick off who is here'));
     await tap(button(oren, 'Save the list'));
+    expect(await readText(main(oren))).not.toContain('Not reached last time');
     await inspect(oren, 'evening-next-month');
     await tap(link(oren, 'We approved these minutes'));
     await tap(button(oren, 'Yes, we approved them'));

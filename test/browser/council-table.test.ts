@@ -5,7 +5,20 @@ import { inBrowser } from '../support/browser.ts';
 import { Person, type Townsperson } from '../support/person.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import { join } from '../support/town.ts';
-import { admit, follow, found, home, propose, sees, sellCopper, start, submit, takeIn, turnTo } from './founders.ts';
+import {
+  admit,
+  admitAsBoth,
+  follow,
+  found,
+  home,
+  propose,
+  sees,
+  sellCopper,
+  start,
+  submit,
+  takeIn,
+  turnTo,
+} from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 const TITLE = 'Copper stays here';
@@ -29,7 +42,7 @@ inBrowser('a council at its table', (browser) => {
     const here = clock.service;
     const dayIn = (days: number) => clock.in({ days }).slice(0, 10);
     const [zara, oren] = await found(browser, here);
-    const [, , mara] = [
+    const [rosa, , mara] = [
       await admit(browser, zara, 'Rosa'),
       await admit(browser, zara, 'Bea'),
       await admit(browser, zara, 'Mara'),
@@ -42,7 +55,7 @@ inBrowser('a council at its table', (browser) => {
     const neighbours: Townsperson[] = [];
     for (let n = 1; n <= 14; n += 1) {
       const neighbour = await join(here.url, (await steward.posts('/invitations')).body, `Neighbour ${n}`);
-      await steward.posts(`/members/${neighbour.id}/admission`, {});
+      await admitAsBoth(zara, neighbour.id);
       neighbours.push(neighbour);
     }
 
@@ -96,8 +109,12 @@ inBrowser('a council at its table', (browser) => {
     await inspect(oren, 'table-today');
     await follow(oren, 'Check the record');
     await inspect(oren, 'table-check');
-    await submit(oren, 'Yes, that is how we voted');
-    await sees(oren, /Vouched for by .?Zara.? and .?Oren/);
+    await submit(oren, 'Yes, that is how I voted');
+    await sees(oren, /one more councillor confirms their own vote. Not confirmed yet: .?Rosa/);
+    await home(rosa);
+    await follow(rosa, 'Check the record');
+    await submit(rosa, 'Yes, that is how I voted');
+    await sees(rosa, /Confirmed by .?Zara.?, .?Oren.? and .?Rosa/);
     await inspect(oren, 'table-confirmed');
     await clock.passes({ days: 3 });
     await sellCopper(zara);

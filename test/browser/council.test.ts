@@ -7,6 +7,7 @@ import { join } from '../support/town.ts';
 import { SimulatedService } from '../support/simulated-service.ts';
 import {
   admit,
+  admitAsBoth,
   follow,
   found,
   home,
@@ -55,7 +56,7 @@ inBrowser('a town with a council', (browser) => {
     const neighbours: Townsperson[] = [];
     for (let n = 1; n <= 24; n += 1) {
       const neighbour = await join(here.url, (await steward.posts('/invitations')).body, `Neighbour ${n}`);
-      await steward.posts(`/members/${neighbour.id}/admission`, {});
+      await admitAsBoth(zara, neighbour.id);
       neighbours.push(neighbour);
     }
 
@@ -119,6 +120,7 @@ inBrowser('a town with a council', (browser) => {
 
     await zara.goto(meeting);
     await submit(zara, 'Open the meeting');
+    await zara.goto(meeting);
     for (const page of [rosa, bea, mara]) {
       await page.goto(meeting);
       await submit(page, 'I am here');

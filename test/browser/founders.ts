@@ -1,4 +1,5 @@
 // People who found a community and run it with nothing but their browsers.
+import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { PHONE, type Pages } from '../support/browser.ts';
 import type { ServiceHere } from '../support/service.ts';
@@ -64,6 +65,9 @@ async function joins(browser: Pages, link: string, name: string, button: string)
 const linkOn = async (page: Page, nth: number) =>
   (await page.locator('a[data-share]').nth(nth).getAttribute('data-share')) ?? '';
 
+/** Each founder's second steward. */
+const colleagues = new WeakMap<Page, Page>();
+
 /** Zara opens the printed link and keeps what the form suggests. Oren and Iva agree. */
 export async function found(browser: Pages, { service }: ServiceHere): Promise<[Page, Page, Page]> {
   const zara = await browser.page(PHONE);
@@ -77,6 +81,7 @@ export async function found(browser: Pages, { service }: ServiceHere): Promise<[
   await follow(zara, 'See the next steps');
   // Oren was waiting too, and gets the new page a moment later.
   await sees(oren, 'See the next steps');
+  colleagues.set(zara, oren).set(oren, zara).set(iva, zara);
   return [zara, oren, iva];
 }
 
@@ -88,7 +93,26 @@ export async function admit(browser: Pages, steward: Page, name: string, role?: 
   await follow(steward, `Let ${name} in`);
   if (role) await steward.getByRole('checkbox', { name: role }).check();
   await submit(steward, `Let ${name} in`);
+  await agreeToAdmit(steward, name);
   return page;
+}
+
+/** Another founder agrees too, in a tab of their own. */
+export async function agreeToAdmit(steward: Page, name: string): Promise<void> {
+  const second = await colleagues.get(steward)!.context().newPage();
+  await second.goto(new URL('/members', steward.url()).href);
+  await follow(second, `Let ${name} in`);
+  await submit(second, `Let ${name} in`);
+  await second.close();
+}
+
+/** Admits somebody by the API, as both founders. */
+export async function admitAsBoth(steward: Page, person: string): Promise<void> {
+  const url = new URL(`/members/${person}/admission`, steward.url());
+  for (const { request } of [steward, colleagues.get(steward)!]) {
+    const headers = { origin: url.origin, 'idempotency-key': crypto.randomUUID() };
+    expect((await request.post(url.href, { headers, data: {} })).status()).toBe(200);
+  }
 }
 
 export async function vote(voters: readonly Page[], title: string): Promise<void> {

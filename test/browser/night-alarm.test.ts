@@ -8,7 +8,7 @@ import { SimulatedService } from '../support/simulated-service.ts';
 import { smtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { join } from '../support/town.ts';
 import { until } from '../support/until.ts';
-import { admit, follow, found, home, sees, start, submit, takeIn } from './founders.ts';
+import { admit, admitAsBoth, follow, found, home, sees, start, submit, takeIn } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 inBrowser('an alarm at night', (browser) => {
@@ -40,7 +40,7 @@ inBrowser('an alarm at night', (browser) => {
     const steward = await personAt(zara);
     for (let n = 1; n <= 10; n += 1) {
       const neighbour = await join(clock.service.url, (await steward.posts('/invitations')).body, `Neighbour ${n}`);
-      await steward.posts(`/members/${neighbour.id}/admission`, {});
+      await admitAsBoth(zara, neighbour.id);
       await confirmAddress(mail, neighbour, `neighbour${n}`);
     }
     await follow(zara, 'Take in a load');

@@ -53,6 +53,12 @@ const { api: kaito, person } = await join(
   'Kaito',
   await ok(zara.POST('/invitations', { params: { header: newKey() } })),
 );
+await ok(
+  founders[1]!.POST('/members/{person}/admission', {
+    params: { header: newKey(), path: { person } },
+    body: { roles: ['keeper'] },
+  }),
+);
 const admitted = await ok(
   zara.POST('/members/{person}/admission', {
     params: { header: newKey(), path: { person } },

@@ -76,7 +76,8 @@ export class TestTown {
         charterText: 'What we reclaim is ours.',
         founderName,
         founders: 3,
-        rules,
+        // One steward admits here, so that a test gets a member with one request.
+        rules: { admission: 1, ...rules },
       },
     });
     const { community, firstFounder } = dataOf(founding) as { community: string; firstFounder: string };

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { INSTANT, isUuid, SYSTEM_ACTOR, type Instant } from '#kernel';
 import type { SendingParts } from '../mail-runner.ts';
 import { retryWhileUnavailable } from '../retry.ts';
+import { repeatRevocations } from './revocations.ts';
 
 const markerIn = (data: string): string => join(data, 'restored');
 
@@ -14,23 +15,30 @@ export const leaveRestoreMarker = (data: string, lastPosition: number, upTo: Ins
 
 export const deleteRestoreMarker = (data: string): void => rmSync(markerIn(data), { force: true });
 
-/** Waits while the clock or the log is unavailable. Never rejects: what fails is logged, and tried at the next start. */
-export async function recordRestore({
-  config,
-  executor,
-  logger,
-}: Pick<SendingParts, 'config' | 'executor' | 'logger'>): Promise<void> {
-  const marker = markerIn(config.data);
-  if (!existsSync(marker)) return;
-  try {
-    const [commandId, position, upTo = ''] = readFileSync(marker, 'utf8').split('\n');
-    const lastPosition = Number(position);
-    if (!isUuid(commandId) || !Number.isInteger(lastPosition) || !INSTANT.test(upTo))
-      throw new Error(`${marker} is damaged: delete it, and tell the members yourself`);
-    const command = executor.commandNamed('RecordRestore', { lastPosition, upTo });
-    await retryWhileUnavailable(() => executor.execute({ command, actor: SYSTEM_ACTOR, commandId }));
-    deleteRestoreMarker(config.data);
-  } catch (error) {
-    logger.error({ err: error }, 'the restore is not on record yet');
-  }
+export interface RestoreMarker {
+  readonly commandId: string;
+  readonly lastPosition: number;
+  readonly upTo: Instant;
+}
+
+/** @throws Error if it is damaged, because votes must not be counted from a backup unawares */
+export function readRestoreMarker(data: string): RestoreMarker | undefined {
+  const marker = markerIn(data);
+  if (!existsSync(marker)) return undefined;
+  const [commandId, position, upTo = ''] = readFileSync(marker, 'utf8').split('\n');
+  const lastPosition = Number(position);
+  if (!isUuid(commandId) || !Number.isInteger(lastPosition) || !INSTANT.test(upTo))
+    throw new Error(`${marker} is damaged: restore the backup again`);
+  return { commandId, lastPosition, upTo };
+}
+
+/** Waits while the clock or the log is unavailable. If it fails, the next start tries again. */
+export async function recordRestore(
+  { config, executor }: Pick<SendingParts, 'config' | 'executor'>,
+  { commandId, ...fields }: RestoreMarker,
+): Promise<void> {
+  const command = executor.commandNamed('RecordRestore', fields);
+  await retryWhileUnavailable(() => executor.execute({ command, actor: SYSTEM_ACTOR, commandId }));
+  await repeatRevocations(config.data, executor, { since: fields.upTo, commandId });
+  deleteRestoreMarker(config.data);
 }

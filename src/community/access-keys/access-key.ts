@@ -8,6 +8,7 @@ import {
   describeEvents,
   ignoreUnknown,
   refuse,
+  SYSTEM_ACTOR,
   type AccessKeyKind,
   type Act,
   type Day,
@@ -102,8 +103,10 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
       });
     },
 
-    RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership }: Context & Act) {
-      if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+    RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership, actor }: Context & Act) {
+      // The service repeats a revocation that a restore has lost.
+      if (actor !== SYSTEM_ACTOR && !holdsRole(membership, 'steward'))
+        return refuse(communityRejections.StewardRequired());
       const key = keys.find((one) => one.accessKey === accessKey);
       if (!key) return refuse(accessKeyRejections.NoSuchAccessKey());
       return accept({ type: 'AccessKeyRevoked', data: { accessKey, kind: key.kind, name: key.name } });

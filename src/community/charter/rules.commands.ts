@@ -345,7 +345,7 @@ export class StatedRules {
   @Nested(() => StatedDuration)
   readonly objections?: StatedDuration;
 
-  @Doc('How many stewards it takes to admit an applicant: one by default, and at most `roleMinimum.steward`.')
+  @Doc('How many stewards it takes to admit an applicant: two by default. If there are fewer, it takes all of them.')
   @Optional()
   @IsInt()
   @Min(1)

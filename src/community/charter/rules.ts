@@ -139,6 +139,13 @@ export const requiredSponsors = ({ sponsors }: { readonly sponsors?: number | un
 export const minimumHoldersOf = ({ roleMinimum = {} }: Rules, role: Office): number =>
   Math.max(roleMinimum[role] ?? 0, role === 'steward' ? 1 : 0);
 
+/** How many stewards admit an applicant, unless the charter says otherwise. One alone could invent a majority. */
+export const USUAL_ADMISSION = 2;
+
+/** @param stewards how many are in office */
+export const stewardsNeededToAdmit = ({ admission = USUAL_ADMISSION }: Rules, stewards: number): number =>
+  Math.min(admission, stewards);
+
 /**
  * The default rules for a new community.
  * - Ordinary votes need a quorum of a third, as in large assemblies (European Parliament, Rule 178). They pass with
@@ -192,7 +199,7 @@ function normaliseRules({
   lateSwing,
   corroborations,
   sponsors,
-  admission = 1,
+  admission = USUAL_ADMISSION,
   contest,
   timelock,
   veto,
@@ -355,8 +362,8 @@ const LIMITS: readonly (readonly [isMet: (rules: Rules) => boolean, fault: strin
     `between 1 and ${MAX_SPONSORS} sponsors admit a proposal`,
   ],
   [
-    (rules) => isCountBetween(rules.admission ?? 1, 1, minimumHoldersOf(rules, 'steward')),
-    'as many stewards admit an applicant as there are at the least, or fewer: `roleMinimum`',
+    ({ admission = USUAL_ADMISSION }) => isCountBetween(admission, 1, Infinity),
+    'at least one steward admits an applicant',
   ],
   [
     ({ roleMinimum }) => Object.values(roleMinimum ?? {}).every((least) => isCountBetween(least, 0, MAX_ROLE_MINIMUM)),

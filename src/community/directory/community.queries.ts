@@ -1,4 +1,5 @@
 // Queries on the community's view. Those that take a viewer return only what the viewer may see.
+import { stewardsNeededToAdmit } from '../charter/rules.ts';
 import { maySee, type Duration, type Instant, type Viewer } from '#kernel';
 import { mapPage, type ListOptions, type Page, type Read, type ReaderOf, type Row } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
@@ -38,6 +39,7 @@ interface Named {
 export type HolderShown = Cells<'role'> & Named & Pick<Cells<'term'>, 'endedAt'>;
 
 export interface MemberShown extends Omit<Cells<'member'>, 'admissions' | 'onPaper'>, Named {
+  readonly supportedBy: readonly string[];
   readonly person: string;
   /** The end dates of roles held for a fixed term. */
   readonly terms: readonly Term[];
@@ -127,11 +129,26 @@ export function listRollAtFreeze(
   return persons;
 }
 
-const MAX_SOLE_ADMISSIONS = 200;
+/** Where an application stands. Only the support of present stewards counts. */
+export function readAdmission(tables: CommunityTables, applicant: string) {
+  const stewards = listActiveHolders(tables, 'steward');
+  const support = (tables.support.get(applicant)?.stewards ?? []).filter(({ by }) => stewards.includes(by));
+  const supportedBy = support.map(({ by }) => by);
+  const rules = tables.community.get(SELF)?.rules;
+  return {
+    supportedBy,
+    awaited: stewards.filter((one) => !supportedBy.includes(one)),
+    missing: (rules ? stewardsNeededToAdmit(rules, stewards.length) : 1) - support.length,
+    /** Undefined until a steward has agreed. */
+    asKeeper: support.length === 0 ? undefined : support.every(({ roles }) => roles.includes('keeper')),
+  };
+}
 
-/** The latest admissions that one steward decided alone, oldest first. */
-export const listSoleAdmissions = ({ soleAdmission }: CommunityTables) =>
-  soleAdmission.list({ order: 'newest', limit: MAX_SOLE_ADMISSIONS }).rows.toReversed();
+/** A steward who has agreed is asked again only if too few others are left. */
+export function awaitsSteward(tables: CommunityTables, applicant: string, steward: string): boolean {
+  const { supportedBy, missing } = readAdmission(tables, applicant);
+  return !supportedBy.includes(steward) || missing <= 0;
+}
 
 /** A person's roles that have a fixed term, sorted by end date. */
 function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
@@ -150,6 +167,7 @@ const createMemberMapper =
       person,
       name,
       terms: listTermsOfOffice(tables, person),
+      supportedBy: status === 'applied' ? readAdmission(tables, person).supportedBy : [],
       appliedAt,
       admittedAt,
       admittedBy,

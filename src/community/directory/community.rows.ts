@@ -91,8 +91,8 @@ export const communityTables = {
   ),
   /** Restores from a backup, keyed by their event's position. */
   restore: temporal({ lastPosition: 'integer', upTo: 'instant', at: 'instant' }, []),
-  /** The admissions that one steward decided alone. */
-  soleAdmission: facts({ person: 'text', by: 'text', at: 'instant' }),
+  /** The stewards who have agreed to admit an applicant, keyed by the applicant. */
+  support: temporal({ stewards: json<readonly { readonly by: string; readonly roles: readonly Role[] }[]>() }),
   /**
    * Proposed and active suspensions, keyed by person. If several are proposed, the row describes the latest. The
    * reasons and the statement are encrypted.

@@ -70,7 +70,7 @@ export const communityView = view<
   | BackupRestored
 >()({
   name: 'community',
-  version: 22,
+  version: 23,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -156,6 +156,7 @@ export const communityView = view<
     },
 
     MembershipApplied({ data, time }, rows) {
+      closeIfOpen(rows.support, data.person);
       const applied = { status: 'applied', appliedAt: instantOf(time) } as const;
       if (rows.member.current(data.person)) return rows.member.change(data.person, applied);
       rows.member.open(data.person, {
@@ -171,6 +172,8 @@ export const communityView = view<
         onPaper: false,
       });
     },
+    AdmissionSupported: ({ data: { person, by, roles } }, rows) =>
+      rows.support.put(person, { stewards: [...(rows.support.cell(person, 'stewards') ?? []), { by, roles }] }),
     ApplicationRefused: ({ data }, rows) => rows.member.change(data.person, { status: 'refused' }),
     RefusalAppealed: ({ data }, rows) => rows.member.change(data.person, { status: 'applied' }),
     MemberAdmitted(event, rows) {
@@ -192,8 +195,7 @@ export const communityView = view<
       if (rows.member.current(person)) rows.member.change(person, admitted);
       else rows.member.open(person, { appliedAt: null, ...admitted });
       closeIfOpen(rows.striking, person);
-      const isAlone = admitted.admittedBy !== null && (rows.community.current(SELF)?.rules.admission ?? 1) === 1;
-      if (isAlone) rows.soleAdmission.add({ person, by: event.actor, at: admitted.admittedAt });
+      closeIfOpen(rows.support, person);
       for (const role of officesAmongRoles(event.data)) {
         beginTerm(rows, {
           role,

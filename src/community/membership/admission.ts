@@ -1,6 +1,7 @@
 // Decides admissions. An applicant is admitted by stewards, and a founder by accepting the charter.
 import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Role } from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
+import { stewardsNeededToAdmit } from '../charter/rules.ts';
 import type { Invitation } from '../people/invitation.ts';
 import type { AdmitFounder, AdmitMember, AdmitRegistered, ApplyForMembership } from './membership.commands.ts';
 import {
@@ -16,6 +17,8 @@ export interface AdmissionContext {
   readonly charter: Charter;
   /** The membership of the person who sends the command. */
   readonly admitter: Membership;
+  /** The stewards who are in office, and not suspended. */
+  readonly stewards: readonly string[];
   /** The invitation that the applicant accepted. */
   readonly invitation: Invitation;
 }
@@ -60,25 +63,26 @@ export const admissionDecider = decider<MembershipEvent, Membership>()({
     AdmitMember(
       command: AdmitMember,
       state,
-      { charter, admitter, actor }: AdmissionContext & Act,
+      { charter, admitter, stewards, actor }: AdmissionContext & Act,
     ): Decision<MembershipEvent> {
       if (!isInForce(charter)) return refuse(rejections.CommunityNotInForce());
       if (!holdsRole(admitter, 'steward')) return refuse(rejections.StewardRequired());
       if (state.status !== 'applied') return refuse(rejections.NotAnApplicant());
-      const asked: readonly Role[] = ['member', ...(command.roles ?? [])];
+      const support = (state.support ?? []).filter(({ by }) => stewards.includes(by));
+      const asked: readonly Role[] = ['member', ...(command.roles ?? support[0]?.roles ?? [])];
       const beyond = asked.filter((role) => !isGivenAtAdmission(role));
       if (beyond.length > 0) return refuse(rejections.RoleNeedsDecision({ roles: beyond }));
-      const { support = [] } = state;
-      if (support.some(({ by }) => by === actor))
-        return refuse(rejections.SupportedAdmission({ needed: charter.rules.admission }));
-      if (support.length + 1 < (charter.rules.admission ?? 1)) {
+      const others = support.filter(({ by }) => by !== actor);
+      const needed = stewardsNeededToAdmit(charter.rules, stewards.length);
+      if (others.length + 1 < needed) {
+        if (others.length < support.length) return refuse(rejections.SupportedAdmission({ needed }));
         return accept({
           type: 'AdmissionSupported',
           data: { person: command.person, by: actor, roles: [...new Set(asked)] },
         });
       }
       // Grant only the roles that every supporting steward asked for.
-      const roles = [...new Set(asked)].filter((role) => support.every((one) => one.roles.includes(role)));
+      const roles = [...new Set(asked)].filter((role) => others.every((one) => one.roles.includes(role)));
       return accept({
         type: 'MemberAdmitted',
         data: {

@@ -1,7 +1,7 @@
 // Works out which actions a viewer can take on a member. This only decides which forms are shown. The deciders still
 // check every command.
 import type { Viewer, Instant } from '#kernel';
-import type { CommunityTables } from '../directory/community.queries.ts';
+import { awaitsSteward, type CommunityTables } from '../directory/community.queries.ts';
 import type { MembershipState } from '../directory/membership.ts';
 import { officeKey } from '../directory/office.ts';
 import type { MotionShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
@@ -46,7 +46,7 @@ export function availableMemberActions(
   const holds = row?.roles ?? [];
   const isConfirmed = striking?.endsAt != null;
   return {
-    admit: isSteward && isOthers && row?.status === 'applied',
+    admit: isSteward && isOthers && row?.status === 'applied' && awaitsSteward(tables, person, actor ?? ''),
     propose: member && belongs,
     suspend:
       isSteward &&

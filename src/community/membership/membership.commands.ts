@@ -32,7 +32,9 @@ export class AdmitMember {
   @IsUUID()
   readonly person!: string;
 
-  @Doc('Roles to grant in addition to `member`. Only `keeper` can be granted this way.')
+  @Doc(
+    'Roles to grant in addition to `member`. Only `keeper` can be granted this way. Leave it out to agree to the first steward’s.',
+  )
   @ValidateIf((_, value) => value !== undefined)
   @IsArray()
   @ArrayUnique()

@@ -96,6 +96,10 @@ const MEMBER = responseSchemaFromRow(
   {
     person: text(),
     name,
+    supportedBy: {
+      ...arraySchemaOf({ type: 'string', format: 'uuid' }),
+      description: 'For an applicant, the stewards who have agreed so far.',
+    },
     terms: {
       ...arraySchemaOf({
         type: 'object',
@@ -199,7 +203,7 @@ export class MemberController {
   @ForLinkedPersons()
   @Describes(
     'Admit an applicant',
-    'The charter says how many stewards must agree. The applicant also becomes a keeper if all of them ask for that. ' +
+    'Two stewards must each send this, unless the charter says otherwise or there is only one. The applicant also becomes a keeper if all of them ask for that. ' +
       'Other roles need a vote.',
   )
   @Rejects(

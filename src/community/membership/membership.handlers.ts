@@ -1,14 +1,14 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { handles, type StreamsOf } from '#runtime';
+import { handles, type Load, type StreamsOf } from '#runtime';
 import { loadActorMembership, loadCharter, loadCommandInvitation } from '../people/people.context.ts';
 import { loadImportEntry } from '../register/imported-member.ts';
 import { admissionDecider } from './admission.ts';
 import { leavingDecider } from './leaving.ts';
 import { AdmitFounder, AdmitMember, AdmitRegistered, ApplyForMembership } from './membership.commands.ts';
-import { membership, memberStream, type Membership } from '../directory/membership.ts';
+import { holdsRole, membership, memberStream, type Membership } from '../directory/membership.ts';
 import { EndRole, KeepOffice, LayDownRole } from './office.commands.ts';
-import { findIndispensableRoles, officeDecider, officeStream } from '../directory/office.ts';
+import { findIndispensableRoles, loadRoleHolders, officeDecider, officeStream } from '../directory/office.ts';
 import { officeholdingDecider } from './officeholding.ts';
 import {
   AppealDecision,
@@ -30,11 +30,19 @@ import {
 import { strikingOffDecider } from './striking.ts';
 import { loadJudgeCandidates, memberSuspensionDecider } from './suspending.ts';
 
+/** The list of an office lags behind, so the founders and the actor are asked themselves. */
+function loadStewards(load: Load, actor: string): string[] {
+  const self = loadCharter(load);
+  const listed = [...loadRoleHolders('steward', load), ...(self.status === 'absent' ? [] : self.founders), actor];
+  return [...new Set(listed)].filter((person) => holdsRole(load(membership, memberStream(person)), 'steward'));
+}
+
 const admissionStreams: StreamsOf<typeof admissionDecider> = {
   stream: (command) => memberStream(command.person),
   context: (command, load, act) => ({
     charter: loadCharter(load),
     admitter: loadActorMembership(load, act),
+    stewards: command instanceof AdmitMember ? loadStewards(load, act.actor) : [],
     invitation: loadCommandInvitation(command, load),
   }),
 };

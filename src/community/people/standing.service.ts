@@ -2,7 +2,7 @@
 // are.
 import type { EventLog } from '#event-log';
 import { edgeRejections, type CallerStanding, type Identity } from '#http';
-import { instantOf, OPERATOR, seesAllDecisions, type Clock, type Viewer } from '#kernel';
+import { instantOf, OPERATOR, readsCommunity, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { loadViewer, type LoadNow, type Somebody } from '../directory/viewer.ts';
 import { isLinked, person, resolvePersonOfIdentity, personStream } from '../directory/person.ts';
@@ -10,22 +10,26 @@ import { signInDecider, signInStream, type Device } from './sign-in.ts';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { areOutflowsPublic, decisionsArePublic, publicityOf } from '../charter/publicity.ts';
 
-/** Whether a non-member is on a proposal's roll, or its subject. */
-type InvolvementCheck = (viewer: Somebody, proposal: string, load: LoadNow) => boolean;
+/** What governance knows about who may read a proposal. */
+interface ProposalChecks {
+  /** Whether a non-member is on its roll, or its subject. */
+  isInvolved(viewer: Somebody, proposal: string, load: LoadNow): boolean;
+  isAccusation(proposal: string, load: LoadNow): boolean;
+}
 
 export class Standing implements CallerStanding {
   private readonly load: LoadNow;
-  private readonly log: Pick<EventLog, 'catchUp'>;
+  private readonly log: Pick<EventLog, 'catchUp' | 'readAll'>;
   private readonly clock: Clock;
-  private readonly isInvolved: InvolvementCheck;
+  private readonly proposals: ProposalChecks;
 
   constructor(
-    log: Pick<EventLog, 'catchUp'>,
+    log: Pick<EventLog, 'catchUp' | 'readAll'>,
     folds: Pick<StreamCache, 'load'>,
     clock: Clock,
-    isInvolved: InvolvementCheck,
+    proposals: ProposalChecks,
   ) {
-    this.isInvolved = isInvolved;
+    this.proposals = proposals;
     this.log = log;
     this.load = (fold, stream) => folds.load(fold, stream).state;
     this.clock = clock;
@@ -48,8 +52,12 @@ export class Standing implements CallerStanding {
     return current;
   }
 
-  isEndedToken({ person: id, mintedAt }: Identity): boolean {
-    return mintedAt !== undefined && id !== OPERATOR && mintedAt < (this.tokensEndedAt(id) ?? 0);
+  /** After an ending, only the tokens that this log has issued since work. A restore uses positions again. */
+  isEndedToken({ person: id, mintedAt, tokenId }: Identity): boolean {
+    const endedAt = id === OPERATOR ? undefined : this.tokensEndedAt(id);
+    if (mintedAt === undefined || endedAt === undefined) return false;
+    const [minted] = mintedAt < endedAt ? [] : this.log.readAll(mintedAt - 1, 1);
+    return !minted || (minted.data as Pick<Identity, 'tokenId'>).tokenId !== tokenId;
   }
 
   /** The log position at which the person last ended their tokens. */
@@ -122,8 +130,16 @@ export class Standing implements CallerStanding {
       totalsArePublic: self.status !== 'absent' && publicityOf(self).totals,
       outflowsArePublic: self.status !== 'absent' && areOutflowsPublic(publicityOf(self)),
     };
-    if (id === undefined || !viewer.linked || seesAllDecisions(viewer)) return viewer;
-    return { ...viewer, isInvolvedIn: (proposal) => this.isInvolved({ ...viewer, person: id }, proposal, this.load) };
+    if (readsCommunity(viewer)) return viewer;
+    const outsider = {
+      ...viewer,
+      isAccusation: (proposal: string) => this.proposals.isAccusation(proposal, this.load),
+    };
+    if (id === undefined || !viewer.linked) return outsider;
+    return {
+      ...outsider,
+      isInvolvedIn: (proposal) => this.proposals.isInvolved({ ...viewer, person: id }, proposal, this.load),
+    };
   }
 
   /** Whether the person represents the party, in any scope. */

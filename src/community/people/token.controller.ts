@@ -87,10 +87,14 @@ export class TokenController {
   @ForLinkedPersons()
   @Describes(
     'Revoke all your tokens',
-    'Every token issued for you so far stops working at once, including the one that you send. Your browsers stay signed in.',
+    'Every token issued for you so far stops working at once, including the one that you send. Your browsers are signed out too, except one that sends this.',
   )
   @Rejects('TokensFromElsewhere')
-  end(@Command(EndTokens) command: EndTokens, @Acting() acting: Acting): Promise<Acknowledgement> {
-    return this.tokens.end(command, acting);
+  end(
+    @Command(EndTokens) _: EndTokens,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<Acknowledgement> {
+    return this.tokens.end(acting, callerOf(request).signIn);
   }
 }

@@ -2,9 +2,11 @@
 import { Injectable } from '@nestjs/common';
 import { IsISO8601, IsJWT } from 'class-validator';
 import { Acknowledgement, Commands, LocalIssuer, type Acting, type Identity, type MintedToken } from '#http';
+import { derivedId } from '#kernel';
 import { Doc } from '#validation';
 import { communityRejections } from '../directory/rejections.ts';
-import type { EndTokens, MintToken } from './person.commands.ts';
+import { EndTokens, type MintToken } from './person.commands.ts';
+import { SignOut } from './sign-in.commands.ts';
 import type { PersonEvent } from '../directory/person.ts';
 import { Standing } from './standing.service.ts';
 
@@ -61,8 +63,34 @@ export class Tokens {
     return minted;
   }
 
-  end(command: EndTokens, acting: Acting): Promise<Acknowledgement> {
+  /**
+   * Also signs out the person's browsers, except `here`. A token can sign a browser in, and a browser can get a token, so
+   * this goes on until an ending finds no browser left.
+   */
+  async end(acting: Acting, here: string | undefined): Promise<Acknowledgement> {
     assertOwnTokens(this.issuer);
-    return this.commands.run(command, acting);
+    const done = await this.commands.run(new EndTokens(), acting);
+    for (let round = 1; await this.signOutOthers(acting, here); round += 1)
+      await this.commands.run(new EndTokens(), {
+        actor: acting.actor,
+        commandId: derivedId(acting.commandId, `end ${round}`),
+      });
+    return done;
+  }
+
+  /** @returns whether any other browser was signed in */
+  private async signOutOthers(acting: Acting, here: string | undefined): Promise<boolean> {
+    const others = this.standing.devicesOf(acting.actor).filter(({ signIn }) => signIn !== here);
+    for (const { signIn } of others)
+      await this.commands.run(Object.assign(new SignOut(), { signIn }), {
+        actor: this.standing.findSignInOwner(acting.actor, signIn),
+        commandId: derivedId(acting.commandId, signIn),
+      });
+    return others.length > 0;
+  }
+
+  /** Shuts out everything but this browser. A sign-in provider's tokens are not ours to end. */
+  async shutOutOthers(acting: Acting, here: string | undefined): Promise<void> {
+    await (this.issuer.enabled ? this.end(acting, here) : this.signOutOthers(acting, here));
   }
 }

@@ -1,5 +1,6 @@
 // The record of a restore from a backup, which tells the town that entries may be missing.
-import { accept, decider, describeEvents, type Event, type Instant } from '#kernel';
+import { accept, decider, describeEvents, instantOf, type Event, type Instant } from '#kernel';
+import type { Load } from '#runtime';
 import type { RecordRestore } from './restore.commands.ts';
 
 export const RESTORES_STREAM = 'restores-self';
@@ -19,12 +20,22 @@ export const restoreEvents = describeEvents<BackupRestored>({
   BackupRestored: { wire: 'community.backup-restored.v1', visibility: 'public' },
 });
 
-export const restoreDecider = decider<BackupRestored, null>()({
+export interface Restore {
+  /** The log position and time at which it was recorded. */
+  readonly position: number;
+  readonly at: Instant;
+  readonly upTo: Instant;
+}
+
+/** Its state is the latest restore. */
+export const restoreDecider = decider<BackupRestored, Restore | null>()({
   name: 'restores',
   initial: null,
-  evolve: (state) => state,
+  evolve: (_, { position, time, data: { upTo } }) => ({ position, at: instantOf(time), upTo }),
   decide: {
     RecordRestore: ({ lastPosition, upTo }: RecordRestore) =>
       accept({ type: 'BackupRestored', data: { lastPosition, upTo } }),
   },
 });
+
+export const loadRestore = (load: Load): Restore | null => load(restoreDecider, RESTORES_STREAM);

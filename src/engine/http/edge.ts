@@ -36,7 +36,7 @@ import { announceStaleness, type Staleness } from './responses/staleness.ts';
 import { PHONE } from './auth/shared-phone.ts';
 import { admitOnlyPlayer } from './requests/sole-writer.ts';
 import type { ClockWatch } from '#runtime';
-import { refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
+import { holdRequests, refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
@@ -58,6 +58,8 @@ export interface EdgeSettings {
   readonly timeline: Timeline;
   readonly staleness: Staleness;
   readonly clockWatch?: ClockWatch;
+  /** Requests wait for this, and fail if it does. */
+  readonly heldUntil?: Promise<void> | undefined;
   readonly onProblem: (name: string) => void;
 }
 
@@ -108,6 +110,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   if (settings.playerKey !== undefined) admitOnlyPlayer(server, settings.playerKey);
   if (settings.clockWatch) refuseWhileClockIsInDoubt(server, settings.clockWatch);
+  if (settings.heldUntil) holdRequests(server, settings.heldUntil);
   server.decorateRequest(CALLER, undefined);
   server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);

@@ -41,6 +41,8 @@ export interface Viewer {
   readonly totalsArePublic?: boolean;
   /** Likewise, whether the totals include where material went. */
   readonly outflowsArePublic?: boolean;
+  /** For a non-member: whether a proposal would expel or recall somebody. It is then never public. */
+  readonly isAccusation?: (proposal: string) => boolean;
   /** For a non-member: whether they are on a proposal's roll, or its subject. */
   readonly isInvolvedIn?: (proposal: string) => boolean;
 }
@@ -51,13 +53,19 @@ export const readsCommunity = ({ member, roles }: Viewer): boolean => member || 
 /** For a query behind a route that is open to access keys. The route must still leave out people and places. */
 export const withMembersSight = (viewer: Viewer): Viewer => (viewer.accessKey ? { ...viewer, member: true } : viewer);
 
+/** A non-member may still be kept from a single one: see `isAccusation`. */
 export const seesAllDecisions = (viewer: Viewer): boolean =>
   readsCommunity(viewer) || viewer.decisionsArePublic === true;
+
+const seesDecision = (viewer: Viewer, id: string): boolean =>
+  readsCommunity(viewer) ||
+  (viewer.decisionsArePublic === true && !viewer.isAccusation?.(id)) ||
+  viewer.isInvolvedIn?.(id) === true;
 
 const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   if (audience === 'public') return true;
   if (audience === 'community') return viewer.member;
-  if ('decision' in audience) return seesAllDecisions(viewer) || viewer.isInvolvedIn?.(audience.decision) === true;
+  if ('decision' in audience) return seesDecision(viewer, audience.decision);
   if ('role' in audience) return viewer.roles.includes(audience.role as Role);
   if ('party' in audience) return viewer.parties.includes(audience.party) || viewer.person === audience.party;
   return viewer.person === audience.person;

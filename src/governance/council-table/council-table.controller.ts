@@ -64,7 +64,8 @@ const tableVoteRow = rowOf(protocolStatusView.tables.tableVote, {
     'One for each councillor.',
   ),
   inOffice: councillorIds('The councillors who were in office when it was made.'),
-  witnesses: councillorIds('The councillors who vouch for it.'),
+  witnesses: councillorIds('The councillors who have confirmed their own marks.'),
+  restsOnTwo: 'Whether it was counted before 2.0, when any two who took part could vouch for all.',
   disownedBy: councillorIds('The councillors who said that it is wrong about them.'),
 });
 
@@ -124,7 +125,7 @@ export class CouncilTableController {
     'Record a vote that the council took at a table',
     'For stewards and the session’s secretary, within 30 days of a council’s session, until its minutes are approved. ' +
       'If the council has changed, those marked yes must be a majority of today’s, and at least two. ' +
-      'The response’s `id` is the record’s. It replaces a record that still waits. If you took part, you are its first witness.',
+      'The response’s `id` is the record’s. It replaces a record that still waits. If you took part, it confirms your own mark.',
   )
   @Creates()
   @Rejects(
@@ -141,7 +142,6 @@ export class CouncilTableController {
     'CouncilHasChanged',
     'NotEveryCouncillor',
     'TooFewTookPart',
-    'YesWasDisowned',
   )
   record(@Command(RecordCouncilVote) command: RecordCouncilVote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -150,11 +150,11 @@ export class CouncilTableController {
   @Post('proposals/:proposal/council-vote/confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Vouch for the record of a council’s vote',
-    'For a member who voted or abstained. One of the two witnesses must have been in office when the record was made. ' +
-      'With the second witness, the vote is counted, and its result waits at least three days.',
+    'Confirm your own mark in the record of a council’s vote',
+    'For any councillor on it who is still a member. The vote is counted once the confirmed marks alone decide it: ' +
+      'for a pass, once a majority has confirmed its Yes.',
   )
-  @Rejects(...OF_A_RECORD, ...OF_THE_VOTE, 'MembersOnly', 'TookNoPart', 'SittingWitnessNeeded', 'RecordAnsweredAlready')
+  @Rejects(...OF_A_RECORD, ...OF_THE_VOTE, 'MembersOnly', 'NotAtTheTable', 'RecordAnsweredAlready')
   confirm(@Command(ConfirmCouncilVote) command: ConfirmCouncilVote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -163,7 +163,7 @@ export class CouncilTableController {
   @ForLinkedPersons()
   @Describes(
     'Say that the record is wrong about your vote',
-    'For any councillor on it, until its wait is over. It strikes your own yes. Unless a majority is left, the proposal returns to deliberation.',
+    'For any councillor on it, until its wait is over. Before the count, it strikes your own yes. After it, it is only a note.',
   )
   @Rejects(...OF_A_RECORD, 'NotAtTheTable', 'RecordAnsweredAlready')
   disown(@Command(DisownCouncilVote) command: DisownCouncilVote, @Acting() acting: Acting) {
@@ -174,7 +174,7 @@ export class CouncilTableController {
   @ForLinkedPersons()
   @Describes(
     'Take back the record of a council’s vote',
-    'For whoever recorded it, until its wait is over. It can then be recorded again.',
+    'For whoever recorded it, until it is counted. It can then be recorded again.',
   )
   @Rejects(...OF_A_RECORD, 'NotTheRecorder')
   takeBack(@Command(TakeBackCouncilVote) command: TakeBackCouncilVote, @Acting() acting: Acting) {

@@ -1,12 +1,10 @@
-// Decides on the record of a vote at the council's table. Once two councillors vouch for it, it becomes an ordinary
-// vote that is already over. During the wait that follows, a councillor can still disown it.
+// Decides on the record of a vote at the council's table. Once the marks that councillors have confirmed as their own
+// decide it, it becomes an ordinary vote that is already over.
 import { communityRejections, isInForce, isMember } from '#community';
 import { type Act, type Decision, type Fold, type Instant, accept, after, decider, defined, refuse } from '#kernel';
-import { enactmentDelaysFor } from '../counting/enactment-delays.ts';
-import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
 import { longerDuration } from '../proposal-state/earliest-start.ts';
-import type { ProposalEvent, ReturnReason } from '../proposal-state/proposal.events.ts';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { type ExistingProposal, type Proposal, type RollSummary, proposalFold } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 import {
@@ -17,8 +15,7 @@ import {
   canStillBeDisowned,
   listStandingVotes,
   markOf,
-  survivesDisowning,
-  type TableVotes,
+  isSettledBy,
 } from '../proposal-state/table-vote.ts';
 import {
   type FreezeContext,
@@ -50,12 +47,10 @@ import {
 import { tableRejections } from './rejections.ts';
 import { checkWitness } from './standing.ts';
 
-/** A meeting on paper cannot prove any notice, so councillors get at least this long to check its record. */
-const SHORTEST_WAIT = { days: 3 };
+type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent;
 
-type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent | DisputeEvent;
-
-interface Context extends FreezeContext, TableVotes, Act {
+interface Context extends FreezeContext, Act {
+  readonly table: TableVote | undefined;
   readonly meeting: TableMeeting | undefined;
   /** The council that met. `councillors` is today's. */
   readonly met: Council;
@@ -64,16 +59,15 @@ interface Context extends FreezeContext, TableVotes, Act {
   readonly sealRoll: (roll: readonly string[]) => RollSummary;
 }
 
-function tableTerms({ present, rules }: TermsInput, session: string, now: Instant): VotingTerms {
-  const ordinary = longerDuration(rules.contest?.ordinary, SHORTEST_WAIT);
+function tableTerms({ rules }: TermsInput, session: string, now: Instant): VotingTerms {
+  const wait = longerDuration(rules.contest?.ordinary, rules.contest?.close ?? {});
   return {
     opensAt: now,
     // The polls close in the same append. Until then, its ballots must not count as late.
     closesAt: after(now, { minutes: 1 }),
     room: session,
     atTable: true,
-    ...outageTermsFor(rules, now, after(now, ordinary)),
-    ...defined({ aftermath: enactmentDelaysFor(present.text.measure, { ...rules, contest: { ordinary } }) }),
+    ...outageTermsFor(rules, now, after(now, wait)),
   };
 }
 
@@ -138,17 +132,6 @@ function withOpenRecord(
     : refuse(tableRejections.RecordIsFinal());
 }
 
-/** Sends a counted vote back to discussion. Its disputes have lost their subject. */
-function returnToDiscussion(table: TableVote, reason: ReturnReason, { disputes }: Context): TableEvent[] {
-  const { proposal, round, state } = table;
-  if (state !== 'counted') return [];
-  const lapses = blockingDisputes(disputes, round).map(({ dispute }): DisputeEvent => ({
-    type: 'DisputeLapsed',
-    data: { proposal, dispute, reason: 'VoteReturned' },
-  }));
-  return [...lapses, { type: 'ProposalReturned', data: { proposal, reason } }];
-}
-
 const signedBy = ({ proposal, round }: TableVote, by: string) => ({ proposal, round, by });
 
 export const councilTableDecider = decider<TableEvent, Proposal>()({
@@ -171,8 +154,6 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
         .toSorted((a, b) => (a.person < b.person ? -1 : 1));
       const fault = checkMarks(votes, met.councillors, councillors);
       if (fault) return refuse(fault);
-      const denial = context.denials.find((one) => one.session === session && markOf({ votes }, one.person) === 'yes');
-      if (denial) return refuse(tableRejections.YesWasDisowned({ person: denial.person }));
       const [heldAt] = listTimesHeld((meeting as TableMeeting).session);
       const data = { proposal, round: round + 1, by, record: newId(), session, heldAt, textRevision, votes };
       const inOffice = areSamePeople(met.councillors, councillors) ? undefined : councillors;
@@ -185,37 +166,34 @@ export const councilTableDecider = decider<TableEvent, Proposal>()({
         const fault = checkWitness(table, actor);
         if (fault) return refuse(fault);
         if (!isMember(membership)) return refuse(communityRejections.MembersOnly());
-        const confirmed: TableEvent = { type: 'CouncilVoteConfirmed', data: signedBy(table, actor) };
+        const settles = table.state === 'waiting' && isSettledBy(table, [...table.witnesses, actor]);
+        const confirmed: TableEvent = { type: 'CouncilVoteConfirmed', data: { ...signedBy(table, actor), settles } };
         if (table.state === 'counted') return accept(confirmed);
-        const [first] = table.witnesses;
-        const count = countAtTable(present, table, [first ?? actor, actor], context);
+        // A record that could no longer be counted takes no confirmation.
+        const count = countAtTable(present, table, [table.witnesses[0] ?? actor, actor], context);
         if (!count.accepted) return count;
-        return first === undefined ? accept(confirmed) : accept(confirmed, ...count.events);
+        return settles ? accept(confirmed, ...count.events) : accept(confirmed);
       });
     },
 
-    /** Somebody who was outvoted cannot stop a decision this way, but anybody can reopen a defeat. */
+    /** Before the count, a record falls if the other marks cannot settle it. After the count, this is only a note. */
     DisownCouncilVote({ record }: DisownCouncilVote, state, context: Context): Decision<TableEvent> {
       const { actor } = context;
       return withOpenRecord(record, state, context, (table) => {
         if (!markOf(table, actor)) return refuse(tableRejections.NotAtTheTable());
-        if (table.disownedBy.includes(actor)) return refuse(tableRejections.RecordAnsweredAlready());
-        const data = signedBy(table, actor);
-        if (survivesDisowning(table, actor)) return accept({ type: 'CouncilVoteDisowned', data });
-        return accept<TableEvent>(
-          { type: 'CouncilVoteDisowned', data: { ...data, overturns: true } },
-          ...returnToDiscussion(table, 'Disowned', context),
-        );
+        const answered = [...table.disownedBy, ...(table.state === 'counted' ? table.witnesses : [])];
+        if (answered.includes(actor)) return refuse(tableRejections.RecordAnsweredAlready());
+        const others = table.votes.flatMap(({ person }) => ([...answered, actor].includes(person) ? [] : person));
+        const fallen = table.state === 'waiting' && !isSettledBy(table, others) && { overturns: true as const };
+        return accept({ type: 'CouncilVoteDisowned', data: { ...signedBy(table, actor), ...fallen } });
       });
     },
 
     TakeBackCouncilVote({ record }: TakeBackCouncilVote, state, context: Context): Decision<TableEvent> {
       return withOpenRecord(record, state, context, (table) => {
         if (table.recordedBy !== context.actor) return refuse(tableRejections.NotTheRecorder());
-        return accept<TableEvent>(
-          { type: 'CouncilVoteTakenBack', data: signedBy(table, context.actor) },
-          ...returnToDiscussion(table, 'TakenBack', context),
-        );
+        if (table.state === 'counted') return refuse(tableRejections.RecordIsFinal());
+        return accept({ type: 'CouncilVoteTakenBack', data: signedBy(table, context.actor) });
       });
     },
   },

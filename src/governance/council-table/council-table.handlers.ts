@@ -27,7 +27,7 @@ import {
 } from './council-table.commands.ts';
 import { councilTableDecider } from './council-table.decider.ts';
 import { loadCouncilThatMet, readCouncil, readTableMeeting, type TableMeeting } from './meeting.ts';
-import { hasWaitingRecord } from './standing.ts';
+import { hasWaitingRecord, listRecorders } from './standing.ts';
 
 /** The fold of sessions forgets those that have ended, so this reads the view as of their last change. */
 function loadTableMeeting(session: string, load: Load): Promise<TableMeeting | undefined> {
@@ -39,7 +39,7 @@ const tableStreams: StreamsOf<typeof councilTableDecider> = {
   stream: ({ proposal }) => proposalStream(proposal),
   async context(command, load, act, state) {
     const { proposal } = command;
-    const { table, denials } = load(tableVoteFold, proposalStream(proposal));
+    const { table } = load(tableVoteFold, proposalStream(proposal));
     const session = command instanceof RecordCouncilVote ? command.session : table?.session;
     const meeting = session === undefined ? undefined : await loadTableMeeting(session, load);
     const freezing = loadFreezeContext(proposal, load, act, state);
@@ -52,7 +52,6 @@ const tableStreams: StreamsOf<typeof councilTableDecider> = {
     return {
       ...freezing,
       table,
-      denials,
       meeting,
       met: meeting ? await loadCouncilThatMet(meeting.session, councilAt) : today,
       disputes: load(disputes, disputesStream(proposal)),
@@ -92,6 +91,7 @@ export class ApproveMinutesHandler extends DeciderHandler(minutesDecider, Approv
     ]);
     return {
       ...context,
+      recorders: listRecorders(governance, command.session),
       approving: context.later?.canApprove ? readApproving(sessions, command.session, command.approvedIn) : undefined,
       hasWaitingRecord: hasWaitingRecord({ governance, sessions, community }, command.session, act.now),
     };

@@ -7,7 +7,7 @@ import {
   listYes,
   TIME_TO_RECORD,
   tookPart,
-  WITNESSES_NEEDED,
+  MIN_WITNESSES,
   type CouncillorVote,
 } from '../proposal-state/table-vote.ts';
 import type { MinutesRow } from '../sessions/minutes/minutes.queries.ts';
@@ -102,6 +102,6 @@ export function checkMarks(
   const marked = votes.map(({ person }) => person);
   if (!areSamePeople(marked, met)) return tableRejections.NotEveryCouncillor({ councillors: met });
   const takingPart = marked.filter((person) => tookPart({ votes }, person));
-  if (takingPart.length < WITNESSES_NEEDED) return tableRejections.TooFewTookPart();
+  if (takingPart.length < MIN_WITNESSES) return tableRejections.TooFewTookPart();
   return checkOffices(listYes(votes), met, today);
 }

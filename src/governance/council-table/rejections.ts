@@ -28,33 +28,18 @@ export const tableRejections = defineRejections({
     'fewer than two councillors took part, so nobody could confirm this vote',
     'Check the marks. If they are right, note in the minutes that the council could not decide.',
   ],
-  YesWasDisowned: [
-    409,
-    'a councillor whom you marked Yes has already said that this was not their vote',
-    'Ask them how they voted, or let the council vote again.',
-  ],
   RecordChanged: [
     409,
     'this record has been replaced, or no longer stands',
     'Open the proposal again to see where it stands.',
   ],
-  TookNoPart: [
-    403,
-    'only a councillor who took part in this vote can confirm it',
-    'Ask one who voted yes or no, or who abstained.',
-  ],
-  SittingWitnessNeeded: [
-    403,
-    'one of the two who vouch must have been in office when the record was made',
-    'Ask a councillor who was, and who took part in the vote.',
-  ],
-  NobodyLeftToVouch: [409, 'too few of those who could vouch for this record are left', 'Let the council vote again.'],
+  NobodyLeftToVouch: [409, 'too few of those who could confirm this record are left', 'Let the council vote again.'],
   NotAtTheTable: [403, 'this record says nothing about you', 'If you think that it is wrong, dispute the vote.'],
   RecordAnsweredAlready: [409, 'you have already answered this record', 'You do not need to do anything else.'],
   NotTheRecorder: [403, 'only the person who recorded this vote can take it back', 'Get in touch with them.'],
   RecordIsFinal: [
     409,
-    'the time to challenge this record is over',
+    'this record has been counted, and can no longer be changed',
     'The council or the members can change the decision by a new vote.',
   ],
 });

@@ -3,7 +3,7 @@ import type { CommunityTables } from '#community';
 import type { Instant, Rejection } from '#kernel';
 import { whyCouncilCannotDecide } from '../proposal-state/council.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
-import { awaitsWitnesses, WITNESSES_NEEDED, type TableVote, tookPart } from '../proposal-state/table-vote.ts';
+import { awaitsWitnesses, isSettledBy, markOf, type TableVote } from '../proposal-state/table-vote.ts';
 import { isBasedOnOutdatedCharter } from '../protocol-status/charter-changes.rows.ts';
 import { readCouncilRecord } from '../protocol-status/council.queries.ts';
 import type { GovernanceTables } from '../protocol-status/protocol-status.queries.ts';
@@ -17,14 +17,12 @@ export interface RecordTables {
   readonly community: CommunityTables;
 }
 
-/** Why a member cannot vouch for a record that is still open. */
+/** Why a member cannot confirm their mark in a record that is still open. A former councillor can. */
 export function checkWitness(table: TableVote, person: string): Rejection | undefined {
-  const { witnesses, disownedBy, inOffice } = table;
-  if (!tookPart(table, person)) return tableRejections.TookNoPart();
-  if ([...witnesses, ...disownedBy].includes(person)) return tableRejections.RecordAnsweredAlready();
-  // Otherwise two recalled councillors could forge the others' Yes.
-  const haveAllLeft = witnesses.length > 0 && ![...witnesses, person].some((one) => inOffice.includes(one));
-  return haveAllLeft ? tableRejections.SittingWitnessNeeded() : undefined;
+  if (!markOf(table, person)) return tableRejections.NotAtTheTable();
+  return [...table.witnesses, ...table.disownedBy].includes(person)
+    ? tableRejections.RecordAnsweredAlready()
+    : undefined;
 }
 
 export const mayVouch = (community: CommunityTables, table: TableVote, person: string): boolean =>
@@ -32,8 +30,7 @@ export const mayVouch = (community: CommunityTables, table: TableVote, person: s
 
 function canFindWitnesses(community: CommunityTables, table: TableVote): boolean {
   const able = table.votes.map(({ person }) => person).filter((one) => mayVouch(community, table, one));
-  const all = [...table.witnesses, ...able];
-  return all.length >= WITNESSES_NEEDED && all.some((one) => table.inOffice.includes(one));
+  return isSettledBy(table, [...table.witnesses, ...able]);
 }
 
 /** For a record that nobody has overturned or taken back, and that has not been counted. */
@@ -54,6 +51,10 @@ export function whyRecordLapsed(tables: RecordTables, table: TableVote, now: Ins
 /** Whether a record of this meeting can still be confirmed. */
 export const hasWaitingRecord = (tables: RecordTables, session: string, now: Instant): boolean =>
   [...tables.governance.tableVote.scan({ session })].some((table) => !whyRecordLapsed(tables, table, now));
+
+/** Those who recorded a meeting's votes wrote part of its minutes. */
+export const listRecorders = ({ tableVote }: GovernanceTables, session: string): string[] =>
+  [...tableVote.scan({ session })].flatMap(({ state, recordedBy }) => (state === 'taken-back' ? [] : recordedBy));
 
 /** Its recorder is told of a record's fate for this long after the meeting: ten days beyond the time to confirm it. */
 export const TIME_TO_TELL = { days: 41 };

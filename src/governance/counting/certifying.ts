@@ -6,6 +6,7 @@ import {
   decider,
   instantOf,
   msOf,
+  msOfDuration,
   refuse,
   type Act,
   type Decision,
@@ -34,7 +35,14 @@ import {
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { isUndecidedInRoom, type Certificate, type MissedPeriod } from '../proposal-state/certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
-import { restartsAfterOutage, wasExtended, outageWatchFlag } from '../proposal-state/extensions.ts';
+import {
+  CLOSED_IN_TIME,
+  reopenAfterRestore,
+  restartPeriod,
+  wasExtended,
+  outageWatchFlag,
+  type Restored,
+} from '../proposal-state/extensions.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
 
 /** The tallies at the start of the late-swing period and at the close. */
@@ -68,7 +76,7 @@ const outcomeTermsOf = (state: ExistingProposal): OutcomeTerms => {
 };
 
 /** Builds the event that starts unsealing. Trustees get a deadline; the service needs none. */
-function beginUnsealing({ proposal: id, round, frozen }: ExistingProposal, now: Instant, again = false): ProposalEvent {
+function beginUnsealing({ proposal: id, round, frozen }: ExistingProposal, now: Instant): ProposalEvent {
   const { trustees = [], release = {} } = frozen?.sealing ?? {};
   return {
     type: 'UnsealingBegan',
@@ -76,7 +84,6 @@ function beginUnsealing({ proposal: id, round, frozen }: ExistingProposal, now: 
       proposal: id,
       round,
       ...(hasHumanTrustees({ trustees }) ? { until: after(now, release) } : {}),
-      ...(again ? { again: true } : {}),
     },
   };
 }
@@ -98,7 +105,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     OpenVoting(
       _: OpenVoting,
       state,
-      { charter, now }: { readonly charter?: Charter | undefined } & Act,
+      { charter, restore, now }: { readonly charter?: Charter | undefined } & Restored & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'frozen', (present) => {
         const { proposal: id, roll } = present;
@@ -106,16 +113,16 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
+        // A vote that opened and closed in the time that a restore lost is opened, and then extended at its close.
+        const isTooLate = now >= closesAt && !reopenAfterRestore(present, closesAt, { restore, now });
         if (emergency) {
           const counted = { proposal: id, present: roll.size, eligible: roll.eligible ?? roll.size };
           if (roll.size === 0 || !reachesShare(counted.present, counted.eligible, emergency.presence))
             return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'TooFewPresent' } });
-          if (now >= closesAt)
-            return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'NotOpenedInTime' } });
+          if (isTooLate) return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'NotOpenedInTime' } });
         }
         if (roll.size === 0) return accept({ type: 'ProposalLapsed', data: { proposal: id, reason: 'EmptyRoll' } });
-        if (now >= closesAt)
-          return accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotOpenedInTime' } });
+        if (isTooLate) return accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotOpenedInTime' } });
         // Do not open a vote on a measure that can no longer be enacted. An election goes ahead, because another option
         // may win.
         const { measure } = present.text;
@@ -148,24 +155,30 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     CloseVoting(
       _: CloseVoting,
       state,
-      { swing, missed = [], canvass: needed, now: currentTime }: CloseVotingContext & Act,
+      { swing, missed = [], canvass: needed, restore, now: currentTime }: CloseVotingContext & Restored & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'polls-closed', (closing) => {
         const { proposal: id, extended, closedEarly } = closing;
-        const { lateSwing, closesAt, canvass } = frozenTermsOf(closing);
+        const { lateSwing, closesAt, canvass, outage } = frozenTermsOf(closing);
         const closed = { proposal: id, pollsClosedAt: closingPositionOf(closing) };
         // Count the extension from now if the close is handled late, so that voters get all of it.
         const extendedDeadlineFields = (ms: number) => ({
           closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
           ...outageWatchFlag(closing),
         });
-        if (!closedEarly && missed.length > 0 && !wasExtended(extended, 'Outage')) {
-          const lost = missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0);
-          return accept({
+        const extendForOutage = (ms: number, periods?: readonly MissedPeriod[]) =>
+          accept<ProposalEvent>({
             type: 'VotingExtended',
-            data: { ...closed, reason: 'Outage', missed, ...extendedDeadlineFields(lost) },
+            data: { ...closed, reason: 'Outage', ...defined({ missed: periods }), ...extendedDeadlineFields(ms) },
           });
-        }
+        const isOutageNew = !closedEarly && !wasExtended(extended, 'Outage');
+        const lost = isOutageNew ? missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0) : 0;
+        const reopened = !closedEarly && reopenAfterRestore(closing, closesAt, { restore, now: currentTime });
+        if (restore && reopened)
+          return extendForOutage(Math.max(lost, msOf(reopened) - msOf(currentTime)), [
+            { from: restore.upTo, to: restore.at },
+          ]);
+        if (lost > 0) return extendForOutage(lost, missed);
         if (!closedEarly && lateSwing && swing && !wasExtended(extended, 'LateSwing')) {
           if (
             effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.before)) !==
@@ -181,6 +194,8 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
             });
           }
         }
+        if (isOutageNew && outage && currentTime > after(closesAt, CLOSED_IN_TIME))
+          return extendForOutage(msOfDuration(outage));
         return accept({
           type: 'VotingClosed',
           data: {
@@ -197,7 +212,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     CertifyProposal(
       _: CertifyProposal,
       state,
-      { tally, lot, leavers = 0, now }: CertifyContext & Act,
+      { tally, lot, leavers = 0, restore, now }: CertifyContext & Restored & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;
@@ -206,7 +221,15 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         if (!tally) return refuse(proposalRejections.NotYetDue({ due: 'the opening of its ballots' }));
         if ('unopened' in tally && unsealingUntil !== undefined) {
           if (now < unsealingUntil) return refuse(proposalRejections.NotYetDue({ due: unsealingUntil }));
-          if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
+          const until = restartPeriod(present, unsealingUntil, present.frozen?.sealing?.release ?? {}, {
+            restore,
+            now,
+          });
+          if (until)
+            return accept({
+              type: 'UnsealingBegan',
+              data: { proposal: present.proposal, round: present.round, until, again: true },
+            });
         }
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
         const { rule, at, emergency, room, council, atTable } = frozenTermsOf(present);

@@ -37,7 +37,7 @@ export async function loadRollSeal(state: ExistingProposal, load: Load): Promise
     [...tables.role.scan({ role })].map(({ person }) => person).toSorted(),
   );
   const holders = all.filter((person) => !runoffOf(state.text.measure)?.elected.includes(person));
-  return { ...seal, holders, replacesDespiteLeavers: true };
+  return { ...seal, holders, replacesDespiteLeavers: true, endsEarlierTerms: true };
 }
 
 async function sealVoters(state: ExistingProposal, load: Load): Promise<RollSummary> {

@@ -1,5 +1,5 @@
 // Command handlers for opening, closing and certifying a vote, and for heartbeats.
-import { charter, CHARTER_STREAM } from '#community';
+import { charter, CHARTER_STREAM, loadRestore } from '#community';
 import { handles } from '#runtime';
 import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
@@ -28,6 +28,7 @@ export const serviceCommands = [
         swing: undefined,
         missed: undefined,
         lot: undefined,
+        restore: loadRestore(load),
         charter: command instanceof OpenVoting ? load(charter, CHARTER_STREAM) : undefined,
       };
       if (state.status === 'polls-closed' && command instanceof CloseVoting) {

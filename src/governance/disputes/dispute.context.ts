@@ -10,18 +10,21 @@ import { BALLOTS_KEY } from '../voting/secrecy.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { recountInquiry } from '../counting/recount.ts';
 import { DrawArbiters, RecountVote } from './dispute.commands.ts';
+import { tableVoteFold } from '../proposal-state/table-vote.ts';
 import type { RecountOnRecord } from './dispute.events.ts';
 import type { Disputes } from './dispute.ts';
 import { drawSecretOf } from '../counting/draw-secrets.ts';
 
 /**
- * The people who helped to run the disputed vote: the polling officers, the people who appointed them, and anyone who
- * judged a provisional ballot or an objection to the roll.
+ * The people who helped to run the disputed vote: the polling officers or tellers, the stewards who named them, whoever
+ * recorded it at the council's table, and anyone who judged a provisional ballot or an objection to the roll.
  */
 export function voteOfficialsOf(of: string, round: number, load: Load): readonly string[] {
   const stations = stationsInRound(load(polling, pollingStream(of)), round);
   const onRoll = load(objections, objectionsStream(of)).made.flatMap(({ findings }) => Object.keys(findings));
+  const { table } = load(tableVoteFold, proposalStream(of));
   return [
+    ...(table?.round === round && table.state === 'counted' ? [table.recordedBy] : []),
     ...stations.flatMap(({ officers, namedBy }) => [...officers, ...namedBy]),
     ...claimJudgesIn(load(claims, claimsStream(of)), round),
     ...onRoll,

@@ -1,6 +1,6 @@
 // Handlers for commands on disputes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { membership, memberStream } from '#community';
+import { membership, memberStream, loadRestore } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
 import { provisionalBallotFold } from '../paper-votes/provisional.ts';
@@ -93,6 +93,7 @@ const rulingStreams: StreamsOf<typeof rulingDecider> = {
       representatives: drawnFor ? loadRepresentatives(of, load, now) : [],
       membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,
       hands: drawnFor ? voteOfficialsOf(command.proposal, drawnFor.round, load) : [],
+      restore: command instanceof LapseDispute ? loadRestore(load) : null,
       secret: isDraw ? drawSecretForDispute(state, command, load) : '',
       holds: createRoleCheck(load),
     };

@@ -1,6 +1,6 @@
 // Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
 // deadline.
-import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { accept, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
 import { sealedRollOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -30,9 +30,9 @@ import type { DisputeEvent, Finding } from './dispute.events.ts';
 import { computeDrawSeed } from '../counting/draw-secrets.ts';
 import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
-import { restartsAfterOutage } from '../proposal-state/extensions.ts';
+import { restartPeriod, type Restored } from '../proposal-state/extensions.ts';
 
-interface Context extends BenchContext {
+interface Context extends BenchContext, Pick<Restored, 'restore'> {
   readonly proposal: Proposal;
   readonly membership: Membership;
   /** The service's secret for this dispute's draw. Each dispute has its own. */
@@ -225,14 +225,19 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       });
     },
 
-    LapseDispute({ dispute: id }: LapseDispute, state, { proposal, now }: Context & Act): Decision<DisputeEvent> {
+    LapseDispute(
+      { dispute: id }: LapseDispute,
+      state,
+      { proposal, restore, now }: Context & Act,
+    ): Decision<DisputeEvent> {
       return withOpenDispute(state, proposal, id, ({ until, again = false }, present) => {
         if (now < until) return refuse(proposalRejections.NotYetDue({ due: until }));
         const { ruling } = present.frozen?.aftermath?.disputes ?? {};
-        if (ruling && restartsAfterOutage({ ...present, again }, until, now)) {
+        const restarted = ruling && restartPeriod({ ...present, again }, until, ruling, { restore, now });
+        if (restarted) {
           return accept({
             type: 'RulingExtended',
-            data: { proposal: present.proposal, dispute: id, reason: 'Outage', until: after(now, ruling) },
+            data: { proposal: present.proposal, dispute: id, reason: 'Outage', until: restarted },
           });
         }
         return accept({

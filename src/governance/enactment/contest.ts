@@ -9,7 +9,7 @@ import { electedOptionOf, hasConflictOfInterest, proposalFold, type Proposal } f
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type { Certificate, FrozenTerms } from '../proposal-state/certificate.ts';
-import { restartsAfterOutage } from '../proposal-state/extensions.ts';
+import { reopenAfterRestore, restartPeriod, restartsAfterOutage, type Restored } from '../proposal-state/extensions.ts';
 import { contestPeriodOf, startTimelock, openOverrideVote } from '../counting/enactment-delays.ts';
 
 const vetoRejections = defineRejections({
@@ -58,27 +58,23 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
     EndContest(
       _: EndContest,
       state,
-      { disputes, now }: { readonly disputes: Disputes } & Act,
+      { disputes, restore, now }: { readonly disputes: Disputes } & Restored & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, ['contestable', 'failed', 'veto-upheld'], (present) => {
         const { status, certificate, contestableUntil: until } = present;
         if (until === undefined || now < until) return refuse(proposalRejections.NotYetDue({ due: until ?? null }));
         if (blockingDisputes(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
-        // After an outage, restart the contest period. Do not restart it if the vote was disputed, because then the
-        // delay may be due to the dispute.
-        if (disputes.every(({ round }) => round !== present.round) && restartsAfterOutage(present, until, now)) {
-          const counted = certificate as Certificate;
+        // If the vote was disputed, a delay may be due to the dispute, so only a restore restarts the period.
+        const counted = certificate as Certificate;
+        const restarted = disputes.some(({ round }) => round === present.round)
+          ? reopenAfterRestore(present, until, { restore, now })
+          : restartPeriod(present, until, contestPeriodOf(present, counted), { restore, now });
+        if (restarted)
           return accept({
             type: 'ProposalContestable',
-            data: {
-              proposal: present.proposal,
-              until: after(now, contestPeriodOf(present, counted)),
-              outcome: counted.outcome,
-              again: true,
-            },
+            data: { proposal: present.proposal, until: restarted, outcome: counted.outcome, again: true },
           });
-        }
         // The proposal failed, so there is nothing to release. Just mark the scheduled task as done.
         if (status !== 'contestable')
           return refuse(
@@ -94,14 +90,17 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
       });
     },
 
-    EndTimelock(_: EndTimelock, state, { now }: Act): Decision<ProposalEvent> {
+    EndTimelock(_: EndTimelock, state, { restore, now }: Restored & Act): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'timelocked', (present) => {
         const { reason, until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
         if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
         const { veto, notBefore } = present.frozen?.aftermath ?? {};
         // If only a term's first day was waited for, an outage on that day has cost the guardians nothing.
-        if (vetoUntil !== undefined && veto && due !== notBefore && restartsAfterOutage(present, due, now)) {
-          const until = after(now, veto.window);
+        const wasDown = veto && due !== notBefore && restartsAfterOutage(present, due, now);
+        const until =
+          vetoUntil &&
+          (reopenAfterRestore(present, vetoUntil, { restore, now }) ?? (wasDown && after(now, veto.window)));
+        if (until) {
           return accept({
             type: 'ProposalTimelocked',
             data: { proposal: present.proposal, reason, until, vetoUntil: until, again: true },

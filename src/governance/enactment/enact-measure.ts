@@ -42,6 +42,7 @@ import { electedOptionOf, proposalFold, type Proposal } from '../proposal-state/
 import { enactmentRejections, proposalRejections, withProposalInPhase } from '../proposal-state/rejections.ts';
 import { checkResolutionEnding, termsInEffect } from '../proposal-state/resolutions.ts';
 import { requirementStatusOf, type RequiredProposals } from './requirements.ts';
+import { NO_RIVALS, type RivalElections } from './rival-elections.ts';
 import { checkEmergencyMeasure } from './emergency-limits.ts';
 import { councilRecordOf, whyCouncilCannotDecide, type CouncilSetting } from '../proposal-state/council.ts';
 
@@ -215,6 +216,7 @@ interface EnactmentContext extends Act, CouncilSetting {
   readonly proposal: Proposal;
   readonly required?: RequiredProposals;
   readonly forgoers?: readonly string[];
+  readonly rivals?: RivalElections;
 }
 
 export const enactMeasureDecider = decider<CharterEvent, Charter>()({
@@ -224,7 +226,7 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
     EnactMeasure(
       _: EnactMeasure,
       state,
-      { proposal, required = {}, forgoers = [], ...act }: EnactmentContext,
+      { proposal, required = {}, forgoers = [], rivals = NO_RIVALS, ...act }: EnactmentContext,
     ): Decision<CharterEvent> {
       if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
         return refuse(enactmentRejections.NotPassed());
@@ -275,7 +277,8 @@ export const enactMeasureDecider = decider<CharterEvent, Charter>()({
         ? checkEmergencyMeasure(measure, state)
         : whyCouncilCannotDecide(decided, councilRecordOf(state), act);
       if (fault) return giveUp(fault.name);
-      const orders = seatOrdersOf(proposal, forgoers);
+      if (rivals.isOvertaken) return giveUp(enactmentRejections.SeatsFilledSince().name);
+      const orders = seatOrdersOf(proposal, forgoers, rivals.earlierWinners);
       if (orders[0]) return accept({ type: 'MeasureOrdered', data: { proposal: id, order: orders[0], orders } });
       const event = toCharterEvent(decided, id, state, act, frozen.emergency?.effect);
       return accept({ ...event, data: { ...event.data, ...councilFlagOf(decided) } } as CharterEvent);

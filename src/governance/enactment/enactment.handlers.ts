@@ -1,6 +1,6 @@
 // Command handlers for what follows a vote: the contest period, a veto and enactment.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, membership, memberStream, partyStream } from '#community';
+import { charter, CHARTER_STREAM, loadRestore, membership, memberStream, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
@@ -33,6 +33,7 @@ import {
 } from './orders.ts';
 import { createExternalCheck } from '../proposal-state/council.context.ts';
 import { loadWonTerms } from '../protocol-status/won-terms.queries.ts';
+import { loadRivalElections } from './rival-elections.ts';
 import { decliningDecider } from './declining.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
@@ -73,17 +74,24 @@ export const serviceCommands = [
       sealedFor: () => overrideVoteSealing(state, load),
       membership: membership.initial,
       representatives: [],
+      restore: loadRestore(load),
       membershipOf: (person) => load(membership, memberStream(person)),
       disputes: command instanceof EndContest ? load(disputes, disputesStream(command.proposal)) : disputes.initial,
     }),
   }),
   handles(enactMeasureDecider, [EnactMeasure], {
     stream: () => CHARTER_STREAM,
-    context: (command, load) => {
+    async context(command, load, { now }) {
       const of = load(proposalFold, proposalStream(command.proposal));
       const required = of.status === 'absent' ? {} : loadDirectRequirements(of.text, load);
       const forgoers = of.status === 'absent' ? [] : loadForgoers(of, load);
-      return { proposal: of, required, forgoers, isExternal: createExternalCheck(load) };
+      return {
+        proposal: of,
+        required,
+        forgoers,
+        rivals: await loadRivalElections(of, load, now),
+        isExternal: createExternalCheck(load),
+      };
     },
   }),
   handles(enactmentConclusionDecider, [ConcludeEnactment], {

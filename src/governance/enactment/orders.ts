@@ -51,10 +51,11 @@ import {
   type ExistingProposal,
   type Proposal,
 } from '../proposal-state/proposal.ts';
-import { proposalRejections } from '../proposal-state/rejections.ts';
+import { enactmentRejections, proposalRejections } from '../proposal-state/rejections.ts';
 import { grantsTo, recallsAfter } from '../proposal-state/seats.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import { findVotesWon, loadWonTerms } from '../protocol-status/won-terms.queries.ts';
+import { loadRivalElections } from './rival-elections.ts';
 
 /** An order, with the current state of the person or party it applies to. */
 export type OrderTarget =
@@ -69,6 +70,8 @@ export type OrderTarget =
       readonly isForgone?: boolean;
       /** For a replaced holder, whether another vote has given them a term with the same first day. */
       readonly isSpared?: boolean;
+      /** Whether a later election has filled the seats. */
+      readonly isOvertaken?: boolean;
       /** Set for an order of an election to a role. It is filled once every winner has taken their seat, or never will. */
       readonly election?: { readonly isFilled: boolean };
     }
@@ -98,10 +101,15 @@ async function loadOrderTarget(order: Order, proposal: string, load: Load, now: 
 }
 
 /** What a passed election to a role orders: the winners take their seats, and then the replaced holders lose theirs. */
-export function seatOrdersOf(proposal: ExistingProposal, forgoers: readonly string[]): OrderOnRole[] {
+export function seatOrdersOf(
+  proposal: ExistingProposal,
+  forgoers: readonly string[],
+  earlierWinners: readonly string[],
+): OrderOnRole[] {
   const { measure } = proposal.text;
   const winners = sharedTermOf(measure) ? electedOptionsOf(proposal) : [];
-  const recalls = recallsAfter(measure, winners, proposal.roll?.holders ?? [], forgoers);
+  const holders = new Set([...(proposal.roll?.holders ?? []), ...earlierWinners]);
+  const recalls = recallsAfter(measure, winners, [...holders], forgoers);
   const grants = grantsTo(measure, winners).filter(({ person }) => !recalls.some((one) => one.person === person));
   return [...grants, ...recalls];
 }
@@ -116,7 +124,7 @@ export const loadForgoers = (vote: ExistingProposal, load: Load): string[] =>
 export const seatOrderKey = (proposal: string, { kind, person }: Pick<OrderOnPerson, 'kind' | 'person'>): string =>
   `${proposal} ${kind} ${person}`;
 
-/** Of two elections with one first day, neither unseats the other's winners, whichever is carried out first. */
+/** Of two votes with one first day, neither unseats the other's winners, unless it ends an earlier election's terms. */
 function hasBegunSameTerm(vote: Proposal, { role }: OrderOnRole, { carriedOut = [] }: Membership, load: Load): boolean {
   const from = vote.status === 'absent' ? undefined : firstDayOf(vote.text.measure);
   const grantsSameTerm = (other: Proposal) =>
@@ -144,16 +152,19 @@ export async function loadOrderTargets(proposal: string, load: Load, now: Instan
   const election = { isFilled: winners.every((one) => fillsSeat(one.membership)) };
   // The list of a role's holders lags behind, and may not have the winners yet.
   const seated = winners.filter((one) => holdsRole(one.membership, one.order.role)).map(({ order }) => order);
+  const { isOvertaken, earlierWinners } = await loadRivalElections(vote, load, now);
   return seats.map(({ order, membership: standing }) => {
     const lost = needsSuccessor(self.rules, order.role, seated) ? rolesLostBy(order, standing) : [];
     const indispensable = findIndispensableRoles(lost, order.person, load);
-    const isSpared = order.kind === 'recall-role' && hasBegunSameTerm(vote, order, standing, load);
+    const keepsTerm = () => !earlierWinners.includes(order.person) && hasBegunSameTerm(vote, order, standing, load);
+    const isSpared = order.kind === 'recall-role' && (isOvertaken || keepsTerm());
     return {
       order,
       membership: standing,
       indispensable,
       isForgone: hasForgone(standing, proposal),
       isSpared,
+      isOvertaken,
       election,
     };
   });
@@ -206,6 +217,7 @@ const leftBeforeExpulsion = (order: OrderOnPerson, { status, endedAt }: Membersh
 function whyCannotCarryOut(concerned: OrderTarget, now: Instant): Rejection | undefined {
   if ('party' in concerned) return checkOrderOnParty(concerned.order, concerned.party);
   const { order, membership: standing, indispensable: needed, election, wonIn, isForgone } = concerned;
+  if (concerned.isOvertaken) return enactmentRejections.SeatsFilledSince();
   if (isForgone && order.kind === 'grant-role') return communityRejections.TermForgone();
   if (election && order.kind === 'grant-role') return checkCandidate(order, standing, now);
 

@@ -1,5 +1,5 @@
 // Ends a canvass (the count of paper ballots) once papers and marked voters match, or at its deadline.
-import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
+import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { holdsRole, type Membership } from '#community';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
@@ -8,7 +8,7 @@ import type { CloseCanvass } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { isOfficer, countPendingCorrections, type Polling } from './paper-votes.ts';
 import type { PaperDifference } from '../proposal-state/certificate.ts';
-import { restartsAfterOutage } from '../proposal-state/extensions.ts';
+import { restartPeriod, type Restored } from '../proposal-state/extensions.ts';
 
 const canvassRejections = defineRejections({
   CanvassIncomplete: [
@@ -18,7 +18,7 @@ const canvassRejections = defineRejections({
   ],
 });
 
-interface Context {
+interface Context extends Pick<Restored, 'restore'> {
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly polling: Polling;
@@ -36,18 +36,19 @@ export const canvassDecider = decider<ProposalEvent, Proposal>()({
     CloseCanvass(
       _: CloseCanvass,
       state,
-      { polling, differences, undecided, membership, representatives, actor, now }: Context & Act,
+      { polling, differences, undecided, membership, representatives, restore, actor, now }: Context & Act,
     ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'canvass', (present) => {
         const { proposal: id, round, canvassUntil = now, frozen } = present;
         const corrections = countPendingCorrections(polling, round);
         const isOpen = differences.length > 0 || undecided > 0 || corrections > 0;
-        if (isOpen && frozen?.canvass && restartsAfterOutage(present, canvassUntil, now)) {
-          return accept({
-            type: 'CanvassExtended',
-            data: { proposal: id, reason: 'Outage', canvassUntil: after(now, frozen.canvass) },
-          });
-        }
+        const restarted =
+          isOpen &&
+          now >= canvassUntil &&
+          frozen?.canvass &&
+          restartPeriod(present, canvassUntil, frozen.canvass, { restore, now });
+        if (restarted)
+          return accept({ type: 'CanvassExtended', data: { proposal: id, reason: 'Outage', canvassUntil: restarted } });
         if (now >= canvassUntil)
           return accept({ type: 'CanvassClosed', data: { proposal: id, reason: isOpen ? 'TimeOver' : 'Complete' } });
         if (actor === SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue({ due: canvassUntil }));

@@ -10,6 +10,7 @@ import {
   officeStream,
   person,
   personStream,
+  loadRestore,
 } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
@@ -158,6 +159,7 @@ export class CloseCanvassHandler extends DeciderHandler(canvassDecider, CloseCan
     return {
       polling: stations,
       differences,
+      restore: loadRestore(load),
       membership: load(membership, memberStream(actor)),
       representatives: loadRepresentatives(state, load, now),
       undecided:

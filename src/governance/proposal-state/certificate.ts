@@ -48,7 +48,7 @@ export interface FrozenTerms {
   readonly emergency?: FrozenEmergency;
   /** Set if the council votes. Its roll is in the `CouncilListed` just before. */
   readonly council?: true;
-  /** Set if the council took the vote at a table, and two councillors have vouched for its record. */
+  /** Set if the council took the vote at a table, and councillors have confirmed its record. */
   readonly atTable?: true;
   /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;

@@ -1,9 +1,10 @@
-// Rules for extending a vote, and for restarting its deadlines after an outage.
-import { after, instantOf, msOf, type Instant } from '#kernel';
+// Rules for extending a vote, and for restarting its deadlines after an outage or a restore.
+import type { Restore } from '#community';
+import { after, instantOf, msOf, type Duration, type Instant } from '#kernel';
 import type { Extended, Extension, FrozenTerms } from './certificate.ts';
 
 interface Timing {
-  readonly frozen?: FrozenTerms;
+  readonly frozen?: FrozenTerms & { readonly at: { readonly position: number } };
   readonly again?: boolean;
 }
 
@@ -28,6 +29,42 @@ export const outageWatchFlag = ({ frozen }: Timing): { readonly watched?: true }
  */
 export const restartsAfterOutage = ({ frozen, again = false }: Timing, until: Instant, now: Instant): boolean =>
   !again && frozen?.outage !== undefined && now > after(until, frozen.outage);
+
+/** A running service closes a vote well within this time of its deadline. */
+export const CLOSED_IN_TIME = { minutes: 5 };
+
+export interface Restored {
+  /** The latest restore from a backup, if there was one. */
+  readonly restore?: Restore | null | undefined;
+  readonly now: Instant;
+}
+
+/** How long people get to repeat what a restore has lost. */
+const TIME_TO_REPEAT = { days: 2 };
+
+/**
+ * A new deadline, if a restore may have lost something that was done for this one, and has left too little time to do it
+ * again. That holds whatever the charter says of outages, and after any earlier extension.
+ */
+export function reopenAfterRestore(
+  { frozen }: Timing,
+  until: Instant,
+  { restore, now }: Restored,
+): Instant | undefined {
+  if (!restore || !frozen || frozen.at.position > restore.position) return undefined;
+  const isAffected = until > restore.upTo && until < after(restore.at, TIME_TO_REPEAT);
+  return isAffected ? after(now, TIME_TO_REPEAT) : undefined;
+}
+
+/** The new end of a waiting period that a restore or an outage has cut short, if one has. */
+export const restartPeriod = (
+  timing: Timing,
+  until: Instant,
+  period: Duration,
+  context: Restored,
+): Instant | undefined =>
+  reopenAfterRestore(timing, until, context) ??
+  (restartsAfterOutage(timing, until, context.now) ? after(context.now, period) : undefined);
 
 /** Whether a vote has already been extended for this reason. Each reason extends it once. */
 export const wasExtended = (extended: Extended | null | undefined, by: Extension): boolean =>

@@ -1,8 +1,8 @@
-// Which non-members can still read a proposal or session when the charter keeps decisions to members.
+// Which non-members can still read a proposal or session that is kept to members.
 import { isEligibleForNewRolls, membership, memberStream, type LoadNow, type Somebody } from '#community';
 import { isUuid } from '#kernel';
 import { hasVote } from './on-roll.ts';
-import { partiesConcernedBy, personsConcernedBy } from './measure.ts';
+import { accuses, partiesConcernedBy, personsConcernedBy } from './measure.ts';
 import { proposalFold, proposalStream } from './proposal.ts';
 
 /**
@@ -19,4 +19,12 @@ export function isVoterOrSubject({ person, parties }: Somebody, id: string, load
   if (personsConcernedBy(measure).includes(person)) return true;
   if (partiesConcernedBy(measure).some((party) => parties.includes(party))) return true;
   return [proposal.frozen, proposal.lastVote?.frozen].some((terms) => terms && hasVote(terms, person, standing));
+}
+
+/** Whether a proposal would expel or recall somebody, or would have at any time since it was admitted. */
+export function isAccusation(id: string, load: LoadNow): boolean {
+  const proposal = isUuid(id) ? load(proposalFold, proposalStream(id)) : undefined;
+  return (
+    proposal !== undefined && proposal.status !== 'absent' && (proposal.hasAccused ?? accuses(proposal.text.measure))
+  );
 }

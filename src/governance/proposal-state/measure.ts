@@ -170,6 +170,10 @@ export const isElection = (measure: Measure): measure is ChooseOne => measure.ki
 export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
 
+/** Whether it would expel or recall somebody, even as one option. */
+export const accuses = (measure: Measure): boolean =>
+  singleMeasuresOf(measure).some(({ kind }) => kind === 'expel-member' || kind === 'recall-role');
+
 /** A role, and when its term begins and ends. */
 export type Term = Pick<Extract<SingleMeasure, { kind: 'grant-role' }>, 'role' | 'from' | 'until'>;
 

@@ -129,6 +129,8 @@ export type ProposalEvent =
         readonly holders?: readonly string[];
         /** Set if they are replaced even when a winner leaves before taking the seat. Votes called before 1.1 lack it. */
         readonly replacesDespiteLeavers?: true;
+        /** Set if it also ends the terms won in elections called before it. Votes called before 2.0 lack it. */
+        readonly endsEarlierTerms?: true;
       }
     >
   | Event<

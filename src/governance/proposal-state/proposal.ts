@@ -2,7 +2,7 @@
 import { after, instantOf, defined, type Fold, type Instant, type Recorded } from '#kernel';
 import { type FreezePoint, isInForce, type Charter } from '#community';
 import { nextStatesFor, type ProposalState } from './machine.ts';
-import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
+import { accuses, measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
 import type { RollCorrections } from './on-roll.ts';
 import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
 import { withoutProxies, type Certificate, type Extended, type FrozenTerms } from './certificate.ts';
@@ -26,6 +26,7 @@ export interface RollSummary {
   /** In an election that replaces a role's holders, who held it at the freeze. */
   readonly holders?: readonly string[];
   readonly replacesDespiteLeavers?: true;
+  readonly endsEarlierTerms?: true;
 }
 
 export type Proposal =
@@ -68,6 +69,8 @@ export type Proposal =
       readonly certificate?: Certificate;
       /** The last certified vote before a rebase or veto. */
       readonly lastVote?: CertifiedVote;
+      /** Set if an accusation was replaced after its admission. No revision makes that public. */
+      readonly hasAccused?: true;
       /** When the proposal became ready for enactment. */
       readonly passedAt?: Instant;
       readonly contestableUntil?: Instant;
@@ -266,6 +269,7 @@ function unfreeze(state: ExistingProposal): ExistingProposal {
     proposal,
     proposer,
     ...(takenOver ? { takenOver } : {}),
+    ...defined({ hasAccused: state.hasAccused }),
     pursuedAt,
     text,
     textRevision,
@@ -276,12 +280,15 @@ function unfreeze(state: ExistingProposal): ExistingProposal {
   };
 }
 
+const rememberAccusation = ({ admitted, text }: ExistingProposal) =>
+  admitted && accuses(text.measure) && { hasAccused: true as const };
+
 /** Applies an event to every field except `status`, which the state machine sets. */
 function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>): ExistingProposal {
   switch (event.type) {
     case 'ProposalRevised': {
       const { textRevision, writtenAgainst } = event.data;
-      return { ...state, text: pickTextFields(event.data), textRevision, writtenAgainst };
+      return { ...state, ...rememberAccusation(state), text: pickTextFields(event.data), textRevision, writtenAgainst };
     }
     case 'ProposalAdmitted':
       return { ...state, admitted: true };
@@ -309,14 +316,24 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
       };
     }
     case 'RollSealed': {
-      const { size, root, eligible, holders, replacesDespiteLeavers } = event.data;
-      return { ...state, roll: { size, root, ...defined({ eligible, holders, replacesDespiteLeavers }) } };
+      const { size, root, eligible, holders, replacesDespiteLeavers, endsEarlierTerms } = event.data;
+      return {
+        ...state,
+        roll: { size, root, ...defined({ eligible, holders, replacesDespiteLeavers, endsEarlierTerms }) },
+      };
     }
     case 'ProposalReturned':
       return unfreeze(state);
     case 'ProposalRebased': {
       const { proposal: _, writtenAgainst, ...text } = event.data;
-      return { ...unfreeze(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
+      return {
+        ...unfreeze(state),
+        ...rememberAccusation(state),
+        text,
+        textRevision: state.textRevision + 1,
+        writtenAgainst,
+        admitted: true,
+      };
     }
     default:
       return applyVoteData(state, event);

@@ -5,11 +5,7 @@ import type { ExistingProposal, Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
 export const proposalRejections = defineRejections({
-  DecisionsArePrivate: [
-    403,
-    'only members can read this community’s proposals, votes and minutes',
-    'If you are a member, sign in.',
-  ],
+  DecisionsArePrivate: [403, 'only members can read this', 'If you are a member, sign in.'],
   GuardianRequired: [403, 'only a guardian, acting in their own name, can do this', 'Take your concern to a guardian.'],
   NotTheProposer: [403, 'only the proposer can do this', 'Get in touch with them.'],
   OwnProposal: [
@@ -159,5 +155,6 @@ export const enactmentRejections = defineRejections({
     'this proposal depends on another that has not been enacted yet',
     'Wait for the outcome of that one.',
   ],
+  SeatsFilledSince: [409, 'an election that was called later has filled these seats', 'Its winners keep them.'],
   AlreadyConcluded: [409, 'this proposal has already been dealt with', 'Reload to see where things stand.'],
 });

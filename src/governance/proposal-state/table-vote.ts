@@ -42,13 +42,19 @@ export type TableVoteEvent =
         readonly inOffice?: readonly string[];
       }
     >
-  /** A councillor who took part vouched for the record. With the second, the vote is counted. */
-  | Event<'CouncilVoteConfirmed', OnRecord>
+  /** A councillor confirmed their own mark. */
+  | Event<
+      'CouncilVoteConfirmed',
+      OnRecord & {
+        /** Whether the confirmed marks now decide the vote. Before 2.0 this was unset, and the second witness counted. */
+        readonly settles?: boolean;
+      }
+    >
   /** A councillor said that the record is wrong about them. */
   | Event<
       'CouncilVoteDisowned',
       OnRecord & {
-        /** Set if the record no longer stands. */
+        /** Set if the record no longer stands. Since 2.0, that can only happen before its count. */
         readonly overturns?: true;
       }
     >
@@ -81,12 +87,15 @@ export interface TableVote {
   readonly votes: readonly CouncillorVote[];
   /** The council when the record was made. */
   readonly inOffice: readonly string[];
-  /** The councillors who vouch for it, in the order in which they did. */
+  /** The councillors who have confirmed their own marks, in the order in which they did. */
   readonly witnesses: readonly string[];
+  /** Whether it was counted before 2.0, when any two who took part could vouch for all. */
+  readonly restsOnTwo: boolean;
   readonly disownedBy: readonly string[];
 }
 
-export const WITNESSES_NEEDED = 2;
+/** Nobody decides alone, even where one mark would settle a vote. */
+export const MIN_WITNESSES = 2;
 
 /** A vote can be recorded and confirmed for this long after its meeting began. */
 export const TIME_TO_RECORD = { days: 30 };
@@ -94,7 +103,6 @@ export const TIME_TO_RECORD = { days: 30 };
 export const markOf = ({ votes }: Pick<TableVote, 'votes'>, person: string | undefined): TableMark | undefined =>
   votes.find((one) => one.person === person)?.vote;
 
-/** Only they can vouch. Otherwise one steward and her chosen clerk could decide. */
 export const tookPart = (table: Pick<TableVote, 'votes'>, person: string | undefined): boolean =>
   isChoice(markOf(table, person));
 
@@ -122,11 +130,28 @@ export const areMajorityOf = (people: readonly string[], council: readonly strin
 export const isCarried = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): boolean =>
   listYes(listStandingVotes({ votes, disownedBy })).length >= councilMajorityOf(votes.length).floor.n;
 
-/** Whether the Yes that is left would carry both the council that met, and the one when the record was made. */
-export function survivesDisowning({ votes, disownedBy, inOffice }: TableVote, person: string): boolean {
-  const left = { votes, disownedBy: [...disownedBy, person] };
-  return isCarried(left) && areMajorityOf(listYes(listStandingVotes(left)), inOffice);
+/** The councillors whose marks support the recorded result: those marked Yes if it carried, and otherwise all others. */
+export function listDeciding(table: Pick<TableVote, 'votes'>): string[] {
+  const hasCarried = isCarried({ votes: table.votes, disownedBy: [] });
+  return table.votes.flatMap(({ person, vote }) => ((vote === 'yes') === hasCarried ? person : []));
 }
+
+/**
+ * How many more confirmations a record needs, at least. The confirmed marks alone must decide it. A pass needs a majority
+ * of the council that met, and of the one when it was recorded. A defeat needs enough other marks to rule that out.
+ */
+export function countMissing({ votes, inOffice }: TableVote, witnesses: readonly string[]): number {
+  const confirmed = listDeciding({ votes }).filter((one) => witnesses.includes(one));
+  const majorityOf = ({ length }: readonly unknown[]): number => councilMajorityOf(length).floor.n;
+  const sitting = confirmed.filter((one) => inOffice.includes(one));
+  const missing = isCarried({ votes, disownedBy: [] })
+    ? Math.max(majorityOf(votes) - confirmed.length, majorityOf(inOffice) - sitting.length)
+    : votes.length - majorityOf(votes) + 1 - confirmed.length;
+  return Math.max(0, missing, MIN_WITNESSES - witnesses.length);
+}
+
+export const isSettledBy = (table: TableVote, witnesses: readonly string[]): boolean =>
+  countMissing(table, witnesses) === 0;
 
 /** The id of the item that a vote stands under, if the agenda has that. A proposal's item has the proposal's id. */
 export const itemOf = ({ item, proposal }: TableVote): string => item ?? proposal;
@@ -135,13 +160,24 @@ export function evolveTableVote(table: TableVote | undefined, event: TableVoteEv
   if (event.type === 'CouncilVoteRecorded') {
     const { by, item = null, inOffice = event.data.votes.map(({ person }) => person), ...record } = event.data;
     const witnesses = tookPart(record, by) ? [by] : [];
-    return { ...record, item, inOffice, state: 'waiting', recordedBy: by, witnesses, disownedBy: [] };
+    return {
+      ...record,
+      item,
+      inOffice,
+      state: 'waiting',
+      recordedBy: by,
+      witnesses,
+      restsOnTwo: false,
+      disownedBy: [],
+    };
   }
   if (!table) return table;
   switch (event.type) {
     case 'CouncilVoteConfirmed': {
       const witnesses = [...table.witnesses, event.data.by];
-      return { ...table, witnesses, state: witnesses.length < WITNESSES_NEEDED ? 'waiting' : 'counted' };
+      const { settles } = event.data;
+      const isCountedNow = table.state === 'waiting' && (settles ?? witnesses.length >= MIN_WITNESSES);
+      return { ...table, witnesses, ...(isCountedNow && { state: 'counted', restsOnTwo: settles === undefined }) };
     }
     case 'CouncilVoteDisowned': {
       const { by, overturns } = event.data;
@@ -156,26 +192,14 @@ export function evolveTableVote(table: TableVote | undefined, event: TableVoteEv
   }
 }
 
-export interface TableVotes {
-  /** The proposal's latest record. */
-  readonly table: TableVote | undefined;
-  /** Who has denied saying yes at which meeting, in any record. */
-  readonly denials: readonly { readonly session: string; readonly person: string }[];
-}
-
-export const tableVoteFold: Fold<TableVoteEvent, TableVotes> = {
+/** Its state is the proposal's latest record. */
+export const tableVoteFold: Fold<TableVoteEvent, { readonly table: TableVote | undefined }> = {
   name: 'table-vote',
-  initial: { table: undefined, denials: [] },
-  evolve(state, event) {
-    if (!isTableVoteEvent(event)) return state;
-    const { by: person } = event.data;
-    const table = evolveTableVote(state.table, event);
-    const isDenial = table && event.type === 'CouncilVoteDisowned' && markOf(table, person) === 'yes';
-    return { table, denials: isDenial ? [...state.denials, { session: table.session, person }] : state.denials };
-  },
+  initial: { table: undefined },
+  evolve: (state, event) => (isTableVoteEvent(event) ? { table: evolveTableVote(state.table, event) } : state),
 };
 
-/** One steward cannot stop a record by declining its proposal: two who vouch for it admit that. */
+/** One steward cannot stop a record by declining its proposal: those who confirm it admit that. */
 export const RECORDABLE_STATES: readonly ProposalState[] = ['submitted', 'inadmissible', 'deliberation'];
 
 interface VotedOn {

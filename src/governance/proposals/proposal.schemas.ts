@@ -118,7 +118,13 @@ export const proposalPage = rowOf(
   {
     key: { format: 'uuid', description: 'The proposal’s id.' },
     state: { enum: PROPOSAL_STATES, description: 'The proposal’s phase.' },
-    shown: { enum: ['community', 'public'], description: 'Who may read it.' },
+    shown: {
+      enum: ['community', 'public', 'involved'],
+      description:
+        'Who may read it. `involved`: it would expel or recall somebody, so only members, its subject and its roll may.',
+    },
+    endsEarlierTerms:
+      'For an election that replaces the holders: whether it also ends the terms won in elections called before it.',
     kind: { enum: MEASURE_KINDS, description: 'The kind of measure.' },
     protocol: 'Code of the protocol that the measure is about.',
     textRevision: { minimum: 1, description: 'The number of the text’s current revision.' },

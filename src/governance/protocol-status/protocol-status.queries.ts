@@ -63,9 +63,11 @@ export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null 
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
 
 const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
-  maySee(viewer, [shown === 'public' ? { decision: key } : 'community']);
+  maySee(shown === 'involved' ? { ...viewer, decisionsArePublic: false } : viewer, [
+    shown === 'community' ? shown : { decision: key },
+  ]);
 
-/** A filter that hides proposals from non-members until they are admitted. */
+/** A filter that hides accusations from non-members, and other proposals until they are admitted. */
 export const admittedFilter = (viewer: Viewer) => (maySee(viewer, ['community']) ? {} : { shown: 'public' as const });
 
 /** The newest proposals in a state, without those that the viewer may not read. */
@@ -75,9 +77,9 @@ export const newestVisibleProposals = (
   state: ProposalState,
   limit: number,
 ): ProposalRow[] =>
-  tables.proposal
-    .list({ where: { ...admittedFilter(viewer), state }, order: 'newest', limit })
-    .rows.filter((row) => mayRead(viewer, row));
+  [admittedFilter(viewer), ...(viewer.isInvolvedIn ? [{ shown: 'involved' as const }] : [])]
+    .flatMap((shown) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit }).rows)
+    .filter((row) => mayRead(viewer, row));
 
 /** The key of the proposal's current vote, or of its next one if it is not frozen. */
 export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
@@ -209,7 +211,7 @@ export function listProposals(
     tables.proposal.find({
       ...toPageOptions(page),
       order: 'newest',
-      where: { ...admittedFilter(viewer), ...asked },
+      where: { ...(seesAllDecisions(viewer) && admittedFilter(viewer)), ...asked },
       ...(search === undefined ? {} : { text: search }),
     });
   const page = seesAllDecisions(viewer) ? find({ after, limit }) : pageOfOwnProposals(viewer, find, { after, limit });

@@ -58,7 +58,8 @@ export const tables = {
     {
       state: oneOf<ProposalState>(),
       /** 'community' until it is admitted, then 'public'. The charter's `privateDecisions` still applies. */
-      shown: oneOf<Shown>(),
+      /** `involved` is an admitted accusation, which besides members only its subject and its roll may read. */
+      shown: oneOf<Shown | 'involved'>(),
       proposer: 'text',
       title: 'text',
       prose: 'text',
@@ -138,6 +139,8 @@ export const tables = {
       winners: nullable(json<readonly string[]>()),
       /** In an election that replaces a role's holders, who held it at the freeze. */
       holders: nullable(json<readonly string[]>()),
+      /** Whether it also ends the terms that were won in elections called before it. */
+      endsEarlierTerms: 'boolean?',
       orders: nullable(json<readonly SeatOrder[]>()),
       forgone: nullable(json<readonly { readonly person: string; readonly how: 'declined' | 'recalled' }[]>()),
       certificate: nullable(json<Certificate>()),

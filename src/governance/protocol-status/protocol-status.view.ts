@@ -10,6 +10,7 @@ import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import { ballotProjection } from '../voting/ballots.rows.ts';
 import { charterProjection } from './charter.rows.ts';
 import {
+  accuses,
   decisionClassOf,
   partiesConcernedBy,
   personsConcernedBy,
@@ -58,6 +59,7 @@ const UNFROZEN_COLUMNS = {
   meeting: null,
   room: null,
   atTable: null,
+  endsEarlierTerms: null,
   aftermath: null,
   contestableUntil: null,
   disputes: null,
@@ -104,6 +106,11 @@ function addSubjects(
 ): void {
   for (const subject of [...personsConcernedBy(measure), ...partiesConcernedBy(measure)])
     rows.subject.add({ subject, proposal });
+}
+
+function hideIfAccusation({ proposal }: Rows, id: string): void {
+  const { shown, measure } = proposal.require(id);
+  if (shown === 'public' && accuses(measure)) proposal.change(id, { shown: 'involved' });
 }
 
 /** Moves the start of the late-swing period along with a new closing time, keeping its length. */
@@ -167,7 +174,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 41,
+  version: 42,
   tables,
   parts: [
     charterProjection,
@@ -210,6 +217,7 @@ export const protocolStatusView = view<
         sponsors: 0,
       });
       addSubjects(rows, data);
+      hideIfAccusation(rows, data.proposal);
     },
     ProposalRebased({ data, time }, rows) {
       addSubjects(rows, data);
@@ -222,6 +230,7 @@ export const protocolStatusView = view<
         standsSince: instantOf(time),
         ...UNFROZEN_COLUMNS,
       });
+      hideIfAccusation(rows, data.proposal);
     },
     ProposalSubmitted(event, rows) {
       setState('submitted')(event, rows);
@@ -231,6 +240,7 @@ export const protocolStatusView = view<
     ProposalAdmitted({ data: { proposal }, time }, rows) {
       removeFromAdmissionQueue(rows, proposal);
       rows.proposal.change(proposal, { state: 'deliberation', shown: 'public', standsSince: instantOf(time) });
+      hideIfAccusation(rows, proposal);
       rows.admission.open(proposal, { admittedAt: instantOf(time) });
     },
     ProposalSponsored: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, 1),
@@ -267,7 +277,12 @@ export const protocolStatusView = view<
       });
     },
     RollSealed: ({ data }, rows) =>
-      rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root, holders: data.holders ?? null }),
+      rows.proposal.change(data.proposal, {
+        rollSize: data.size,
+        rollRoot: data.root,
+        holders: data.holders ?? null,
+        endsEarlierTerms: data.endsEarlierTerms ?? null,
+      }),
     VotingOpened: setState('voting'),
     ProposalLapsed: setState('lapsed'),
     ProposalReturned: ({ data: { proposal } }, rows) =>

@@ -24,6 +24,7 @@ export const tableVoteTables = {
       votes: json<readonly CouncillorVote[]>(),
       inOffice: json<readonly string[]>(),
       witnesses: json<readonly string[]>(),
+      restsOnTwo: 'boolean',
       disownedBy: json<readonly string[]>(),
     },
     [['session'], ['state']],

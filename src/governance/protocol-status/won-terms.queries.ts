@@ -4,6 +4,7 @@ import type { Instant } from '#kernel';
 import type { Load } from '#runtime';
 import type { ProposalState } from '../proposal-state/machine.ts';
 import { grantsTo } from '../proposal-state/seats.ts';
+import { isOvertakenElection } from './elections.queries.ts';
 import type { GovernanceTables, ProposalRow } from './protocol-status.queries.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 
@@ -30,13 +31,13 @@ const listKeptGrants = (row: ProposalRow) =>
 export const isWhollyForgone = (row: ProposalRow): boolean => row.forgone !== null && listKeptGrants(row).length === 0;
 
 /** Once an election has given its orders, its winners take office at once. */
-export const wonTermsOf = (row: ProposalRow): WonTerm[] =>
-  WON_STATES.includes(row.state) && row.orders === null
+export const wonTermsOf = (tables: GovernanceTables, row: ProposalRow): WonTerm[] =>
+  WON_STATES.includes(row.state) && row.orders === null && !isOvertakenElection(tables, row)
     ? listKeptGrants(row).map(({ person, role }) => ({ person, role, proposal: row.key }))
     : [];
 
-export const listWonTerms = ({ proposal }: GovernanceTables): WonTerm[] =>
-  WON_STATES.flatMap((state) => [...proposal.scan({ state })]).flatMap(wonTermsOf);
+export const listWonTerms = (tables: GovernanceTables): WonTerm[] =>
+  WON_STATES.flatMap((state) => [...tables.proposal.scan({ state })]).flatMap((row) => wonTermsOf(tables, row));
 
 /** The ids of the votes that are yet to give this person this role. */
 export const findVotesWon = (terms: readonly WonTerm[], { person, role }: Omit<WonTerm, 'proposal'>): string[] =>

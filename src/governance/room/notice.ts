@@ -54,7 +54,7 @@ export const findListingTime = ({ item }: SessionTables, session: string, propos
 function findTextAdmittedAt({ proposal }: GovernanceTables, row: ProposalRow, moment: Instant) {
   let then: ProposalRow | undefined = row;
   while (then && then.standsSince > moment) then = proposal.getAt(row.key, then.since - 1);
-  return then?.shown === 'public' ? then : undefined;
+  return then?.shown === 'community' ? undefined : then;
 }
 
 function hasOnlyGainedCandidates(before: ProposalRow, now: ProposalRow, rules: Rules): boolean {

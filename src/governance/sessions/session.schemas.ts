@@ -107,7 +107,11 @@ export const agreementRow = rowOf(
   tables.agreement,
   {
     key: { format: 'uuid', description: 'The agreement’s id.' },
-    state: { enum: AGREEMENT_STATES, description: '`standing` names no member and no day, so nothing is left to do.' },
+    state: {
+      enum: AGREEMENT_STATES,
+      description:
+        '`standing` names no member and no day, so nothing is left to do. `not-in-force`: its `decision` has not taken effect, or has ended.',
+    },
     text: 'What was agreed.',
     who: 'Id of the member who does it, if that was said.',
     due: 'The day by which it is to be done, if that was said.',
@@ -116,6 +120,7 @@ export const agreementRow = rowOf(
     tickedBy: 'Id of the person who ticked it as done.',
     replaces: 'Id of the earlier agreement that it replaces, once its minutes are approved.',
     replacedBy: 'Id of the later agreement that has replaced it.',
+    decision: 'Id of the council’s proposal that it carries out, if it has that proposal’s words.',
   },
   {
     approvedIn: makeNullable(text(approval.approvedIn)),

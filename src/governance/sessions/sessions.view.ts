@@ -2,10 +2,13 @@
 import type { CharterEvent } from '#community';
 import { defined, instantOf } from '#kernel';
 import { view, type RowsOf } from '#runtime';
+import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
+import type { TableVoteEvent } from '../proposal-state/table-vote.ts';
 import { presenceKey } from '../voting/presence.rows.ts';
 import { evolveAttendee, INITIAL_ATTENDEE, type AttendeeEvent } from './minutes/attendee.ts';
 import type { MinutesEvent } from './minutes/minutes.events.ts';
 import { minutesProjection, minutesTables, textProjection } from './minutes/minutes.rows.ts';
+import { taskProjection } from './minutes/tasks.rows.ts';
 import type { AgendaItem, SessionEvent } from './session.events.ts';
 import { noteKey, sessionTables } from './sessions.tables.ts';
 
@@ -64,11 +67,13 @@ const NOTHING_YET = {
   council: false,
 };
 
-export const sessionsView = view<SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent>()({
+export const sessionsView = view<
+  SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent | ProposalEvent | TableVoteEvent
+>()({
   name: 'sessions',
-  version: 12,
+  version: 13,
   tables,
-  parts: [textProjection, minutesProjection],
+  parts: [textProjection, minutesProjection, taskProjection],
   project: {
     SessionConvened({ data, time }, rows) {
       const { session, by, kind, title, place, reasons, beginsAt, endsAt, agenda, series, follows, secretary } = data;

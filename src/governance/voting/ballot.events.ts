@@ -16,7 +16,7 @@ export type InRound = {
 type Entered = {
   /**
    * Set if the voter has no sign-in: the steward who entered the ballot, and the one who confirmed it. In a vote at the
-   * council’s table, the two councillors who vouched for its record.
+   * council’s table, the first and the last councillor who confirmed its record.
    */
   readonly enteredBy?: readonly [string, string];
   /** Set if it repeats the record of a vote at the council’s table. */

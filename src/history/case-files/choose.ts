@@ -1,8 +1,10 @@
 // Selects the log entries for a case file. The "story" entries show what happened, and the others are needed to
 // recompute the outcome. Entries that the reader may not see are left out.
+import type { LoadNow } from '#community';
+import { isAccusation } from '#governance';
 import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer, readsCommunity } from '#kernel';
-import { readStreamEvents, type Inquiry } from '#runtime';
+import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';
 import { deriveFindings, subjectOfCase, type Findings } from './findings.ts';
 import { filterLog, limitLog, ReadTooMuch } from './partial-log.ts';
@@ -30,7 +32,7 @@ export interface Selection {
 interface CaseFileRequest {
   readonly subject: Subject;
   /** A function cannot be sent to a worker thread, so `isInvolved` gives its answer for the subject. */
-  readonly viewer: Omit<Viewer, 'isInvolvedIn'>;
+  readonly viewer: Omit<Viewer, 'isInvolvedIn' | 'isAccusation'>;
   readonly isInvolved: boolean;
 }
 
@@ -40,11 +42,17 @@ const ANY_MEMBER: Viewer = { linked: true, member: true, roles: [], parties: [] 
  * Case files get passed on, so the viewer's rights are capped at an ordinary member's. Entries for officers only, or
  * for this member only, are left out.
  */
-function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest): Viewer {
+function limitToMemberRights({ subject, viewer, isInvolved }: CaseFileRequest, whole: WholeLog): Viewer {
   const { person, linked, member, parties, decisionsArePublic } = viewer;
   if (readsCommunity(viewer)) return ANY_MEMBER;
   const isInvolvedIn = (proposal: string): boolean => isInvolved && proposal === subject.id;
-  return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, isInvolvedIn };
+  const accusations = new Map<string, boolean>();
+  const load: LoadNow = (fold, stream) => readStreamEvents<never>(whole, stream).reduce(fold.evolve, fold.initial);
+  const checks = {
+    isInvolvedIn,
+    isAccusation: (id: string) => accusations.get(id) ?? accusations.set(id, isAccusation(id, load)).get(id) === true,
+  };
+  return { ...defined({ person, decisionsArePublic }), linked, member, roles: [], parties, ...checks };
 }
 
 /**
@@ -98,7 +106,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
   name: 'case-file-entries',
   answer(whole, request) {
     const { subject } = request;
-    const reader = limitToMemberRights(request);
+    const reader = limitToMemberRights(request, whole);
     const view = reader.member ? 'member' : 'limited';
     const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
     const taken = new Map<number, Recorded>();

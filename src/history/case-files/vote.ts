@@ -19,8 +19,9 @@ import {
   type UnsealingEvent,
   type BallotEvent,
   type TableVote,
-  WITNESSES_NEEDED,
+  MIN_WITNESSES,
   evolveTableVote,
+  isSettledBy,
   isTableVoteEvent,
   listStandingVotes,
   tookPart,
@@ -136,16 +137,19 @@ const readRecord = (log: WholeLog, proposal: string, round: number): TableVote |
     .filter(({ data }) => data.round === round)
     .reduce<TableVote | undefined>(evolveTableVote, undefined);
 
-/** Whether two councillors who took part vouched for a record of the whole council, and the ballots repeat it. */
+/** Whether enough councillors confirmed a record of the whole council, and the ballots repeat it. */
 function ballotsMatchRecord(log: WholeLog, proposal: string, { round, frozen, certificate }: CertifiedVote): boolean {
   const record = readRecord(logUpTo(log, certificate.pollsClosedAt), proposal, round);
   if (record?.state !== 'counted') return false;
-  const witnesses = new Set(record.witnesses.filter((one) => tookPart(record, one)));
+  const witnesses = [...new Set(record.witnesses)];
+  const isConfirmed = record.restsOnTwo
+    ? witnesses.filter((one) => tookPart(record, one)).length >= MIN_WITNESSES
+    : isSettledBy(record, witnesses);
   const ballots = [...log.events<BallotEvent>(['BallotCast'], frozen.at.position, certificate.pollsClosedAt)]
     .filter(({ data }) => data.proposal === proposal)
     .map(({ data }) => ({ person: data.voter, vote: data.choice }));
   return (
-    witnesses.size >= WITNESSES_NEEDED &&
+    isConfirmed &&
     hasSameContent(
       record.votes.map(({ person }) => person),
       frozen.councillors ?? [],

@@ -3,6 +3,7 @@
 import {
   listActsOfPerson,
   admissionsOf,
+  awaitsSteward,
   isEligibleForNewRolls,
   listImportsAwaiting,
   readMember,
@@ -249,7 +250,7 @@ function listStewardWork(
   const applied = community.member.list({ where: { status: 'applied' }, order: 'newest', limit: MAX_ROWS }).rows;
   const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MAX_ROWS }).rows;
   return {
-    applications: applied.map(({ key }) => key),
+    applications: applied.map(({ key }) => key).filter((applicant) => awaitsSteward(community, applicant, person)),
     proposals: proposalsAwaitingAdmission(governance, viewer, MAX_ROWS).map(toTitledProposal),
     freezes: freezes.map(toTitledProposal),
     appeals: listAppealsForSteward(

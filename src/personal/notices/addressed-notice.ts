@@ -26,7 +26,6 @@ export interface Facts {
     | 'councilMeets'
     | 'repeatsMembers'
     | 'comesSecond'
-    | 'atTable'
     | 'unanswered'
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */

@@ -35,7 +35,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     'council-vote': pair<{ title: string; mark: string }>(
       'Check the record of the council’s vote: {title}',
-      'The council’s vote on “{title}” has been recorded. You are recorded as: {mark}. It counts once two councillors who took part have confirmed it. If the record is wrong about you, say so on its page at once: it can take effect three days after that.',
+      'The council’s vote on “{title}” has been recorded. You are recorded as: {mark}. Please confirm that on its page, or say that it is wrong. The vote counts only once enough councillors have confirmed their own.',
     ),
     objection: pair<{ title: string }>(
       'Your vote is in question: {title}',
@@ -166,8 +166,6 @@ export const letterWordsIn = translatable('letters', {
     unanswered: 'Nobody has answered yet. If you can come, say so there.',
     councilVotes: 'The council decides this, and you are on it.',
     councilDecided: 'This was a vote of the council. Any member can ask the members to end what it decided.',
-    atTable:
-      'The council voted at its table. For three days a councillor can still disown the record, which can undo this result. Any member can ask the members to end what the council decided.',
     councilVoted: 'This was a vote of the council.',
     repeatsMembers: 'The members have ended or rejected something with this title or text within the last year.',
     comesSecond:
@@ -189,7 +187,7 @@ export const letterWordsIn = translatable('letters', {
     ),
     disowned: pair<{ title: string }>(
       'Your record was disowned: {title}',
-      'A councillor says that your record of the vote on “{title}” is wrong about them. Its page says who, and whether the record still stands.',
+      'A councillor says that your record of the vote on “{title}” is wrong about them. Its page says who, and whether the record can still count.',
     ),
   },
   undecided: pair<{ title: string }>(

@@ -234,8 +234,6 @@ export const faults: Readonly<Record<string, string> & Record<'missing' | 'other
     'If ballots are usually sealed or secret, a late swing cannot extend a vote, and secret votes cannot be delegated. Turn those settings off first, or keep ballots open.',
   emergencyClash:
     'An emergency meeting needs a higher majority than an ordinary vote. Raise that one first, or keep the ordinary one lower.',
-  admissionClash:
-    'Admitting a member cannot take more stewards than the minimum number in office. Change the other setting first.',
   ratifyingClash:
     'An emergency decision would end before an ordinary vote could ratify it. Keep ordinary votes shorter, or let emergency decisions last longer.',
   other: 'This is not right yet.',

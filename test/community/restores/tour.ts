@@ -1,5 +1,5 @@
 // A tour of the record of a restore. It has no route: only a starting service sends its command.
-import { leaveRestoreMarker, recordRestore } from '#app/backups/restore-marker.ts';
+import { leaveRestoreMarker, readRestoreMarker, recordRestore } from '#app/backups/restore-marker.ts';
 import { EVERYBODY } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
 
@@ -9,6 +9,6 @@ export const restores: CastTour = {
   async walk(town) {
     const { service } = town.service;
     leaveRestoreMarker(service.config.data, await town.head(), town.in({}));
-    await recordRestore(service);
+    await recordRestore(service, readRestoreMarker(service.config.data)!);
   },
 };

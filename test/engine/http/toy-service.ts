@@ -284,7 +284,7 @@ export async function openToyService({
     clock,
     observer: metrics,
   });
-  const standing = new Standing(log, executor.folds, clock, () => false);
+  const standing = new Standing(log, executor.folds, clock, { isInvolved: () => false, isAccusation: () => false });
   let edge: Edge | undefined;
   const http = HttpModule.of({
     log,

@@ -43,7 +43,7 @@ describe('whoever recorded a vote', () => {
     const { at, record } = await recorded('Dogs');
     await h.does(h.paz, `POST ${at}/council-vote/disowning`, { record });
     expect(await countLetters('Your record was disowned: Dogs')).toBe(1);
-    expect(await h.sees(h.zara, '/')).toContain('“Dogs” was disowned, but still stands');
+    expect(await h.sees(h.zara, '/')).toContain('“Dogs” was disowned by a councillor');
     await h.does(h.iva, `POST ${at}/council-vote/disowning`, { record });
     expect(await countLetters('Your record was disowned: Dogs')).toBe(2);
     expect(await h.sees(h.zara, '/')).toContain('“Dogs” was disowned, and does not count');
@@ -52,7 +52,8 @@ describe('whoever recorded a vote', () => {
   test('hears of no lapse if it is counted, or if she takes it back', async () => {
     const [counted, withdrawn] = [await recorded('Cats'), await recorded('Mice')];
     await h.passes({ days: 2 });
-    await h.does(h.oren, `POST ${counted.at}/council-vote/confirmation`, { record: counted.record });
+    for (const one of [h.oren, h.iva])
+      await h.does(one, `POST ${counted.at}/council-vote/confirmation`, { record: counted.record });
     await h.does(h.zara, `POST ${withdrawn.at}/council-vote/withdrawal`, { record: withdrawn.record });
     await h.passes({ days: 4 });
     expect(await countLetters('Your record has lapsed')).toBe(0);
@@ -64,9 +65,9 @@ describe('whoever recorded a vote', () => {
     ['a vote by ballot is called', ({ at }) => h.does(h.oren, `POST ${at}/freeze`)],
     ['the proposal is withdrawn', ({ at }) => h.does(h.mara, `POST ${at}/withdrawal`)],
     ['30 days pass', () => h.passes({ days: 30 })],
-    ['the only other witness leaves', () => h.does(h.paz, 'POST /membership/resignation')],
+    ['a councillor whose Yes it needs leaves', () => h.does(h.paz, 'POST /membership/resignation')],
   ])('is told once that it has lapsed when %s', async (title, lapses) => {
-    const vote = await recorded(title, 'yes absent absent absent yes');
+    const vote = await recorded(title, 'yes absent absent yes yes');
     await h.passes({ days: 2 });
     expect(await countLetters(`Your record has lapsed: ${title}`)).toBe(0);
     await lapses(vote);

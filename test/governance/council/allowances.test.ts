@@ -145,6 +145,8 @@ describe('the members', () => {
   });
 
   test('are not told that both of two rivals take effect', async () => {
+    await h.carries('members', { kind: 'change-rules', rules: { contest: { close: { days: 2 } } } });
+    await h.passes({ days: 3 });
     const brass = await h.material();
     const first = await h.admitted('council', keeps('brass', brass));
     const second = await h.makes(
@@ -158,7 +160,7 @@ describe('the members', () => {
     for (const proposal of [first, second]) {
       const at = `/proposals/${proposal}/council-vote`;
       const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes yes yes absent'));
-      await h.does(h.oren, `POST ${at}/confirmation`, { record });
+      for (const one of [h.oren, h.iva]) await h.does(one, `POST ${at}/confirmation`, { record });
       await h.passes({ minutes: 1 });
     }
     expect(await h.sees(h.rui, `/proposals/${first}`)).not.toContain('It will not take effect');

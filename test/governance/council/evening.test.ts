@@ -1,5 +1,6 @@
 // The forms of a council's evening: attendance, a vote under its item, its task, and vouching for all votes at once.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { Townsperson } from '../../support/person.ts';
 import { browserOf, type Browser } from '../../support/plain-browser.ts';
 import { openHall, type Hall } from './hall.ts';
 
@@ -55,6 +56,12 @@ async function findRecord(title: string) {
   );
 }
 
+async function confirms(title: string, ...councillors: Townsperson[]) {
+  const { proposal, record } = await findRecord(title);
+  for (const one of councillors) await h.does(one, `POST /proposals/${proposal}/council-vote/confirmation`, { record });
+  return proposal;
+}
+
 async function listTasks(session: string) {
   const { rows } = await h.reads<{ rows: { session: string }[] }>(h.zara, '/agreements?limit=100');
   return rows.filter((row) => row.session === session);
@@ -102,6 +109,23 @@ describe('a decision’s task', () => {
       expect(text).toContain('responsible: Kim');
       expect(text.split('Corrected during')[0]?.split('before winter')).toHaveLength(2);
     }
+  });
+
+  test('starts when its decision takes effect, and ends with it', async () => {
+    const [title, { session, at, records }] = ['Buy a van for €9,000', await meets()];
+    await records(title, { who: h.noor.id });
+    const expectTask = async (state: string) => {
+      expect(await listTasks(session)).toMatchObject([{ state }]);
+      expect(JSON.stringify(await h.reads(h.noor, '/agreements?state=to-do')).includes(title)).toBe(state === 'to-do');
+    };
+    await expectTask('not-in-force');
+    expect(await h.sees(h.oren, `${at}/council-votes/confirmation`)).toMatch(/van.*Task: Noor/);
+    const proposal = await confirms(title, h.oren, h.iva);
+    await h.passes({ days: 2 });
+    await expectTask('to-do');
+    await h.carries('members', { kind: 'resolution', ends: proposal });
+    await h.passes({ days: 2 });
+    await expectTask('not-in-force');
   });
 
   test('is not noted if the vote failed', async () => {
@@ -195,6 +219,7 @@ test('a councillor vouches for an evening at once, and a record that changed mea
   const { at, fee, records } = await meets();
   await records('Oil the gate');
   await records('The fee is €5', { item: fee });
+  await confirms('The fee is €5', h.iva);
   const oren = await browserOf(h.service, h.oren.id);
   const path = `${at}/council-votes/confirmation`;
   const { tasks } = await h.reads<{ tasks: { href: string }[] }>(h.oren, '/my-page');
@@ -206,7 +231,7 @@ test('a councillor vouches for an evening at once, and a record that changed mea
     path,
     shown.map(([, name = '', value = '']): [string, string] => [name, value]),
   );
-  expect(text).toMatch(/You could not vouch for “.?Oil the gate.?”\./);
+  expect(text).toMatch(/You could not confirm “.?Oil the gate.?”\./);
   expect(await findRecord('Oil the gate')).toMatchObject({ state: 'waiting' });
   expect(await findRecord('The fee is €5')).toMatchObject({ state: 'counted', item: fee });
 });

@@ -118,7 +118,7 @@ function targetOf(h: Hall, { kind, code, n }: Step, called: readonly Called[]): 
   return kind === 'mandate' ? pick(CODES.filter((other) => other !== code)) : earlier('resolve', 'replace');
 }
 
-/** Everybody who is in office is recorded as saying yes, until all but Zara disown that. */
+/** Everybody who is in office is recorded as saying yes, and all but Zara confirm or disown that. */
 async function triesAtTable(h: Hall, id: string, { how }: Step, seen: Set<string>): Promise<string | undefined> {
   const entered = await h.tries(h.zara, 'POST /sessions/past', {
     title: 'Council',
@@ -138,10 +138,9 @@ async function triesAtTable(h: Hall, id: string, { how }: Step, seen: Set<string
   const { status, body } = await records(councillors.map((one) => one.id));
   if (status >= 400) return void seen.add(String(body['name']));
   const others = councillors.filter((one) => one !== h.zara);
-  await h.does(others[0]!, `POST ${at}/confirmation`, { record: body['id'] });
-  await h.passes({});
+  const answer = how === 'table' ? 'confirmation' : 'disowning';
+  for (const one of others) await h.tries(one, `POST ${at}/${answer}`, { record: body['id'] });
   if (how === 'table') return id;
-  for (const one of others) await h.tries(one, `POST ${at}/disowning`, { record: body['id'] });
   expect(await h.shown(id)).toMatchObject({ state: 'deliberation' });
   return void seen.add('disowned');
 }
@@ -278,13 +277,13 @@ test('what the members forbid stays forbidden, what they allow stays allowed, an
   expect([...seen]).toEqual(expect.arrayContaining([...yielded, 'by table', 'by ballot', 'disowned', 'resigned']));
 }, 400_000);
 
-test('a record counts only if it met the rules when it was made, and never by those who had left alone', async () => {
+test('a record counts only with a majority’s own confirmations, and one steward alone adds no voter', async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(fc.array(evening, { minLength: 12, maxLength: 12 }), (evenings) => playEvenings(evenings, seen)),
     { numRuns: THOROUGH ? 8 : 3, examples: [[FORGERIES]], endOnFailure: true },
   );
-  const refused = ['CouncilHasChanged', 'NoPowersThen', 'vouching SittingWitnessNeeded', 'vouching NotForCouncil'];
+  const refused = ['CouncilHasChanged', 'NoPowersThen', 'two were too few', 'vouching NotForCouncil'];
   expect([...seen]).toEqual(
     expect.arrayContaining([...refused, 'vouching MembersOnly', 'enacted', 'a leaver vouched']),
   );

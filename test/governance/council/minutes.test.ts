@@ -90,7 +90,7 @@ describe('a council’s minutes', () => {
     expect(forVisitors).toMatch(/Bees Not confirmed yet/);
     expect(forVisitors).not.toMatch(/We keep bees|We mend|Zara|Noor|3 yes/);
     await h.passes({ days: 2 });
-    await gutter.answers(h.oren, 'confirmation');
+    for (const one of [h.oren, h.iva]) await gutter.answers(one, 'confirmation');
     for (const copy of await copiesOf(session)) {
       expect([GUTTER, result, '3 yes, 2 no, 0', 'Not confirmed yet'].map((words) => timesIn(copy, words))).toEqual([
         1, 1, 1, 1,
@@ -233,10 +233,24 @@ describe('a council approves its minutes', () => {
     const later = await meets([]);
     await later.closes();
     expect(await isAsked(h.oren, voted)).toBe(true);
-    await (await voted.decides('Yacht', 'We buy a yacht', 'yes yes yes no no')).answers(h.iva, 'confirmation');
+    const yacht = await voted.decides('Yacht', 'We buy a yacht', 'yes no yes yes no');
+    for (const one of [h.iva, h.noor]) await yacht.answers(one, 'confirmation');
     expect(await isAsked(h.oren, voted)).toBe(false);
     await h.does(h.zara, `POST ${noted.at}/agreements`, { text: 'We buy a ladle' });
     await approves(h.oren, noted.session, later.session, 'NotALaterSession');
+  });
+
+  test('not on the word of the councillor who recorded its votes', async () => {
+    const [proposal, earlier] = [await h.admitted('council'), await meets([])];
+    const path = `POST /proposals/${proposal}/council-vote`;
+    const record = await h.makes(h.oren, path, h.marked(earlier.session, 'yes yes yes no no'));
+    for (const one of [h.zara, h.iva]) await h.does(one, `${path}/confirmation`, { record });
+    await earlier.closes();
+    const later = await meets([]);
+    await later.closes();
+    expect([await isAsked(h.oren, earlier), await isAsked(h.iva, earlier)]).toEqual([false, true]);
+    await approves(h.oren, earlier.session, later.session, 'WroteTheMinutes');
+    await approves(h.iva, earlier.session, later.session);
   });
 
   test('on no page while a record of that meeting waits', async () => {
@@ -246,11 +260,11 @@ describe('a council approves its minutes', () => {
     const later = await meets([]);
     const browser = await browserOf(h.service, h.oren.id);
     const form = `${earlier.at}/approval?in=${later.session}`;
-    expect(await h.sees(h.oren, later.at)).toContain('still waits for a councillor to vouch for it');
+    expect(await h.sees(h.oren, later.at)).toContain('still waits for councillors to confirm it');
     expect((await browser.open(later.at)).html).not.toContain(form);
-    expect((await browser.open(form)).text).toMatch(/still waits for a councillor(?!.*Yes, we approved them)/);
+    expect((await browser.open(form)).text).toMatch(/still waits for councillors(?!.*Yes, we approved them)/);
     expect(await isAsked(h.oren, earlier)).toBe(false);
-    await gutter.answers(h.iva, 'confirmation');
+    for (const one of [h.oren, h.iva]) await gutter.answers(one, 'confirmation');
     expect(await isAsked(h.oren, earlier)).toBe(true);
     expect((await browser.open(later.at)).html).toContain(form);
     expect(await h.sees(h.oren, form)).toContain('Yes, we approved them');

@@ -1,6 +1,7 @@
 // A council votes only while it is in office, and one council follows another on a set day.
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { Townsperson } from '../../support/person.ts';
+import { differingViews } from '../../support/rebuilt.ts';
 import { openHall, type Hall } from './hall.ts';
 
 let h: Hall;
@@ -52,6 +53,39 @@ describe('a councillor who leaves office', () => {
     await h.passes({ days: 1 });
     expect([await stateOf(near), await stateOf(lost)]).toEqual(['deliberation', 'failed']);
     expect(await h.sees(h.rui, `/proposals/${near}`)).toContain('could have carried it');
+  });
+});
+
+describe('a second election for the same seats', () => {
+  async function listStewards() {
+    const roles = await Promise.all(h.members.map((one) => h.reads<{ roles: string[] }>(one, '/my-page')));
+    return h.members.filter((_, n) => roles[n]?.roles.includes('steward')).map(({ id }) => id);
+  }
+  const idsOf = (people: readonly Townsperson[]) => people.map(({ id }) => id);
+
+  test.each([
+    ['have begun', {}, { days: 10 }],
+    ['begin on the same day', { days: 10 }, { days: 10 }],
+    ['would begin later', { days: 20 }, { days: 10 }],
+  ])('ends the first one’s terms that %s', async (_, first, second) => {
+    const from = (wait: { days?: number }) => (wait.days ? { from: h.in(wait) } : {});
+    const terms = [from(first), from(second)] as const;
+    const [earlier, later] = [
+      await h.voting('members', election([h.zara, h.kim, h.lee], terms[0])),
+      await h.voting('members', election([h.zara, h.mara, h.rui], terms[1])),
+    ];
+    for (const proposal of [earlier, later]) await h.votes(proposal, h.members, 'option-0,option-1,option-2');
+    for (const days of [1, 4, 6, 14]) await h.passes({ days });
+    expect(await listStewards()).toEqual(idsOf([h.zara, h.mara, h.rui]));
+    expect(await differingViews(h.service.data)).toEqual([]);
+  });
+
+  test('only adds seats if it replaces nobody', async () => {
+    await elects([h.zara, h.kim, h.lee], {});
+    const adding = await h.voting('members', { ...election([h.mara, h.rui], {}), replacesHolders: undefined });
+    await h.votes(adding, h.members, 'option-0,option-1');
+    await h.passes({ days: 3 });
+    expect(await listStewards()).toEqual(idsOf([h.zara, h.kim, h.lee, h.mara, h.rui]));
   });
 });
 

@@ -20,13 +20,13 @@ async function recorded(marks: string, measure: object = RESOLUTION) {
   const answers = (who: Townsperson, how: string) => h.does(who, `POST ${at}/${how}`, { record });
   const refuses = (name: string, who: Townsperson, how: string) =>
     h.refuses(name, who, `POST ${at}/${how}`, { record });
-  return { proposal, session, at, answers, refuses };
+  return { proposal, session, at, record, answers, refuses };
 }
 
-/** Oren is its second witness. */
+/** Oren and Iva confirm their marks too. */
 async function confirmed(...what: Parameters<typeof recorded>) {
   const vote = await recorded(...what);
-  await vote.answers(h.oren, 'confirmation');
+  for (const one of [h.oren, h.iva]) await vote.answers(one, 'confirmation');
   await h.passes({});
   return vote;
 }
@@ -51,19 +51,19 @@ async function roundsInFile(proposal: string) {
 }
 
 describe('a vote at the table', () => {
-  beforeAll(async () => void (h = await openHall({ disputes: { arbiters: 3, ruling: { days: 3 } } })));
+  beforeAll(async () => void (h = await openHall()));
   afterAll(() => h.close());
 
-  test('counts once two who took part vouch for it, and takes effect three days later', async () => {
+  test('counts only once a majority has confirmed its own Yes, so two cannot invent a meeting', async () => {
     const { proposal, answers, refuses } = await recorded('yes yes yes stepped-out absent');
     await refuses('RecordAnsweredAlready', h.zara, 'confirmation');
-    for (const bystander of [h.noor, h.paz, h.mara]) await refuses('TookNoPart', bystander, 'confirmation');
+    await refuses('NotAtTheTable', h.mara, 'confirmation');
+    for (const one of [h.oren, h.noor, h.paz]) await answers(one, 'confirmation');
     await h.passes({ days: 5 });
     expect(await stateOf(proposal)).toBe('deliberation');
-    await answers(h.oren, 'confirmation');
-    await h.passes({ hours: 71 });
-    expect(await stateOf(proposal)).toBe('contestable');
-    await h.passes({ hours: 1 });
+    expect(await h.sees(h.rui, `/proposals/${proposal}`)).toContain('Not confirmed yet: Iva.');
+    await answers(h.iva, 'confirmation');
+    await h.passes({ days: 2 });
     expect(await h.shown(proposal)).toMatchObject({
       state: 'enacted',
       certificate: { council: true, atTable: true, roll: 5, yes: 3, no: 0 },
@@ -72,11 +72,12 @@ describe('a vote at the table', () => {
     expect(await roundsChecked({ url: h.url, token: h.rui.token }, proposal)).toEqual(['ballots']);
   });
 
-  test('needs two more witnesses if its recorder stepped out', async () => {
+  test('needs three others if its recorder stepped out', async () => {
     const { proposal, answers } = await confirmed('stepped-out yes yes yes absent');
     expect(await stateOf(proposal)).toBe('deliberation');
-    await answers(h.iva, 'confirmation');
-    expect(await stateOf(proposal)).toBe('contestable');
+    await answers(h.noor, 'confirmation');
+    await h.passes({ days: 2 });
+    expect(await stateOf(proposal)).toBe('enacted');
   });
 
   test('tells each councillor how they are recorded', async () => {
@@ -90,7 +91,7 @@ describe('a vote at the table', () => {
     await h.passes({ days: 3 });
     const paths = [`/proposals/${proposal}`, `/proposals/${proposal}/recount`, `/sessions/${session}/minutes`];
     for (const path of [...paths, '/council'])
-      expect(await h.sees(h.rui, path)).toMatch(/at the table.*(Zara and Oren|Oren, Zara)/);
+      expect(await h.sees(h.rui, path)).toMatch(/at the table.*(Zara, Oren and Iva|Iva, Oren, Zara)/);
     expect(await h.sees(h.rui, `/sessions/${session}/minutes`)).toMatch(/No: Noor.*Stepped out: Paz/);
     for (const path of paths) expect(await h.sees(undefined, path)).not.toMatch(/Zara|Oren|Noor|Paz|without a sign-in/);
     const { heldAt } = await h.reads<{ heldAt: string }>(h.rui, `/proposals/${proposal}/council-vote`);
@@ -104,9 +105,11 @@ describe('a vote at the table', () => {
     await h.refuses('MembersOnly', h.rana, `GET /proposals/${proposal}/council-vote`);
   });
 
-  test('goes back to discussion when a yes that it needed is disowned, and can be recorded again', async () => {
-    const { proposal, session, at, answers } = await confirmed('yes yes yes no no');
+  test('cannot count once a Yes that it needs is disowned, and can be recorded again', async () => {
+    const { proposal, session, at, answers, refuses } = await recorded('yes yes yes no no');
+    await answers(h.oren, 'confirmation');
     await answers(h.iva, 'disowning');
+    await refuses('RecordChanged', h.iva, 'confirmation');
     await h.passes({ days: 4 });
     expect(await stateOf(proposal)).toBe('deliberation');
     for (const path of [`/proposals/${proposal}`, `/sessions/${session}/minutes`]) {
@@ -114,63 +117,32 @@ describe('a vote at the table', () => {
       expect(text).toContain('Iva said: “That was not my vote.”');
       expect(text).not.toContain('Carried');
     }
-    expect(await h.sees(h.rui, `/proposals/${proposal}`)).not.toContain('The vote opened');
     expect(await h.sees(h.zara, '/')).toContain('was disowned, and does not count');
-    const decided = await h.reads<{ rows: object[] }>(
-      h.rui,
-      '/proposals?decidedBy=council&from=2147-01-01&to=2147-12-31',
-    );
-    expect(decided.rows).not.toContainEqual(expect.objectContaining({ key: proposal }));
-    await h.does(h.zara, `POST ${at}`, h.marked(session, 'yes yes absent no no'));
-    await h.refuses('YesWasDisowned', h.zara, `POST ${at}`, h.marked(session, 'yes yes yes no no'));
     const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes no yes no'));
-    await h.does(h.noor, `POST ${at}/confirmation`, { record });
+    for (const one of [h.oren, h.noor]) await h.does(one, `POST ${at}/confirmation`, { record });
     await h.passes({ days: 3 });
     expect(await stateOf(proposal)).toBe('enacted');
     expect(await roundsInFile(proposal)).toMatchObject([
-      { agrees: true, voidedBy: 'Disowned' },
-      { agrees: true, table: { witnesses: [h.zara.id, h.noor.id] } },
+      { agrees: true, table: { witnesses: [h.zara.id, h.oren.id, h.noor.id] } },
     ]);
   });
 
-  test('stands if the outvoted disown it, or if a majority is left', async () => {
-    const { proposal, answers, refuses } = await confirmed('yes yes yes yes no');
-    for (const one of [h.paz, h.noor]) await answers(one, 'disowning');
-    await refuses('RecordAnsweredAlready', h.noor, 'disowning');
-    await refuses('NotAtTheTable', h.mara, 'disowning');
-    expect(await h.sees(h.rui, `/proposals/${proposal}`)).toContain('That leaves 3 yes votes of 5');
-    await h.passes({ days: 3 });
-    expect(await stateOf(proposal)).toBe('enacted');
-  });
-
-  test('that was lost is reopened by any councillor who disowns it', async () => {
+  test('that was lost needs enough marks to rule out a majority, those of the absent included', async () => {
     const { proposal, answers } = await confirmed('no no yes yes absent');
-    expect(await stateOf(proposal)).toBe('failed');
-    await answers(h.paz, 'disowning');
     expect(await stateOf(proposal)).toBe('deliberation');
+    await answers(h.paz, 'confirmation');
+    await h.passes({});
+    expect(await stateOf(proposal)).toBe('failed');
   });
 
-  test('can be corrected before it is confirmed, and taken back by its recorder during the wait', async () => {
+  test('can be corrected or taken back by its recorder until it counts', async () => {
     const { proposal, session, at, refuses } = await recorded('yes yes no no no');
     const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, 'yes yes yes no no'));
     await refuses('RecordChanged', h.oren, 'confirmation');
     await h.does(h.oren, `POST ${at}/confirmation`, { record });
-    await h.passes({ days: 1 });
     await h.refuses('NotTheRecorder', h.oren, `POST ${at}/withdrawal`, { record });
     await h.does(h.zara, `POST ${at}/withdrawal`, { record });
-    await h.passes({ days: 3 });
-    expect(await stateOf(proposal)).toBe('deliberation');
-  });
-
-  test('takes its open disputes with it when it is disowned', async () => {
-    const { proposal, answers } = await confirmed('yes yes yes no no');
-    const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
-    const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
-    await answers(h.iva, 'disowning');
-    await h.passes({ days: 7 });
-    const path = `/proposals/${proposal}/disputes/${dispute}`;
-    expect(await h.reads(h.rui, path)).toMatchObject({ state: 'lapsed' });
-    await h.sees(h.rui, path);
+    await h.refuses('RecordChanged', h.iva, `POST ${at}/confirmation`, { record });
     expect(await stateOf(proposal)).toBe('deliberation');
   });
 
@@ -192,10 +164,11 @@ describe('a vote at the table', () => {
     await expect(approvesMinutes(session, { council: true }, h.councillors)).rejects.toThrow('VoteStillWaits');
   });
 
-  test('gives way to what the members decide during its wait', async () => {
+  test('gives way to what the members decide before it is confirmed', async () => {
     const lead = await h.material();
-    const { proposal } = await confirmed('yes yes yes yes yes', keeps('lead', lead));
+    const { proposal, at, record } = await recorded('yes yes yes yes yes', keeps('lead', lead));
     const theirs = await h.carries('members', keeps('lead', lead, { exceptions: [h.meridian] }));
+    for (const one of [h.oren, h.iva]) await h.tries(one, `POST ${at}/confirmation`, { record });
     await h.passes({ days: 3 });
     expect(await stateOf(proposal)).not.toBe('enacted');
     expect(await h.reads(h.zara, '/protocols/lead')).toMatchObject({ proposal: theirs });
@@ -224,6 +197,28 @@ describe('a vote at the table', () => {
   });
 });
 
+test('a counted record stands while members can dispute it, and its recorder judges that only as a last resort', async () => {
+  h = await openHall({ contest: { close: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 3 } } });
+  try {
+    const { proposal, answers, refuses } = await confirmed('yes yes yes yes no');
+    for (const one of [h.paz, h.noor]) await answers(one, 'disowning');
+    await refuses('RecordAnsweredAlready', h.iva, 'disowning');
+    await refuses('RecordIsFinal', h.zara, 'withdrawal');
+    expect(await h.sees(h.rui, `/proposals/${proposal}`)).toContain('Noor said: “That was not my vote.”');
+    const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
+    const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
+    const { lot: draw } = await h.reads<{ lot: { arbiters: string[] } }>(
+      h.rui,
+      `/proposals/${proposal}/disputes/${dispute}`,
+    );
+    const { arbiters } = draw;
+    expect(arbiters).toHaveLength(3);
+    expect(arbiters).not.toContain(h.zara.id);
+  } finally {
+    await h.close();
+  }
+});
+
 describe('a record that waits', () => {
   beforeEach(async () => void (h = await openHall()));
   afterEach(() => h.close());
@@ -233,43 +228,43 @@ describe('a record that waits', () => {
     for (const one of [h.noor, h.paz]) await h.resigns(one);
     await h.refuses('NotEveryCouncillor', h.zara, `POST ${at}`, h.marked(session, 'yes yes no'));
     await h.refuses('CouncilHasChanged', h.zara, `POST ${at}`, h.marked(session, 'yes no no yes yes'));
-    await answers(h.oren, 'confirmation');
+    for (const one of [h.iva, h.noor, h.paz]) await answers(one, 'confirmation');
     await h.passes({ days: 3 });
     expect(await h.shown(proposal)).toMatchObject({ state: 'failed', certificate: { roll: 5, yes: 2, no: 3 } });
   });
 
-  test('counts although the council has shrunk to two, and a councillor who resigned vouches for it', async () => {
+  test('counts although the council has shrunk to two, and a councillor who resigned confirms her Yes', async () => {
     const { proposal, session, answers } = await recorded('yes yes yes no no');
     for (const one of [h.iva, h.noor, h.paz]) await h.resigns(one);
-    expect(await h.sees(h.paz, `/sessions/${session}/council-votes/confirmation`)).toContain(
-      'Yes, that is how we voted',
+    expect(await h.sees(h.iva, `/sessions/${session}/council-votes/confirmation`)).toContain(
+      'Yes, that is how I voted',
     );
-    await answers(h.paz, 'confirmation');
+    for (const one of [h.oren, h.iva]) await answers(one, 'confirmation');
     await h.passes({ days: 3 });
     expect(await stateOf(proposal)).toBe('enacted');
   });
 
-  test('falls if a councillor disowns the Yes that let a changed council record it', async () => {
+  test('of a changed council also needs a majority of those who were still in office', async () => {
     for (const one of [h.noor, h.paz]) await h.resigns(one);
     const { proposal, answers } = await recorded('yes yes no yes yes');
-    await answers(h.noor, 'confirmation');
-    await h.passes({});
-    await answers(h.iva, 'disowning');
-    expect(await stateOf(proposal)).toBe('contestable');
-    await answers(h.oren, 'disowning');
+    for (const one of [h.noor, h.paz]) await answers(one, 'confirmation');
+    await h.passes({ days: 3 });
     expect(await stateOf(proposal)).toBe('deliberation');
+    await answers(h.oren, 'confirmation');
+    await h.passes({ days: 3 });
+    expect(await stateOf(proposal)).toBe('enacted');
   });
 
   test('verifies offline although one of its councillors has left the community', async () => {
-    const { proposal, answers, refuses } = await recorded('yes yes yes no no');
+    const { proposal, answers, refuses } = await recorded('yes yes no yes no');
     await h.does(h.iva, 'POST /membership/resignation');
     await refuses('MembersOnly', h.iva, 'confirmation');
-    await answers(h.oren, 'confirmation');
+    for (const one of [h.oren, h.noor]) await answers(one, 'confirmation');
     await h.passes({ days: 3 });
     expect(await h.shown(proposal)).toMatchObject({ state: 'enacted', certificate: { roll: 5, yes: 3, no: 2 } });
     expect(await roundsInFile(proposal)).toMatchObject([{ agrees: true, checked: 'ballots' }]);
     expect(await roundsChecked({ url: h.url, token: h.rui.token }, proposal)).toEqual(['ballots']);
-    expect(await h.sees(h.rui, `/proposals/${proposal}/recount`)).toMatch(/at the table.*Zara and Oren/);
+    expect(await h.sees(h.rui, `/proposals/${proposal}/recount`)).toMatch(/at the table.*Zara, Oren and Noor/);
     expect(await differingViews(h.service.data)).toEqual([]);
   });
 
@@ -282,7 +277,7 @@ describe('a record that waits', () => {
   });
 });
 
-test('a councillor is emailed how she is recorded, and that a result no longer counts', async () => {
+test('a councillor is emailed how she is recorded, and then the result', async () => {
   const server = await smtpServer();
   h = await openHall({}, ['--mail', `smtp://127.0.0.1:${server.port}?from=town@quay.example`]);
   try {
@@ -295,10 +290,8 @@ test('a councillor is emailed how she is recorded, and that a result no longer c
     await h.does(h.noor, 'POST /my-page/contact/confirmation', { code });
     const { answers } = await recorded('yes yes yes stepped-out no');
     expect(await latest()).toContain('You are recorded as: Stepped out');
-    await answers(h.oren, 'confirmation');
-    expect(await latest()).toContain('The council voted at its table');
-    await answers(h.iva, 'disowning');
-    expect(await latest()).toContain('Subject: Not decided after all');
+    for (const one of [h.oren, h.iva]) await answers(one, 'confirmation');
+    expect(await latest()).toContain('This was a vote of the council');
   } finally {
     await h.close();
     await server.close();

@@ -55,14 +55,12 @@ export const council: CastTour = {
     await refuses('NoPowersThen', zara, `POST ${atTable}`, { session: early, textRevision: 1, votes: allYes });
     async function records(against = iva) {
       const votes = [zara, oren, iva].map((one) => ({ person: one.id, vote: one === against ? 'no' : 'yes' }));
-      const record = await makes(zara, `POST ${atTable}`, { session: table, textRevision: 1, votes });
-      await does(iva, `POST ${atTable}/confirmation`, { record });
-      await town.expectState(hours, 'contestable');
-      return { record };
+      return { record: await makes(zara, `POST ${atTable}`, { session: table, textRevision: 1, votes }) };
     }
     await does(zara, `POST ${atTable}/withdrawal`, await records());
     await does(oren, `POST ${atTable}/disowning`, await records());
-    await records(oren);
+    await does(zara, `POST /sessions/${table}/agreements`, { text: 'The yard opens at nine', who: iva.id });
+    await does(iva, `POST ${atTable}/confirmation`, await records(oren));
     await town.passes({ days: 4 });
     await town.expectState(hours, 'enacted');
     await readsAll(mira, atTable, `/proposals/${hours}`, '/council/votes', `/sessions/${table}/minutes`);

@@ -20,6 +20,8 @@ export const evening = fc.record({
   /** Between the record and the vouching. */
   between: fc.array(change, { maxLength: 1 }),
   leaversFirst: fc.boolean(),
+  /** How many of the members never answer. */
+  silent: fc.constantFrom(0, 0, 0, 2, 8),
 });
 export type Evening = typeof evening extends fc.Arbitrary<infer T> ? T : never;
 
@@ -100,7 +102,16 @@ function faultOf(met: Council, today: Council, yes: readonly Townsperson[], took
   return isUnchanged || (stayed >= 2 && stayed * 2 > today.sitting.length) ? undefined : 'CouncilHasChanged';
 }
 
-async function holds(town: Town, { before, daysAgo, marks, between, leaversFirst }: Evening): Promise<void> {
+/** While there is another steward, one alone adds no voter, however often she tries. */
+async function checkAdmission({ h, today }: Town): Promise<void> {
+  const { id } = await h.applicant('Newcomer');
+  const admits = async () => (await h.tries(h.zara, `POST /members/${id}/admission`)).status;
+  expect(today.sitting.length).toBeGreaterThan(1);
+  expect([await admits(), await admits()]).toEqual([200, 409]);
+  expect(await h.reads(h.zara, `/members/${id}`)).toMatchObject({ status: 'applied', supportedBy: [h.zara.id] });
+}
+
+async function holds(town: Town, { before, daysAgo, marks, between, leaversFirst, silent }: Evening): Promise<void> {
   const { h, seen } = town;
   if (!town.today.hasPowers) await town.undergoes({ what: 'powers', n: 0 });
   const proposal = await h.admitted('council');
@@ -120,22 +131,23 @@ async function holds(town: Town, { before, daysAgo, marks, between, leaversFirst
   }
 
   for (const one of between) await town.undergoes(one);
+  await checkAdmission(town);
   const witnesses = tookPart.filter((one) => one === h.zara);
+  const isMajority = (of: readonly Townsperson[]) =>
+    witnesses.filter((one) => yes.includes(one) && of.includes(one)).length * 2 > of.length;
+  const counts = () => witnesses.length >= 2 && isMajority(met.sitting) && isMajority(then.sitting);
   const rank = (one: Townsperson) => Number(then.sitting.includes(one) === leaversFirst);
-  for (const one of h.members.toSorted((a, b) => rank(a) - rank(b))) {
-    if (witnesses.length === 2 || witnesses.includes(one)) continue;
-    const couldVouch = town.today.hasPowers && town.members.includes(one) && tookPart.includes(one);
-    const haveAllLeft = witnesses.length === 1 && ![...witnesses, one].some((who) => then.sitting.includes(who));
+  for (const one of h.members.toSorted((a, b) => rank(a) - rank(b)).slice(silent)) {
+    if (counts() || witnesses.includes(one) || (met.sitting.includes(one) && !yes.includes(one))) continue;
     const answer = await h.tries(one, `POST ${at}/confirmation`, { record: body['id'] });
-    expect(answer.status < 400).toBe(couldVouch && !haveAllLeft);
+    expect(answer.status < 400).toBe(town.today.hasPowers && town.members.includes(one) && yes.includes(one));
     if (answer.status < 400) witnesses.push(one);
-    else if (tookPart.includes(one)) seen.add(`vouching ${String(answer.body['name'])}`);
+    else if (yes.includes(one)) seen.add(`vouching ${String(answer.body['name'])}`);
   }
   await h.passes({ days: 3 });
-  const counts = witnesses.length === 2 && yes.length * 2 > met.sitting.length;
   const { state, certificate } = await h.shown(proposal);
-  expect(state === 'enacted').toBe(counts);
-  if (!counts) return;
+  expect(state === 'enacted').toBe(counts());
+  if (!counts()) return void seen.add(witnesses.length >= 2 ? 'two were too few' : 'unconfirmed');
   expect(certificate).toMatchObject({ roll: met.sitting.length, yes: yes.length });
   seen.add(witnesses.every((one) => town.today.sitting.includes(one)) ? 'enacted' : 'a leaver vouched');
 }
@@ -143,6 +155,7 @@ async function holds(town: Town, { before, daysAgo, marks, between, leaversFirst
 export async function playEvenings(evenings: readonly Evening[], seen: Set<string>): Promise<void> {
   const h = await openHall();
   try {
+    await h.carries('members', { kind: 'change-rules', rules: { admission: 2 } });
     await h.passes({ days: 5 });
     const town = new Town(h, seen);
     for (const one of evenings) await holds(town, one);
@@ -157,16 +170,20 @@ const votes = (marks: string, more: Partial<Evening> = {}): Evening => ({
   marks: marks.split(' ') as Evening['marks'],
   between: [],
   leaversFirst: true,
+  silent: 0,
   ...more,
 });
 const twice = (what: Change['what']): Change[] => [0, 0].map((n) => ({ what, n }));
 
-/** Two who were recalled vouch for the others' Yes, a survivor revives an old majority, and powers come too late. */
+/** Two invent the others' Yes, two who were recalled vouch for the others' Yes, a survivor revives an old majority, and powers come too late. */
 export const FORGERIES: Evening[] = [
+  votes('yes yes yes yes yes', { silent: 8 }),
   votes('absent yes yes yes yes', { before: twice('recalled'), daysAgo: 3 }),
   votes('yes yes no', { before: twice('elected'), daysAgo: 3 }),
   votes('yes yes yes no no', { before: twice('resigns') }),
   votes('yes yes yes', { between: [{ what: 'powers', n: 0 }] }),
   votes('yes yes yes'),
+  votes('yes yes no', { between: [{ what: 'resigns', n: 0 }] }),
+  votes('yes yes yes', { before: [{ what: 'elected', n: 0 }], daysAgo: 1 }),
   votes('absent yes yes', { between: [{ what: 'leaves', n: 0 }] }),
 ];

@@ -20,6 +20,7 @@ export interface Identity {
   readonly expiresAt: number;
   /** For the service's own tokens: the log position of their minting, or 0 for one that does not say. */
   readonly mintedAt?: number;
+  readonly tokenId?: string | undefined;
   /** Whether this is a browser's sign-in that is due for renewal. */
   readonly isDue?: boolean;
   /** On a shared phone: whether the unlock that this identity came from still holds. */

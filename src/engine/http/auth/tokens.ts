@@ -57,7 +57,11 @@ export class TokenVerifier {
       if (payload.sub !== OPERATOR && !isUuid(payload.sub))
         throw new errors.JWTClaimValidationFailed('sub', payload, 'sub');
       const { pos } = payload;
-      return { ...toIdentity(payload, (_issuer, subject) => subject), mintedAt: typeof pos === 'number' ? pos : 0 };
+      return {
+        ...toIdentity(payload, (_issuer, subject) => subject),
+        mintedAt: typeof pos === 'number' ? pos : 0,
+        tokenId: payload.jti,
+      };
     }, clock);
   }
 

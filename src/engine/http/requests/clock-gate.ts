@@ -29,3 +29,10 @@ export function refuseWhileClockIsInDoubt(server: FastifyInstance, watch: ClockW
     done();
   });
 }
+
+/** The date can be confirmed meanwhile, because the work that requests wait for may need the clock. */
+export function holdRequests(server: FastifyInstance, until: Promise<void>): void {
+  server.addHook('preValidation', async ({ routeOptions: { url = '' } }) => {
+    if (!ALWAYS_OPEN.test(url) && url !== CONFIRM_DATE_PATH) await until;
+  });
+}

@@ -184,7 +184,7 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText) {
     const freezes = history.filter(({ type }) => type === 'ProposalFrozen').map(({ position }) => position);
     const position = titlePositionOf(text, item, freezes) ?? Infinity;
     const wording = wordingAt(history, position);
-    const isPublic = wasPublic(history, position, text.approved?.position ?? Infinity);
+    const isPublic = !wording?.isAccusation && wasPublic(history, position, text.approved?.position ?? Infinity);
     if (!wording) return [];
     const { prose: _, ...titled } = wording;
     return [[item.id, { ...titled, isPublic }] as const];

@@ -174,7 +174,7 @@ export class MinutesController {
   @ForLinkedPersons()
   @Describes(
     'Confirm that a later session approved the minutes',
-    'For a member who is present at the later session, and who wrote none of the notes and agreements. ' +
+    'For a member who is present at the later session, and who wrote none of the notes, agreements and records of votes. ' +
       'The later session must be on a later day, and two members must have checked themselves in. At a council’s ' +
       'meeting, being ticked as present counts too, and a councillor who attended can confirm after its close. ' +
       'The minutes cannot be corrected afterwards.',

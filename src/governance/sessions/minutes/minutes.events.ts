@@ -79,8 +79,8 @@ export type MinutesEvent =
       InMinutes & {
         /** Id of the later session. */
         readonly approvedIn: string;
-        /** Minutes keep the words that they were approved with. It is 2 from version 1.4, 3 from 1.5, and 4 from 1.6. */
-        readonly edition?: 2 | 3 | 4;
+        /** Minutes keep the words that they were approved with. It is 2 from version 1.4, 3 from 1.5, 4 from 1.6, and 5 from 2.0. */
+        readonly edition?: 2 | 3 | 4 | 5;
       }
     >;
 

@@ -56,7 +56,7 @@ export function findItemTitle(
   const position = titlePositionOf(text, item, freezes);
   if (!now || position === undefined) return now?.title;
   const then = governance.proposal.getAt(item.proposal, position);
-  return readsCommunity(viewer) || then?.shown === 'public' || then?.textRevision === now.textRevision
+  return readsCommunity(viewer) || then?.shown !== 'community' || then?.textRevision === now.textRevision
     ? then?.title
     : undefined;
 }

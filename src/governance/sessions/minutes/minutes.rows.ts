@@ -10,8 +10,8 @@ import { evolveText, NO_TEXT, type Change, type MinutesText, type TextEvent } fr
 
 export const MINUTES_STATES = ['open', 'unapproved', 'approved'] as const;
 
-/** `standing` names no member and no day, so it leaves nothing to do. */
-export const AGREEMENT_STATES = ['standing', 'to-do', 'done', 'replaced'] as const;
+/** `standing` names no member and no day, so it leaves nothing to do. `not-in-force` is the task of a decision that is not. */
+export const AGREEMENT_STATES = ['standing', 'to-do', 'done', 'replaced', 'not-in-force'] as const;
 export type AgreementState = (typeof AGREEMENT_STATES)[number];
 
 export const minutesTables = {
@@ -43,8 +43,9 @@ export const minutesTables = {
       tickedBy: 'text?',
       replaces: 'text?',
       replacedBy: 'text?',
+      decision: 'text?',
     },
-    [['state'], ['who', 'state']],
+    [['state'], ['who', 'state'], ['decision']],
     { text: ['text'] },
   ),
   /** Keyed by SessionId, from when the session is called. `changedAt` is that of the last change after its end. */
@@ -57,11 +58,17 @@ export const minutesTables = {
     ['session', 'by'],
     ['agreement'],
   ]),
+  /** The council's proposals, by id, each with the ids of its tasks. */
+  motion: temporal({ words: json<readonly string[]>(), tasks: json<readonly string[]>(), isInForce: 'boolean' }),
+  /** The proposals on which a session has recorded a vote. */
+  recorded: temporal({ proposals: json<readonly string[]>() }),
+  /** The proposal that last enacted each protocol. */
+  enacted: temporal({ proposal: 'text' }),
   /** One row, with the key `self`. */
   community: temporal({ timeZone: 'text' }),
 };
 
-type Rows = RowsOf<typeof minutesTables & typeof sessionTables>;
+export type Rows = RowsOf<typeof minutesTables & typeof sessionTables>;
 type Agreement = Row<typeof minutesTables.agreement.columns>;
 
 export const termsOf = ({ text, who, due, replaces }: Agreement): AgreementTerms => ({
@@ -69,14 +76,16 @@ export const termsOf = ({ text, who, due, replaces }: Agreement): AgreementTerms
   ...defined({ who: who ?? undefined, due: due ?? undefined, replaces: replaces ?? undefined }),
 });
 
-function withState(row: Omit<Agreement, 'state'>): Agreement {
+function withState({ motion }: Rows, row: Omit<Agreement, 'state'>): Agreement {
   if (row.replacedBy !== null) return { ...row, state: 'replaced' };
+  if (row.tickedBy === null && row.decision !== null && !motion.cell(row.decision, 'isInForce'))
+    return { ...row, state: 'not-in-force' };
   if (row.who === null && row.due === null) return { ...row, state: 'standing' };
   return { ...row, state: row.tickedBy === null ? 'to-do' : 'done' };
 }
 
-const changeAgreement = ({ agreement }: Rows, key: string, patch: Partial<Agreement>): void =>
-  agreement.change(key, withState({ ...agreement.require(key), ...patch }));
+export const changeAgreement = (rows: Rows, key: string, patch: Partial<Agreement> = {}): void =>
+  rows.agreement.change(key, withState(rows, { ...rows.agreement.require(key), ...patch }));
 
 const columnsOf = ({ text, who, due, replaces }: AgreementTerms) => ({
   text,
@@ -98,7 +107,7 @@ function projectText(event: Recorded<TextEvent>, rows: Rows): void {
   rows.minutes.change(session, { revision: text.revision, writers: text.writers, agreements });
 }
 
-type Tables = typeof minutesTables & typeof sessionTables;
+export type Tables = typeof minutesTables & typeof sessionTables;
 
 export const textProjection: Projection<TextEvent, Tables> = {
   SessionConvened: projectText,
@@ -139,7 +148,15 @@ export const minutesProjection: Projection<TextEvent | CharterEvent, Tables> = {
   AgreementRecorded({ data }, rows) {
     const { session, agreement, item = null } = data;
     const { beginsAt: agreedAt } = rows.session.require(session);
-    const row = withState({ session, ...columnsOf(data), item, agreedAt, tickedBy: null, replacedBy: null });
+    const row = withState(rows, {
+      session,
+      ...columnsOf(data),
+      item,
+      agreedAt,
+      tickedBy: null,
+      replacedBy: null,
+      decision: null,
+    });
     rows.agreement.open(agreement, row);
   },
   AgreementCorrected({ data }, rows) {

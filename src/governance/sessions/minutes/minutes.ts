@@ -78,6 +78,8 @@ export interface MinutesContext extends Act {
         readonly isPresent: boolean;
       })
     | undefined;
+  /** Those who recorded the council's votes at this session. */
+  readonly recorders?: readonly string[];
   readonly approving?: Approving | undefined;
   /** Whether a council's record of this session waits to be confirmed. Approval would end it. */
   readonly hasWaitingRecord?: boolean;
@@ -245,7 +247,8 @@ export const minutesDecider = decider<MinutesEvent, number>()({
         return refuse(minutesRejections.OtherBodysMinutes());
       if (!later.isPresent || !isMember(membership) || onBehalfOf !== undefined)
         return refuse(minutesRejections.NotAtSession());
-      if (minutes.writers.includes(actor)) return refuse(minutesRejections.WroteTheMinutes());
+      if ([...minutes.writers, ...(context.recorders ?? [])].includes(actor))
+        return refuse(minutesRejections.WroteTheMinutes());
       const lacks = approving && isInForce(charter) ? listShortfalls(approving, charter.timeZone) : [];
       if (lacks.includes('same-day')) return refuse(minutesRejections.ApprovalOnSameDay());
       if (context.hasWaitingRecord) return refuse(minutesRejections.VoteStillWaits());
@@ -253,7 +256,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',
-        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 4 },
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 5 },
       });
     },
   },

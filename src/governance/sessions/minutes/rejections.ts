@@ -53,7 +53,7 @@ export const minutesRejections = defineRejections({
   ],
   VoteStillWaits: [
     409,
-    'a vote of that meeting still waits for a councillor to vouch for it',
+    'a vote of that meeting still waits for councillors to confirm it',
     'Approve the minutes after that, or the vote would never count.',
   ],
   MinutesChanged: [409, 'the minutes were corrected after you opened them', 'Read them again before you confirm.'],

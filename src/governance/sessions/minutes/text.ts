@@ -72,6 +72,8 @@ export interface MinutesText extends ByCouncil {
   readonly isSecondEdition?: true;
   /** Likewise, with 1.5. */
   readonly isThirdEdition?: true;
+  /** Likewise, with 1.6. */
+  readonly isFourthEdition?: true;
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
@@ -127,6 +129,8 @@ export const spanOf = ({
 /** Whether they were approved before 1.6. */
 export const isEarlierEdition = (text: Omit<MinutesText, 'changes'>): boolean =>
   Boolean(text.isFirstEdition ?? text.isSecondEdition ?? text.isThirdEdition);
+
+export const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesItem): boolean =>
   note !== undefined || agreements.some(({ item, isStruck }) => item === id && !isStruck);
@@ -273,6 +277,7 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
         ...(event.data.edition === undefined && { isFirstEdition: true }),
         ...(event.data.edition === 2 && { isSecondEdition: true }),
         ...(event.data.edition === 3 && { isThirdEdition: true }),
+        ...(event.data.edition === 4 && { isFourthEdition: true }),
       };
     case 'SessionCalledOff':
     case 'RepeatingStopped':

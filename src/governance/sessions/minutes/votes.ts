@@ -1,7 +1,7 @@
 // What minutes say about a proposal: its title at the meeting, and its votes.
 import { defined, type Recorded } from '#kernel';
 import { withoutNames } from '../../proposal-state/generated-titles.ts';
-import { hasSameClauses, type ProposedText } from '../../proposal-state/measure.ts';
+import { accuses, hasSameClauses, type ProposedText } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import type { ClosedPrivacy } from '../../proposal-state/privacy.ts';
 import {
@@ -35,6 +35,8 @@ const PROCEDURE: readonly MinutedEvent['type'][] = ['ProposalFrozen', 'VotingExt
 
 export interface Wording extends Pick<ProposedText, 'title' | 'prose' | 'measure'> {
   readonly isRenewal?: true;
+  /** Set if only members may read it. */
+  readonly isAccusation?: true;
 }
 
 export interface Entry extends Stamp {
@@ -73,6 +75,15 @@ const isWording = (event: Happened) =>
 export const concernsMinutes = (event: Happened): boolean =>
   ['ProposalAdmitted', ...MINUTED_EVENTS].includes(event.type) || isTableVoteEvent(event) || isWording(event);
 
+/** Whether the text that was admitted, or any later one, would expel or recall somebody. */
+function hasAccused(history: History): boolean {
+  const admitted = history.find(({ type }) => type === 'ProposalAdmitted')?.position ?? Infinity;
+  const wordings = history.filter(isWording);
+  return wordings
+    .slice(wordings.findLastIndex(({ position }) => position < admitted))
+    .some(({ data }) => accuses(data.measure));
+}
+
 export function wordingAt(history: History, position: number): Wording | undefined {
   const wordings = history.filter(isWording).filter((event) => event.position <= position);
   const [first] = wordings;
@@ -81,7 +92,12 @@ export function wordingAt(history: History, position: number): Wording | undefin
   const { title, prose, measure } = last.data;
   const isRenewal =
     first?.type === 'ProposalDrafted' && first.data.renews && hasSameClauses(first.data.measure, measure);
-  return { ...withoutNames({ title, prose, measure }), ...(isRenewal && { isRenewal }) };
+  const isAccusation = hasAccused(history);
+  return {
+    ...withoutNames({ title, prose, measure }),
+    ...(isRenewal && { isRenewal }),
+    ...(isAccusation && { isAccusation }),
+  };
 }
 
 /** Whether the wording at `position` had become public by `upTo`. One that was replaced before admission never does. */

@@ -8,7 +8,7 @@ import { paperWordsIn } from './paper.words.ts';
 export interface Line {
   /**
    * A `fact` is the service's sentence, a `quote` is a text that was voted on, and a `struck` agreement is void. A
-   * `decision` is the text of a counted vote at the council's table.
+   * `decision` is the text of a vote whose result stands.
    */
   readonly kind: 'fact' | 'note' | 'agreement' | 'struck' | 'quote' | 'decision' | 'result' | 'change' | 'objection';
   /** Stands before the text. */

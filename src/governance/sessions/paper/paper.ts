@@ -17,6 +17,7 @@ import {
 } from '../minutes/text.ts';
 import type { MinutedVote, Wording } from '../minutes/votes.ts';
 import { describeAnnex, type TermsOfVotes } from './annex.ts';
+import { describeDecision } from './decision.ts';
 import { createVoice, fact, type Line, type Passage, type Voice } from './line.ts';
 import {
   describeChange,
@@ -173,7 +174,7 @@ function titleOfItem(voice: Voice, { titles }: Minutes, item: MinutesItem) {
   const known = titles[item.id];
   return known && (known.isPublic || voice.isMember)
     ? { title: withNames(voice, known).title, proposal: item.proposal, isForMembers: !known.isPublic }
-    : { title: voice.words.unseen };
+    : { title: known?.isAccusation ? voice.words.forMembers : voice.words.unseen };
 }
 
 /** The id of the item under which a vote is told, if any. A second round stands under the first. */
@@ -184,6 +185,10 @@ function itemIdOfVote(text: MinutesText, { proposal, wording }: MinutedVote): st
 
 const noteIfRenewal = ({ words }: Voice, text: MinutesText, wording?: Pick<Wording, 'isRenewal'>): Line[] =>
   wording?.isRenewal && !text.isFirstEdition && !text.isSecondEdition ? [fact(words.renewal)] : [];
+
+/** Minutes that were approved before 2.0 tell a vote step by step. */
+const describeVoteIn = (text: MinutesText) =>
+  isEarlierEdition(text) || text.isFourthEdition ? describeVote : describeDecision;
 
 /** Also has the subjects that were taken off the agenda after a vote at the table. */
 function listItems(text: MinutesText, atTable: readonly VoteAtTable[]): MinutesItem[] {
@@ -207,10 +212,11 @@ function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
     const setting = { began: text.began ?? 0, heading: titled.title };
     const lines = [
       ...describeOutcome(voice, written, item),
-      ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVote(voice, vote, setting)),
+      ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVoteIn(text)(voice, vote, setting)),
       ...(atTableByItem.get(item) ?? []).flatMap((vote) => describeVoteAtTable(voice, minutes, vote, titled.title)),
     ];
-    if (lines.length === 0 && text.closed) lines.push(fact(voice.words.noOutcome));
+    const isWithheld = !voice.isMember && minutes.titles[item.id]?.isAccusation;
+    if (lines.length === 0 && text.closed && !isWithheld) lines.push(fact(voice.words.noOutcome));
     lines.unshift(...noteIfRenewal(voice, text, minutes.titles[item.id]));
     return { ...titled, ...(!item.isTakenOff && { number: index + 1 }), lines };
   });
@@ -236,7 +242,7 @@ function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
 const describeUnlistedVotes = (voice: Voice, text: MinutesText, votes: readonly MinutedVote[]): Passage[] =>
   votes.map((vote) => {
     const { title } = withNames(voice, vote.wording);
-    const lines = describeVote(voice, vote, { began: text.began ?? 0, heading: title });
+    const lines = describeVoteIn(text)(voice, vote, { began: text.began ?? 0, heading: title });
     return { title, proposal: vote.proposal, lines: [...noteIfRenewal(voice, text, vote.wording), ...lines] };
   });
 
@@ -291,7 +297,8 @@ function tellingNamesakesApart(voice: Voice, { text, present, excused, proxies }
 /** Only a case file asks for the objections that were withdrawn. */
 export function composePaper(reader: Voice, all: CountedMinutes, { withWithdrawn = false } = {}): Paper {
   const voice = tellingNamesakesApart(reader, all);
-  const minutes = { ...all, objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn) };
+  const votes = all.votes.filter(({ wording }) => voice.isMember || !wording.isAccusation);
+  const minutes = { ...all, votes, objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn) };
   const { text, approvedHere } = minutes;
   const { words, day, timeZone } = voice;
   const last = approvedHere.flatMap((one) => [

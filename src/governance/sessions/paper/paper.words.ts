@@ -11,6 +11,7 @@ export const paperWordsIn = translatable('papers', {
   why: 'Why',
   /** A proposal that the reader may not see. */
   unseen: 'A proposal that is not public yet',
+  forMembers: 'A proposal about a person, which only members can read',
   proposal: 'proposal',
   text: 'text',
   position: 'position',
@@ -84,13 +85,29 @@ export const paperWordsIn = translatable('papers', {
     result: message<{ day: string; counts: string }>('The council voted on {day}: {counts}.'),
     needed: message<{ needed: number; roll: number }>('{needed} of its {roll} councillors had to say yes.'),
     waits: message<{ name: string | undefined; day: string }>(
-      'Not confirmed yet. This vote at the table{hasName, select, true {, recorded by {name},} other {}} counts only if two councillors vouch for it by {day}.',
+      'Not confirmed yet. This vote at the table{hasName, select, true {, recorded by {name},} other {}} counts only if enough councillors confirm their own votes by {day}.',
     ),
     lapsed: message<{ name: string | undefined }>(
       'This vote at the table{hasName, select, true {, recorded by {name},} other {}} was never confirmed, and does not count.',
     ),
     unnamed: 'The vote was taken at the table. Two councillors vouched for its record.',
+    confirmed: message<{ name: string | undefined; names: string }>(
+      'The vote was taken at the table{hasName, select, true {, and recorded by {name}} other {}}. {hasNames, select, true {These councillors confirmed their own votes: {names}} other {Enough councillors confirmed their own votes}}.',
+    ),
     disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
+  },
+  decision: {
+    voted: message<{ day: string; counts: string }>('The members voted on {day}: {counts}.'),
+    outcome: message<{ outcome: string }>('Result: {outcome}.'),
+    ballots: message<{ ballots: number; abstain: number }>(
+      '{ballots, plural, =1 {1 ballot} other {{ballots} ballots}}, {abstain, plural, =1 {1 abstention} other {{abstain} abstentions}}',
+    ),
+    elected: message<{ winners: string }>(
+      '{hasWinners, select, true {Elected: {winners}.} other {Nobody was elected.}}',
+    ),
+    chosen: message<{ winners: string }>(
+      '{hasWinners, select, true {Chosen: {winners}.} other {No option was chosen.}}',
+    ),
   },
   renewal: 'This is a renewal: the protocol stays as it is, with a new last day.',
   approvedHere: message<{ title: string; day: string }>('The minutes of “{title}” on {day} were approved.'),

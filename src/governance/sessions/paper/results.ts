@@ -21,7 +21,11 @@ export function minutedLabelLookup({ nameOf, words: { annex } }: Voice, measure:
   return titleLookup(withCandidatesNamed(measure, name), annex.noChange);
 }
 
-function describeCounts(certificate: Certificate, { counts }: PaperWords, titleOf = (code: string) => code): string {
+export function describeCounts(
+  certificate: Certificate,
+  { counts }: PaperWords,
+  titleOf = (code: string) => code,
+): string {
   if ('election' in certificate) {
     const { ballots, abstain, election } = certificate;
     return counts.election({ ballots, abstain, elected: winnersOf(election).map(titleOf).join(', ') });
@@ -81,8 +85,11 @@ function describeQuorum({ words }: Voice, certificate: Certificate): Line[] {
   ];
 }
 
-const describeCouncilMajority = ({ words }: Voice, { rule, roll }: Certificate): Line =>
-  fact(words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }));
+export function describeMajority(voice: Voice, certificate: Certificate): Line[] {
+  const { rule, roll } = certificate;
+  if (!isForCouncil(certificate)) return describeQuorum(voice, certificate);
+  return [fact(voice.words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }))];
+}
 
 export function describeMarks({ words, names }: Voice, { votes }: TableVote): Line {
   const marked = TABLE_MARKS.flatMap((mark) => {
@@ -97,9 +104,13 @@ export const describeDisownings = ({ words, name }: Voice, { disownedBy }: Table
 
 /** Only members read the names. */
 export function describeTableVote(voice: Voice, table: TableVote): Line[] {
-  const { words, names, name, isMember } = voice;
-  if (!isMember) return [fact(words.table.unnamed)];
-  const vouched = words.table.vouched({ name: name(table.recordedBy), names: names(table.witnesses) });
+  const { words, names, name, mention, isMember } = voice;
+  const witnesses = names(table.witnesses);
+  const confirmed = words.table.confirmed({ name: mention(table.recordedBy), names: witnesses });
+  if (!isMember) return [fact(table.restsOnTwo ? words.table.unnamed : confirmed)];
+  const vouched = table.restsOnTwo
+    ? words.table.vouched({ name: name(table.recordedBy), names: witnesses })
+    : confirmed;
   return [describeMarks(voice, table), fact(vouched), ...describeDisownings(voice, table)];
 }
 
@@ -111,7 +122,7 @@ export function describeEntry(voice: Voice, vote: MinutedVote, { position, time,
     : fact(text, position);
 }
 
-interface Setting {
+export interface Setting {
   /** The log position at which the meeting began. */
   readonly began: number;
   /** The title under which the vote is told. */
@@ -146,7 +157,7 @@ export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }
     const tellers = voice.names(what.data.hands?.tellers ?? []);
     return [
       ...quoteText(voice, vote, heading, { isEarlier: position <= began, isOverride: what.data.override === true }),
-      ...(isForCouncil(what.data) ? [describeCouncilMajority(voice, what.data)] : describeQuorum(voice, what.data)),
+      ...describeMajority(voice, what.data),
       ...(vote.table ? describeTableVote(voice, vote.table) : []),
       describeEntry(voice, vote, entry),
       ...(tellers ? [fact(voice.words.tellers({ names: tellers }))] : []),

@@ -10,15 +10,13 @@ import {
 } from '../../proposal-state/table-vote.ts';
 import type { Minutes } from '../minutes/document.ts';
 import type { UncountedRecord } from '../minutes/records.ts';
-import { isEarlierEdition, type Agreed } from '../minutes/text.ts';
+import { inOneLine, isEarlierEdition, type Agreed } from '../minutes/text.ts';
 import { listResults, type MinutedVote } from '../minutes/votes.ts';
 import { fact, type Line, type Voice } from './line.ts';
 import { describeAgreement } from './outcomes.ts';
 import { describeDisownings, describeEntry, describeMarks, describeTableVote, withNames } from './results.ts';
 
 export type VoteAtTable = UncountedRecord | (MinutedVote & { readonly table: TableVote });
-
-const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 const lastMomentOf = ({ heldAt }: TableVote): number => msOf(after(heldAt, TIME_TO_RECORD));
 

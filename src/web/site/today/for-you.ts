@@ -21,7 +21,7 @@ import { listComingUp } from './coming-up.ts';
 import { decidedSince } from '#web/pages/governance/proposals/decided.ts';
 import { listBreachNews } from '#web/pages/custody/breaches/stock-parts.ts';
 import { withoutRepeats, type Entry } from './entries.ts';
-import { lastVisitOf, listAdmissionsByColleagues, listNewComments, listNews } from './news.ts';
+import { lastVisitOf, listNewComments, listNews } from './news.ts';
 import { joinTasks, type ToDo } from './to-do.ts';
 
 export interface ForYouShown {
@@ -88,7 +88,7 @@ export async function loadForYou(
   const allClear = closed.filter((entry) => isFreshAllClear(entry, now));
   const others = await listNews(visit, tables, since, await peopleAt(since));
   // The result of the reader's proposal matters more than the comments on it.
-  const own = [...listAdmissionsByColleagues(visit, since), ...withoutRepeats(comments, others), ...outcomes];
+  const own = [...withoutRepeats(comments, others), ...outcomes];
   // Every member must see a breach, but a stack of late slips must not push out a vote's result.
   const { breaches = [], slips = [] } = Object.groupBy(await listBreachNews(visit, since), ({ isBreach }) =>
     isBreach ? 'breaches' : 'slips',

@@ -1,13 +1,13 @@
 // What happened since a member's last visit.
 import { readStories } from '#chronicle/stories';
-import { listActsOfPerson, listSoleAdmissions, OFFICES, type ActsTables, type CommunityTables } from '#community';
+import { listActsOfPerson, OFFICES, type ActsTables, type CommunityTables } from '#community';
 import { COMMENTS_PER_PAGE, findVisibleProposal, listRepliesTo, listUnanswered, presenceKey } from '#governance';
 import { listSharedIdeas } from '#web/pages/governance/proposals/ideas/shared.ts';
 import { after, instantOf, type Instant } from '#kernel';
 import type { MyPageTables } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import { decidedSince } from '#web/pages/governance/proposals/decided.ts';
-import type { DatedEntry, Entry } from './entries.ts';
+import type { DatedEntry } from './entries.ts';
 
 /** The most rows to read from each source. */
 const LATEST = { order: 'newest', limit: 6 } as const;
@@ -146,24 +146,6 @@ const listNewStories = async (visit: Visit, since: Instant): Promise<DatedEntry[
     .list({ limit: LATEST.limit })
     .rows.filter(({ publishedAt }) => publishedAt > since)
     .map(({ key, publishedAt, title }) => entryAt(`/stories/${key}`, publishedAt, title, visit.words.today.news.story));
-
-/** Tells a steward whom each colleague admitted alone, so that nobody adds voters unseen. */
-export function listAdmissionsByColleagues(visit: Visit, since: Instant): Entry[] {
-  const { viewer, words, say } = visit;
-  if (!viewer.roles.includes('steward')) return [];
-  const unseen = listSoleAdmissions(visit.people).filter(
-    ({ by, person, at }) => ![by, person].includes(viewer.person ?? '') && at > since,
-  );
-  return Array.from(
-    Map.groupBy(unseen, ({ by }) => by),
-    ([steward, admitted]) => ({
-      subject: `admitted by ${steward}`,
-      href: admitted.length === 1 ? `/members/${admitted[0]?.person}` : '/members',
-      title: words.today.news.admittedAlone({ steward: visit.capitalisedName(steward), count: admitted.length }),
-      detail: say.list(admitted.map(({ person }) => visit.name(person))),
-    }),
-  );
-}
 
 /** `before` is the community at the last visit. A change that a vote made has that vote as its subject. */
 function listChangesOfOffice(

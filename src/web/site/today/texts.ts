@@ -72,9 +72,6 @@ const news = {
     '<capital>{names}</capital> changed the minutes of {day}',
   ),
   story: 'New story',
-  admittedAlone: message<{ steward: string; count: number }>(
-    '{steward} let {count, plural, =1 {a new member} other {{count, number} new members}} in, without a second steward',
-  ),
   tookOffice: message<{ name: string; role: string }>('{name} is now {role}'),
   leftOffice: message<{ name: string; role: string }>('{name} is no longer {role}'),
 };
@@ -205,7 +202,7 @@ export const today = {
   join: 'Join',
   howToJoin: 'Members invite new people, with a link or a code to scan. Ask somebody you know here.',
   applied: 'You have applied to join.',
-  appliedNext: 'Once a steward admits you, you will see what members see and can vote on new proposals.',
+  appliedNext: 'Once the stewards admit you, you will see what members see and can vote on new proposals.',
   nothingWaits: sentence<{ parties: string }>('Nothing is waiting for <b>{parties}</b>.'),
   asked: message<{ parties: string }>('What {parties} asked for'),
   answers: {

@@ -1,5 +1,6 @@
 // Describes each of the charter's rules in a sentence or two.
 import {
+  USUAL_ADMISSION,
   minimumHoldersOf,
   NOTHING_PUBLIC,
   OFFICES,
@@ -135,7 +136,7 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
     });
     return emergency.rollCall ? `${limits} ${says.rollCall}` : limits;
   },
-  admission: ({ admission = 1 }, says) => says.admission({ count: admission }),
+  admission: ({ admission = USUAL_ADMISSION }, says) => says.admission({ count: admission }),
   membershipBeforeFreeze: ({ membershipBeforeFreeze: wait }, says) =>
     says.membershipBeforeFreeze({ time: says.time(wait) }),
   roleMinimum(rules, says, { words, say }) {

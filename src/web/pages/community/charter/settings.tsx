@@ -1,11 +1,11 @@
 // A form field for every setting in the charter's rules. Used by both the founding form and the form that proposes a
 // rule change.
 import {
+  USUAL_ADMISSION,
   applyRulesChange,
   findEmergencyRuleFault,
   findPrivacyRuleFault,
   findRulesFault,
-  minimumHoldersOf,
   MAX_REQUIRED_TRUSTEES,
   MAX_SPONSORS,
   OFFICES,
@@ -129,7 +129,9 @@ export const settingsOfRule = (rule: keyof Rules): Setting[] =>
 type Tree = Readonly<Record<string, unknown>>;
 
 const getSettingValue = (rules: object, setting: Setting): unknown =>
-  setting.split('.').reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], rules);
+  setting
+    .split('.')
+    .reduce<unknown>((tree, key) => (tree as Tree | undefined)?.[key], { admission: USUAL_ADMISSION, ...rules });
 
 function setValueAtPath(tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
@@ -180,7 +182,7 @@ function findRuleClash(rules: Rules, before: Rules): string | undefined {
   if (findRulesFault(rules, before) === undefined) return undefined;
   if (findPrivacyRuleFault(rules)) return 'privacyClash';
   if (findEmergencyRuleFault(rules.emergency, rules.decision.ordinary)) return 'emergencyClash';
-  return (rules.admission ?? 1) > minimumHoldersOf(rules, 'steward') ? 'admissionClash' : 'ratifyingClash';
+  return 'ratifyingClash';
 }
 
 /**

@@ -1,7 +1,9 @@
 // Asks a steward before they admit an applicant, because only a vote can undo it.
+import { readAdmission } from '#community';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
+import { describeAwaited } from './awaited.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -43,21 +45,29 @@ export function AdmissionPage(props: Props) {
   const { words, refused } = visit;
   const { members } = words.joining;
   const name = visit.name(person);
+  const { asKeeper } = readAdmission(visit.people, person);
   return (
     <div class="slim">
       <p class="when">
         <a href="/members">{members.title}</a>
       </p>
-      <Headline>
+      <Headline detail={describeAwaited(visit, person, visit.viewer.person)}>
         <b>{members.admit({ name })}</b>
       </Headline>
       <PostForm action={visit.path}>
         <ErrorSummary visit={visit} />
         {namesakes.length > 0 && <NamesakeQuestion {...props} />}
-        <label class="tick-box">
-          <input type="checkbox" name="roles[]" value="keeper" checked={refused?.typed.has('roles[]')} />
-          {members.asKeeper}
-        </label>
+        {asKeeper !== false && (
+          <label class="tick-box">
+            <input
+              type="checkbox"
+              name="roles[]"
+              value="keeper"
+              checked={refused ? refused.typed.has('roles[]') : asKeeper}
+            />
+            {members.asKeeper}
+          </label>
+        )}
         <p class="consequence">{members.forGood}</p>
         <div class="acts">
           <button class="btn">{members.admit({ name })}</button>

@@ -78,11 +78,16 @@ export class MemberPages {
   /** Unlike the API, which asks only about imported members, this asks about every namesake. */
   @Form('members/:person/admission', 'admission')
   @ForLinkedPersons()
-  async admit(
+  admit(
     @Command(AdmitMember) command: AdmitMember,
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
+    // An unticked box sends nothing, which would agree to the first steward's roles.
+    return this.agree(Object.assign(command, { roles: command.roles ?? [] }), acting, visit);
+  }
+
+  private async agree(command: AdmitMember, acting: Acting, visit: Visit): Promise<SeeOther> {
     const mayAdmit = availableMemberActions(visit.people, visit.viewer, command.person, undefined).admit;
     const isUnanswered = mayAdmit && command.member !== NOT_A_NAMESAKE && !this.forms.isRepeat(acting);
     const persons = isUnanswered ? await this.findNamesakes(visit, command.person) : [];
@@ -104,7 +109,7 @@ export class MemberPages {
       const each = { ...acting, commandId: derivedId(acting.commandId, person) };
       try {
         // Each gets a new visit, which knows those who were admitted before them.
-        await this.admit(Object.assign(new AdmitMember(), { person }), each, await this.visits.begin(request));
+        await this.agree(Object.assign(new AdmitMember(), { person }), each, await this.visits.begin(request));
       } catch (error) {
         if (!(error instanceof Rejection) || error.status >= 500) throw error;
         if (error.name === 'NamedAsRegistered') namesake ??= person;

@@ -1,5 +1,5 @@
 // The data for the page that an invited person sees.
-import type { Purpose } from '#community';
+import { listActiveStewards, stewardsNeededToAdmit, type Purpose } from '#community';
 import type { GovernanceTables } from '#governance';
 import { after, msOfDuration, type Duration, type Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
@@ -41,8 +41,10 @@ export function listJoiningSteps(visit: Visit, purpose: Offer['purpose']): reado
     [
       join.now,
       join.admission({
-        stewards: visit.words.founding.few({ count: rules.admission ?? 1 }),
-        count: rules.admission ?? 1,
+        stewards: visit.words.founding.few({
+          count: stewardsNeededToAdmit(rules, listActiveStewards(visit.people).length),
+        }),
+        count: stewardsNeededToAdmit(rules, listActiveStewards(visit.people).length),
       }),
     ],
     [from === undefined ? join.onceIn : join.from({ day: visit.say.day(from) }), join.vote],

@@ -102,7 +102,7 @@ export const joining = {
     reference: 'Read the API reference',
     end: 'End all my tokens',
     ending: sentence<{ link: Link }>(
-      'Every program that uses one is refused at once. Your browsers stay signed in. If a token was stolen, also look for strangers among <link>your devices</link>.',
+      'Every program that uses one is refused at once. <link>Your other devices</link> are signed out too.',
     ),
     ended: message<{ when: string }>('Last ended {when}. No earlier token works.'),
     fromElsewhere: message<{ issuer: string }>(
@@ -167,9 +167,16 @@ export const joining = {
     since: message<{ when: string }>('Asked to join {when}'),
     several: {
       title: 'Let several in at once',
-      how: 'Everybody you tick becomes a member. To make somebody a keeper too, let them in separately below.',
+      how: 'You agree to let in everybody you tick. To make somebody a keeper too, let them in separately below.',
+      keeper: 'also as a keeper',
       admit: 'Let the ticked people in',
     },
+    agreed: message<{ names: string; count: number; asKeeper: boolean }>(
+      '<capital>{names}</capital> {count, plural, =1 {has} other {have}} agreed{asKeeper, select, true {, also to making them a keeper} other {}}.',
+    ),
+    awaited: message<{ names: string; count: number }>(
+      'They are in once {count, plural, =1 {one more steward agrees} other {<spelled>{count}</spelled> more stewards agree}}: {names}.',
+    ),
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
     forGood: 'Once somebody is in, only a vote can expel them or take a role away.',
@@ -185,7 +192,7 @@ export const joining = {
     reasonsHint:
       'Only the applicant and officers can read this. The applicant can appeal; then another steward decides.',
     applied: 'Applicants',
-    aSteward: 'A steward decides.',
+    aSteward: 'The stewards decide.',
     search: 'Find a person',
     standing: {
       applied: 'Wants to join',
@@ -306,7 +313,7 @@ export const joining = {
     signOut: 'Sign out',
     end: 'Sign out',
     endOf: message<{ device: string }>('Sign out on {device}'),
-    endOthers: 'Sign out on all other devices',
+    endOthers: 'Sign out on all other devices, and end my tokens',
     leaveDevice: 'Leaving this device?',
     onlyWayIn:
       'This is your only way in. If you sign out, a steward or whoever runs the service will have to let you back in. Sign in on another device first.',

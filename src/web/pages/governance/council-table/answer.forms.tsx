@@ -2,7 +2,6 @@
 import { readsCommunity } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
-import { survivesDisowning } from '#governance/proposal-state/table-vote.ts';
 import { CouncillorVotes } from '../proposals/council.tsx';
 import { loadProposalSubject } from '../proposals/subjects.ts';
 import { WithdrawProposal } from '#governance/proposals/proposal.commands.ts';
@@ -27,22 +26,6 @@ type RecordSubject = Awaited<ReturnType<typeof loadRecord>>;
 
 const hidden = ({ table }: RecordSubject) => ({ record: table?.record ?? NO_RECORD });
 
-/** Says beforehand whether the decision would still stand. */
-async function loadForDisowning(visit: Visit): Promise<RecordSubject> {
-  const subject = await loadRecord(visit);
-  const { table } = subject;
-  if (!table) return subject;
-  const effect =
-    visit.words.councilTable.ifDisowned[survivesDisowning(table, visit.viewer.person ?? '') ? 'stands' : 'falls'];
-  const details = (
-    <>
-      {subject.details}
-      <p class="big">{effect}</p>
-    </>
-  );
-  return { ...subject, details };
-}
-
 /** The way back is to the meeting, where the vote is recorded again. */
 async function loadForTakingBack(visit: Visit): Promise<RecordSubject> {
   const subject = await loadRecord(visit);
@@ -52,7 +35,7 @@ async function loadForTakingBack(visit: Visit): Promise<RecordSubject> {
 export const answerForms = [
   commandForm(DisownCouncilVote, {
     path: 'proposals/:proposal/council-vote/disowning',
-    subject: loadForDisowning,
+    subject: loadRecord,
     hidden,
     text: (words) => words.councilTable.disown,
   }),

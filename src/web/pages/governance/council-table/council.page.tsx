@@ -76,7 +76,7 @@ function Successors({ visit, tables }: Props) {
     <>
       {waiting.map((row) => {
         const names = visit.say.list(
-          wonTermsOf(row)
+          wonTermsOf(tables, row)
             .filter(({ role }) => role === 'steward')
             .map(({ person }) => visit.name(person))
             .toSorted(),

@@ -2,7 +2,7 @@
 import { readsCommunity } from '#kernel';
 import { formatNames } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { TABLE_MARKS, WITNESSES_NEEDED, type TableVote } from '#governance/proposal-state/table-vote.ts';
+import { TABLE_MARKS, type TableVote } from '#governance/proposal-state/table-vote.ts';
 import {
   findVisibleProposal,
   type GovernanceTables,
@@ -19,7 +19,7 @@ export function listRecordedVotes(visit: Visit, governance: GovernanceTables, se
   const all = [...governance.tableVote.scan({ session })].toSorted((a, b) => a.round - b.round);
   return [...new Map(all.map((table) => [table.proposal, table])).values()].flatMap((table) => {
     const row = findVisibleProposal(governance, visit.viewer, table.proposal);
-    const wasOnlySlip = table.state === 'taken-back' && table.witnesses.length < WITNESSES_NEEDED;
+    const wasOnlySlip = table.state === 'taken-back' && !table.restsOnTwo;
     const isShown = readsCommunity(visit.viewer) ? !wasOnlySlip : table.state === 'counted';
     return row && isShown ? { row, table } : [];
   });

@@ -1,13 +1,14 @@
 // Where the record of a vote at the council's table stands, and what the reader can do about it.
 import { communityView, isForCouncil, listCouncillors } from '#community';
 import { msOf, readsCommunity, type Rejection } from '#kernel';
+import { formatNames } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import {
   awaitsWitnesses,
-  WITNESSES_NEEDED,
+  countMissing,
+  listDeciding,
   type TableVote,
   canStillBeDisowned,
-  listStandingVotes,
   markOf,
 } from '#governance/proposal-state/table-vote.ts';
 import { findCouncilObstacle } from '../proposals/council.tsx';
@@ -79,14 +80,23 @@ export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow,
     obstacle,
     may: {
       confirm: isOpen && mayVouch(visit.people, table, person),
-      disown: mayAnswer && table.recordedBy !== person,
-      takeBack: (isOpen || (isUnconfirmed && !visit.isPast)) && table.recordedBy === person,
+      disown: mayAnswer && table.recordedBy !== person && (isWaiting || !table.witnesses.includes(person)),
+      takeBack: isUnconfirmed && !visit.isPast && table.recordedBy === person,
     },
   };
 }
 
 export const recordingPath = (session: string, query?: { readonly proposal: string } | { readonly item: string }) =>
   `/sessions/${session}/council-votes${query ? `?${String(new URLSearchParams(query))}` : ''}`;
+
+function describeAwaited(visit: Visit, table: TableVote): string {
+  const answered = [...table.witnesses, ...table.disownedBy];
+  const awaited = readsCommunity(visit.viewer) ? listDeciding(table).filter((one) => !answered.includes(one)) : [];
+  return visit.words.councilTable.waitsFor({
+    count: countMissing(table, table.witnesses),
+    names: formatNames(visit, awaited),
+  });
+}
 
 /** The state of a record, and what follows from it. */
 export function describeRecordState(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): string {
@@ -95,13 +105,10 @@ export function describeRecordState(visit: Visit, tables: RoomTables, row: Propo
   if (table.state === 'taken-back') return words.voided.TakenBack;
   if (table.state === 'waiting') {
     const { isWaiting, obstacle } = assessRecord(visit, tables, row, table);
-    if (isWaiting) return words.waitsFor({ count: WITNESSES_NEEDED - table.witnesses.length });
+    if (isWaiting) return describeAwaited(visit, table);
     return [words.lapsed, obstacle && refusals(obstacle.name)].filter(Boolean).join(' ');
   }
   const isCurrent = row.round === table.round && row.frozenAt !== null;
   if (!isCurrent) return `${visit.words.room.result.undecided}. ${visit.words.room.result.returned}`;
-  const yes = listStandingVotes(table).filter(({ vote }) => vote === 'yes').length;
-  const stillStands =
-    readsCommunity(visit.viewer) && table.disownedBy.length > 0 && words.stillStands({ yes, size: table.votes.length });
-  return [stillStands, describeConsequence(visit, tables.governance, row)].filter(Boolean).join(' ');
+  return describeConsequence(visit, tables.governance, row) ?? '';
 }

@@ -27,13 +27,13 @@ export async function tableVoteTasks(visit: Visit): Promise<Task[]> {
     return {
       session: table.session,
       said: council.votes[mark],
-      may,
+      isAwaited: isWaiting && may.confirm,
       deadline: isWaiting ? null : row.contestableUntil,
     };
   });
   return [...Map.groupBy(open, ({ session }) => session)].map(([session, records]) => ({
     kind: 'councilVotes',
-    urgency: records.some(({ may }) => may.confirm) ? 'high' : 'low',
+    urgency: records.some(({ isAwaited }) => isAwaited) ? 'high' : 'low',
     title: words.task({
       day: visit.say.day(tables.sessions.session.require(session).beginsAt),
       marks: [...Map.groupBy(records, ({ said }) => said)]

@@ -11,21 +11,17 @@ export const councilTable = {
   votesComeNext: 'Leave out what the council voted on: you record its votes in the next step.',
   voted: 'The council voted on this at its table.',
   unconfirmed: 'Recorded, but not confirmed',
-  step: 'Two councillors vouched for the record of the council’s vote.',
-  waits: 'It waits, so that each councillor can check the record.',
+  step: 'Councillors confirmed the record of the council’s vote.',
+  waits: 'It waits, so that members can dispute it.',
   recorded: message<{ name: string }>('The vote was taken at the table, and recorded by {name}.'),
-  vouched: message<{ names: string }>('Vouched for by {names}.'),
+  vouched: message<{ names: string }>('Confirmed by {names}.'),
   disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
-  unnamed: 'The vote was taken at the table. Two councillors vouched for its record.',
-  ballot: message<{ choice: string; first: string; second: string }>('{choice} (vouched for by {first} and {second})'),
+  unnamed: 'The vote was taken at the table. Councillors confirmed its record.',
   disownedMark: message<{ mark: string }>('{mark} (disowned)'),
-  waitsFor: message<{ count: number }>(
-    'It counts once {count, plural, =1 {one more councillor who took part confirms} other {two councillors who took part confirm}} it.',
+  waitsFor: message<{ count: number; names: string }>(
+    'It counts once {count, plural, =1 {one more councillor confirms their own vote} other {<spelled>{count}</spelled> more councillors confirm their own votes}}.{hasNames, select, true { Not confirmed yet: {names}.} other {}}',
   ),
   lapsed: 'This record was never confirmed, and does not count.',
-  stillStands: message<{ yes: number; size: number }>(
-    'That leaves {yes} yes votes of {size}, which is still a majority.',
-  ),
   voided: {
     Disowned: 'This record does not count, because a councillor disowned it.',
     TakenBack: 'This record does not count, because it was taken back.',
@@ -54,7 +50,7 @@ export const councilTable = {
     otherKinds: sentence<{ link: Link }>(
       'For any other protocol, or a barrier, <link>write the proposal</link> first. Its page leads back here.',
     ),
-    ifCarried: 'It is noted only if the vote carried.',
+    ifCarried: 'It begins when the decision takes effect.',
     onlyCouncillors: 'For anybody but a councillor, give the task afterwards, under the item.',
     present: message<{ names: string }>('Ticked as present: {names}. Mark only those who did not say yes.'),
     tickFirst: sentence<{ link: Link }>(
@@ -64,7 +60,7 @@ export const councilTable = {
     othersSaidYes: 'All others present said yes',
     marks: 'How did each councillor vote?',
     consequence:
-      'Each councillor is told how they are recorded. It counts once two who took part vouch for it, and you are the first if you did. It then waits at least three days.',
+      'Each councillor is told how they are recorded. A decision counts once a majority has confirmed its own Yes. If you voted, this confirms your own vote.',
     submit: 'Record the vote',
     another: 'Record another vote',
   },
@@ -76,11 +72,11 @@ export const councilTable = {
   },
   confirm: {
     consequence: message<{ count: number }>(
-      'You vouch that the council voted on {count, plural, =1 {the text that waits for you} other {the {count} texts that wait for you}}, and that every mark is right.',
+      'You confirm that you are recorded correctly in {count, plural, =1 {the vote that waits for you} other {the {count} votes that wait for you}}.',
     ),
-    submit: 'Yes, that is how we voted',
-    done: 'You have vouched. Nothing more waits for you here.',
-    refused: message<{ titles: string }>('You could not vouch for {titles}.'),
+    submit: 'Yes, that is how I voted',
+    done: 'You have confirmed. Nothing more waits for you here.',
+    refused: message<{ titles: string }>('You could not confirm {titles}.'),
   },
   disown: {
     title: 'That was not my vote',
@@ -88,15 +84,10 @@ export const councilTable = {
     consequence: 'Members see that you said so. You cannot undo this.',
     submit: 'Yes, that was not my vote',
   },
-  ifDisowned: {
-    stands: 'A majority is recorded as saying yes without you, so the decision would stand.',
-    falls: 'The record would no longer count. The vote can then be recorded correctly, or held again.',
-  },
   takeBack: {
     title: 'Take back the record',
     fields: {},
-    consequence:
-      'It no longer counts. You can then record the vote again. A task that you gave with it stays until you strike it out.',
+    consequence: 'It no longer counts. You can then record the vote again.',
     submit: 'Yes, take it back',
   },
   page: {
@@ -111,7 +102,7 @@ export const councilTable = {
     powers: 'Its powers',
     decisions: message<{ from: string; to: string }>('Its decisions from {from} to {to}'),
     decision: 'Decision',
-    atTable: message<{ names: string }>('Taken at the table, and vouched for by {names}.'),
+    atTable: message<{ names: string }>('Taken at the table, and confirmed by {names}.'),
     none: 'The council held no vote in this time.',
   },
 };

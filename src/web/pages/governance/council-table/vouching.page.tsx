@@ -1,4 +1,4 @@
-// The page on which a councillor reads all of a meeting's records, and vouches for them at once.
+// The page on which a councillor reads all of a meeting's records, and confirms their own marks at once.
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -10,6 +10,8 @@ import { listRecordedAt } from '#governance/protocol-status/council.queries.ts';
 import { findVisibleProposal } from '#governance/protocol-status/protocol-status.queries.ts';
 import type { RoomProps } from '../room/room.ts';
 import { splitMotion, Wording } from '../room/vote.tsx';
+import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
+import { describeTask } from '../sessions/minutes/agreed.tsx';
 import { describeVerdict } from './on-meeting.tsx';
 import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
 import { renderRevisedSince } from './revised-since.tsx';
@@ -21,12 +23,20 @@ async function renderRecord({ visit, tables, meeting }: RoomProps, { row, table 
   const { may, isWaiting } = assessRecord(visit, tables, row, table);
   const { heading, rest } = splitMotion(visit, row);
   const mark = markOf(table, visit.viewer.person);
+  const tasks = [...tables.sessions.agreement.scan({ decision: row.key })]
+    .map((one) => describeTask(visit, termsOf(one)))
+    .filter(Boolean);
   const besides = listRecordedAt(tables.governance, meeting.key);
   return (
     <Section class="table-vote" title={heading}>
       <Wording visit={visit} tables={tables} row={row} prose={rest} />
       {await renderRevisedSince(visit, row, table.heldAt)}
       {isWaiting && <RivalsNote visit={visit} tables={tables.governance} row={row} besides={besides} />}
+      {tasks.map((task) => (
+        <p>
+          {words.giveTask.label} {task}
+        </p>
+      ))}
       <p>
         <b>{mark && words.yourMark({ mark: council.votes[mark] })}</b>
       </p>

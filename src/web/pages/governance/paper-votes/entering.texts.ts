@@ -37,6 +37,7 @@ export const entering = {
     noOfficers:
       'Members without a sign-in could vote on paper, but a polling station needs two officers, and too few people could serve. Officers need a sign-in, and cannot be arbiters, involved in the proposal, or the stewards who appoint them.',
     remedy: 'To take part, they need a sign-in before the vote is called. A shared phone will do.',
+    byStewards: 'A member without a phone can have two stewards enter their ballot at the meeting.',
     tooLate: 'Members who had no confirmed sign-in when this vote was called cannot vote online in it.',
     usePaper: 'Your sign-in was confirmed after this vote was called. This time, ask a steward where to vote on paper.',
   },

@@ -203,7 +203,10 @@ export function describeProposalEffect(visit: Visit, tables: GovernanceTables, r
           : { ...shown, says: [...shown.says, ...notesOn(one.measure)] };
       });
     const forgoers = (row.forgone ?? []).map(({ person }) => person);
-    const holders = (row.holders ?? []).filter((person) => !hasStayedOn(visit, row, person));
+    const recalled = (row.orders ?? []).flatMap(({ kind, person }) => (kind === 'recall-role' ? person : []));
+    const holders = [...new Set([...(row.holders ?? []), ...recalled])].filter(
+      (person) => !hasStayedOn(visit, row, person),
+    );
     const sentences = winners
       ? recallsAfter(measure, winners, holders, forgoers).flatMap((recall) => measureInWords(visit, recall))
       : describeSeatsAtStake(visit, measure, row);

@@ -53,7 +53,7 @@ export const elections = {
   second: {
     title: 'There is another election for these seats',
     note: message<{ titles: string }>(
-      'The same seats are filled by {titles}. If both elections pass, the winners of both take office, even if that makes more people than seats. To stop a winner from taking office, propose their recall.',
+      'The same seats are filled by {titles}. If the one that is called later replaces those in office and fills every seat, only its winners keep the role. Otherwise the winners of both take office.',
     ),
   },
   tied: message<{ names: string }>('{names} were tied.'),

@@ -74,7 +74,7 @@ export const decisionsEvents = {
     'PollsClosed early': 'The polls closed early on {proposal}.',
     VotingClosed: 'Counting began for {proposal}.',
     ProposalCertified: 'The result of {proposal} was certified.',
-    'ProposalCertified + atTable': 'It was taken at a table, and two councillors vouched for its record.',
+    'ProposalCertified + atTable': 'It was taken at a table, and councillors confirmed its record.',
     'ProposalCertified + council': 'This was a vote of the council.',
     'ProposalCertified outcome=passed': '{proposal} passed: {yes} yes, {no} no, {abstain} abstained.',
     'ProposalCertified outcome=NotApproved': '{proposal} was rejected: {yes} yes, {no} no, {abstain} abstained.',

@@ -2,12 +2,10 @@
 import { after } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { PhaseChange } from '#governance/deliberation/timeline.ts';
+import { CLOSED_IN_TIME } from '#governance/proposal-state/extensions.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 
 const BEGINS_A_VOTE: readonly PhaseChange['type'][] = ['ProposalFrozen', 'OverrideVotingOpened', 'ProposalReturned'];
-
-/** A running service closes a vote well within this time of its deadline. */
-const CLOSED_IN_TIME = { minutes: 5 };
 
 export function describeOutages(visit: Visit, { closesAt }: ProposalRow, moves: readonly PhaseChange[]): string[] {
   const { outage: words } = visit.words.decisions;

@@ -3,6 +3,7 @@ import { requiredSponsors } from '#community';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { isElection } from '#governance/proposal-state/measure.ts';
 import { UnableToVoteWarning, UnconfirmedWarning } from '../paper-votes/entering/entering.page.tsx';
 import { proposerMayFreezeFrom, TAKEOVER_STATES } from '#governance/proposal-state/proposal.ts';
 import { AdmitInPlaceForm, findMeantItem } from '../room/in-place.tsx';
@@ -124,9 +125,10 @@ export function ProposalActions(props: ProposalProps) {
       {seen.inRoom}
       {seen.motion}
       <RivalsWarning {...props} />
-      {!seen.awaitsMeeting && <UnableToVoteWarning visit={visit} row={row} />}
+      {(!seen.awaitsMeeting || isElection(row.measure)) && (
+        <UnableToVoteWarning visit={visit} row={row} isAtMeeting={seen.awaitsMeeting} />
+      )}
       {(possible.admit || possible.freeze) && <UnconfirmedWarning visit={visit} />}
-      {seen.newVoters}
       {findMeantItem(seen.replaceable) ? admitting.toReversed() : admitting}
       {seen.awaitsMeeting || seen.inRoom ? <OrdinaryVoteInstead {...props} /> : <CallVoteForm {...props} />}
       {possible.rebase && (

@@ -65,7 +65,7 @@ export const proposal = {
     down: message<{ from: string; to: string }>(
       'Nobody could vote from about {from} to {to}, because the service was down.',
     ),
-    extended: 'The vote was extended by the time that was lost.',
+    extended: 'The vote was extended to make up for that.',
     notAgain: 'That cut the vote short, because a vote is extended only once.',
     atTheEnd: message<{ back: string }>(
       'The service was down at the deadline, and came back on {back}. The vote was not extended for that, so some people may have been unable to vote.',
@@ -131,10 +131,6 @@ export const proposal = {
       'Biolithic will then open the sealed ballots by itself. To have trustees, admit it for discussion.',
     admitOnly: 'Admit it for discussion',
     notOpened: 'The proposal is admitted, but its vote did not open.',
-    newVoters: {
-      title: 'New on the roll',
-      admitted: message<{ steward: string; names: string }>('{steward} let {names} in, without a second steward.'),
-    },
     rivals: {
       title: 'This conflicts with a vote under way',
       admitted: 'This conflicts with another proposal',

@@ -90,8 +90,6 @@ interface ProposalPageData {
   readonly table: TableParts;
   /** The proposals that it conflicts with. Empty unless the reader can admit or call this one. */
   readonly rivals: readonly ProposalRow[];
-  /** Those on the roll whom one steward admitted alone. */
-  readonly newVoters: ComponentChildren;
   /** The members who sponsor the text while it waits to be admitted. */
   readonly sponsors: readonly string[];
   /** The members whose support lapsed when the text or its files changed. */

@@ -71,7 +71,6 @@ import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
 import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
 import { IdeaPage } from './ideas/idea.page.tsx';
 import { loadRuleMarks } from './marks.ts';
-import { renderNewVoters } from './new-voters.tsx';
 import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { renderProposeAgain } from './proposing/again.tsx';
@@ -182,7 +181,6 @@ export class ProposalPages {
       motion: await renderMotionOffer(visit, row),
       emergency: await renderEmergencyOffer(visit, row, possible),
       rivals: listRivalsShown(tables, row, possible),
-      newVoters: renderNewVoters(visit, tables, row, possible.freeze || opensOnAdmission),
       keys: possible.freeze && willBeSealed(visit, row) ? await loadOfferedKeys(visit, row) : undefined,
       comments: rows,
       moreComments: next,
@@ -192,7 +190,7 @@ export class ProposalPages {
       rareLinks: [
         await listPollingLinks(visit, row),
         renderWhyCannotDispute(visit, row),
-        ...wonTermsOf(row).map((term) => renderWonTermLink(visit, term)),
+        ...wonTermsOf(tables, row).map((term) => renderWonTermLink(visit, term)),
       ],
       procedures: [
         await renderTakeBackOffer(visit, tables, row, this.commands),

@@ -6,7 +6,6 @@ import type { Visit } from '#web/visit.ts';
 import { hasOpenAmendment } from '#governance/deliberation/amendments.queries.ts';
 import { amendmentsView } from '#governance/deliberation/amendments.view.ts';
 import { expectedPrivacyOf } from '#governance/proposal-state/privacy.ts';
-import { renderNewVoters } from '../proposals/new-voters.tsx';
 import { RivalsNote } from '../proposals/rivals.tsx';
 import { loadProposalSubject } from '../proposals/subjects.ts';
 import { upcomingSessions } from '#governance/sessions/sessions.queries.ts';
@@ -72,7 +71,6 @@ async function loadItem(visit: Visit) {
         </p>
       )}
       <UnableToVote {...props} />
-      {renderNewVoters(visit, tables.governance, row, true)}
       <Wording {...props} />
       <p>{describeAttendance(props)}</p>
       <p>

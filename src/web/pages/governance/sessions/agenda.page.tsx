@@ -8,6 +8,8 @@ import { PublicNote } from '#web/kit/public-note.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
+import { isElection } from '#governance/proposal-state/measure.ts';
+import { UnableToVoteWarning } from '../paper-votes/entering/entering.page.tsx';
 import { ItemOutcome, RecordVoteLink } from '../council-table/on-meeting.tsx';
 import { listRecordedVotes } from '../council-table/records.ts';
 import { itemOf } from '#governance/proposal-state/table-vote.ts';
@@ -170,10 +172,7 @@ function ItemActions({ visit, seen, item }: ItemProps) {
         </p>
       )}
       {proposal && possible.vote.includes(proposal.key) && (
-        <>
-          {item.newVoters}
-          <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
-        </>
+        <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
       )}
       {possible.note && <OutcomeLinks visit={visit} seen={seen} item={item} />}
       {possible.note && <NoteForm visit={visit} seen={seen} item={item} />}
@@ -203,6 +202,11 @@ function AgendaListItem(props: ItemProps) {
         </div>
       )}
       <ItemShowOfHandsStatus {...props} />
+      {item.proposal && isElection(item.proposal.measure) && seen.row.state === 'convened' && !visit.isPast && (
+        <div class="no-print">
+          <UnableToVoteWarning visit={visit} row={item.proposal} isAtMeeting />
+        </div>
+      )}
       {isReadable && !item.isTakenOff && !isRecorded(item) && (
         <ItemInRoom {...seen.room} item={item} leading={seen.leading} />
       )}

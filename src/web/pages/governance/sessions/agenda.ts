@@ -1,10 +1,8 @@
 // Loads a session's agenda as the reader may see it.
-import type { ComponentChildren } from 'preact';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { listRecordedVotes, type RecordedVote } from '../council-table/records.ts';
 import { itemOf } from '#governance/proposal-state/table-vote.ts';
-import { renderNewVoters } from '../proposals/new-voters.tsx';
 import { awaitsBallot } from '#governance/protocol-status/awaiting.queries.ts';
 import {
   isVotingOpen,
@@ -60,8 +58,6 @@ export interface AgendaItemOnPage {
   readonly hasChanged?: boolean;
   /** True if the emergency session has not voted on the proposal yet. */
   readonly isUnput?: boolean;
-  /** For whoever can put it to the vote: those whom one steward admitted alone. */
-  readonly newVoters?: ComponentChildren;
   /** True if the emergency session voted on the proposal and it failed. */
   readonly wasRejected?: boolean;
   /** True if the proposal passed at the emergency session and no ordinary vote has ratified it yet. */
@@ -94,10 +90,8 @@ async function proposalStatusAtSession(
   if (proposal.state !== 'deliberation') return {};
   if (row.kind === 'emergency') {
     const wasRejected = wasDecidedAt(governance, row, proposal.key);
-    const newVoters = renderNewVoters(visit, governance, proposal, visit.viewer.member);
     return {
       wasRejected,
-      newVoters,
       isUnput: !wasRejected,
       hasChanged: !wasRejected && proposal.textRevision !== called,
     };

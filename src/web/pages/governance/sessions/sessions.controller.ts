@@ -120,9 +120,20 @@ export class SessionPages {
 
   @Form(':session/opening', 'session')
   @ForLinkedPersons()
-  open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting): Promise<SeeOther> {
+  async open(
+    @Command(OpenSession) command: OpenSession,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
     const { session } = command;
-    return this.forms.carryOutWith(command, Object.assign(new CheckIn(), { session }), acting, `/sessions/${session}`);
+    // Councillors do not check in, so the list is what comes next.
+    const next = (await visit.read(sessionsView)).session.get(session)?.council ? '/attendance' : '';
+    return this.forms.carryOutWith(
+      command,
+      Object.assign(new CheckIn(), { session }),
+      acting,
+      `/sessions/${session}${next}`,
+    );
   }
 
   @Form(':session/apology', 'session')

@@ -4,9 +4,7 @@ import { isolate } from '#messages';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { renderNewVoters } from '../proposals/new-voters.tsx';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
-import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { CallShowOfHands, CountHands, NameTellers } from '#governance/show-of-hands/show-of-hands.commands.ts';
 import { pollingView } from '#governance/paper-votes/paper-votes.view.ts';
 import { upcomingSessions } from '#governance/sessions/sessions.queries.ts';
@@ -18,8 +16,7 @@ import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, listVotersPr
 async function loadProposalWithSessions(visit: Visit) {
   const subject = await loadProposalSubject(visit);
   const listing = upcomingSessions(await visit.read(sessionsView)).filter((one) => isOnAgenda(one, subject.row.key));
-  const details = renderNewVoters(visit, await visit.read(protocolStatusView), subject.row, visit.viewer.member);
-  return { ...subject, details, listing, inTime: listing.filter((one) => hasEnoughNoticeForHands(visit, one)) };
+  return { ...subject, listing, inTime: listing.filter((one) => hasEnoughNoticeForHands(visit, one)) };
 }
 
 const callForm = commandForm(CallShowOfHands, {

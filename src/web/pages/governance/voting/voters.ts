@@ -107,9 +107,7 @@ export function choiceInWords(visit: Visit, row: ProposalRow, choice: string | n
 export function describeBallot(visit: Visit, row: ProposalRow, ballot: ReturnType<typeof ballotOf>): string {
   const choice = choiceInWords(visit, row, ballot?.choice ?? null);
   const [first, second] = (ballot?.enteredBy ?? []).map((steward) => visit.name(steward));
-  if (!first || !second) return choice;
-  const { decisions, councilTable } = visit.words;
-  return (row.atTable ? councilTable.ballot : decisions.voters.entered)({ choice, first, second });
+  return first && second && !row.atTable ? visit.words.decisions.voters.entered({ choice, first, second }) : choice;
 }
 
 export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {

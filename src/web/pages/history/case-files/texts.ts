@@ -173,7 +173,7 @@ export const caseFiles = {
     changesNothing: 'By itself, a ruling moves no material and overrides no protocol.',
   },
   checked: {
-    table: 'Two councillors who took part vouched for the record, and the ballots are those that it lists.',
+    table: 'Enough councillors confirmed the record, and the ballots are those that it lists.',
     signed: 'The file was signed with the community’s key, and has not been changed since.',
     entries: message<{ count: number; formatted: string }>(
       '{count, plural, =1 {Its entry is in the signed history.} other {Its {formatted} entries are in the signed history, in this order.}}',
@@ -195,7 +195,7 @@ export const caseFiles = {
     ),
   },
   word: {
-    table: 'That the council voted at its table as recorded. Two councillors vouch for that.',
+    table: 'That the council voted at its table as recorded. The councillors who confirmed the record vouch for that.',
     councillors: 'That those who are listed as the council were the stewards in office.',
     disclosed:
       'People’s names, and the words of the complaint and the answers. The entries hold these only in encrypted form.',
@@ -269,7 +269,7 @@ export const caseFiles = {
       called: 'called the vote',
       closed: 'closed the vote',
       recordedVote: 'recorded the council’s vote',
-      vouched: 'vouched for the record',
+      vouched: 'confirmed the record',
       vetoed: 'cast a veto, as a guardian',
       complainant: 'made the complaint',
       judge: 'was drawn to judge a dispute',

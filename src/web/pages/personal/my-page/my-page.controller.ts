@@ -6,6 +6,7 @@ import { alertsView } from '#personal/alerts';
 import { listActsOfPerson, actsView, OPTIONAL_NOTICES } from '#community';
 import { AppealDecision, StopStriking } from '#community/membership/standing.commands.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
+import { Tokens } from '#community/people/tokens.service.ts';
 import { SignOut } from '#community/people/sign-in.commands.ts';
 import { StopRelinking } from '#community/people/relinking.commands.ts';
 import { delegationsView, protocolStatusView, sessionsView } from '#governance';
@@ -13,7 +14,6 @@ import {
   Acting,
   callerOf,
   Command,
-  Commands,
   edgeRejections,
   ForIdentified,
   ForLinkedPersons,
@@ -26,7 +26,6 @@ import {
   type Html,
 } from '#http';
 import { Standing } from '#community/people/standing.service.ts';
-import { derivedId } from '#kernel';
 import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '#personal/notices';
 import { renderOwnLoads } from '#web/pages/custody/brought/own-loads.tsx';
 import { renderLoansOf } from '#web/pages/custody/loans/loan-section.tsx';
@@ -53,7 +52,7 @@ const ACTS_PER_PAGE = 25;
 @Controller()
 export class MyPages {
   constructor(
-    private readonly commands: Commands,
+    private readonly tokens: Tokens,
     private readonly forms: Forms,
     private readonly secrets: Secrets,
     private readonly standing: Standing,
@@ -195,7 +194,7 @@ export class MyPages {
     );
   }
 
-  /** Signs out every browser except the current one. */
+  /** Signs out every browser except the current one, and ends the tokens that they may have got. */
   @Form('my-page/devices/end', 'mine')
   @ForIdentified()
   async endOthers(
@@ -203,14 +202,7 @@ export class MyPages {
     @Acting() acting: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    const here = callerOf(request).signIn;
-    for (const { signIn } of this.standing.devicesOf(acting.actor)) {
-      if (signIn !== here)
-        await this.commands.run(Object.assign(new SignOut(), { signIn }), {
-          ...acting.as(this.standing.findSignInOwner(acting.actor, signIn)),
-          commandId: derivedId(acting.commandId, signIn),
-        });
-    }
+    await this.tokens.shutOutOthers(acting, callerOf(request).signIn);
     return new SeeOther(`${PATH}#devices`);
   }
 

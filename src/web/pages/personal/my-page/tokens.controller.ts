@@ -65,8 +65,12 @@ export class TokenPages {
 
   @Form('end', 'own')
   @ForLinkedPersons()
-  async end(@Command(EndTokens) command: EndTokens, @Acting() acting: Acting): Promise<SeeOther> {
-    await this.tokens.end(command, acting);
+  async end(
+    @Command(EndTokens) _: EndTokens,
+    @Acting() acting: Acting,
+    @Req() request: FastifyRequest,
+  ): Promise<SeeOther> {
+    await this.tokens.end(acting, callerOf(request).signIn);
     return new SeeOther(`${PATH}#end`);
   }
 }

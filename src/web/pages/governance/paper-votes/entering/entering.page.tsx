@@ -42,23 +42,30 @@ interface VoteProps {
 }
 
 /** Why members without a sign-in could not vote if the vote were called now. Undefined if they could. */
-function whyUnableToVote(visit: Visit, row: ProposalRow): string | undefined {
+function whyUnableToVote(visit: Visit, row: ProposalRow, isAtMeeting: boolean): string | undefined {
   const { unable, tooFew } = visit.words.polling.entering;
   const rules = visit.community?.rules;
   if (!rules || couldEnterBallots(visit, row, rules)) return undefined;
-  if (msOfDuration(rules.canvass ?? {}) > 0) return canStaffStation(visit, row) ? undefined : unable.noOfficers;
+  if (!isAtMeeting && msOfDuration(rules.canvass ?? {}) > 0)
+    return canStaffStation(visit, row) ? undefined : unable.noOfficers;
   if (expectedPrivacyOf(row, rules) !== 'open') return unable.confidential;
   return rules.enteredBallots ? tooFew({ count: listEnteringStewards(visit, row).length }) : unable.notAllowed;
 }
 
-export function UnableToVoteWarning({ visit, row }: Omit<VoteProps, 'tables'>) {
+/** @param isAtMeeting set if a meeting is to hold the vote, which then takes no paper ballots */
+export function UnableToVoteWarning({
+  visit,
+  row,
+  isAtMeeting = false,
+}: Omit<VoteProps, 'tables'> & { readonly isAtMeeting?: boolean }) {
   if (!visit.viewer.member || isForCouncil(row) || !['draft', 'submitted', 'deliberation'].includes(row.state))
     return null;
   const { rows } = visit.people.member.list({ where: WITHOUT_SIGN_IN, limit: MAX_NAMED + 1 });
   const people = rows.map(({ key }) => key);
-  const why = people.length > 0 && whyUnableToVote(visit, row);
-  if (!why) return null;
-  const { named, remedy } = visit.words.polling.entering.unable;
+  if (people.length === 0) return null;
+  const { named, remedy, byStewards } = visit.words.polling.entering.unable;
+  const why = whyUnableToVote(visit, row, isAtMeeting);
+  if (!why) return isAtMeeting ? <p>{byStewards}</p> : null;
   return (
     <section>
       <p>

@@ -2,7 +2,7 @@
 import { isForCouncil } from '#community';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { hasWaitingRecord } from '#governance/council-table/standing.ts';
+import { hasWaitingRecord, listRecorders } from '#governance/council-table/standing.ts';
 import { readRoomTables } from '../../room/room.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
 import {
@@ -43,7 +43,7 @@ export function assessApproval({ visit, room, row, isPresent }: Approver, { key,
   if (lacks.includes('same-day')) return 'laterDay';
   if (hasWaitingRecord({ ...room, community: visit.people }, key, visit.now)) return 'VoteStillWaits';
   if (lacks.includes('too-few')) return isCouncil ? 'twoPresent' : 'twoCheckIns';
-  if (writers.includes(person)) return 'byAnother';
+  if ([...writers, ...listRecorders(room.governance, key)].includes(person)) return 'byAnother';
   if (isPresent || (isCouncil && isListedAt(sessions, row.key, person))) return 'offered';
   return row.state === 'open' ? 'checkInFirst' : undefined;
 }

@@ -6,7 +6,7 @@ export const minutes = {
   other: 'Anything else',
   under: message<{ item: string }>('On the agenda: {item}'),
   due: message<{ day: string }>('by {day}'),
-  states: { 'to-do': 'To do', done: 'Done', replaced: 'Replaced' },
+  states: { 'to-do': 'To do', done: 'Done', replaced: 'Replaced', 'not-in-force': 'Its decision is not in force' },
   agreedOn: message<{ day: string }>('Agreed on {day}'),
   enteredOn: message<{ day: string }>('Entered afterwards on {day}'),
   enteredBy: message<{ day: string; name: string }>('Entered afterwards on {day}, by {name}.'),

@@ -1,0 +1,65 @@
+// Keeps sign-outs, ended tokens and revoked keys in a file beside the log, so that a restore lets nobody back in. The
+// file is in no backup, which would be as old as the log.
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { EventLog, StoredEvent, Subscription } from '#event-log';
+import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Instant } from '#kernel';
+import { catalogue } from '#registry.ts';
+import type { CommandExecutor } from '#runtime';
+import { retryWhileUnavailable } from '../retry.ts';
+
+interface Revocation {
+  readonly at: Instant;
+  readonly command: string;
+  readonly actor: string;
+  readonly fields: object;
+}
+
+const fileIn = (data: string): string => join(data, 'revoked.jsonl');
+
+const COMMANDS = new Map(
+  Object.entries({ SignedOut: 'SignOut', TokensEnded: 'EndTokens', AccessKeyRevoked: 'RevokeAccessKey' }).map(
+    ([event, command]) => [catalogue.describe(event).wire, command],
+  ),
+);
+
+function toLine({ type, time, data }: StoredEvent): string {
+  const command = COMMANDS.get(type);
+  if (!command) return '';
+  const { person = SYSTEM_ACTOR, signIn, accessKey } = data as Partial<Record<string, string>>;
+  const revocation: Revocation = { at: instantOf(time), command, actor: person, fields: { signIn, accessKey } };
+  // The leading line break keeps this line whole after one that a crash cut short.
+  return `\n${JSON.stringify(revocation)}`;
+}
+
+/** A full disk must not stop the service, so a failure is only reported. */
+export const keepRevocations = (data: string, log: EventLog, report: (error: unknown) => void): Subscription =>
+  log.subscribe(log.head().position, (events) => {
+    const lines = events.map(toLine).join('');
+    try {
+      if (lines) appendFileSync(fileIn(data), lines, { mode: 0o600, flush: true });
+    } catch (error) {
+      report(error);
+    }
+  });
+
+/** Sends again what a restore has lost. A refusal means that the backup has no such browser or key, so none can get in. */
+export async function repeatRevocations(
+  data: string,
+  executor: CommandExecutor,
+  restore: { readonly since: Instant; readonly commandId: string },
+): Promise<void> {
+  const lines = existsSync(fileIn(data)) ? readFileSync(fileIn(data), 'utf8').split('\n') : [];
+  const revocations = lines.filter((line) => line.endsWith('}}')).map((line) => JSON.parse(line) as Revocation);
+  for (const [index, { at, command: name, actor, fields }] of revocations.entries()) {
+    if (at < restore.since) continue;
+    const sent = {
+      command: executor.commandNamed(name, fields),
+      actor,
+      commandId: derivedId(restore.commandId, String(index)),
+    };
+    await retryWhileUnavailable(() => executor.execute(sent)).catch((error: unknown) => {
+      if (!(error instanceof Rejection) || error.status >= 500) throw error;
+    });
+  }
+}

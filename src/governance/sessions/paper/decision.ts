@@ -1,0 +1,83 @@
+// Puts a vote by ballot or by hands into words, as minutes do since 2.0: first what was decided, and then the count.
+import { isForCouncil } from '#community';
+import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificate.ts';
+import { sharedTermOf } from '../../proposal-state/measure.ts';
+import { winnersOf } from '../../proposal-state/seats.ts';
+import { inOneLine } from '../minutes/text.ts';
+import { listResults, type MinutedEvent, type MinutedVote } from '../minutes/votes.ts';
+import { fact, type Line, type Voice } from './line.ts';
+import {
+  describeCounts,
+  describeEntry,
+  describeMajority,
+  describeVote,
+  minutedLabelLookup,
+  withNames,
+  type Setting,
+} from './results.ts';
+
+/** After these, a result has decided nothing. */
+const VOIDING: readonly MinutedEvent['type'][] = ['ProposalReturned', 'ProposalAnnulled', 'VetoUpheld'];
+
+function describeWinners(voice: Voice, vote: MinutedVote, certificate: Certificate): Line[] {
+  if (!('election' in certificate)) return [];
+  const { measure } = withNames(voice, vote.wording);
+  const winners = winnersOf(certificate.election).map(minutedLabelLookup(voice, measure)).join(', ');
+  const text = voice.words.decision[sharedTermOf(measure) ? 'elected' : 'chosen']({ winners });
+  return [{ kind: 'result', text, strong: text }];
+}
+
+function describeResult(
+  voice: Voice,
+  vote: MinutedVote,
+  result: ReturnType<typeof listResults>[number],
+  heading: string,
+): Line[] {
+  const { words } = voice;
+  const { certificate, position, time } = result;
+  const { title, prose, measure } = withNames(voice, vote.wording);
+  const told = toldOutcomeOf(certificate);
+  const isVoid = vote.entries.some(({ what }) => VOIDING.includes(what.type));
+  const isLost = told === 'NotApproved' && !('election' in certificate);
+  const outcome = isVoid || (told !== 'passed' && !isLost) ? 'void' : isLost ? 'lost' : 'carried';
+  // A proposal about a person may have its generated title as its text.
+  const text = withNames(voice, { title: prose, measure }).title;
+  const isTitleSaid = title === heading || inOneLine(text).startsWith(title.replace(/…$/, ''));
+  const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
+  const counts =
+    'election' in certificate
+      ? words.decision.ballots({ ballots: certificate.ballots, abstain: certificate.abstain })
+      : describeCounts(certificate, words);
+  const voted = (isForCouncil(certificate) ? words.table.result : words.decision.voted)({
+    day: voice.day(time),
+    counts,
+  });
+  const tellers = voice.names(certificate.hands?.tellers ?? []);
+  return [
+    { kind: outcome === 'void' ? 'quote' : 'decision', label, text },
+    ...describeWinners(voice, vote, certificate),
+    {
+      kind: 'result',
+      text:
+        told === 'passed' || isLost ? voted : `${voted} ${words.decision.outcome({ outcome: words.outcome[told] })}`,
+      position,
+    },
+    ...describeMajority(voice, certificate),
+    ...(tellers ? [fact(words.tellers({ names: tellers }))] : []),
+  ];
+}
+
+/** A vote without a result, and the overriding of a veto, are told step by step. */
+export function describeDecision(voice: Voice, vote: MinutedVote, setting: Setting): Line[] {
+  const [result] = listResults(vote);
+  if (!result) return describeVote(voice, vote, setting);
+  const entries = vote.entries.filter(({ position }) => position > result.position);
+  const extensions = vote.entries.filter(
+    ({ what, position }) => what.type === 'VotingExtended' && position < result.position,
+  );
+  return [
+    ...describeResult(voice, vote, result, setting.heading),
+    ...extensions.map((entry) => describeEntry(voice, vote, entry)),
+    ...describeVote(voice, { ...vote, entries }, setting),
+  ];
+}

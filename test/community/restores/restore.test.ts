@@ -1,0 +1,115 @@
+// A restore turns no vote, and lets nobody back in.
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { instantOf, msOfDuration, type Duration } from '#kernel';
+import { biolithic } from '../../cli/biolithic.ts';
+import { SteeredClock } from '../../engine/runtime/service.ts';
+import { findFreePort } from '../../support/free-port.ts';
+import { browserOf } from '../../support/plain-browser.ts';
+import { call } from '../../support/requests.ts';
+import { startTestService, type ServiceHere } from '../../support/service.ts';
+import { temporaryDirectory, type TemporaryDirectory } from '../../support/temporary.ts';
+import { TestTown, townsperson } from '../../support/town.ts';
+
+let clock: SteeredClock, files: TemporaryDirectory, here: ServiceHere, town: TestTown, port: string;
+
+const at = (name: string) => join(files.path, name);
+const start = async () => void (here = await startTestService({ data: at('data'), clock, argv: ['--port', port] }));
+const reaches = (proposal: string, state: string) =>
+  town.until(`/proposals/${proposal}`, town.zara.token, (body) => body['state'] === state);
+
+function pass(time: Duration): void {
+  clock.pass(msOfDuration(time));
+  here.service.clockKeeper?.look();
+}
+
+/** The backup is dated by the real clock, which the town's must then be ahead of. */
+async function backUp(): Promise<void> {
+  await biolithic('backup', '--all', at('copy'), '--data', at('data'));
+  pass({ minutes: 4 });
+}
+
+async function restoreAfter(time: Duration): Promise<void> {
+  await here.close();
+  clock.pass(msOfDuration(time));
+  rmSync(at('data/log.sqlite'));
+  const backup = join(at('copy'), readdirSync(at('copy')).at(-1)!);
+  expect(await biolithic('restore', backup, '--data', at('data'))).toMatchObject({ code: 0 });
+  await start();
+}
+
+beforeEach(async () => {
+  [clock, files, port] = [new SteeredClock(instantOf(Date.now())), temporaryDirectory(), String(await findFreePort())];
+  await start();
+  const contest = { ordinary: { hours: 6 }, close: { hours: 6 } };
+  town = await TestTown.found(here, { reading: { seconds: 0 }, voting: { hours: 6 }, token: { days: 30 }, contest });
+  // The first founder's token is short-lived.
+  const { token } = (await town.does(town.zara, 'POST /tokens')).body as { token: string };
+  town = new TestTown(here, town.community, [townsperson(here.url, town.zara.id, token), town.oren, town.iva]);
+});
+afterEach(async () => {
+  await here.close();
+  files.remove();
+});
+
+async function callVote(): Promise<string> {
+  const proposal = await town.callsVote({ title: 'Soup', measure: { kind: 'resolution' } });
+  await reaches(proposal, 'voting');
+  await town.does(town.oren, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
+  return proposal;
+}
+
+test('a vote that closed in the lost time opens again, so that the lost ballots can be cast again', async () => {
+  const proposal = await callVote();
+  await backUp();
+  await restoreAfter({ hours: 8 });
+  const reopened = (body: Record<string, unknown>) => body['state'] === 'voting' && body['extended'] === 'Outage';
+  await town.until(`/proposals/${proposal}`, town.zara.token, reopened);
+  pass({ hours: 47 });
+  for (const one of [town.zara, town.iva]) await town.does(one, `PUT /proposals/${proposal}/ballot`, { choice: 'no' });
+  pass({ hours: 1, minutes: 1 });
+  const { body } = await town.until(`/proposals/${proposal}`, town.zara.token, ({ certificate }) => !!certificate);
+  expect(body['certificate']).toMatchObject({ yes: 1, no: 2 });
+});
+
+test('so does the time for a dispute', async () => {
+  const proposal = await callVote();
+  // The jump counts as an outage, which extends the vote once.
+  pass({ hours: 6, minutes: 1 });
+  await town.until(`/proposals/${proposal}`, town.zara.token, ({ extended }) => extended === 'Outage');
+  pass({ hours: 6, minutes: 2 });
+  await reaches(proposal, 'contestable');
+  await backUp();
+  await restoreAfter({ hours: 7 });
+  const tomorrow = instantOf(clock.now() + msOfDuration({ hours: 47 }));
+  await town.until(`/proposals/${proposal}`, town.zara.token, (body) => String(body['contestableUntil']) > tomorrow);
+  pass({ hours: 49 });
+  await reaches(proposal, 'enacted');
+});
+
+test('a phone that was signed out, ended tokens and a revoked key stay shut out', async () => {
+  const phone = await browserOf(here, town.oren.id);
+  const { body: key } = await town.does(town.zara, 'POST /access-keys', { kind: 'read', name: 'Depot' });
+  const statuses = async (tokens: string[]) => [
+    (await phone.open('/movements')).status,
+    ...(await Promise.all(tokens.map(async (token) => (await call(here.url, 'GET', '/dashboard', { token })).status))),
+  ];
+  const tokens = [key['secret'] as string, town.iva.token];
+  expect(await statuses(tokens)).toEqual([200, 200, 200]);
+  await backUp();
+  tokens.push((await town.does(town.iva, 'POST /tokens')).body['token'] as string);
+  const [{ signIn }] = (await town.does(town.oren, 'GET /sign-ins')).body as unknown as [{ signIn: string }];
+  await town.does(town.oren, `DELETE /sign-ins/${signIn}`);
+  await town.does(town.zara, `DELETE /access-keys/${String(key['id'])}`);
+  await town.does(town.iva, 'DELETE /tokens');
+  await restoreAfter({ hours: 1 });
+  expect(await statuses(tokens)).toEqual([303, 401, 401, 401]);
+});
+
+test('ending your tokens also signs out a browser, which one of them may have signed in', async () => {
+  const browser = await browserOf(here, town.oren.id);
+  expect((await browser.open('/movements')).status).toBe(200);
+  await town.does(town.oren, 'DELETE /tokens');
+  expect((await browser.open('/movements')).location).toMatch(/^\/sign-in/);
+});

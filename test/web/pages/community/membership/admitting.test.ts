@@ -1,0 +1,49 @@
+// One steward alone cannot add voters.
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { browserOf } from '../../../../support/plain-browser.ts';
+import { openTown } from '../../../../support/town-builders.ts';
+import type { TestTown } from '../../../../support/town.ts';
+
+let town: TestTown;
+beforeEach(async () => void (town = await openTown({ rules: { admission: undefined } })));
+afterEach(() => town.close());
+
+async function sees({ id }: { readonly id: string }, path: string) {
+  await town.passes({});
+  return (await (await browserOf(town.service, id)).open(path)).text.replaceAll(/[\u2066-\u2069]/g, '');
+}
+const standingOf = ({ id }: { readonly id: string }) => town.reads(town.zara, `/members/${id}`);
+
+test('four people whom one steward let in have no vote, until a second admits them all with one form', async () => {
+  const four = [];
+  for (const name of ['Ana', 'Bea', 'Caio', 'Dina'])
+    four.push(await town.member(name, name === 'Ana' ? ['keeper'] : []));
+  const van = await town.callsVote({ title: 'The van is Zara’s', measure: { kind: 'resolution' } });
+  await town.passes({ days: 3 });
+  for (const one of four)
+    expect((await town.tries(one, `PUT /proposals/${van}/ballot`, { choice: 'yes' })).status).toBe(403);
+  expect(await sees(town.zara, '/members')).toMatch(/Zara has agreed.*one more steward agrees: (Iva|Oren)/);
+  expect(await sees(town.zara, '/')).not.toContain('Ana');
+
+  const oren = await browserOf(town.service, town.oren.id);
+  const { html } = await oren.open('/members');
+  const [, action = '', form = ''] = /<form[^>]*action="(\/members\/admissions?)"(.*?)<\/form>/s.exec(html) ?? [];
+  const ticks = [...form.matchAll(/<input[^>]*type="checkbox"[^>]*>/g)].map(([box]): [string, string] => [
+    /name="([^"]+)"/.exec(box)![1]!,
+    /value="([^"]+)"/.exec(box)![1]!,
+  ]);
+  expect((await oren.send(action, ticks)).status).toBe(303);
+  expect(await Promise.all(four.map(standingOf))).toMatchObject([
+    { status: 'member', roles: expect.arrayContaining(['keeper']) },
+    ...Array.from({ length: 3 }, () => ({ status: 'member' })),
+  ]);
+});
+
+test('a steward’s agreement goes with her office', async () => {
+  const ana = await town.member('Ana');
+  await town.does(town.zara, 'POST /roles/steward/resignation');
+  await town.does(town.oren, `POST /members/${ana.id}/admission`);
+  expect(await standingOf(ana)).toMatchObject({ status: 'applied', supportedBy: [town.oren.id] });
+  await town.does(town.iva, `POST /members/${ana.id}/admission`, { roles: [] });
+  expect(await standingOf(ana)).toMatchObject({ status: 'member' });
+});
