@@ -180,7 +180,7 @@ async function assembleService(
   const revocations = keepRevocations(config.data, log, (error) =>
     logger.error({ err: error }, 'a restore would undo a sign-out'),
   );
-  restored.resolve(restore && recordRestore(runtime, restore));
+  restored.resolve(restore && recordRestore({ ...runtime, standing: createStanding(runtime) }, restore));
   // Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run.
   const ready = Promise.all([restored.promise.then(() => obligations.start()), alerts.start()])
     .then(() => obligations.ready)
@@ -265,9 +265,12 @@ function createRuntime(root: Type, config: Config, logger: Logger, metrics: Metr
 const hasBackups = ({ eventLog, keepBackups }: Config, clock: Clock): boolean =>
   clock.kind === 'system' && (keepBackups > 0 || eventLog === 'sqlite');
 
+const createStanding = ({ log, executor, clock }: SendingParts): Standing =>
+  new Standing(log, executor.folds, clock, { isInvolved: isVoterOrSubject, isAccusation });
+
 /** @param getEdge returns the edge that is opened with these parts */
 function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: ExampleCast): EdgeParts {
-  const { config, logger, clock, log, views, obligations, executor, site, moveClock, reference } = runtime;
+  const { config, logger, clock, log, views, obligations, site, moveClock, reference } = runtime;
   return {
     ...runtime,
     // Background work waits for a view to be built, but a request is told at once.
@@ -280,7 +283,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     },
     feed: new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription')),
     readers: new FeedReaders(runtime.outages),
-    standing: new Standing(log, executor.folds, clock, { isInvolved: isVoterOrSubject, isAccusation }),
+    standing: createStanding(runtime),
     ...createIssuers(config, clock, site, runtime.issuer),
     document: new ApiDocument(() => ({
       app: getEdge().app,

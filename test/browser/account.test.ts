@@ -54,7 +54,7 @@ inBrowser('an external account', (browser) => {
     await mara.getByLabel('Your name').fill('Mara');
     expect(await mara.getByLabel('Code').isVisible()).toBe(false);
     await mara.getByRole('button', { name: 'Join' }).click();
-    await mara.getByRole('heading', { name: 'Mara, a steward still has to let you in.' }).waitFor();
+    await mara.getByRole('heading', { name: 'Mara, the stewards still have to let you in.' }).waitFor();
 
     await mara.getByRole('button', { name: 'Sign out' }).click();
     await mara.getByRole('heading', { name: 'You are signed out here' }).waitFor();
@@ -66,7 +66,7 @@ inBrowser('an external account', (browser) => {
     await mara.getByRole('link', { name: 'Sign in with Rivermouth ID' }).press('Enter');
     await mara.getByLabel('Account').pressSequentially('mara');
     await mara.keyboard.press('Enter');
-    await mara.getByRole('heading', { name: 'Mara, a steward still has to let you in.' }).waitFor();
+    await mara.getByRole('heading', { name: 'Mara, the stewards still have to let you in.' }).waitFor();
   });
 
   test('does not make its owner a member, and the page says so', async () => {

@@ -98,7 +98,7 @@ export async function admit(browser: Pages, steward: Page, name: string, role?: 
 }
 
 /** Another founder agrees too, in a tab of their own. */
-export async function agreeToAdmit(steward: Page, name: string): Promise<void> {
+async function agreeToAdmit(steward: Page, name: string): Promise<void> {
   const second = await colleagues.get(steward)!.context().newPage();
   await second.goto(new URL('/members', steward.url()).href);
   await follow(second, `Let ${name} in`);

@@ -63,7 +63,7 @@ inBrowser('founding and joining', (browser) => {
     await mara.goto(invitation);
     await type(mara.getByLabel('Your name'), 'Mara');
     await press(mara.getByRole('button', { name: 'Join' }));
-    await mara.getByRole('heading', { name: 'Mara, a steward still has to let you in.' }).waitFor();
+    await mara.getByRole('heading', { name: 'Mara, the stewards still have to let you in.' }).waitFor();
     expect(await barriers(mara)).toEqual([]);
 
     await zara.goto(`${here.url}/members`);

@@ -165,8 +165,8 @@ later 1; outcome $gate
 #→ ["enacted","passed",3,1]
 api POST /sessions/$session/close $zara | happened
 #→ ["SessionClosed"]
-look /sessions/$session/minutes | grep -o 'Result: .*)\.'
-#→ Result: **passed** (3 yes, 1 no, 0 abstentions; 5 on the roll).
+look /sessions/$session/minutes | grep -o '[0-9]* yes, .* abstentions'
+#→ 3 yes, 1 no, 0 abstentions
 
 # Why does Pia have no ballot there?
 look /proposals/$gate/ballot $pia | jq -r .standing

@@ -54,7 +54,7 @@ describe('play', () => {
     const { code, stdout } = await biolithic('play', FIRST_DAY, ...there);
     expect(code).toBe(0);
     expect(stdout).toContain('Eight to two: Waste Sovereignty is in force.');
-    expect(stdout).toMatch(/Played 63 lines in .*: 59 requests, 1 of them refused as expected\.\n$/);
+    expect(stdout).toMatch(/Played 70 lines in .*: 66 requests, 1 of them refused as expected\.\n$/);
   });
 
   test('of a file that was played before repeats nothing', async () => {

@@ -54,7 +54,7 @@ const { api: kaito, person } = await join(
   await ok(zara.POST('/invitations', { params: { header: newKey() } })),
 );
 await ok(
-  founders[1]!.POST('/members/{person}/admission', {
+  founders[1].POST('/members/{person}/admission', {
     params: { header: newKey(), path: { person } },
     body: { roles: ['keeper'] },
   }),

@@ -151,7 +151,7 @@ test('a claim refuses a company’s name while the charter keeps names private',
   await h.passes({ days: 3 });
   expect((await save('MERIDIAN Ltd')).text).toContain('This looks like an outside party’s name');
   const claim = { by: 'Meridian', text: 'It is theirs.' };
-  await h.refuses('MalformedRequest', h.kim, 'POST /stories', { title: 'Not so', claim });
+  await h.refuses('ClaimNamesParty', h.kim, 'POST /stories', { title: 'Not so', claim });
   expect((await save('A company from upriver')).status).toBe(303);
 });
 

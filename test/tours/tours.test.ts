@@ -134,6 +134,14 @@ describe.each([
     });
 
     const lines = (seen: readonly Omit<Published, 'data'>[]) => seen.map(({ position, type }) => `${position} ${type}`);
+    /** Of a proposal to expel or recall somebody, a non-member sees the public events only if it is about them. */
+    function isKeptFrom({ kinds, id }: Watcher, event: Recorded): boolean {
+      if (kinds.includes('member') || kinds.includes('auditor') || !audienceIn(SIGHT, event).isDecision) return false;
+      const { proposal } = event.data as { proposal?: string };
+      const drafted = events.find((one) => one.type === 'ProposalDrafted' && one.stream === `proposal-${proposal}`);
+      const measure = JSON.stringify((drafted?.data as { measure?: object } | undefined)?.measure ?? {});
+      return /expel-member|recall-role/.test(measure) && !measure.includes(id ?? '(nobody)');
+    }
     /** @param within narrows the events that the reader should have got */
     function expectShown(
       reader: Watcher,
@@ -141,7 +149,7 @@ describe.each([
       within: (event: Omit<Published, 'data'>) => boolean = () => true,
     ): void {
       const due = events
-        .filter((event) => sees(SIGHT, reader, event))
+        .filter((event) => sees(SIGHT, reader, event) && !isKeptFrom(reader, event))
         .map(({ position, type }) => ({ position, type: catalogue.describe(type).wire }));
       expect({ [reader.name]: lines(got) }).toEqual({ [reader.name]: lines(due.filter(within)) });
     }

@@ -1,7 +1,7 @@
 // A proposal that would expel or recall somebody is for members, and for that person.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { openHall, RESOLUTION, type Hall } from '../governance/council/hall.ts';
-import { Browser } from '../support/plain-browser.ts';
+import { Browser, browserOf } from '../support/plain-browser.ts';
 import { call } from '../support/requests.ts';
 
 let h: Hall;
@@ -20,7 +20,7 @@ async function accuse(measure: object) {
 async function findLeaks(proposal: string, session: string): Promise<string[]> {
   await h.passes({});
   const own = ['', '/comments', '/revisions', '/recount'].map((part) => `/proposals/${proposal}${part}`);
-  const meeting = ['', '/minutes'].map((part) => `/sessions/${session}${part}`);
+  const meeting = ['', '/minutes', '/screen'].map((part) => `/sessions/${session}${part}`);
   const files = [`/case-files/vote/${proposal}`, `/case-files/meeting/${session}`];
   const lists = ['/', '/proposals', '/proposals.csv', '/record?limit=100', '/search?q=took', '/events?limit=1000'];
   const leaks = [];
@@ -52,6 +52,33 @@ test.each(['recall-role', 'expel-member'])(
       });
   },
 );
+
+test('nor when it is voted on in the room, nor in the chat message with the minutes', async () => {
+  const hall = h;
+  h = await openHall({ roomVotes: true });
+  try {
+    const proposal = await accuse({ kind: 'expel-member', person: h.lee.id });
+    const called = { title: 'Meeting', place: 'Hall', beginsAt: h.in({ days: 8 }), proposals: [proposal] };
+    const session = await h.makes(h.zara, 'POST /sessions', called);
+    await h.passes({ days: 8 });
+    await h.does(h.zara, `POST /sessions/${session}/opening`);
+    for (const one of h.members) await h.does(one, `PUT /sessions/${session}/presence`);
+    await h.does(h.oren, `POST /proposals/${proposal}/room-vote`, { session, textRevision: 1 });
+    await h.passes({});
+    expect(await h.sees(h.rui, `/sessions/${session}`)).toContain('Quince');
+    expect(await findLeaks(proposal, session)).toEqual([]);
+    await h.votes(proposal, h.members);
+    await h.passes({ hours: 1 });
+    await h.does(h.zara, `POST /sessions/${session}/close`);
+    expect(await findLeaks(proposal, session)).toEqual([]);
+    const { html, text } = await (await browserOf(h.service, h.rui.id)).open(`/sessions/${session}/minutes`);
+    expect(text).toContain('Decided: Quince took it');
+    expect(/<textarea[^>]*>(.*?)<\/textarea>/s.exec(html)?.[1]).toMatch(/^(?!.*Quince).*not public/s);
+  } finally {
+    await h.close();
+    h = hall;
+  }
+});
 
 test('no revision makes it public once it is admitted', async () => {
   const choice = (measure: object) => ({

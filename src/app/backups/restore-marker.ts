@@ -6,6 +6,7 @@ import { INSTANT, isUuid, SYSTEM_ACTOR, type Instant } from '#kernel';
 import type { SendingParts } from '../mail-runner.ts';
 import { retryWhileUnavailable } from '../retry.ts';
 import { repeatRevocations } from './revocations.ts';
+import type { Standing } from '#community/people/standing.service.ts';
 
 const markerIn = (data: string): string => join(data, 'restored');
 
@@ -34,11 +35,11 @@ export function readRestoreMarker(data: string): RestoreMarker | undefined {
 
 /** Waits while the clock or the log is unavailable. If it fails, the next start tries again. */
 export async function recordRestore(
-  { config, executor }: Pick<SendingParts, 'config' | 'executor'>,
+  { config, executor, standing }: Pick<SendingParts, 'config' | 'executor'> & { readonly standing: Standing },
   { commandId, ...fields }: RestoreMarker,
 ): Promise<void> {
   const command = executor.commandNamed('RecordRestore', fields);
   await retryWhileUnavailable(() => executor.execute({ command, actor: SYSTEM_ACTOR, commandId }));
-  await repeatRevocations(config.data, executor, { since: fields.upTo, commandId });
+  await repeatRevocations(config.data, { executor, standing }, { since: fields.upTo, commandId });
   deleteRestoreMarker(config.data);
 }

@@ -5,6 +5,11 @@ import { defineRejections } from '#kernel';
 export const MAX_ITEMS = 40;
 
 export const storyRejections = defineRejections({
+  ClaimNamesParty: [
+    422,
+    'this looks like an outside party’s name, which the charter keeps private',
+    'Describe them instead.',
+  ],
   NoSuchStory: [404, 'this story could not be found', 'Check the link, or look in the list of stories.'],
   TotalsNotPublic: [
     403,

@@ -69,7 +69,7 @@ export class StoriesController {
       'media, and publish it with `POST /stories/{story}/publication`.',
   )
   @Creates()
-  @Rejects('NotAChronicler', ...NOT_QUOTABLE)
+  @Rejects('NotAChronicler', 'ClaimNamesParty', ...NOT_QUOTABLE)
   draft(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -80,7 +80,7 @@ export class StoriesController {
     'Save a story’s draft',
     'Replaces its title, text and claim. Changes to a published story wait in its draft until you correct it.',
   )
-  @Rejects(...NOT_WRITING)
+  @Rejects(...NOT_WRITING, 'ClaimNamesParty')
   save(@Command(SaveStoryDraft) command: SaveStoryDraft, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

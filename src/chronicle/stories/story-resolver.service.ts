@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { readCommunity, communityView, PUBLIC, publicityOf, type Publicity } from '#community';
 import { isLongerOrShorterForm } from '#engine/kernel/names';
-import { malformedField, LogReader, createPositionTimeLookup, Views } from '#http';
+import { LogReader, createPositionTimeLookup, Views } from '#http';
 import { instantOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
@@ -11,6 +11,7 @@ import { PRESENT, type ReadView } from '#runtime';
 import { resolveQuote, type Quoted } from './quotes.ts';
 import type { PublishedStory, StoryDraft } from './stories.queries.ts';
 import type { Items, Quote } from './story.events.ts';
+import { storyRejections } from './rejections.ts';
 
 export interface ResolvedQuote extends Quote {
   /** The timestamp of the log position that is quoted. */
@@ -46,12 +47,12 @@ export class StoryResolver {
     return publicityOf(readCommunity(tables));
   }
 
-  /** @throws Rejection MalformedRequest if it is a registered party's name, and the charter keeps those private */
+  /** @throws Rejection ClaimNamesParty if it is a registered party's name, and the charter keeps those private */
   async assertClaimantUnnamed(by: string): Promise<void> {
     const { tables } = await this.views.read(communityView, PRESENT);
     if (publicityOf(readCommunity(tables)).names) return;
     if ([...tables.party.scan({ kind: 'external' })].some(({ name }) => isLongerOrShorterForm(by, name)))
-      throw malformedField('claim.by', 'claim.by must not name an outside party', 'namesParty');
+      throw storyRejections.ClaimNamesParty();
   }
 
   /**

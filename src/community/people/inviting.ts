@@ -1,5 +1,17 @@
 // Decides issuing, revoking and accepting invitations, which is how people join the community.
-import { accept, after, decider, defined, instantOf, isUuid, msOf, refuse, type Act, type Instant } from '#kernel';
+import {
+  accept,
+  after,
+  decider,
+  defined,
+  instantOf,
+  isUuid,
+  msOf,
+  refuse,
+  type Act,
+  type Instant,
+  SYSTEM_ACTOR,
+} from '#kernel';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import type {
   AcceptInvitation,
@@ -80,8 +92,9 @@ export const invitationDecider = decider<InvitationEvent, Invitation>()({
       );
     },
 
-    RevokeInvitation(command: RevokeInvitation, state, { membership }: InvitingContext & Act) {
-      if (!holdsRole(membership, 'steward')) return refuse(rejections.StewardRequired());
+    RevokeInvitation(command: RevokeInvitation, state, { membership, actor }: InvitingContext & Act) {
+      // The service repeats a revocation that a restore has lost.
+      if (actor !== SYSTEM_ACTOR && !holdsRole(membership, 'steward')) return refuse(rejections.StewardRequired());
       if (state.status !== 'open') return refuse(rejections.InvitationNotOpen());
       return accept({ type: 'InvitationRevoked', data: { invitation: command.invitation } });
     },

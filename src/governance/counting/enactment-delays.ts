@@ -100,7 +100,7 @@ export function eventsAfterCertification(
       : [];
   const upheld: ProposalEvent[] =
     rollRound !== undefined && outcome !== 'passed' ? [{ type: 'VetoUpheld', data: { proposal: id, outcome } }] : [];
-  const renewable = outcome !== 'passed' && disputes && frozen?.outage ? { renewable: true as const } : {};
+  const renewable = outcome !== 'passed' && disputes ? { renewable: true as const } : {};
   // An override vote gets a contest period only if the charter allows disputes.
   if (msOfDuration(contest) > 0 && (rollRound === undefined || disputes))
     return [

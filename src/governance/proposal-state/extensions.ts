@@ -42,6 +42,10 @@ export interface Restored {
 /** How long people get to repeat what a restore has lost. */
 const TIME_TO_REPEAT = { days: 2 };
 
+/** Until when a vote must not close early, because a restore may have lost changes to its ballots. */
+export const keptOpenAfterRestore = ({ frozen }: Timing, restore: Restored['restore']): Instant | undefined =>
+  restore && frozen && frozen.at.position < restore.position ? after(restore.at, TIME_TO_REPEAT) : undefined;
+
 /**
  * A new deadline, if a restore may have lost something that was done for this one, and has left too little time to do it
  * again. That holds whatever the charter says of outages, and after any earlier extension.

@@ -62,7 +62,7 @@ export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null 
 /** `certificateHash` is the certificate's content hash, which a recount should reproduce. */
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
 
-const mayRead = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
+export const mayReadProposal = (viewer: Viewer, { key, shown }: ProposalRow): boolean =>
   maySee(shown === 'involved' ? { ...viewer, decisionsArePublic: false } : viewer, [
     shown === 'community' ? shown : { decision: key },
   ]);
@@ -79,7 +79,7 @@ export const newestVisibleProposals = (
 ): ProposalRow[] =>
   [admittedFilter(viewer), ...(viewer.isInvolvedIn ? [{ shown: 'involved' as const }] : [])]
     .flatMap((shown) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit }).rows)
-    .filter((row) => mayRead(viewer, row));
+    .filter((row) => mayReadProposal(viewer, row));
 
 /** The key of the proposal's current vote, or of its next one if it is not frozen. */
 export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
@@ -170,7 +170,7 @@ export const toProposalShown = (viewer: Viewer, page: ProposalPage): ProposalSho
 
 export function findVisibleProposal(tables: Tables, viewer: Viewer, proposal: string): ProposalPage | undefined {
   const row = tables.proposal.get(proposal);
-  return row && mayRead(viewer, row) ? withCounts(tables, viewer, row) : undefined;
+  return row && mayReadProposal(viewer, row) ? withCounts(tables, viewer, row) : undefined;
 }
 
 /**
@@ -179,9 +179,9 @@ export function findVisibleProposal(tables: Tables, viewer: Viewer, proposal: st
  */
 export function findTitleAt(tables: Tables, viewer: Viewer, proposal: string, position: number): string | undefined {
   const row = tables.proposal.get(proposal);
-  if (!row || !mayRead(viewer, row)) return undefined;
+  if (!row || !mayReadProposal(viewer, row)) return undefined;
   const then = row.textRevision === 1 ? row : tables.proposal.getAt(proposal, position);
-  return then && mayRead(viewer, then) ? then.title : row.title;
+  return then && mayReadProposal(viewer, then) ? then.title : row.title;
 }
 
 /** Filters for the list of proposals. All of them must match. */
@@ -232,7 +232,7 @@ function pageOfOwnProposals(
   let next: string | undefined;
   do {
     const page = find({ after: next });
-    own.push(...page.rows.filter((row) => mayRead(viewer, row)));
+    own.push(...page.rows.filter((row) => mayReadProposal(viewer, row)));
     next = page.next;
   } while (next !== undefined);
   return slicePage(own, ({ key }) => key, asked);

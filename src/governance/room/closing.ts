@@ -19,6 +19,7 @@ import type { BallotEvent } from '../voting/ballot.events.ts';
 import type { LastBallot } from '../voting/early-close.ts';
 import type { PresenceEvent } from '../voting/presence.ts';
 import type { CloseOnceAllVoted } from './room.commands.ts';
+import { keptOpenAfterRestore, type Restored } from '../proposal-state/extensions.ts';
 
 export const SHORTEST_VOTE = { minutes: 2 };
 
@@ -29,7 +30,7 @@ function earliestCloseOf(openedAt: Instant, changedAt: Instant): Instant {
   return quiet > shortest ? quiet : shortest;
 }
 
-interface Context extends Act {
+interface Context extends Act, Pick<Restored, 'restore'> {
   /** For each person on the roll who was ever recorded as present, unless they left without voting: their ballot, if they have one. */
   readonly inRoom: readonly (LastBallot | undefined)[];
   /** When the latest ballot was cast, in the room or elsewhere. */
@@ -39,11 +40,18 @@ interface Context extends Act {
 export const roomClosingDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
-    CloseOnceAllVoted(_: CloseOnceAllVoted, state, { inRoom, lastCastAt, now }: Context): Decision<ProposalEvent> {
+    CloseOnceAllVoted(
+      _: CloseOnceAllVoted,
+      state,
+      { inRoom, lastCastAt, restore, now }: Context,
+    ): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'voting', (vote) => {
         const frozen = frozenTermsOf(vote);
         const haveAllVoted = inRoom.length > 0 && inRoom.every((ballot) => ballot && !ballot.isEntered);
-        const due = haveAllVoted ? earliestCloseOf(frozen.opensAt, lastCastAt) : frozen.closesAt;
+        const due =
+          haveAllVoted && !keptOpenAfterRestore(vote, restore)
+            ? earliestCloseOf(frozen.opensAt, lastCastAt)
+            : frozen.closesAt;
         // At the deadline, the ordinary close takes over.
         if (now < due || now >= frozen.closesAt) return refuse(proposalRejections.NotYetDue({ due }));
         return accept({ type: 'PollsClosed', data: { proposal: vote.proposal, early: true } });

@@ -1,6 +1,6 @@
 // Command handlers for deciding in the room.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadCharterAndMembership, membership, memberStream } from '#community';
+import { loadCharterAndMembership, membership, memberStream, loadRestore } from '#community';
 import { DeciderHandler } from '#http';
 import { handles } from '#runtime';
 import { delegationStream } from '../delegation/delegation.ts';
@@ -93,6 +93,9 @@ export class WithdrawCandidacyHandler extends DeciderHandler(candidacyDecider, W
 export const serviceCommands = [
   handles(roomClosingDecider, [CloseOnceAllVoted], {
     stream: ({ proposal }) => proposalStream(proposal),
-    context: (_, load, { now }, state) => loadBallotsInRoom(state, load, now),
+    context: async (_, load, { now }, state) => ({
+      restore: loadRestore(load),
+      ...(await loadBallotsInRoom(state, load, now)),
+    }),
   }),
 ];

@@ -20,6 +20,7 @@ import { proposalFold, VOTING_STATES, type Proposal } from '../proposal-state/pr
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import type { BallotEvent } from './ballot.events.ts';
 import type { EarlyClose, FrozenTerms } from '../proposal-state/certificate.ts';
+import { keptOpenAfterRestore, type Restored } from '../proposal-state/extensions.ts';
 
 const earlyCloseRejections = defineRejections({
   NoEarlyClose: [
@@ -83,7 +84,7 @@ export const lastBallotFold: Fold<BallotEvent | MarkEvent, (LastBallot & { reado
   },
 };
 
-interface Context extends Act {
+interface Context extends Act, Pick<Restored, 'restore'> {
   readonly membership: Membership;
   /** The ballots of everybody on the roll. Undefined if anybody has not voted. */
   readonly ballots: readonly LastBallot[] | undefined;
@@ -92,7 +93,7 @@ interface Context extends Act {
 export const earlyCloseDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
-    CloseEarly(_: CloseEarly, state, { membership, ballots, now }: Context): Decision<ProposalEvent> {
+    CloseEarly(_: CloseEarly, state, { membership, ballots, restore, now }: Context): Decision<ProposalEvent> {
       return withProposalInPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (!frozen?.earlyClose) return refuse(earlyCloseRejections.NoEarlyClose());
@@ -101,7 +102,9 @@ export const earlyCloseDecider = decider<ProposalEvent, Proposal>()({
         if (now >= frozen.closesAt) return refuse(proposalRejections.WrongPhase({ phase: 'polls-closed' }));
         if (!ballots || ballots.some(({ isEntered }) => isEntered))
           return refuse(earlyCloseRejections.BallotsMissing());
-        const from = earliestCloseTime(frozen.earlyClose, frozen.privacy === undefined, ballots);
+        const quiet = earliestCloseTime(frozen.earlyClose, frozen.privacy === undefined, ballots);
+        const kept = keptOpenAfterRestore({ frozen }, restore) ?? quiet;
+        const from = kept > quiet ? kept : quiet;
         if (now < from) return refuse(earlyCloseRejections.BallotsTooRecent({ from }));
         return accept({ type: 'PollsClosed', data: { proposal: id, early: true } });
       });

@@ -1,6 +1,6 @@
 // Command handlers for ballots, reminders and closing a vote early.
 import { CommandHandler } from '@nestjs/cqrs';
-import { holdsRole, membership, memberStream, person, personStream } from '#community';
+import { holdsRole, membership, memberStream, person, personStream, loadRestore } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
@@ -53,6 +53,7 @@ export class CloseEarlyHandler extends DeciderHandler(earlyCloseDecider, CloseEa
     const self = load(membership, memberStream(actor));
     return {
       membership: self,
+      restore: loadRestore(load),
       ballots: holdsRole(self, 'steward') ? await loadAllBallots(state, load, now) : undefined,
     };
   },

@@ -186,7 +186,6 @@ export const catchingUp = {
 export const faults: Readonly<Record<string, string> & Record<'missing' | 'other', string>> = {
   amount: 'Enter a number, such as 12.5.',
   price: 'Enter a number with up to four decimals, such as 2.35.',
-  namesParty: 'This looks like an outside party’s name, which the charter keeps private. Describe them instead.',
   noPrice: 'Enter its price. If it is worth nothing, enter 0.',
   payable: 'Enter an amount above 0, with no more decimals than its currency has.',
   pin: 'Use 4 to 8 digits.',

@@ -1,5 +1,5 @@
 // A restore turns no vote, and lets nobody back in.
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync, appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { instantOf, msOfDuration, type Duration } from '#kernel';
@@ -105,6 +105,25 @@ test('a phone that was signed out, ended tokens and a revoked key stay shut out'
   await town.does(town.iva, 'DELETE /tokens');
   await restoreAfter({ hours: 1 });
   expect(await statuses(tokens)).toEqual([303, 401, 401, 401]);
+});
+
+test('so do a poster that was cancelled, and the old phone of somebody who was let back in', async () => {
+  const phone = await browserOf(here, town.iva.id);
+  const { body: poster } = await town.does(town.zara, 'POST /invitations');
+  await backUp();
+  await town.does(town.zara, `DELETE /invitations/${String(poster['invitation'])}`);
+  const replaced = { at: instantOf(clock.now()), command: 'ShutOut', actor: town.iva.id, fields: {} };
+  appendFileSync(at('data/revoked.jsonl'), `\n${JSON.stringify(replaced)}`);
+  await restoreAfter({ hours: 1 });
+  expect((await phone.open('/movements')).status).toBe(303);
+  await town.refuses('InvalidToken', town.iva, 'GET /members');
+  const acceptance = { name: 'Eve', code: poster['code'] };
+  const { status } = await town.tries(
+    town.anybody,
+    `POST /invitations/${String(poster['invitation'])}/acceptance`,
+    acceptance,
+  );
+  expect(status).toBeGreaterThanOrEqual(400);
 });
 
 test('ending your tokens also signs out a browser, which one of them may have signed in', async () => {

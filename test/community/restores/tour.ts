@@ -2,6 +2,7 @@
 import { leaveRestoreMarker, readRestoreMarker, recordRestore } from '#app/backups/restore-marker.ts';
 import { EVERYBODY } from '../../tours/sight.ts';
 import type { CastTour } from '../../tours/tour.ts';
+import { Standing } from '#community/people/standing.service.ts';
 
 export const restores: CastTour = {
   sight: { BackupRestored: EVERYBODY },
@@ -9,6 +10,8 @@ export const restores: CastTour = {
   async walk(town) {
     const { service } = town.service;
     leaveRestoreMarker(service.config.data, await town.head(), town.in({}));
-    await recordRestore(service, readRestoreMarker(service.config.data)!);
+    const checks = { isInvolved: () => false, isAccusation: () => false };
+    const standing = new Standing(service.stores.log, service.executor.folds, service.stores.clock, checks);
+    await recordRestore({ ...service, standing }, readRestoreMarker(service.config.data)!);
   },
 };

@@ -80,6 +80,13 @@ describe('a second election for the same seats', () => {
     expect(await differingViews(h.service.data)).toEqual([]);
   });
 
+  test('that takes effect first leaves the other saying that it seats nobody', async () => {
+    const earlier = await elects([h.zara, h.kim, h.lee], { from: h.in({ days: 20 }) });
+    await elects([h.zara, h.mara, h.rui], {});
+    await h.passes({ days: 3 });
+    expect(await h.sees(h.kim, `/proposals/${earlier}`)).toContain('called later has filled these seats');
+  });
+
   test('only adds seats if it replaces nobody', async () => {
     await elects([h.zara, h.kim, h.lee], {});
     const adding = await h.voting('members', { ...election([h.mara, h.rui], {}), replacesHolders: undefined });

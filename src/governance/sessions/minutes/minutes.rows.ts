@@ -62,8 +62,8 @@ export const minutesTables = {
   motion: temporal({ words: json<readonly string[]>(), tasks: json<readonly string[]>(), isInForce: 'boolean' }),
   /** The proposals on which a session has recorded a vote. */
   recorded: temporal({ proposals: json<readonly string[]>() }),
-  /** The proposal that last enacted each protocol. */
-  enacted: temporal({ proposal: 'text' }),
+  /** The proposals that enacted or changed each protocol. */
+  enacted: temporal({ proposals: json<readonly string[]>() }),
   /** One row, with the key `self`. */
   community: temporal({ timeZone: 'text' }),
 };

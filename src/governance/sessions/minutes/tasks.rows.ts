@@ -34,6 +34,10 @@ function setInForce(rows: Rows, decision: string | undefined, isInForce: boolean
   for (const key of rows.motion.require(decision).tasks) if (rows.agreement.current(key)) changeAgreement(rows, key);
 }
 
+function endProtocol({ data: { protocol } }: { readonly data: { readonly protocol: string } }, rows: Rows): void {
+  for (const proposal of rows.enacted.cell(protocol, 'proposals') ?? []) setInForce(rows, proposal, false);
+}
+
 export const taskProjection: Projection<ProposalEvent | TableVoteEvent | MinutesEvent | CharterEvent, Tables> = {
   ProposalDrafted: noteWording,
   ProposalRevised: noteWording,
@@ -47,6 +51,8 @@ export const taskProjection: Projection<ProposalEvent | TableVoteEvent | Minutes
   },
   ProposalEnacted: ({ data }, rows) => setInForce(rows, data.proposal, true),
   ResolutionAdopted: ({ data: { replaces, ends } }, rows) => setInForce(rows, replaces ?? ends, false),
-  ProtocolEnacted: ({ data: { protocol, proposal } }, rows) => rows.enacted.put(protocol, { proposal }),
-  ProtocolRepealed: ({ data }, rows) => setInForce(rows, rows.enacted.cell(data.protocol, 'proposal'), false),
+  ProtocolEnacted: ({ data: { protocol, proposal } }, { enacted }) =>
+    enacted.put(protocol, { proposals: [...(enacted.cell(protocol, 'proposals') ?? []), proposal] }),
+  ProtocolRepealed: endProtocol,
+  ProtocolEnded: endProtocol,
 };

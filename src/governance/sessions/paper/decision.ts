@@ -40,8 +40,8 @@ function describeResult(
   const isVoid = vote.entries.some(({ what }) => VOIDING.includes(what.type));
   const isLost = told === 'NotApproved' && !('election' in certificate);
   const outcome = isVoid || (told !== 'passed' && !isLost) ? 'void' : isLost ? 'lost' : 'carried';
-  // A proposal about a person may have its generated title as its text.
-  const text = withNames(voice, { title: prose, measure }).title;
+  // Only a resolution's text is what was decided. Any other's gives the proposer's reasons.
+  const text = measure.kind === 'resolution' ? prose : title;
   const isTitleSaid = title === heading || inOneLine(text).startsWith(title.replace(/…$/, ''));
   const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
   const counts =

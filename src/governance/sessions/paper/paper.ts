@@ -243,7 +243,12 @@ const describeUnlistedVotes = (voice: Voice, text: MinutesText, votes: readonly 
   votes.map((vote) => {
     const { title } = withNames(voice, vote.wording);
     const lines = describeVoteIn(text)(voice, vote, { began: text.began ?? 0, heading: title });
-    return { title, proposal: vote.proposal, lines: [...noteIfRenewal(voice, text, vote.wording), ...lines] };
+    return {
+      title,
+      proposal: vote.proposal,
+      ...(vote.wording.isAccusation && { isForMembers: true }),
+      lines: [...noteIfRenewal(voice, text, vote.wording), ...lines],
+    };
   });
 
 /** What the council decided at its table is the meeting's own business, even if no agenda lists it. */

@@ -38,7 +38,7 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   ProposalLapsed: '`proposal` lapsed. `reason` says why.',
   ContributionEntered: 'A comment or amendment by `person` was counted among their contributions to `proposal`.',
   BallotCast:
-    '`voter` cast a ballot on `proposal`, replacing any earlier one. `choice` is encrypted in a secret or sealed vote. With `enteredBy`, two stewards entered it for them, or vouched for the record of the council’s table.',
+    '`voter` cast a ballot on `proposal`, replacing any earlier one. `choice` is encrypted in a secret or sealed vote. With `enteredBy`, two stewards entered it for them, or it comes from the record of the council’s table, which those two confirmed.',
   PollsClosed: 'The polls closed on `proposal`. With `early`, a steward closed them because everybody had voted.',
   ProposalCertified: 'The result of the vote on `proposal` was certified, whether it passed or not.',
   ProposalContestable: 'The result of `proposal` can be disputed until `until`. If it passed, it waits until then.',

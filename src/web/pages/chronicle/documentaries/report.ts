@@ -3,7 +3,7 @@ import { nextStep } from '#runtime';
 import { documentaryRejections, MAX_VOTES, type Period } from '#chronicle/documentaries';
 import { decidedTextOf, protocolStatusView, type Certificate, type ProposalRow, isVoidedAtTable } from '#governance';
 import { runInSteps } from '#http';
-import { boundsOfDay, type Instant } from '#kernel';
+import { boundsOfDay, type Instant, readsCommunity } from '#kernel';
 import { describeProposalState } from '#web/pages/governance/proposals/state.ts';
 import type { Formats } from '#web/formats.ts';
 import type { Visit, Words } from '#web/visit.ts';
@@ -73,7 +73,7 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
   for (const { about: proposal, since: position, at } of await runInSteps(scanDecidedVotes())) {
     // A proposal's row keeps only its latest certificate, so read the row as of this vote's position.
     const then = (await visit.atPosition(position).read(protocolStatusView)).proposal.require(proposal);
-    if (isVoidedAtTable(tables, then)) continue;
+    if (isVoidedAtTable(tables, then) || (then.shown === 'involved' && !readsCommunity(visit.viewer))) continue;
     const now = tables.proposal.require(proposal);
     const certificate = then.certificate as Certificate;
     const isLatest = now.certificate?.pollsClosedAt === certificate.pollsClosedAt;

@@ -67,14 +67,21 @@ function AdmitSeveralForm({ visit, applicants }: Props) {
   const isTicked = !visit.refused;
   // The second steward has only to confirm a poster's applicants.
   const isConfirming = applicants.every(({ supportedBy }) => supportedBy.length > 0);
+  // Whom a colleague has left out is not ticked.
+  const isBegun = applicants.some(({ supportedBy }) => supportedBy.length > 0);
   return (
     <details open={isConfirming}>
       <summary>{several.title}</summary>
       <p>{several.how}</p>
       <PostForm action="/members/admissions">
-        {applicants.map(({ person }) => (
+        {applicants.map(({ person, supportedBy }) => (
           <label class="tick-box">
-            <input type="checkbox" name="persons[]" value={person} checked={isTicked} />
+            <input
+              type="checkbox"
+              name="persons[]"
+              value={person}
+              checked={isTicked && (!isBegun || supportedBy.length > 0)}
+            />
             {visit.name(person)}
             {readAdmission(visit.people, person).asKeeper && `, ${several.keeper}`}
           </label>

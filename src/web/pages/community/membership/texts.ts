@@ -28,7 +28,7 @@ export const membership = {
   apply: {
     title: 'Apply again',
     fields: {},
-    consequence: 'You do not need a new invitation. A steward decides on your application.',
+    consequence: 'You do not need a new invitation. The stewards decide on your application.',
     submit: 'Send my application',
   },
   renameMe: 'Correct your name',

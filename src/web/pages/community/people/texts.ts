@@ -175,7 +175,7 @@ export const joining = {
       '<capital>{names}</capital> {count, plural, =1 {has} other {have}} agreed{asKeeper, select, true {, also to making them a keeper} other {}}.',
     ),
     awaited: message<{ names: string; count: number }>(
-      'They are in once {count, plural, =1 {one more steward agrees} other {<spelled>{count}</spelled> more stewards agree}}: {names}.',
+      'They are in once {count, plural, =1 {one more steward agrees} other {<spelled>{count}</spelled> more stewards agree}}. Not yet: {names}.',
     ),
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
@@ -224,7 +224,7 @@ export const joining = {
       '{count, plural, =0 {No invitations} =1 {One invitation} other {<capital><spelled>{count}</spelled></capital> invitations}}',
       '{count, plural, =1 {is} other {are}} open.',
     ),
-    how: 'People use an invitation to apply. Then a steward lets them in.',
+    how: 'People use an invitation to apply. Then the stewards let them in.',
     applied: message<{ count: number }>(
       '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {application is} other {applications are}} waiting for a decision',
     ),
@@ -241,14 +241,14 @@ export const joining = {
   invitation: {
     one: ['Invite', 'one person.'] satisfies [string, string],
     subject: message<{ inviter: string; name: string }>('{inviter} invites you to join {name}'),
-    oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then a steward lets them in.'),
+    oneUse: message<{ day: string }>('One person can use it to apply, until {day}. Then the stewards let them in.'),
     revoke: 'Cancel this invitation',
     join: pair<{ name: string }>('Join', '{name}.'),
     scan: 'Scan the code with your phone.',
     hangUp: 'Hang it up',
     print: 'Print this page: only the poster will be printed.',
     anybody: message<{ day: string }>(
-      'Anybody who scans it can apply, until {day} or until you cancel it. A steward decides on each application.',
+      'Anybody who scans it can apply, until {day} or until you cancel it. The stewards decide on each application.',
     ),
   },
   mine: {
@@ -264,7 +264,7 @@ export const joining = {
       arbiter: 'an arbiter',
     } satisfies Record<Role, string>,
     standing: {
-      applied: 'a steward still has to let you in.',
+      applied: 'the stewards still have to let you in.',
       refused: 'your application was refused.',
       suspended: 'your membership is suspended.',
       left: 'you have left.',

@@ -7,7 +7,7 @@ export const restores = {
     'It is complete up to {upTo}. Anything entered between then and {at} is lost.',
   ),
   checkOwn: sentence<{ link: Link }>(
-    'Check your ballots and whatever else you entered, and do it again. If you signed out a phone in that time, check <link>your devices</link>.',
+    'Check your ballots and whatever else you entered, and do it again. A vote that would end within two days of the restore is extended at its deadline. If you signed out a phone in that time, check <link>your devices</link>.',
   ),
   checkOffice:
     'Stewards: check admissions, suspensions, removals and erasures too, and ask each keeper to open the yard on their phone.',

@@ -14,10 +14,16 @@ export function describeOutages(visit: Visit, { closesAt }: ProposalRow, moves: 
   const missedIn = (type: PhaseChange['type']) => ofVote.flatMap((move) => (move.type === type && move.missed) || []);
   const madeUp = missedIn('VotingExtended');
   const lost = missedIn('VotingClosed').filter(({ from }) => madeUp.every((one) => one.from !== from));
+  const isLostInRestore = (from: string) => [...visit.people.restore.scan()].some(({ upTo }) => upTo === from);
   const describe = (periods: typeof lost, consequence: string): string[] =>
     periods.length === 0
       ? []
-      : [...periods.map(({ from, to }) => words.down({ from: dayAndTime(from), to: dayAndTime(to) })), consequence];
+      : [
+          ...periods.map(({ from, to }) =>
+            (isLostInRestore(from) ? words.restored : words.down)({ from: dayAndTime(from), to: dayAndTime(to) }),
+          ),
+          consequence,
+        ];
 
   // A shorter outage leaves no trace but a late close.
   const close = ofVote.findLast(({ type }) => type === 'PollsClosed' || type === 'VotingExtended');

@@ -65,12 +65,15 @@ export const proposal = {
     down: message<{ from: string; to: string }>(
       'Nobody could vote from about {from} to {to}, because the service was down.',
     ),
+    restored: message<{ from: string; to: string }>(
+      'The record was restored from a backup on {to}. Any ballot cast after {from} was lost, and must be cast again.',
+    ),
     extended: 'The vote was extended to make up for that.',
     notAgain: 'That cut the vote short, because a vote is extended only once.',
     atTheEnd: message<{ back: string }>(
       'The service was down at the deadline, and came back on {back}. The vote was not extended for that, so some people may have been unable to vote.',
     ),
-    step: 'The vote was extended, because the service had been down.',
+    step: 'The vote was extended, because the service had been down or was restored.',
   },
   /** A step has no `name` if the reader may not know who took it. */
   step: {

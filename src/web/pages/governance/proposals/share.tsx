@@ -31,7 +31,10 @@ const withTimeZone = ({ words, say }: Visit, when: string): string =>
 export function composeVoteMessage(visit: Visit, row: ProposalRow, origin: string): ChatMessage | undefined {
   if (!mayShare(visit) || !isVotingOpen(row) || row.closesAt === null) return undefined;
   // A chat may have readers who are not members, so the title is the one that visitors see.
-  const { title } = regenerateTitles(row, () => undefined, visit.say.language);
+  const { title } =
+    row.shown === 'public'
+      ? regenerateTitles(row, () => undefined, visit.say.language)
+      : { title: visit.words.sessions.unseen };
   const until = withTimeZone(visit, visit.say.end.moment(row.closesAt));
   const say = isForCouncil(row) ? visit.words.council.share : visit.words.sharing.vote;
   return { lines: [say({ title, until })], url: `${origin}/proposals/${row.key}` };
@@ -56,7 +59,8 @@ export function composeMeetingMessage(
   const heading = visit.words.sharing[state === 'called-off' ? 'calledOff' : what]({ title });
   const listed = state === 'called-off' ? [] : items.filter(({ isTakenOff }) => !isTakenOff);
   const agenda = listed.map(
-    (item, index) => `${index + 1}. ${item.proposal?.shown === 'community' ? visit.words.sessions.unseen : item.title}`,
+    (item, index) =>
+      `${index + 1}. ${item.proposal && item.proposal.shown !== 'public' ? visit.words.sessions.unseen : item.title}`,
   );
   const lines = [heading, withTimeZone(visit, visit.say.moment(beginsAt)), place];
   return { lines: agenda.length > 0 ? [...lines, '', `${visit.words.sessions.agenda}:`, ...agenda, ''] : lines, url };
@@ -76,10 +80,8 @@ export function composeMinutesMessage(
     passages.map(({ title: item, isForMembers, lines }) => {
       if (kind === 'approval') return lines.map(lineAsText);
       if (kind === 'since' || !lines.some(isOutcome)) return [];
-      return [
-        (isForMembers ? sessions.unseen : item) ?? [],
-        lines.filter(isShared).map((line) => `- ${lineAsText(line)}`),
-      ].flat();
+      if (isForMembers) return [sessions.unseen];
+      return [item ?? [], lines.filter(isShared).map((line) => `- ${lineAsText(line)}`)].flat();
     }),
   );
   const lines = parts.flatMap(({ passages }) => passages.flatMap((passage) => passage.lines));

@@ -23,6 +23,7 @@ import { findEarlierRival, isOvertakenWhileWaiting } from '#governance/protocol-
 import { explainForgoneTerms, explainUndoneOrders, isPartlyEnacted } from './seating.ts';
 import { describeOutages } from './outages.ts';
 import { isWhollyForgone } from '#governance/protocol-status/won-terms.queries.ts';
+import { isOvertakenElection } from '#governance/protocol-status/elections.queries.ts';
 
 type StatusSinceEnactment = keyof Words['decisions']['fate'];
 
@@ -213,6 +214,8 @@ export function describeDisputeStatus(visit: Visit, row: ProposalRow): string | 
 export function describeOvertaking({ words }: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   const { rivals } = words.decisions.calling;
   if (isOvertakenWhileWaiting(tables, row)) return rivals.overtaken;
+  const isAhead = ['voting', 'contestable', 'timelocked', 'passed'].includes(row.state);
+  if (isAhead && isOvertakenElection(tables, row)) return words.refusals('SeatsFilledSince');
   const first = findEarlierRival(tables, row);
   return first && rivals.comesSecond({ title: first.title });
 }

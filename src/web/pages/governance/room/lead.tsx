@@ -12,7 +12,11 @@ import { EnteredBallotsSection } from '../paper-votes/entering/entering.page.tsx
 import { dependsOnStewards } from '../paper-votes/entering/entering.ts';
 import { proposalActionsFor } from '#governance/proposals/possible.ts';
 import { hasVoted } from '#governance/protocol-status/awaiting.queries.ts';
-import { isVotingOpen, type ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import {
+  isVotingOpen,
+  type ProposalRow,
+  mayReadProposal,
+} from '#governance/protocol-status/protocol-status.queries.ts';
 import { HandsProgress } from '../show-of-hands/hands.page.tsx';
 import { loadShowOfHands } from '../show-of-hands/hands.ts';
 import { awaitsShowOfHands } from '#governance/show-of-hands/show-of-hands.queries.ts';
@@ -53,7 +57,7 @@ const isOvertaken = ({ tables, meeting }: RoomProps, vote: ProposalRow): boolean
 /** Picks the vote to show: the one in `?vote=`, else one that waits for the reader, else the latest. */
 export function chooseLeadingVote(room: RoomProps, reader = ''): ProposalRow | undefined {
   const { visit, tables, meeting } = room;
-  const votes = listRoomVotes(tables, meeting.key);
+  const votes = listRoomVotes(tables, meeting.key).filter((row) => mayReadProposal(visit.viewer, row));
   const underWay = votes.filter(isUnderWay);
   const awaited = underWay.find((row) => isVotingOpen(row) && !hasVoted(tables.governance, row, reader));
   const named = underWay.find(({ key }) => key === visit.query['vote']);
@@ -165,7 +169,7 @@ export async function renderLeadOnly(room: RoomProps, row: ProposalRow | undefin
 export async function renderAfterVoting(room: RoomProps, row: ProposalRow | undefined): Promise<Shown | undefined> {
   const { visit, tables, meeting } = room;
   const voted = tables.governance.proposal.get(visit.query['voted'] ?? '');
-  if (!row || voted?.room !== meeting.key || visit.isPast) return undefined;
+  if (!row || voted?.room !== meeting.key || visit.isPast || !mayReadProposal(visit.viewer, voted)) return undefined;
   const hasReceipt = voted.state !== 'withdrawn' && hasVoted(tables.governance, voted, visit.viewer.person ?? '');
   const main = (
     <div class="slim">

@@ -22,7 +22,7 @@ test('four people whom one steward let in have no vote, until a second admits th
   await town.passes({ days: 3 });
   for (const one of four)
     expect((await town.tries(one, `PUT /proposals/${van}/ballot`, { choice: 'yes' })).status).toBe(403);
-  expect(await sees(town.zara, '/members')).toMatch(/Zara has agreed.*one more steward agrees: (Iva|Oren)/);
+  expect(await sees(town.zara, '/members')).toMatch(/Zara has agreed.*one more steward agrees. Not yet: (Iva|Oren)/);
   expect(await sees(town.zara, '/')).not.toContain('Ana');
 
   const oren = await browserOf(town.service, town.oren.id);

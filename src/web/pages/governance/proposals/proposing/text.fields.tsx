@@ -38,7 +38,8 @@ function wordingInput(sheet: Sheet, at: string): Input<Wording> {
   const isOptional = !needsTitle(sheet, kind);
   const hint = isOptional ? words.ownTitleHint : kind === 'choose-one' ? words.questionHint : undefined;
   // A protocol keeps its proposal's title and prose. A barrier keeps only the title.
-  const publicWhen = kind === 'adopt-protocol' ? 'enacted' : 'decision';
+  const isAccusation = kind === 'expel-member' || kind === 'recall-role';
+  const publicWhen = kind === 'adopt-protocol' ? 'enacted' : isAccusation ? undefined : 'decision';
   const title = textInput(
     sheet,
     { label: words.title, hint, isOptional, publicWhen: kind === 'raise-barrier' ? 'enacted' : publicWhen },

@@ -37,7 +37,7 @@ const fieldPropsOf = (sheet: Sheet, { label, hint, isOptional }: FieldSpec, name
 /** Every text in a proposal is public while decisions are. Some texts also become public once they are in force. */
 export const textInput = (
   sheet: Sheet,
-  asked: FieldSpec & { readonly publicWhen: 'decision' | 'enacted' },
+  asked: FieldSpec & { readonly publicWhen: 'decision' | 'enacted' | undefined },
   longest: number,
   rows?: number,
 ): Input<string> => ({
