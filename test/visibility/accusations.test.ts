@@ -73,7 +73,7 @@ test('nor when it is voted on in the room, nor in the chat message with the minu
     expect(await findLeaks(proposal, session)).toEqual([]);
     const { html, text } = await (await browserOf(h.service, h.rui.id)).open(`/sessions/${session}/minutes`);
     expect(text).toContain('Decided: Quince took it');
-    expect(/<textarea[^>]*>(.*?)<\/textarea>/s.exec(html)?.[1]).toMatch(/^(?!.*Quince).*not public/s);
+    expect(/data-text="([^"]*)"/s.exec(html)?.[1]).toMatch(/^(?!.*Quince).*not public/s);
   } finally {
     await h.close();
     h = hall;
