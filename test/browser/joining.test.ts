@@ -20,7 +20,7 @@ inBrowser('founding and joining', (browser) => {
   });
   afterAll(() => here.close());
 
-  test('the first founder begins, two others agree, and the founder lets a member in', async () => {
+  test('the first founder begins, two others agree, and two of them let a member in', async () => {
     const zara = await browser.page(PHONE);
     await zara.goto(here.service.foundingUrl());
     await type(zara.getByLabel('Name of the community'), 'Rivermouth');
@@ -33,8 +33,9 @@ inBrowser('founding and joining', (browser) => {
     // Her page changes by itself as they come.
     const links = [await linkOn(zara), await linkOn(zara, 1)];
     await zara.evaluate('navigator.share = async ({ url }) => void (window.shared = url); undefined');
+    const oren = await browser.page(PHONE);
     for (const [nth, name] of ['Oren', 'Iva'].entries()) {
-      const founder = await browser.page(PHONE, { scripts: nth === 0 });
+      const founder = nth === 0 ? oren : await browser.page(PHONE, { scripts: false });
       const link = links[nth] ?? '';
       await founder.goto(link);
       // Without script nobody is named, and the code is typed.
@@ -68,9 +69,12 @@ inBrowser('founding and joining', (browser) => {
 
     await zara.goto(`${here.url}/members`);
     expect(await barriers(zara)).toEqual([]);
-    await press(zara.getByRole('link', { name: 'Let Mara in' }));
-    await press(zara.getByRole('button', { name: 'Let Mara in' }));
-    await zara.getByRole('heading', { name: '4 people decide together.' }).waitFor();
+    for (const steward of [zara, oren]) {
+      await steward.goto(`${here.url}/members`);
+      await press(steward.getByRole('link', { name: 'Let Mara in' }));
+      await press(steward.getByRole('button', { name: 'Let Mara in' }));
+    }
+    await oren.getByRole('heading', { name: '4 people decide together.' }).waitFor();
     await mara.reload();
     await mara.getByRole('heading', { name: 'Mara, you are a member.' }).waitFor();
 

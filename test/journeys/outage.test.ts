@@ -68,7 +68,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
       missed: [{ from: away, to: back }],
     });
     expect(await pageOf(proposal)).toMatch(
-      /Nobody could vote from about .+ to .+, because the service was down\. The vote was extended by the time that was lost\./,
+      /Nobody could vote from about .+ to .+, because the service was down\. The vote was extended to make up for that\./,
     );
     expect(told(await votes(again(town.iva), 'no'))).toBe('200 BallotCast');
     await later.passTime(closesAt);
@@ -96,8 +96,10 @@ describe('given a two-day vote, under a charter that counts outages of more than
     expect(page).toContain('Too few people voted.');
   });
 
-  test('when a short outage covers the deadline, then the result says that too, and otherwise speaks of none', async () => {
-    expect(await holdVoteWithOutages('noon-bell', [47.5, 48.25])).toContain('The service was down at the deadline');
+  test('when a short outage covers the deadline, then the vote is extended, and otherwise its result speaks of none', async () => {
+    expect(await holdVoteWithOutages('noon-bell', [47.5, 48.25])).toContain(
+      'The vote was extended, because the service',
+    );
     expect(await holdVoteWithOutages('dusk-bell', [10, 10.25])).not.toContain('was down');
   });
 

@@ -8,7 +8,6 @@ import { lotsRegistry } from './index.ts';
 import { LotController } from './lot.controller.ts';
 import * as lotsHandlers from './lots.handlers.ts';
 import { MaterialController } from './material.controller.ts';
-import { RequestLimit } from './request-limit.service.ts';
 import { RequestController } from './request.controller.ts';
 import { TransferController } from './transfer.controller.ts';
 
@@ -17,7 +16,6 @@ import { TransferController } from './transfer.controller.ts';
     imports: [DirectoryModule],
     registry: lotsRegistry,
     handlers: [lotsHandlers],
-    providers: [RequestLimit],
     controllers: [
       MaterialController,
       LotController,

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { tradeRegistry } from './index.ts';
+import { RequestLimit } from './request-limit.service.ts';
 import { TradeController } from './trade.controller.ts';
 import * as handlers from './trade.handlers.ts';
 
@@ -10,6 +11,7 @@ import * as handlers from './trade.handlers.ts';
     imports: [DirectoryModule],
     registry: tradeRegistry,
     handlers: [handlers],
+    providers: [RequestLimit],
     controllers: [TradeController],
   }),
 )

@@ -126,7 +126,7 @@ test.each([
   ['decision', { 'rules.decision.ordinary.threshold': '1/3' }, 'Enter 50% or more'],
   ['decision', { 'rules.decision.ordinary.quorum': '4/3' }, 'Enter a share, such as 1/3 or 40%.'],
   ['privacy', { 'rules.privacy.usual': 'secret' }, 'Turn those settings off first'],
-  ['admission', { 'rules.admission': '2' }, 'cannot take more stewards than the minimum'],
+  ['admission', { 'rules.admission': '0' }, 'Enter 1 or more.'],
   ['emergency', { 'rules.emergency.effect': '2' }, 'would end before an ordinary vote could ratify it'],
   ['emergency', { 'rules.emergency.decision.threshold': '50%' }, 'needs a higher majority'],
 ])('a mistake in %s is named, and what was typed stays: %j', async (rule, fields, fault) => {

@@ -2,10 +2,10 @@
 import { Injectable } from '@nestjs/common';
 import { CallerStanding, Commands, HourlyLimits, LogReader, Views, type Acting } from '#http';
 import { AcceptContainer, OfferContainer } from '../containers/container.commands.ts';
+import { AcceptOffer, OfferCustody } from '../lots/lot.commands.ts';
+import { RequestMaterial } from '../lots/request.commands.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
-import { AcceptSale } from '../trade/trade.commands.ts';
-import { AcceptOffer, OfferCustody } from './lot.commands.ts';
-import { RequestMaterial } from './request.commands.ts';
+import { AcceptSale } from './trade.commands.ts';
 
 const PER_HOUR = { 'requests for material': 100, handovers: 1_000 };
 
