@@ -164,7 +164,7 @@ describe('given a blockade at the gate', () => {
     expect(own.text).toContain('5 of 6 members were present: Goro, Mara, Nils, Oren, Zara.');
     expect(others.text).toContain('5 of 6 members were present.');
     expect(others.text).toMatch(
-      /Result: \*\*passed\*\* \(3 yes, 1 no, 0 abstentions; 4 on the roll\)\. \(position \d+\)/,
+      /Decided: Nothing leaves the gate\n- The members voted on 11 March 2147: 3 yes, 1 no, 0 abstentions\. \(position \d+\)/,
     );
     expect(others.text).toContain('Not voted on: only 2 of 6 were present');
     expect(others.headers['content-type']).toContain('text/markdown');

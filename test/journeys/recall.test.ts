@@ -31,7 +31,7 @@ async function decides(proposal: string, voters: readonly Person[] = [town.zara,
   for (const voter of voters)
     expect(told(await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' }))).toBe('200 BallotCast');
   const closed = await town.passes({ days: 7 });
-  return { closed, page: (await town.anybody.reads(`/proposals/${proposal}`, closed)).body };
+  return { closed, page: (await town.zara.reads(`/proposals/${proposal}`, closed)).body };
 }
 
 const holders = async (role: string, ...known: Known[]) =>
@@ -134,7 +134,7 @@ describe('given a keeper whom people want to recall', () => {
     for (const voter of [town.zara, town.oren, town.iva])
       for (const one of [first, second]) await voter.puts(`/proposals/${one}/ballot`, { choice: 'yes' });
     const closed = await town.passes({ days: 7 });
-    const shown = async (one: string) => (await town.anybody.reads(`/proposals/${one}`, closed)).body;
+    const shown = async (one: string) => (await town.zara.reads(`/proposals/${one}`, closed)).body;
     expect([await shown(first), await shown(second)]).toMatchObject([
       { state: 'enacted' },
       { state: 'enactment-failed', outcome: 'passed', failure: 'RoleNotHeld' },

@@ -1,5 +1,5 @@
 // The record of a restore from a backup, which tells the town that entries may be missing.
-import { accept, decider, describeEvents, instantOf, type Event, type Instant } from '#kernel';
+import { accept, decider, describeEvents, instantOf, type Event, type Instant, ignoreUnknown } from '#kernel';
 import type { Load } from '#runtime';
 import type { RecordRestore } from './restore.commands.ts';
 
@@ -31,7 +31,8 @@ export interface Restore {
 export const restoreDecider = decider<BackupRestored, Restore | null>()({
   name: 'restores',
   initial: null,
-  evolve: (_, { position, time, data: { upTo } }) => ({ position, at: instantOf(time), upTo }),
+  evolve: (last, { type, position, time, data }) =>
+    type === 'BackupRestored' ? { position, at: instantOf(time), upTo: data.upTo } : ignoreUnknown(last, type),
   decide: {
     RecordRestore: ({ lastPosition, upTo }: RecordRestore) =>
       accept({ type: 'BackupRestored', data: { lastPosition, upTo } }),

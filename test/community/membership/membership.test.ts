@@ -73,7 +73,12 @@ const invited = (purpose: 'member' | 'representative', by = ILMARI): InvitationE
 });
 
 describe('becoming a member', () => {
-  const context = { charter: living, admitter: steward, invitation: folded(invitation, invited('member')) };
+  const context = {
+    charter: living,
+    admitter: steward,
+    stewards: [ZARA],
+    invitation: folded(invitation, invited('member')),
+  };
 
   test('begins with an accepted invitation, which counts as the application', () => {
     given(admissionDecider, context).when('ApplyForMembership', { person: ILMARI, invitation: 'i' }).then(applied);
@@ -120,6 +125,7 @@ describe('becoming a member', () => {
   test('needs as many stewards as the charter says, and grants only the roles they all agree on', () => {
     const two = {
       ...context,
+      stewards: [ZARA, 'another'],
       charter: folded(
         charter,
         {
@@ -144,7 +150,7 @@ describe('becoming a member', () => {
       .when('AdmitMember', { person: ILMARI, roles: ['keeper'] }, { actor: 'another' })
       .then(admitted(ILMARI, ['member', 'keeper']));
     given(admissionDecider, applied, supported, two)
-      .when('AdmitMember', { person: ILMARI }, { actor: 'another' })
+      .when('AdmitMember', { person: ILMARI, roles: [] }, { actor: 'another' })
       .then(admitted(ILMARI));
     given(admissionDecider, applied, supported, applied, two)
       .when('AdmitMember', { person: ILMARI }, { actor: ZARA })

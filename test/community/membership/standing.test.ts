@@ -117,6 +117,7 @@ describe('an application', () => {
     given(admissionDecider, applied, refused(ZARA), again, {
       charter: living,
       admitter: steward,
+      stewards: [ZARA],
       invitation: { status: 'absent' },
     })
       .when('AdmitMember', { person: MARA })
@@ -147,7 +148,7 @@ describe('an application', () => {
       admitted(MARA),
       left(),
       { type: 'MembershipApplied', data: { person: MARA } },
-      { charter: living, admitter: steward, invitation: { status: 'absent' } },
+      { charter: living, admitter: steward, stewards: [ZARA], invitation: { status: 'absent' } },
     )
       .when('AdmitMember', { person: MARA })
       .then({ type: 'MemberAdmitted', data: { person: MARA, roles: ['member'], as: 'admitted', again: true } });

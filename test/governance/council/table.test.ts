@@ -12,11 +12,12 @@ import { handsOver, keeps, openHall, RESOLUTION, type Hall } from './hall.ts';
 let h: Hall;
 const stateOf = async (proposal: string) => (await h.shown(proposal))['state'];
 
-/** Zara records a vote of yesterday's meeting. */
-async function recorded(marks: string, measure: object = RESOLUTION) {
+/** Zara, or else a secretary, records a vote of yesterday's meeting. */
+async function recorded(marks: string, measure: object = RESOLUTION, secretary?: Townsperson) {
   const [proposal, session] = [await h.admitted('council', measure), await h.metOnPaper()];
   const at = `/proposals/${proposal}/council-vote`;
-  const record = await h.makes(h.zara, `POST ${at}`, h.marked(session, marks));
+  if (secretary) await h.does(h.zara, `PUT /sessions/${session}/secretary`, { who: secretary.id });
+  const record = await h.makes(secretary ?? h.zara, `POST ${at}`, h.marked(session, marks));
   const answers = (who: Townsperson, how: string) => h.does(who, `POST ${at}/${how}`, { record });
   const refuses = (name: string, who: Townsperson, how: string) =>
     h.refuses(name, who, `POST ${at}/${how}`, { record });
@@ -200,10 +201,12 @@ describe('a vote at the table', () => {
 test('a counted record stands while members can dispute it, and its recorder judges that only as a last resort', async () => {
   h = await openHall({ contest: { close: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 3 } } });
   try {
-    const { proposal, answers, refuses } = await confirmed('yes yes yes yes no');
+    const { proposal, answers, refuses } = await confirmed('yes yes yes yes no', RESOLUTION, h.kim);
+    await answers(h.zara, 'confirmation');
+    await h.passes({});
     for (const one of [h.paz, h.noor]) await answers(one, 'disowning');
     await refuses('RecordAnsweredAlready', h.iva, 'disowning');
-    await refuses('RecordIsFinal', h.zara, 'withdrawal');
+    await refuses('RecordIsFinal', h.kim, 'withdrawal');
     expect(await h.sees(h.rui, `/proposals/${proposal}`)).toContain('Noor said: “That was not my vote.”');
     const claim = { irregularity: 'roll', affected: 3, remedy: 'annul', reasons: 'So.' };
     const dispute = await h.makes(h.rui, `POST /proposals/${proposal}/disputes`, claim);
@@ -211,9 +214,7 @@ test('a counted record stands while members can dispute it, and its recorder jud
       h.rui,
       `/proposals/${proposal}/disputes/${dispute}`,
     );
-    const { arbiters } = draw;
-    expect(arbiters).toHaveLength(3);
-    expect(arbiters).not.toContain(h.zara.id);
+    expect(draw).toMatchObject({ candidates: [h.lee.id], arbiters: [h.lee.id] });
   } finally {
     await h.close();
   }

@@ -342,8 +342,12 @@ describe('enactment', () => {
     });
 
     test('is refused if the two do not fit together', () => {
-      const twoStewards = changed('b', 1, { roleMinimum: { steward: 2 } });
-      enactAfter({ admission: 2 }, twoStewards, changed('c', 2, { roleMinimum: { steward: 1 } })).then(refused());
+      const { ordinary, charter: decision } = FOUNDING_RULES.decision;
+      const periods = { notice: { hours: 6 }, voting: { hours: 1 }, effect: { days: 30 }, every: { days: 7 } };
+      const emergency = { conveners: ['steward'], decision, presence: { n: 1, d: 2 }, ...periods } as const;
+      const higher = { decision: { ordinary: { ...ordinary, threshold: decision.threshold } } };
+      enactAfter(higher, changed('c', 2, token)).then(changed(P, 3, { ...token, ...higher }));
+      enactAfter(higher, changed('c', 2, { emergency })).then(refused());
     });
 
     test('is superseded by the one that made the same change', () => {

@@ -144,7 +144,7 @@ describe('a winner', () => {
 });
 
 describe('a second election for the same seats', () => {
-  test('warns that the winners of both take office, and then they do', async () => {
+  test('warns that it replaces the winners of the first, and then it does', async () => {
     const hall = await openBeforeElection();
     const { zara, kim, lee, mara, rui } = hall;
     const first = await hall.elects(kim, lee);
@@ -152,23 +152,24 @@ describe('a second election for the same seats', () => {
     expect(await hall.shown(second)).toMatchObject({ state: 'deliberation' });
     for (const reader of [zara, rui]) {
       const page = await (await browserOf(hall.service, reader.id)).open(`/proposals/${second}`);
-      expect(page.text).toContain('the winners of both take office');
+      expect(page.text).toContain('only its winners keep the role');
       expect(page.html).toContain(`/proposals/${first}`);
     }
     await hall.votes(await hall.opens(second), hall.members, 'c0,c1');
     await hall.passes({ days: 1 });
     await hall.firstDayComes();
-    expect(await hall.holders()).toEqual(['Kim', 'Lee', 'Mara', 'Rui']);
+    expect(await hall.holders()).toEqual(['Mara', 'Rui']);
   });
 
-  test('does not unseat a steward whom the other has re-elected', async () => {
+  test('unseats a steward whom only the first has re-elected', async () => {
     const hall = await openBeforeElection();
     const elections = [await hall.elects(hall.oren, hall.kim), await hall.elects(hall.iva, hall.lee)];
     await hall.firstDayComes();
     const pages = await Promise.all(elections.map((id) => hall.sees(hall.mara, `/proposals/${id}`)));
     expect(pages.join().match(/Paz is no longer a steward/g)).not.toBeNull();
-    expect(pages.join().match(/(Iva|Oren) is no longer a steward/g)).toBeNull();
-    expect(await hall.holders()).toEqual(['Iva', 'Kim', 'Lee', 'Oren']);
+    expect(pages[0]).toMatch(/An election that was called later has filled these seats/);
+    expect(pages[0]).not.toContain('the term was already over');
+    expect(await hall.holders()).toEqual(['Iva', 'Lee']);
     expect(hall.service.service.obligations.status().aside).toEqual([]);
   });
 
@@ -182,7 +183,7 @@ describe('a second election for the same seats', () => {
     expect(await hall.sees(hall.mara, '/roles?terms=all')).toMatch(/Kim (\d+\s\w+\s\d{4}) to \1/);
   });
 
-  test('that replaces a steward at once does not end the term that she has won', async () => {
+  test('that replaces a steward at once ends the term that she has won too', async () => {
     const hall = await openBeforeElection();
     await hall.elects(hall.oren, hall.rui);
     const atOnce = hall.election([hall.kim, hall.lee]);
@@ -191,7 +192,7 @@ describe('a second election for the same seats', () => {
     await hall.passes({ days: 1 });
     expect(await hall.holders()).toEqual(['Kim', 'Lee']);
     await hall.firstDayComes();
-    expect(await hall.holders()).toEqual(['Kim', 'Lee', 'Oren', 'Rui']);
+    expect(await hall.holders()).toEqual(['Kim', 'Lee']);
   });
 });
 

@@ -1,9 +1,7 @@
 // The proposal's state machine: any sequence of commands uses only the states and transitions in its table.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { proposalRejections } from '#governance/proposal-state/rejections.ts';
-import { councilTableDecider } from '#governance/council-table/council-table.decider.ts';
-import { isForCouncil, charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
+import { charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
 import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendment.ts';
 import { inadmissibilityDecider, sponsoredAdmissionDecider } from '#governance/deliberation/admissibility.ts';
@@ -27,7 +25,7 @@ import { protocolStatusView } from '#governance/protocol-status/protocol-status.
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
 import type { Session } from '#governance/sessions/session.events.ts';
 import { concludeShowOfHandsDecider, showOfHandsDecider } from '#governance/show-of-hands/show-of-hands.ts';
-import { refuse, after, derivedId, msOf, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
+import { after, derivedId, msOf, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
 import { at, COMMAND, folded, NOON, recorded } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
 import { admitted, drafted, enacted, ILMARI, inForce, NOOR, P, text, ZARA } from '../village.ts';
@@ -103,24 +101,8 @@ const takeBack: Decides = (_, vote, context) => {
     ? { ...decision, events: decision.events.filter(({ data }) => data.proposal === P) }
     : decision;
 };
-/** Treats any council's vote as one that was recorded at a table. This keeps what disowning does to the proposal. */
-const disown: Decides = (_, vote, context) => {
-  const round = vote.status === 'absent' ? 0 : vote.round;
-  const votes = [ZARA, ILMARI, NOOR, SYSTEM_ACTOR].map((person) => ({ person, vote: 'no' }));
-  const table = { proposal: P, round, record: 'r', state: 'counted', votes, witnesses: [], disownedBy: [] };
-  const isOpen = vote.status === 'contestable' && isForCouncil(vote.text);
-  if (!isOpen) return refuse(proposalRejections.WrongPhase({ phase: vote.status }));
-  const command = { proposal: P, record: 'r' };
-  const decision = councilTableDecider.decide.DisownCouncilVote(command, vote, {
-    ...context,
-    table,
-    disputes: [],
-  } as never);
-  if (!decision.accepted) return decision;
-  return { ...decision, events: decision.events.filter((event) => event.type === 'ProposalReturned') };
-};
 const DECIDERS = [
-  { decide: { TakeBackVote: takeBack, DisownCouncilVote: disown } },
+  { decide: { TakeBackVote: takeBack } },
   emergencyVoteDecider,
   proposalDecider,
   revisionDecider,
@@ -377,7 +359,10 @@ describe('the proposal’s state machine', () => {
     const has = Object.entries(PROPOSAL_MACHINE).flatMap(([from, moves]) =>
       Object.keys(moves).map((type) => `${from} ${type}`),
     );
-    expect([...movesMade(), 'absent ProposalDrafted'].toSorted()).toEqual(has.toSorted());
+    // Logs from before 2.0 have council votes that were disowned after their count.
+    expect([...movesMade(), 'absent ProposalDrafted', 'contestable ProposalReturned'].toSorted()).toEqual(
+      has.toSorted(),
+    );
     expect(new Set(Object.values(PROPOSAL_MACHINE).flatMap((moves) => Object.values(moves).flat()))).toEqual(
       new Set(PROPOSAL_STATES),
     );

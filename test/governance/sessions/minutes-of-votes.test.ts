@@ -94,9 +94,12 @@ test('a second round stands under the first, even if it ends after the meeting',
   const read = readMinutes(BOARD);
   expect(read('agenda').filter((line) => !/Quorum|Vote called/.test(line))).toEqual([
     'The board',
-    '12:00 – Result: passed (7 ballots, 0 abstentions; elected: Zara; 8 on the roll).',
-    'Put to the vote: “Second round: The board”.',
-    '12:00 – Result: passed (7 ballots, 0 abstentions; elected: Noor; 8 on the roll).',
+    'Decided: The board',
+    'Elected: Zara.',
+    'The members voted on 21 June 2026: 7 ballots, 0 abstentions.',
+    'Decided: Second round: The board',
+    'Elected: Noor.',
+    'The members voted on 21 June 2026: 7 ballots, 0 abstentions.',
   ]);
   expect(read('besides')).toEqual([]);
 });
@@ -145,10 +148,16 @@ const MOTION = [
   ended,
 ];
 
-test('a motion that is all title is printed once, with every vote on it', () => {
+test('a motion that is all title is printed with every vote on it, and only the last is a decision', () => {
   const read = readMinutes(MOTION);
-  expect(read('agenda').filter((line) => line.includes('kettle'))).toHaveLength(1);
-  expect(read('agenda').join(' ')).toMatch(/lacked the majority of all members.*Back in discussion.*Result: passed/);
+  expect(read('agenda').filter((line) => line.includes('kettle'))).toEqual([
+    'We buy a kettle',
+    'Put to the vote: We buy a kettle',
+    'Decided: We buy a kettle',
+  ]);
+  expect(read('agenda').join(' ')).toMatch(
+    /lacked the majority of all members.*Back in discussion.*Decided:.*5 yes, 1 no/,
+  );
   expect(read('annex').filter((line) => line.includes('the majority of all members: 5 of 8.'))).toHaveLength(2);
 });
 

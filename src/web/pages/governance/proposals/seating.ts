@@ -37,7 +37,7 @@ function findObstacle({ people }: Visit, row: ProposalRow, { kind, person, role,
     if (kind === 'grant-role') return hasLeft(people, person) ? 'left' : undefined;
     return people.member.get(person)?.roles.includes(role) ? 'waits' : undefined;
   }
-  if (cause === undefined) return undefined;
+  if (cause === undefined || cause === 'SeatsFilledSince') return undefined;
   if (kind === 'grant-role') return cause === 'NotAMember' ? 'left' : 'termOver';
   return cause === 'RoleMinimum' ? 'needed' : 'seatEmpty';
 }

@@ -67,11 +67,11 @@ describe('before a handover is sent', () => {
 
   test('a buyer with a quota gets the warning only for too large an amount, also when typed by name', async () => {
     const path = `${await lotOf(tin)}/sale`;
-    expect(await ask(path, { to: smithy })).toContain(WARNING);
-    expect(await ask(path, { to: smithy, amount: '11' })).toContain(WARNING);
-    expect(await ask(path, { to: smithy, amount: '10' })).not.toContain(WARNING);
-    expect(await ask(path, { to: ':new', newParty: 'smithy', amount: '10' })).not.toContain(WARNING);
     const line = (amount: string) => ({ to: smithy, ...lineFields(path.split('/')[2]!, { amount }) });
+    expect(await ask(path, { to: smithy })).toContain(WARNING);
+    expect(await ask(path, line('11'))).toContain(WARNING);
+    expect(await ask(path, line('10'))).not.toContain(WARNING);
+    expect(await ask(path, { ...line('10'), to: ':new', newParty: 'smithy' })).not.toContain(WARNING);
     expect(await ask('/sales/new', line('11'))).toContain(WARNING);
     expect(await ask('/sales/new', line('10'))).not.toContain(WARNING);
   });

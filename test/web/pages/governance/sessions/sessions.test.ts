@@ -219,7 +219,7 @@ describe('an emergency session', () => {
     await town.passes({ minutes: 15 });
     await (steward as Browser).send(`${at}/close`);
     expect((await (passer as Browser).open(`${at}/minutes`)).text).toContain(
-      'Result: passed (2 yes, 0 no, 0 abstentions; 3 on the roll)',
+      'Decided: Nothing leaves the gate The members voted on 4 March 2147: 2 yes, 0 no, 0 abstentions.',
     );
     expect((await (member as Browser).open(at)).html).toContain(`kind=ratify-emergency&amp;decision=${barrier}`);
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).not.toContain(

@@ -204,7 +204,7 @@ describe('a show of hands', () => {
 
     await town.passes({ days: 2 });
     expect((await oren.open(`${session}/minutes`)).text).toMatch(
-      /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\)\. Tellers: Iva, Zara\..* Enacted/,
+      /Decided: .* by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present\..* Tellers: Iva, Zara\..* Enacted/,
     );
   });
 
