@@ -38,7 +38,7 @@ async function nineMembers({ url, service }: ServiceHere): Promise<Map<string, B
   const link = new URL(`${url}${poster.location?.replace('/invitations', '/join')}${/#[\w-]{43}/.exec(html)?.[0]}`);
   for (const name of ['Ada', 'Bo', 'Cato', 'Dora', 'Emre', 'Mara']) await join(name, link);
   for (const [, admission = ''] of (await zara.open('/members')).html.matchAll(/href="(\/members\/[^"]+\/admission)"/g))
-    await zara.send(admission);
+    for (const steward of [zara, people.get('Oren')!]) await steward.send(admission);
   return people;
 }
 

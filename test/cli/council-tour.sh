@@ -165,7 +165,7 @@ later 1; outcome $gate
 #→ ["enacted","passed",3,1]
 api POST /sessions/$session/close $zara | happened
 #→ ["SessionClosed"]
-look /sessions/$session/minutes | grep -o '[0-9]* yes, .* abstentions'
+look /sessions/$session/minutes | grep -o '[0-9]* yes, .* abstentions' | head -1
 #→ 3 yes, 1 no, 0 abstentions
 
 # Why does Pia have no ballot there?

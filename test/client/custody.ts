@@ -44,7 +44,8 @@ for (const founder of founders) await ok(founder.POST('/charter/acceptance', { p
 const { token, person } = await join('Kaito', await ok(zara.POST('/invitations', { params: { header: newKey() } })));
 const admission = { params: { header: newKey(), path: { person } } };
 await ok(zara.POST('/members/{person}/admission', { ...admission, body: { roles: ['keeper'] } }));
-await ok(founders[1].POST('/members/{person}/admission', { ...admission, body: {} }));
+for (const second of founders.slice(1, 2))
+  await ok(second.POST('/members/{person}/admission', { ...admission, body: {} }));
 const kaito = connect(token);
 const material = 'lead';
 await ok(

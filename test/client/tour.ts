@@ -53,12 +53,13 @@ const { api: kaito, person } = await join(
   'Kaito',
   await ok(zara.POST('/invitations', { params: { header: newKey() } })),
 );
-await ok(
-  founders[1].POST('/members/{person}/admission', {
-    params: { header: newKey(), path: { person } },
-    body: { roles: ['keeper'] },
-  }),
-);
+for (const second of founders.slice(1, 2))
+  await ok(
+    second.POST('/members/{person}/admission', {
+      params: { header: newKey(), path: { person } },
+      body: { roles: ['keeper'] },
+    }),
+  );
 const admitted = await ok(
   zara.POST('/members/{person}/admission', {
     params: { header: newKey(), path: { person } },

@@ -155,7 +155,7 @@ describe('becoming a member', () => {
     given(admissionDecider, applied, supported, applied, two)
       .when('AdmitMember', { person: ILMARI }, { actor: ZARA })
       .then({ ...supported, data: { ...supported.data, roles: ['member'] } });
-    expect(findRulesFault({ ...FOUNDING_RULES, admission: 2 })).toContain('roleMinimum');
+    expect(findRulesFault({ ...FOUNDING_RULES, admission: 2 })).toBeUndefined();
     expect(findRulesFault({ ...FOUNDING_RULES, admission: 2, roleMinimum: { steward: 2 } })).toBeUndefined();
   });
 
