@@ -7,7 +7,7 @@ import { OBLIGATIONS } from '#engine/runtime/views';
 import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { listEventLogWarnings, type Config } from './config.ts';
 import { charter, CHARTER_STREAM } from '#community';
-import { toDiskError, linksStreamOf } from '#event-log';
+import { toDiskError, linksStreamOf, raiseFormatNow } from '#event-log';
 import { ApiReference, rejectionOf, bindingsOf, valuesProvidedBy, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
@@ -44,6 +44,7 @@ import { ClockKeeper } from './clock/clock-keeper.ts';
 import { readRestoreMarker, recordRestore } from './backups/restore-marker.ts';
 import { keepRevocations } from './backups/revocations.ts';
 import { createIssuers, founderIdOf, foundingPath } from './issuers.ts';
+import { hasReturnsToUndo, ledgerView } from '#custody';
 
 /**
  * How long shutdown waits before it cuts connections that are still busy, in ms. That is long enough to answer every
@@ -185,6 +186,13 @@ async function assembleService(
   const ready = Promise.all([restored.promise.then(() => obligations.start()), alerts.start()])
     .then(() => obligations.ready)
     .then(() => post.start());
+  // Returns from before 2.0 leave the figures at the log's notice of the new format, which must not wait for a write.
+  stores.views
+    .read(ledgerView, { waitFor: log.head().position })
+    .then(({ tables }) => (hasReturnsToUndo(tables) ? raiseFormatNow(log) : undefined))
+    .catch(
+      (error: unknown) => closing ?? logger.warn({ err: error }, 'earlier returns count twice until the next write'),
+    );
   // If a restore cannot be recorded, or the obligations view cannot be read, the service stays up but not ready, and logs why.
   ready.catch((error: unknown) => logger.error({ err: error }, 'deadlines cannot fire'));
   logger.info({ url, position: log.head().position, clock: clock.kind, now: instantOf(clock.now()) }, 'listening');

@@ -1,14 +1,7 @@
 // Reads events straight from the log's file for the `log` command, even while a service is writing to it.
 import { existsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  FORMAT_RAISED_TYPE,
-  LOG_OPENED_TYPE,
-  logFileIn,
-  type LogReader,
-  openLogReader,
-  type StoredEvent,
-} from '#event-log';
+import { logFileIn, type LogReader, openLogReader, type StoredEvent, FORMAT_NOTICES } from '#event-log';
 import { instantOf } from '#kernel';
 import type { Config } from '#app/config.ts';
 import { catalogue } from '#registry.ts';
@@ -109,11 +102,7 @@ const matchesTypeFilter = ({ type }: StoredEvent, { types }: LogFilter): boolean
 
 /** Warns of types that match no stored name. @throws Failure NoSuchEventType if none matches */
 export function checkTypeFilter(types: readonly string[]): void {
-  const stored = [
-    LOG_OPENED_TYPE,
-    FORMAT_RAISED_TYPE,
-    ...catalogue.types().flatMap((type) => catalogue.wireNamesOf(type)),
-  ];
+  const stored = [...FORMAT_NOTICES, ...catalogue.types().flatMap((type) => catalogue.wireNamesOf(type))];
   const unknown = types.filter((wanted) => !stored.some((type) => isOfType(type, wanted)));
   if (unknown.length === 0) return;
   const why = unknown.map((name) => catalogue.explainUnpublished(name)).join('; ');

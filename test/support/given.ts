@@ -181,7 +181,7 @@ class ViewRows<T extends Tables> {
     const rows = Object.fromEntries([...this.tables].map(([name, held]) => [name, rowsIn(name, held)]));
     const handlers = view.project as unknown as Record<string, (event: Recorded, rows: object) => void>;
     for (const event of events) {
-      handlers['*']?.(event, rows);
+      if (event.type !== 'FormatNoticed') handlers['*']?.(event, rows);
       handlers[event.type]?.(event, rows);
     }
   }

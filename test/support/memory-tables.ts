@@ -210,7 +210,7 @@ export class RememberedView<T extends Tables = Tables> {
   project(event: Recorded): void {
     const handlers = this.view.project as Readonly<Record<string, (...args: unknown[]) => void>>;
     this.place.position = event.position;
-    handlers['*']?.(event, this.tables, this.catalogue);
+    if (event.type !== 'FormatNoticed') handlers['*']?.(event, this.tables, this.catalogue);
     handlers[event.type]?.(event, this.tables, this.catalogue);
   }
 

@@ -1,5 +1,5 @@
 // The media types accepted as evidence, and how each is served for download.
-import { encodeFileName } from '#kernel';
+import { encodeFileName, type Viewer } from '#kernel';
 
 type Types = Readonly<Record<string, readonly [usual: string, ...others: string[]]>>;
 
@@ -86,6 +86,14 @@ const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 /** Whether we can make a copy of the file without metadata, in a format that every browser can display. */
 export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
   size <= MAX_PICTURE_BYTES && ['jpg', 'png', 'webp'].includes(extensionOf(mediaType));
+
+/** Whether a file of this kind can say where it was made. */
+export const mayHoldPosition = ({ mediaType }: { readonly mediaType: string }): boolean =>
+  /^(image|video)\//.test(mediaType) && !['gif', 'bmp', 'svg'].includes(extensionOf(mediaType));
+
+/** Only they get a photo or a film as it was uploaded. So do the judges of a case that it is attached to. */
+export const getsOriginal = ({ person, roles }: Viewer, { by }: { readonly by: string }): boolean =>
+  person === by || roles.includes('auditor');
 
 /** A download's name always ends as its media type says, so that a program cannot pass for a document. */
 const withEnding = (name: string, ending: string): string =>

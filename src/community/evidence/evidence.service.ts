@@ -1,9 +1,9 @@
 // Stores uploads, records them as evidence, and serves them for download.
 import { Injectable, StreamableFile } from '@nestjs/common';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
-import { Rejection, type Viewer } from '#kernel';
+import { Rejection, type Viewer, defined } from '#kernel';
 import { freeBuffer } from '#runtime';
-import { downloadHeaders, canStripMetadata } from './evidence-types.ts';
+import { downloadHeaders, canStripMetadata, mayHoldPosition } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
@@ -61,10 +61,13 @@ export class EvidenceFiles {
   }
 
   /**
-   * The file exactly as it was uploaded, saved under `name` or else under its hash.
-   * @throws Rejection EvidenceStoreUnavailable
+   * The file, saved under `name` or else under its hash. Unless it is to be the original, a photo loses its position.
+   * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
    */
-  async downloadOriginal({ key: hash, mediaType }: FileOnRecord, name?: string): Promise<StreamableFile> {
+  async download(file: FileOnRecord, isOriginal: boolean, name?: string): Promise<StreamableFile> {
+    const { key: hash, mediaType } = file;
+    if (!isOriginal && mayHoldPosition(file))
+      return this.downloadWithoutMetadata(file, downloadHeaders(hash, mediaType, name).disposition);
     const { content, size } = await this.loadBlob(hash);
     return new StreamableFile(content, { ...downloadHeaders(hash, mediaType, name), length: size });
   }
@@ -73,11 +76,11 @@ export class EvidenceFiles {
    * A copy of a photo without its GPS position or other metadata.
    * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
    */
-  async downloadWithoutMetadata(file: FileOnRecord): Promise<StreamableFile> {
+  async downloadWithoutMetadata(file: FileOnRecord, disposition?: string): Promise<StreamableFile> {
     if (!canStripMetadata(file)) throw evidenceRejections.PictureNotCleanable();
     const picture = await this.readCleaned(file.key);
     if (Buffer.isBuffer(picture)) throw evidenceRejections.PictureNotCleanable();
-    return new StreamableFile(picture.bytes, { type: picture.type });
+    return new StreamableFile(picture.bytes, { type: picture.type, ...defined({ disposition }) });
   }
 
   /**

@@ -1,30 +1,36 @@
 // How much left against a protocol or a barrier. It names nobody, and does no access control.
-import { inBaseUnit, type Day, type Quantity } from '#kernel';
+import { inBaseUnit, type Day, type Quantity, subtractAmounts } from '#kernel';
 import type { ReadView } from '#runtime';
 import { idOfRule } from '../lot-state/sold-lot.events.ts';
 import { salesView } from '../trade/sales.view.ts';
 import { breachesView, type BreachLine, type BreachState } from './breaches.view.ts';
+import { ledgerView } from '../ledger/ledger.view.ts';
+import { countsReturnsTwice } from '../ledger/undoing.rows.ts';
 
 /** In kilograms, litres or pieces. */
 export type BreachAmount = Quantity & { readonly material: string };
 
 /** Both lookups take a protocol's code or a barrier's id. They cost by the number of its reports and breaches. */
 export async function readBreachAmounts(read: ReadView) {
-  const [{ breach, mention }, sales] = await Promise.all([read(breachesView), read(salesView)]);
+  const [{ breach, mention }, sales, ledger] = await Promise.all([
+    read(breachesView),
+    read(salesView),
+    read(ledgerView),
+  ]);
   const listLines = (rule: string, state: BreachState): BreachLine[] =>
     [...mention.scan({ about: rule })]
       .map((one) => breach.require(one.breach))
       .flatMap((row) => (row.state === state ? row.lines : []));
   return {
-    /** With the day and the amount that the ledger counts as passed on, so corrections are included. */
+    /** With the day and the amount that the ledger counts as passed on, so corrections and returns are included. */
     listBooked: (rule: string): (BreachAmount & { readonly day: Day })[] =>
       listLines(rule, 'booked')
         .filter(({ broke }) => broke.some((one) => idOfRule(one) === rule))
         .flatMap(({ transfer }) => (transfer === undefined ? [] : sales.line.require(transfer)))
-        .map(({ material, day, arrived, unit }) => ({
+        .map(({ material, day, arrived, returned, unit }) => ({
           material,
           day,
-          ...inBaseUnit({ amount: arrived ?? '0', unit }),
+          ...inBaseUnit({ amount: subtractAmounts(arrived ?? '0', countsReturnsTwice(ledger) ? '0' : returned), unit }),
         })),
     /** What has left according to the reports that wait. The ledger still counts it as stock. */
     listWaiting: (rule: string): BreachAmount[] =>

@@ -3,9 +3,9 @@
 import { addAmounts, inBaseUnit, subtractAmounts, type Day, type Viewer } from '#kernel';
 import { materialKey } from '../ledger/figures.ts';
 import { withoutRejects, type Figures } from '../runs/recording/run.ts';
-import { decimalsOf, roundProduct, type Money } from '../trade/money.ts';
-import { isGift, sumMoney, valueAt } from '../trade/price.ts';
-import type { SaleLine, SalesTables } from '../trade/sales.queries.ts';
+import { decimalsOf, type Money } from '../trade/money.ts';
+import { isGift, sumMoney } from '../trade/price.ts';
+import type { SaleLine } from '../trade/sales.queries.ts';
 import { apportion } from './apportion.ts';
 import { Queue, totalOf, type Portion } from './queue.ts';
 import { readStockDays, type Goods, type StockTables } from './stock-days.ts';
@@ -29,17 +29,6 @@ export interface Asked {
 }
 
 const inBase = ({ unit }: SaleLine, amount: string): number => Number(inBaseUnit({ amount, unit }).amount);
-
-/** What the buyer has kept, and its value. A price for the whole line is for what the buyer had when it was set. */
-function valueKept(sales: SalesTables, line: SaleLine): { readonly kept: string; readonly value: Money | undefined } {
-  const kept = subtractAmounts(line.amount, line.returned);
-  if (!(Number(kept) > 0)) return { kept: '0', value: undefined };
-  const value = valueAt(line.price, { amount: kept, unit: line.unit });
-  if (!value || line.price?.per !== 'line') return { kept, value };
-  const priced = subtractAmounts(line.amount, sales.repriced.get(line.key)?.returned ?? '0');
-  if (Number(priced) <= Number(kept)) return { kept, value };
-  return { kept, value: { ...value, amount: roundProduct([value.amount, kept], decimalsOf(value.currency), priced) } };
-}
 
 export class Earnings {
   readonly byMember = new Map<string, Earning>();
@@ -66,7 +55,7 @@ export class Earnings {
       for (const run of runs) yield this.passOn(run, day);
       const goodsOf = ({ material, unit }: SaleLine) => ({ material, unit: inBaseUnit({ amount: '0', unit }).unit });
       for (const [first, ...rest] of Map.groupBy(sold, (line) => materialKey(goodsOf(line))).values())
-        if (first) yield* this.sell(tables.sales, goodsOf(first), [first, ...rest], day);
+        if (first) yield* this.sell(goodsOf(first), [first, ...rest], day);
       for (const { queue } of this.queues.values()) yield queue.endDay();
     }
     for (const { queue, ...goods } of this.queues.values())
@@ -110,14 +99,15 @@ export class Earnings {
     }
   }
 
-  private *sell(sales: SalesTables, goods: Goods, lines: readonly SaleLine[], day: Day): Generator<void, void> {
+  private *sell(goods: Goods, lines: readonly SaleLine[], day: Day): Generator<void, void> {
     const queue = this.queueOf(goods);
     let sold = 0;
     let gone = 0;
     let income = '0';
     for (const line of lines) {
       yield;
-      const { kept, value } = valueKept(sales, line);
+      const { kept } = line;
+      const value = line.valueKept ?? undefined;
       gone += Math.max(0, inBase(line, line.sent) - inBase(line, line.refused) - inBase(line, line.returned));
       if (!isGift(line.price)) sold += inBase(line, kept);
       this.income = sumMoney([...this.income, value]);

@@ -10,6 +10,7 @@ import { readSoldLines, type SaleLine, type SalesTables } from '../trade/sales.q
 import type { BroughtTables } from './brought.view.ts';
 import type { Ownership } from './given.ts';
 import { NOBODY } from './queue.ts';
+import { countsReturnsTwice } from '../ledger/undoing.rows.ts';
 
 /** The views at one log position. */
 export interface StockTables extends Ownership {
@@ -32,10 +33,10 @@ interface StockDay {
 /** Loads, runs and sales are read from their own views. */
 const OTHER_MEASURES = STOCK_CHANGES.filter((measure) => !['takenIn', 'made', 'passedOn'].includes(measure));
 
-/** Whether a run or a sale accounts for the entry: a run's input and rejects, a buyer's scale, or a return. */
+/** Whether a run or a sale accounts for the entry: a run's input and rejects, a buyer's scale, or an old return. */
 function isAccountedFor({ ledger, sales }: StockTables, { run, lot, since }: LedgerEntryRow): boolean {
-  const key = String(since);
-  return Boolean(run ?? ledger.reject.get(lot) ?? sales.entry.get(key) ?? sales.returning.get(key));
+  const isUndoneLater = ledger.return.get(String(since)) && countsReturnsTwice(ledger);
+  return Boolean(run ?? ledger.reject.get(lot) ?? sales.entry.get(String(since)) ?? isUndoneLater);
 }
 
 /** Goods that are recovered count as never stolen, so they go to the day of their lot's last theft. */
@@ -68,7 +69,7 @@ function* listMembersGifts({ ledger, people, sales }: StockTables): Generator<vo
     for (const { entry } of ledger.mention.scan({ party })) {
       yield;
       const { day, since, lot, material, unit, balance, formerOwner, owner, corrects } = ledger.entry.require(entry);
-      if (!day || formerOwner !== party || !isOurs(owner) || corrects || sales.returning.get(String(since))) continue;
+      if (!day || formerOwner !== party || !isOurs(owner) || corrects || sales.return.get(String(since))) continue;
       const later = [...ledger.amendment.scan({ lot })].filter((one) => one.entry < since && one.since > since);
       const amount = later.reduce((sum, one) => sum + Number(one.amount), Number(balance));
       const sale = sales.entry.get(String(since));

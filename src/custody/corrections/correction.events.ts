@@ -43,10 +43,15 @@ export type CorrectionEvent =
   | Event<'CorrectionAcknowledged', { readonly correction: string; readonly party: PartyId }>;
 
 export const correctionEvents = describeEvents<CorrectionEvent>({
-  CorrectionProposed: { wire: 'custody.correction-proposed.v1', visibility: ({ custodian }) => membersAnd(custodian) },
+  CorrectionProposed: {
+    wire: 'custody.correction-proposed.v1',
+    visibility: ({ custodian }) => membersAnd(custodian),
+    internal: ['reason'],
+  },
   CorrectionMade: {
     wire: 'custody.correction-made.v1',
     visibility: ({ custodian, told }) => membersAnd(custodian, ...told),
+    internal: ['reason'],
     touches: ({ correction }) => [correctionStream(correction)],
   },
   CorrectionDropped: { wire: 'custody.correction-dropped.v1', visibility: ({ custodian }) => membersAnd(custodian) },

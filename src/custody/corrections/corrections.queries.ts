@@ -1,10 +1,19 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
 import { eligibleConfirmers, listActiveHolders, type CommunityTables } from '#community';
-import { compare, maySee, type Quantity, type Viewer } from '#kernel';
-import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
+import { maySee, type Viewer } from '#kernel';
+import {
+  readVisiblePage,
+  toPageOptions,
+  type Page,
+  type Read,
+  type ReaderOf,
+  type RequestedPage,
+  mapPage,
+} from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 import { type Corrected, type Correctors, findCorrectors, type Roster } from '../lot-state/remedy.ts';
+import { readsNotesOf } from '../material-custody/redacting.ts';
 
 type Tables = typeof correctionsView.tables;
 export type CorrectionTables = ReaderOf<Tables>;
@@ -13,6 +22,8 @@ export type CorrectionRow = Read<Tables['correction']['columns']>;
 
 const whoMaySeeEntry = ({ custodian }: EntryRow) => membersAnd(custodian);
 const whoMaySeeCorrection = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
+const redactReason = (viewer: Viewer, row: CorrectionRow): CorrectionRow =>
+  readsNotesOf(viewer, row.proposedBy) ? row : { ...row, reason: null };
 const partiesViewerActsFor = ({ person, parties }: Viewer): readonly string[] =>
   person === undefined ? [] : [person, ...parties];
 
@@ -48,7 +59,7 @@ export function correctionById(
   id: string,
 ): CorrectionRow | undefined {
   const row = correction.get(id);
-  return row && maySee(viewer, whoMaySeeCorrection(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeCorrection(row)) ? redactReason(viewer, row) : undefined;
 }
 
 type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'entry' | 'bookedOn'>>;
@@ -61,7 +72,9 @@ export const findCorrections = (
   asked: RequestedPage = {},
 ): Page<CorrectionRow> =>
   readVisiblePage(viewer, whoMaySeeCorrection, (later) =>
-    correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }),
+    mapPage(correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }), (row) =>
+      redactReason(viewer, row),
+    ),
   );
 
 export const listUnreadCorrections = (tables: CorrectionTables, viewer: Viewer): CorrectionRow[] => {
@@ -119,15 +132,3 @@ export function findArrivalEntry({ arrival, entry }: CorrectionTables, transfer:
   const row = arrival.get(transfer);
   return row && entry.get(String(row.entry));
 }
-
-/** What the receiver said had arrived, if that has been corrected since. Does no access control. */
-export function findOriginalArrival(tables: CorrectionTables, transfer: string): Quantity | undefined {
-  const entry = findArrivalEntry(tables, transfer);
-  return entry && tables.original.get(entry.key);
-}
-
-/** Whether a handover now says that another amount arrived. A correction can also bring the original back. */
-export const isArrivalReplaced = (
-  original: Quantity,
-  { arrived, unit }: { readonly arrived: string | null; readonly unit: Quantity['unit'] },
-): boolean => compare(original, { amount: arrived ?? '0', unit }) !== 0;

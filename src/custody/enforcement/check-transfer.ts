@@ -60,7 +60,7 @@ export const violationFields = ({ clauses, barriers, charterRevision }: Violatio
 });
 
 /** A transfer to check: the material, the party that would receive it, and the people involved. */
-export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets'> {
+export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets' | 'step'> {
   readonly holder: Holder;
   /** The membership of the person who takes the material over. */
   readonly taker?: Membership;
@@ -119,6 +119,7 @@ export function toClauseInput(
     material,
     madeOf,
     gets,
+    step,
     holder,
     taker,
     seconds = [],
@@ -148,6 +149,7 @@ export function toClauseInput(
     material,
     madeOf,
     gets,
+    step,
     party: holder.id,
     external: isOutside(holder),
     roles: rolesOf(taker),

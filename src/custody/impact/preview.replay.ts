@@ -36,6 +36,7 @@ import type { OfferEnds } from '../lot-state/lot.ts';
 import type { RequestEvent } from '../lot-state/request.events.ts';
 import { quantitiesAfter, QUANTITY_EVENTS, withShortfall, type QuantityEvent } from '../lot-state/quantities.ts';
 import type { Previewed } from './preview.ts';
+import { stepOf } from '../limits/step.ts';
 
 /** Keeps one folded state per stream, updated in a single pass over the log. */
 class StreamStates<E extends Event, S> {
@@ -187,12 +188,12 @@ export class ReplayState {
 
   /** Counts a transfer against the party's proposed quota or ration. */
   recordTaking(
-    { holder: { id }, material, quantity: stated, rationed, shortfall, countsAt }: TransferCheck,
+    { holder: { id }, material, quantity: stated, rationed, shortfall, countsAt, step }: TransferCheck,
     at: Instant,
     lot?: string,
   ): void {
     const quantity = stated && (rationed ? withShortfall(stated, shortfall) : massOf(stated));
-    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { lot, material, quantity, at, countsAt }]);
+    if (quantity) this.taken.set(id, [...(this.taken.get(id) ?? []), { lot, material, quantity, at, countsAt, step }]);
   }
 
   /** If a member gives back a lot that they took, it no longer counts against the proposed ration. */
@@ -204,6 +205,10 @@ export class ReplayState {
     const taking = takings[index];
     if (taking && returned)
       takings[index] = { ...taking, quantity: correctedAmount(taking.quantity, negated(returned)) };
+  }
+
+  private stepOf({ from, owner, to, passes }: Pick<OfferEnds, 'from' | 'to' | 'owner' | 'passes'>) {
+    return stepOf({ custodian: this.holderById(from), owner: this.holderById(owner) }, to, passes);
   }
 
   /** What the recipient has taken so far, if a member is taking the community's material to keep. */
@@ -240,6 +245,7 @@ export class ReplayState {
       act: 'acceptance' as const,
       ...this.materialAndQuantityOf(event.data),
       gets: passes,
+      step: this.stepOf(event.data),
       holder: this.holderById(to),
       ...(entered?.for.includes(to) ? { countsAt: event.data.occurredAt } : { taker: this.membershipOf(taker) }),
       shortfall: this.shortfalls.get(transfer),
@@ -284,6 +290,7 @@ export class ReplayState {
           countsAt: entered?.for.includes(to) ? occurredAt : undefined,
           ...goods,
           gets: passes,
+          step: this.stepOf(event.data),
           holder: this.holderById(to),
           rationed: this.rationedBefore(event.data),
         } as const;

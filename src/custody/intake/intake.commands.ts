@@ -38,9 +38,7 @@ export class TakeInLoad {
   @IsUUID()
   readonly place?: string;
 
-  @Doc(
-    'Where the material came from. Outside parties that get the lot can read it. Required without `broughtBy` or `isOpeningStock`.',
-  )
+  @Doc('Where the material came from. Required without `broughtBy` or `isOpeningStock`.')
   @ValidateIf(
     (load: TakeInLoad) => load.provenance !== undefined || (load.broughtBy === undefined && !load.isOpeningStock),
   )

@@ -2,8 +2,9 @@
 import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { ENTRIES_PER_TURN } from './flows.ts';
-import { maySeeLedgerEntry } from './ledger.queries.ts';
+import { maySeeLedgerEntry, redactEntry } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
+import { redactPlace } from '../material-custody/redacting.ts';
 
 export interface Publisher {
   /** The service's public URL. */
@@ -67,11 +68,12 @@ function businessStep(row: LedgerEntryRow): { readonly bizStep: string; readonly
  * The material's location afterwards, unless it has left the books. An unregistered place gets an id derived from its
  * holder and name.
  */
-function businessLocation({ entry }: LedgerTables, row: LedgerEntryRow): object {
+function businessLocation({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): object {
   // The second entry of a split or merge belongs to the receiving lot.
   const arrival = row.otherLot === null ? row : entry.get(`${row.since}.1`);
   if (!arrival || isDecrease(arrival)) return {};
-  const { place, custodian, location } = arrival;
+  const { place, custodian, location } = redactPlace(viewer, arrival);
+  if (location === '') return {};
   return {
     bizLocation: { id: toUuidUrn(place ?? derivedId(custodian, `location ${location}`)) },
     'biolithic:location': location,
@@ -144,7 +146,13 @@ function extensionFields(row: LedgerEntryRow): object {
   );
 }
 
-function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zone: Intl.DateTimeFormat): object {
+function toEpcisEvent(
+  tables: LedgerTables,
+  viewer: Viewer,
+  row: LedgerEntryRow,
+  url: string,
+  zone: Intl.DateTimeFormat,
+): object {
   return {
     ...eventTypeAndQuantities(row, url),
     eventID: toUuidUrn(derivedId(sourceLotOf(row), `epcis ${row.since}`)),
@@ -156,7 +164,7 @@ function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zo
       // A merge has no read point, because its two lots may be at different places.
       readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: toUuidUrn(row.place) },
     }),
-    ...businessLocation(tables, row),
+    ...businessLocation(tables, viewer, row),
     ...extensionFields(row),
   };
 }
@@ -177,13 +185,13 @@ export function* epcisDocument(
     const lines = [...tables.entry.scan({ run })].filter(
       (row) => maySeeLedgerEntry(viewer, row) && row.since > afterPosition,
     );
-    for (const row of lines) byPosition.set(row.since, row);
+    for (const row of lines) byPosition.set(row.since, redactEntry(tables, viewer, row));
     yield;
   }
   const zone = new Intl.DateTimeFormat('en', { timeZone: publisher.timeZone, timeZoneName: 'longOffset' });
   const eventList: object[] = [];
   for (const row of [...byPosition.values()].toSorted((a, b) => a.since - b.since)) {
-    eventList.push(toEpcisEvent(tables, row, publisher.url, zone));
+    eventList.push(toEpcisEvent(tables, viewer, row, publisher.url, zone));
     if (eventList.length % ENTRIES_PER_TURN === 0) yield;
   }
   return {

@@ -70,6 +70,7 @@ export const figureTables = {
   ),
 };
 
+export type FigureRows = Rows;
 type Rows = RowsOf<typeof figureTables & typeof calendarTables & typeof openingTables & typeof rejectTables>;
 type Sum = Row<typeof figureTables.sum.columns>;
 type Trade = Row<typeof figureTables.trade.columns>;
@@ -145,7 +146,7 @@ function prepareSpans(rows: Rows, day: Day): string[] {
   return [day];
 }
 
-interface DatedEntry {
+export interface DatedEntry {
   readonly key: string;
   readonly lot: string;
   readonly day: Day;

@@ -13,3 +13,4 @@ export { listRejects } from './rejects.rows.ts';
 export * from './timing.ts';
 
 export const ledgerRegistry: Registered = { views: [ledgerView] };
+export { countsReturnsTwice, hasReturnsToUndo } from './undoing.rows.ts';

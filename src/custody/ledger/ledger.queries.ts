@@ -16,6 +16,7 @@ import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
 import { matchesFilter, type FigureFilter } from './figures.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';
+import { readsNotesOf, redactPlace } from '../material-custody/redacting.ts';
 
 const partiesNamedInEntry = (row: LedgerEntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
 const whoMaySeeLedgerEntry = (row: LedgerEntryRow): readonly Audience[] => [
@@ -66,17 +67,15 @@ function redactDay({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow)
   return corrected && !maySeeLedgerEntry(viewer, corrected) ? { ...row, day: null } : row;
 }
 
-/** A cancelled sale puts its lot back at our place. Its buyer sees only where the sale had put it. */
-function redactPlace({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow {
-  const isHidden =
-    row.kind === 'handed-over' && row.corrects !== null && !maySeeBooksOf(viewer, row.owner, row.custodian);
-  const sale = isHidden ? entry.get(`${row.corrects}.0`) : undefined;
-  return sale ? { ...row, location: sale.location, place: sale.place } : row;
+function redactNotes(tables: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow {
+  if (readsCommunity(viewer)) return withSourceCorrected(tables, row);
+  const isOwn = readsNotesOf(viewer, row.proposedBy ?? row.by);
+  return redactPlace(viewer, isOwn ? row : { ...row, provenance: null, ticket: null, reason: null });
 }
 
 /** An entry as the viewer may read it. */
 export const redactEntry = (tables: LedgerTables, viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
-  redactPlace(tables, viewer, redactDay(tables, viewer, redactFormerOwner(viewer, withSourceCorrected(tables, row))));
+  redactNotes(tables, viewer, redactDay(tables, viewer, redactFormerOwner(viewer, row)));
 
 /** When an entry happened. A correction has the time of the entry that it corrects. */
 const dateOfEntry = ({ entry }: LedgerTables, row: LedgerEntryRow): Instant =>

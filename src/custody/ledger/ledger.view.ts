@@ -1,7 +1,18 @@
 // The ledger view: every lot's entries, each owner's account for each material, and the community's figures.
 import type { CharterEvent, PartyEvent } from '#community';
 import { inBaseUnit, instantOf, negated, type Recorded, type Unit } from '#kernel';
-import { facts, json, oneOf, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
+import {
+  facts,
+  json,
+  oneOf,
+  temporal,
+  view,
+  type Read,
+  type ReaderOf,
+  type Row,
+  type RowsOf,
+  type FormatNoticed,
+} from '#runtime';
 import type { LotMerged, QuantityBooked } from '../lot-state/movement.events.ts';
 import type { SourceCorrected } from '../names/source.events.ts';
 import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
@@ -31,6 +42,8 @@ import { ownersSinceCorrectedEntry, lineageAfter, type Lineage } from './lineage
 import { addToOpeningStock, openingTables } from './opening.rows.ts';
 import { isLate } from './timing.ts';
 import { noteRejects, rejectTables } from './rejects.rows.ts';
+import { followReturns, returnTables } from './returns.rows.ts';
+import { projectFormatNotice, undoingTables, withUndoings } from './undoing.rows.ts';
 
 const tables = {
   entry: facts(
@@ -123,6 +136,8 @@ const tables = {
   ...figureTables,
   ...openingTables,
   ...rejectTables,
+  ...returnTables,
+  ...undoingTables,
   ...sellerTables,
 } as const;
 
@@ -234,7 +249,12 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const day = recordDayOfEntry(rows, event);
   const { operation, partOf, load } = event.type === 'QuantityBooked' ? event.data : {};
   const datedBy = corrects ?? position;
-  const revision = corrects === undefined && at === recordedAt ? undefined : { position, at: recordedAt };
+  const undoings = followReturns(rows, event, (lot) => {
+    const { balance, unit } = rows.lot.require(lot);
+    return quantityInUnit(unit, balance);
+  });
+  const isRevision = corrects !== undefined || at !== recordedAt || undoings.length > 0;
+  const revision = isRevision ? { position, at: recordedAt } : undefined;
   for (const [index, entry] of toLedgerEntries(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
@@ -244,10 +264,11 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     const key = `${position}.${index}`;
     if (partOf?.kind === 'transfer') rows.arrival.open(key, {});
     const { bookedTo, postings } = postToAccounts(rows, event, entry, before, after);
-    for (const posting of postings) {
-      addToOpeningStock(rows, datedBy, posting);
+    if (formerOwner !== null && rows.return.current(String(position)))
+      rows.returner.open(String(position), { buyer: formerOwner, owner });
+    for (const posting of postings) addToOpeningStock(rows, datedBy, posting);
+    for (const posting of withUndoings(rows, { key, lot, datedBy, material: data.material, unit }, postings, undoings))
       addToFigures(rows, { key, lot, day, datedBy, operation, revision }, posting);
-    }
     rows.entry.add({
       at,
       lot,
@@ -323,15 +344,30 @@ function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: R
   }
 }
 
-type Projected = CharterEvent | PartyEvent | LedgerEvent | RunEvent | SourceCorrected | SaleEvent | CorrectionEvent;
+type Projected =
+  | FormatNoticed
+  | CharterEvent
+  | PartyEvent
+  | LedgerEvent
+  | RunEvent
+  | SourceCorrected
+  | SaleEvent
+  | CorrectionEvent;
 
 export const ledgerView = view<Projected>()({
   name: 'ledger',
-  version: 16,
+  version: 17,
   tables,
   project: {
-    CommunityFounded: ({ data }, rows) => openCalendar(rows, data.timeZone),
-    PartyRegistered: projectOutsider,
+    FormatNoticed: projectFormatNotice,
+    CommunityFounded({ data }, rows) {
+      openCalendar(rows, data.timeZone);
+      rows.ourSide.open(data.community, {});
+    },
+    PartyRegistered(event, rows) {
+      projectOutsider(event, rows);
+      if (event.data.kind === 'facility') rows.ourSide.open(event.data.party, {});
+    },
     PartyRenamed: projectOutsider,
     RunRecorded({ data, commandId }, rows) {
       rows.run.open(commandId, { run: data.run });

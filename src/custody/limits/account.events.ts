@@ -1,6 +1,6 @@
 // The events and state of a party's account: the amounts it has taken under quotas, shares and rations, its overdue
 // lots, and its siphon attempts.
-import { keepRelevantAttempts, clauseKey, type Closure, type PartyId, type Taking } from '#community';
+import { keepRelevantAttempts, clauseKey, type Closure, type PartyId, type Taking, type TakingStep } from '#community';
 import {
   add,
   defineRejections,
@@ -39,6 +39,7 @@ export interface CarriedTaking extends Omit<TakingRef, 'party'> {
   readonly at: Instant;
   /** When it counts against a quota, if a keeper stated that time. */
   readonly countsAt?: Instant;
+  readonly step?: TakingStep;
 }
 
 export type AccountEvent =
@@ -53,6 +54,8 @@ export type AccountEvent =
         readonly mass: Quantity;
         readonly until: Instant;
         readonly owned?: true;
+        /** Set unless it is a plain sale or gift. A quota counts what is `bought` only beyond what was `held`. */
+        readonly step?: TakingStep;
         /** When it counts against a quota, if a keeper stated that time. Otherwise it counts when it is accepted. */
         readonly countsAt?: Instant;
         /** When the quota began, if `countsAt` is earlier. It then limits only other entries from before that time. */
@@ -198,8 +201,8 @@ export type Reserved = Extract<AccountEvent, { type: 'TakingReserved' | 'RationR
 export function reservedTakingOf({ lot, transfer, material, until, ...amount }: Reserved['data']): AccountTaking {
   if ('quantity' in amount)
     return { lot, transfer, material, until, quantity: amount.quantity, shortfall: amount.shortfall };
-  const { mass: quantity, owned, countsAt, countsUntil } = amount;
-  return { lot, transfer, material, until, quantity, ...defined({ owned, countsAt, countsUntil }) };
+  const { mass: quantity, owned, step, countsAt, countsUntil } = amount;
+  return { lot, transfer, material, until, quantity, ...defined({ owned, step, countsAt, countsUntil }) };
 }
 
 type Corrected = Extract<AccountEvent, { type: 'TakingCorrected' }>['data'];

@@ -19,6 +19,7 @@ import {
   type Quota,
   type Taking,
   type Takings,
+  type TakingStep,
 } from '#community';
 import {
   accept,
@@ -52,6 +53,7 @@ import type { Lot } from '../lot-state/lot.ts';
 import { reportDecider, listRequiredReports, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
 import { computeShareUsage, allocationClauseKey, allocationClausesFor, yieldDecider, yieldStream } from './yield.ts';
+import { loadCountedAttempts } from './attempts.ts';
 
 /** How long a reservation lasts. The acceptance follows immediately unless the service crashes in between. */
 const RESERVATION_LIFETIME = { minutes: 1 };
@@ -64,6 +66,7 @@ export interface ReservingContext {
   readonly denied?: Violations | undefined;
   /** The community is giving the lot away. */
   readonly owned?: true;
+  readonly step?: TakingStep | undefined;
   /** The account is that of a member who is taking the lot under a ration. */
   readonly isRationed?: boolean;
   /** The rules in force for counting siphon attempts. */
@@ -84,7 +87,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
     ReserveTaking(
       { party: accountId, transfer, quantity, shortfall, countsAt, countsUntil }: ReserveTaking,
       { takings },
-      { lot, denied, owned, isRationed, actor, now }: ReservingContext & Act,
+      { lot, denied, owned, step, isRationed, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
       if (
         actor !== SYSTEM_ACTOR ||
@@ -111,7 +114,7 @@ export const accountDecider = decider<AccountEvent, Account>()({
             }
           : {
               type: 'TakingReserved',
-              data: { ...reservation, mass: amount, ...defined({ owned, countsAt, countsUntil }) },
+              data: { ...reservation, mass: amount, ...defined({ owned, step, countsAt, countsUntil }) },
             },
       );
     },
@@ -295,7 +298,7 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
   const allotted =
     allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
   const attempts =
-    isOutside(to) && canBarAfterAttempts(charter, material) ? load(accountDecider, accountStream(to.id)).attempts : [];
+    isOutside(to) && canBarAfterAttempts(charter, material) ? loadCountedAttempts(to.id, charter, load) : [];
   const isRationed = to.kind === 'member' && rationsIn(clausesOnMaterial(charter, material), material).length > 0;
   const rationed = isRationed ? { rationed: loadOtherTakings(to.id) } : {};
   return { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, ...rationed, reserved };

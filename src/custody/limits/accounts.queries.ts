@@ -10,6 +10,7 @@ import {
   type Fraction,
   type Ration,
   type RationBalance,
+  type Taking,
 } from '#community';
 import {
   compare,
@@ -28,6 +29,7 @@ import type { accountsView } from './accounts.view.ts';
 import { takenWhileAffiliated } from './account.ts';
 import type { Duty } from './report.ts';
 import { computeShareUsage, type TakenAmount } from './yield.ts';
+import { MAX_WINDOW } from './account.events.ts';
 
 type T = typeof accountsView.tables;
 export type AccountTables = ReaderOf<T>;
@@ -44,17 +46,18 @@ export interface QuotaShown {
 }
 
 /** The amounts that a party has taken or reserved since the given time. */
-function listTakingsSince({ taking }: AccountTables, party: string, since: number): TakenAmount[] {
-  const found: TakenAmount[] = [];
+function listTakingsSince({ taking }: AccountTables, party: string, since: number): (TakenAmount & Taking)[] {
+  const found: (TakenAmount & Taking)[] = [];
   let after: string | undefined;
   do {
     const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
-    for (const { material, quantity, at, countsAt, countsUntil, owned, isCarriedOver } of page.rows) {
+    for (const { material, quantity, at, countsAt, countsUntil, step, owned, isCarriedOver } of page.rows) {
       // Rows are sorted by reservation time, and a lot is accepted within a minute of being reserved. So all the
       // remaining rows are too old.
       if (at !== null && !isCarriedOver && msOf(at) + 60_000 < since) return found;
       found.push({
         material,
+        step: step ?? undefined,
         quantity,
         ...(at && { at }),
         ...(countsAt && { countsAt }),
@@ -82,7 +85,8 @@ export function listVisibleQuotas(
         const together = [party, ...affiliatesOf(community, party)];
         if (clause.kind !== 'untouchable' || !maySee(viewer, ['community', ...together.map((one) => ({ party: one }))]))
           return [];
-        const since = msOf(at) - msOfDuration(window);
+        // What was held before the window can have been bought within it.
+        const since = msOf(at) - MAX_WINDOW;
         const former = formerAffiliatesOf(community, party).filter((one) => !together.includes(one.party));
         const takings = [
           ...together.flatMap((one) => listTakingsSince(tables, one, since)),

@@ -1,7 +1,7 @@
 // The accounts view: what is taken or reserved under quotas, shares and rations, and the reports due or filed.
-import { clauseKey } from '#community';
+import { clauseKey, type TakingStep } from '#community';
 import { instantOf, negated, type Instant, type Quantity } from '#kernel';
-import { facts, json, temporal, view, type RowsOf } from '#runtime';
+import { facts, json, temporal, view, type RowsOf, nullable, oneOf } from '#runtime';
 import type { LotEvent } from '../lot-state/lot.events.ts';
 import { correctedAmount, reservedTakingOf, type AccountEvent, type Reserved } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
@@ -21,6 +21,7 @@ const tables = {
       /** When it counts against a quota, if not at `at`. */
       countsAt: 'instant?',
       countsUntil: 'instant?',
+      step: nullable(oneOf<TakingStep>()),
       /** A double took it. Such a row is out of order, because it was only added when the two were joined. */
       isCarriedOver: 'boolean',
     },
@@ -63,7 +64,8 @@ function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: I
 }
 
 function openTaking({ data }: Reserved, rows: Rows): void {
-  const { transfer, material, quantity, owned = false, countsAt = null, countsUntil = null } = reservedTakingOf(data);
+  const { transfer, material, quantity, owned = false, ...terms } = reservedTakingOf(data);
+  const { step = null, countsAt = null, countsUntil = null } = terms;
   rows.taking.open(`${data.party} ${transfer}`, {
     party: data.party,
     material,
@@ -72,6 +74,7 @@ function openTaking({ data }: Reserved, rows: Rows): void {
     at: null,
     countsAt,
     countsUntil,
+    step,
     isCarriedOver: false,
   });
 }
@@ -83,7 +86,7 @@ function correctTaking({ taking }: Rows, key: string, change: Quantity): void {
 
 export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
-  version: 7,
+  version: 8,
   tables,
   project: {
     TakingReserved: openTaking,
@@ -93,7 +96,7 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
     TakingCorrected: ({ data: { party, transfer, change } }, rows) =>
       correctTaking(rows, `${party} ${transfer}`, change),
     TakingsCarriedOver({ data: { party, takings } }, rows) {
-      for (const { transfer, material, mass: quantity, at, countsAt = null } of takings)
+      for (const { transfer, material, mass: quantity, at, countsAt = null, step = null } of takings)
         rows.taking.open(`${party} ${transfer}`, {
           party,
           material,
@@ -102,6 +105,7 @@ export const accountsView = view<AccountEvent | LotEvent | ReportEvent | YieldEv
           at,
           countsAt,
           countsUntil: null,
+          step,
           isCarriedOver: true,
         });
     },

@@ -18,6 +18,7 @@ import { findReportingClause, reportDecider, reportsStream } from './report.ts';
 import { JudgeStay, NoteOverdue } from './stay.commands.ts';
 import { stayDecider } from './stay.ts';
 import { EnterYield } from './yield.commands.ts';
+import { stepOf } from './step.ts';
 
 /** Follows a merged lot to the heap that it finally ended up in. Undefined if the lot was never merged. */
 function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
@@ -85,8 +86,9 @@ export const serviceCommands = [
         { charter: charterState, material, now, transfer: command.transfer, allotTo },
         load,
       );
-      const isRationed =
-        rationed !== undefined && isTakenFromCommunity(loadHolder(lot.owner, charterState, load), offer.passes);
+      const owner = loadHolder(lot.owner, charterState, load);
+      const step = stepOf({ owner, custodian: loadHolder(lot.custodian, charterState, load) }, offer.to, offer.passes);
+      const isRationed = rationed !== undefined && isTakenFromCommunity(owner, offer.passes);
       const check = {
         act: 'acceptance',
         material,
@@ -95,6 +97,7 @@ export const serviceCommands = [
         shortfall,
         holder,
         gets: offer.passes,
+        step,
         takings,
         countsAt,
         allotted,
@@ -102,6 +105,7 @@ export const serviceCommands = [
       } as const;
       return {
         lot,
+        step,
         ...(allotTo === command.party && { owned: true as const }),
         isRationed: isRationed && command.party === holder.id,
         denied: isReported ? undefined : checkTransferLimits(charterState, now, check),

@@ -26,6 +26,8 @@ export interface CountDifference {
   /** The difference that remains after late entries and corrections. Negative for a loss. */
   readonly change: Quantity;
   readonly staysOffBooks?: true;
+  /** The part of `change` that cancelled sales account for. It is negative or zero. */
+  readonly ofCancelled?: Quantity;
 }
 
 /** A count that either matched the books or was booked. */
@@ -57,13 +59,18 @@ export function updateCountDifferences(
   before: Differences,
   { data, position, time }: Recorded<QuantityBooked>,
 ): Differences {
-  const { cause, change, corrects, partOf, staysOffBooks, occurredAt: at = instantOf(time) } = data;
-  if (corrects !== undefined)
-    return before?.map((one) => (one.position === corrects ? { ...one, change: add(one.change, change) } : one));
+  const { cause, change, corrects, partOf, staysOffBooks, keepsCount, occurredAt: at = instantOf(time) } = data;
+  const correct = (one: CountDifference): CountDifference => ({
+    ...one,
+    change: add(one.change, change),
+    ...(keepsCount && { ofCancelled: one.ofCancelled ? add(one.ofCancelled, change) : change }),
+  });
+  if (corrects !== undefined) return before?.map((one) => (one.position === corrects ? correct(one) : one));
   if (partOf?.kind !== 'count') return before;
-  return [...(before ?? []), { count: partOf.id, position, at, cause, change, ...defined({ staysOffBooks }) }].slice(
-    -MAX_DIFFERENCES,
-  );
+  return [
+    ...(before ?? []),
+    { count: partOf.id, position, at, cause, change, ...defined({ staysOffBooks, ofCancelled: keepsCount && change }) },
+  ].slice(-MAX_DIFFERENCES);
 }
 
 /** How much of a difference a change explains: the smaller of the two, or zero if their signs differ. */
@@ -105,6 +112,18 @@ export function explainCountDifference(
     occurredAt: at,
   } as const;
   return { explains: { position, change: explained }, reversal: explained.amount === '0' ? undefined : reversal };
+}
+
+/** If a cancelled sale is entered again, these bookings give back what its cancellation took off the counted heap. */
+export function restoreCancelled(amount: Quantity, occurredAt: Instant | undefined, differences: Differences = []) {
+  let rest = amount;
+  return differences.toReversed().flatMap(({ count: id, position, at, cause, ofCancelled }): Booking[] => {
+    if (!ofCancelled || occurredAt === undefined || occurredAt >= at) return [];
+    const change = explainedPartOf(negated(ofCancelled), rest);
+    rest = add(rest, negated(change));
+    const booking = { cause, change, corrects: position, partOf: { kind: 'count', id }, occurredAt: at } as const;
+    return change.amount === '0' ? [] : [{ ...booking, keepsCount: true }];
+  });
 }
 
 /** A load that was part of the opening stock takes its place, as far as any of that is left to explain. */

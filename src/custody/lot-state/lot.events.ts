@@ -332,6 +332,8 @@ export const lotEvents = describeEvents<LotEvent>({
     wire: 'custody.lot-registered.v1',
     touches: touchesLotStream,
     visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
+    internal: ['provenance', 'ticket', 'instrument'],
+    placeOf: ({ custodian }) => [custodian],
   },
   CustodyOffered: { wire: 'custody.custody-offered.v1', touches: touchesLotStream, visibility: whoMaySeeTransferEvent },
   TransferConfirmed: {
@@ -343,11 +345,12 @@ export const lotEvents = describeEvents<LotEvent>({
     wire: 'custody.offer-accepted.v1',
     touches: ({ lot, frees }) => (frees ? [lotStream(lot), accountStream(frees.party)] : [lotStream(lot)]),
     visibility: whoMaySeeTransferEvent,
+    placeOf: ({ to }) => [to],
   },
   TransferCancelled: {
     wire: 'custody.transfer-cancelled.v1',
     touches: touchesLotStream,
-    // It says where we keep the lot, which the buyer never knew. They read the sale's cancellation instead.
+    // The buyer reads the sale's cancellation instead.
     visibility: ({ from, owner }) => membersAnd(from, owner),
   },
   BreachRecorded: { wire: 'custody.breach-recorded.v1', touches: touchesLotStream, visibility: 'community' },

@@ -120,6 +120,10 @@ export interface Booking {
    * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
    */
   readonly staysOffBooks?: true;
+  /**
+   * Set if it keeps a count true although an earlier sale was cancelled, or undoes that because the sale is entered again.
+   */
+  readonly keepsCount?: true;
 }
 
 export type QuantityBooked = Event<
@@ -155,13 +159,24 @@ export type MovementEvent = LotSplit | LotMerged | QuantityBooked | LotMoved | L
 const visibility = ({ owner, custodian }: OnLot) => membersAnd(owner, custodian);
 
 export const movementEvents = describeEvents<MovementEvent>({
-  LotSplit: { wire: 'custody.lot-split.v1', visibility, touches: ({ lot, part }) => [lotStream(lot), lotStream(part)] },
+  LotSplit: {
+    wire: 'custody.lot-split.v1',
+    visibility,
+    // An early split by a buyer can name the store that she took the lot from.
+    placeOf: () => [],
+    touches: ({ lot, part }) => [lotStream(lot), lotStream(part)],
+  },
   LotMerged: {
     wire: 'custody.lot-merged.v1',
     visibility,
     touches: ({ lot, into }) => [lotStream(lot), lotStream(into)],
   },
-  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, touches: touchesLotStream },
-  LotMoved: { wire: 'custody.lot-moved.v1', visibility, touches: touchesLotStream },
+  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, internal: ['reason'], touches: touchesLotStream },
+  LotMoved: {
+    wire: 'custody.lot-moved.v1',
+    visibility,
+    placeOf: ({ custodian }) => [custodian],
+    touches: touchesLotStream,
+  },
   LotPacked: { wire: 'custody.lot-packed.v1', visibility, touches: touchesLotStream },
 });

@@ -60,6 +60,8 @@ export const TRANSFER_COLUMNS = {
   amount: 'The amount offered, as a decimal. All amounts of a transfer have the same unit.',
   unit: { enum: UNITS },
   arrived: 'The amount that arrived, including any refused part; null unless the offer was accepted.',
+  buyersWeight:
+    'What the receiver’s scale showed, if that is known. No keeper’s correction replaces a weight that the receiver entered.',
   accepted: 'The amount that changed hands; null unless the offer was accepted.',
   refused: 'The amount of the refused part, if any.',
   refusedLot: 'Id of the lot that the refused part became, if any.',

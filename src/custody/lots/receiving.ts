@@ -17,6 +17,7 @@ import type { Arrival, KeeperEntry, Passes } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from '../lot-state/lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
 import { findLaterQuotaStart, markIfBreach, neededQuotaThen } from './late-handover.ts';
+import { stepOf } from '../limits/step.ts';
 
 export interface LotWithOffer {
   readonly lot: HeldLot;
@@ -52,6 +53,7 @@ export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: Transfe
     quantity,
     holder,
     gets,
+    step: stepOf(context, holder.id, gets),
     takings,
     countsAt: context.countsAt,
     overdue,

@@ -42,7 +42,10 @@ function toBalances(sums: readonly Balance[]): Balances {
   return { balanced: all.filter(isMass), unbalanced: all.filter((sum) => !isMass(sum)) };
 }
 
-type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding' | 'outside' | 'outsider'>;
+type SumTables = Pick<
+  CustodyTables,
+  'typedBy' | 'lot' | 'material' | 'stock' | 'holder' | 'holding' | 'outside' | 'outsider'
+>;
 
 /**
  * Whether a total is our stock, which is all that no outside party owns. A sold lot stays on the books under its buyer's

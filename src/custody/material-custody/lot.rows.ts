@@ -61,6 +61,8 @@ export const lotTables = {
   emptied: temporal(columns, [['number']]),
   /** The lots that no outside party owns. Sold lots stay in `lot` for good, so filtering that would get ever slower. */
   ours: temporal({ material: 'text' }, [['material']]),
+  /** Who typed a lot's source, if that was its owner or for an outside party. Keyed by lot. */
+  typedBy: temporal({ person: 'text' }),
   ...stockTables,
 };
 
@@ -131,7 +133,7 @@ function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodia
 }
 
 export function projectLotRegistered(
-  { data, time }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>,
+  { data, time, actor }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>,
   rows: Rows,
 ): void {
   const { lot, material, quantity, method, owner, custodian, location, provenance, model } = data;
@@ -163,6 +165,8 @@ export function projectLotRegistered(
     overdue: null,
   });
   adjustSourceTotal(rows, data, quantity, 1);
+  if (actor === owner || rows.outsider.current(owner) || rows.outsider.current(custodian))
+    rows.typedBy.open(lot, { person: actor });
 }
 
 export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
@@ -184,6 +188,8 @@ export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
     leaveBy: leaveBy ?? null,
     overdue: null,
   });
+  const author = rows.typedBy.current(lot);
+  if (author) rows.typedBy.open(part, author);
   inheritDeparture(rows, data);
   changeAmount(rows, lot, left);
 }

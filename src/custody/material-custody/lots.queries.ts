@@ -4,14 +4,23 @@ import { maySee, defined, readsCommunity, type Audience, type Instant, type View
 import { mapPage, readVisiblePage, slicePage, toPageOptions, type Page, type RequestedPage } from '#runtime';
 import { withoutLabelWord } from '../lot-state/label-word.ts';
 import { toPartyAudiences, type CustodyTables, type LotRow } from './material-custody.queries.ts';
+import { matchesSearch } from '#engine/kernel/search';
+import { readsNotesOf, redactPlace } from './redacting.ts';
 
-type Lots = Pick<CustodyTables, 'lot' | 'material'>;
+type Lots = Pick<CustodyTables, 'lot' | 'material' | 'typedBy'>;
 
 /** A lot is visible to members, its owner, its holder, and the recipient of its open offer. */
 export const whoMaySeeLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(owner, custodian, offeredTo),
 ];
+
+/** A lot as the viewer may read it. */
+export function redactLot({ typedBy }: Pick<Lots, 'typedBy'>, viewer: Viewer, row: LotRow): LotRow {
+  if (readsCommunity(viewer)) return row;
+  const isOwn = readsNotesOf(viewer, typedBy.get(row.key)?.person);
+  return redactPlace(viewer, isOwn ? row : { ...row, provenance: '', ticket: null, instrument: null });
+}
 
 export interface LotFilter {
   readonly custodian?: string | undefined;
@@ -41,13 +50,16 @@ function bestIndexFor({ custodian, owner, material, place }: LotFilter) {
 
 /** Lists the matching lots that the viewer may see, in order of intake. */
 export function listLots(
-  { lot }: Pick<Lots, 'lot'>,
+  tables: Pick<Lots, 'lot' | 'typedBy'>,
   viewer: Viewer,
   filter: RequestedPage & LotFilter = {},
 ): Page<LotRow> {
   return readVisiblePage(viewer, whoMaySeeLot, (later) => {
-    const page = lot.list({ ...bestIndexFor(filter), ...toPageOptions(filter, later) });
-    return { ...page, rows: page.rows.filter((row) => matchesLotFilter(filter, row)) };
+    const page = tables.lot.list({ ...bestIndexFor(filter), ...toPageOptions(filter, later) });
+    return {
+      ...page,
+      rows: page.rows.map((row) => redactLot(tables, viewer, row)).filter((row) => matchesLotFilter(filter, row)),
+    };
   });
 }
 
@@ -120,10 +132,17 @@ export function* scanVisibleLots(
     return;
   }
   const seen = new Set<string>();
+  // The index also has the words that the viewer may not read, and would confirm a guess.
+  const { text, names } = toTextSearch(tables, asked.search ?? '');
+  const matches = matchesSearch(text);
   const own = viewer.person === undefined ? viewer.parties : [viewer.person, ...viewer.parties];
   for (const where of own.flatMap((party) => PARTY_COLUMNS.map((as) => ({ [as]: party })))) {
-    for (const row of scanLots(tables, where, asked)) {
-      yield [row, matchesLotFilter(asked, row) && !seen.has(row.key)];
+    for (const whole of tables.lot.scan(where)) {
+      const row = redactLot(tables, viewer, whole);
+      const isFound = matches(
+        [row.number, row.material, names.get(row.material), row.provenance, row.location].join(' '),
+      );
+      yield [row, isFound && matchesLotFilter(asked, row) && !seen.has(row.key)];
       seen.add(row.key);
     }
   }
@@ -161,7 +180,7 @@ export function findOurLots(tables: CustodyTables, viewer: Viewer, asked: Reques
 
 /** Lists up to `limit` overdue lots, most overdue first. If `custodians` is given, lists only their lots. */
 export function listOverdueLots(
-  { lot }: Pick<Lots, 'lot'>,
+  tables: Pick<Lots, 'lot' | 'typedBy'>,
   viewer: Viewer,
   limit: number,
   custodians?: readonly string[],
@@ -170,9 +189,10 @@ export function listOverdueLots(
     row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, whoMaySeeLot(row));
   // The first rows may be filtered out, so keep reading more while overdue lots remain.
   for (let read = limit; ; read *= 4) {
-    const rows = lot.first('leaveBy', undefined, read);
+    const rows = tables.lot.first('leaveBy', undefined, read);
     const asked = rows.filter(isWantedOverdueLot);
-    if (asked.length >= limit || rows.length < read || rows.at(-1)?.overdue === null) return asked.slice(0, limit);
+    if (asked.length >= limit || rows.length < read || rows.at(-1)?.overdue === null)
+      return asked.slice(0, limit).map((row) => redactLot(tables, viewer, row));
   }
 }
 
@@ -182,16 +202,16 @@ type AllLots = Pick<CustodyTables, 'lot' | 'emptied'>;
 export const findLotUnchecked = ({ lot, emptied }: AllLots, id: string): LotRow | undefined =>
   lot.get(id) ?? emptied.get(id);
 
-export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
+export function lotById(tables: AllLots & Pick<Lots, 'typedBy'>, viewer: Viewer, id: string): LotRow | undefined {
   const row = findLotUnchecked(tables, id);
-  return row && maySee(viewer, whoMaySeeLot(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeLot(row)) ? redactLot(tables, viewer, row) : undefined;
 }
 
 /** Finds an empty lot by the full number on its old label. Empty lots appear in no list. */
-export const findEmptyLotByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
-  emptied
+export const findEmptyLotByNumber = (tables: CustodyTables, viewer: Viewer, search: string): LotRow | undefined =>
+  tables.emptied
     .list({ where: { number: normaliseLotNumber(search).toLowerCase() }, order: 'newest' })
-    .rows.find((row) => maySee(viewer, whoMaySeeLot(row)));
+    .rows.flatMap(({ key }) => lotById(tables, viewer, key) ?? [])[0];
 
 /** The lot that this one ended up in, through any number of merges; itself if it was never merged. */
 export function followMerges(tables: AllLots, lot: LotRow): LotRow {

@@ -22,6 +22,10 @@ const whoMaySeeTransfer = ({ from, owner, to }: TransferRow): readonly Audience[
   'community',
   ...toPartyAudiences(from, owner, to),
 ];
+/** Only its receiver knows where a load was put. */
+const redactTransfer = (viewer: Viewer, row: TransferRow): TransferRow =>
+  row.place === null || maySee(viewer, ['community', { party: row.to }]) ? row : { ...row, place: null };
+
 const whoMaySeeRequest = ({ party, holder }: RequestRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(party, holder),
@@ -59,7 +63,7 @@ export function listTransfers(
     const wanted = rows.filter(
       (row) => (to ?? row.to) === row.to && (from ?? row.from) === row.from && (state ?? row.state) === row.state,
     );
-    return { ...rest, rows: wanted };
+    return { ...rest, rows: wanted.map((row) => redactTransfer(viewer, row)) };
   });
 }
 
@@ -85,7 +89,7 @@ export const happenedAtOf = ({ arrivedAt, settledAt, sentAt, offeredAt }: Transf
 
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
   const row = transfer.get(id);
-  return row && maySee(viewer, whoMaySeeTransfer(row)) ? row : undefined;
+  return row && maySee(viewer, whoMaySeeTransfer(row)) ? redactTransfer(viewer, row) : undefined;
 }
 
 /** Lists the transfers whose difference the giver has not yet explained, oldest first. */
@@ -99,7 +103,7 @@ export function listUnexplainedDifferences(
       ...(from === undefined ? {} : { where: { from } }),
       ...toPageOptions(page, later),
     });
-    return { ...rest, rows: rows.flatMap(({ key }) => tables.transfer.get(key) ?? []) };
+    return { ...rest, rows: rows.flatMap(({ key }) => transferById(tables, viewer, key) ?? []) };
   });
 }
 

@@ -103,7 +103,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 19,
+  version: 20,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -167,6 +167,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     TransferConfirmed: projectTransferConfirmed,
     SaleRecorded: projectSeller,
     OfferAccepted: projectOfferAccepted,
+    WeightStated: ({ data }, rows) => projectCorrectedArrival(data, rows),
     TransferCancelled: projectTransferCancelled,
     DifferenceExplained: projectDifferenceExplained,
     ArrivalPhotosAdded: projectPhotosAdded,

@@ -10,6 +10,7 @@ import type { Booking } from '../lot-state/movement.events.ts';
 import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
+import { isEnteredForReceiver, readBuyersWeight } from '../handovers/buyers-weight.ts';
 
 export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed', 'cancelled'] as const;
 export type TransferState = (typeof TRANSFER_STATES)[number];
@@ -38,6 +39,7 @@ export const transferTables = {
       amount: 'text',
       unit: oneOf<Unit>(),
       arrived: 'text?',
+      buyersWeight: 'text?',
       accepted: 'text?',
       refused: 'text?',
       refusedLot: 'text?',
@@ -108,6 +110,7 @@ export function projectCustodyOffered({ data, actor, time }: RecordedLotEvent<'C
     settledAt: null,
     because: null,
     arrived: null,
+    buyersWeight: null,
     accepted: null,
     refused: null,
     refusedLot: null,
@@ -136,7 +139,8 @@ export function projectTransferConfirmed(
 }
 
 /** Earlier events have already booked any difference, so the lot's amount is exactly the amount accepted. */
-function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
+function markTransferAccepted(event: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
+  const { data, actor, time } = event;
   const { lot, transfer, from, arrival, place = null, occurredAt: arrivedAt = null } = data;
   const amount = readLotColumn(rows, lot, 'amount');
   rows.transfer.change(transfer, {
@@ -154,6 +158,7 @@ function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAcce
   rows.transfer.change(transfer, {
     ...columns,
     arrived: arrival.arrived.amount,
+    buyersWeight: readBuyersWeight(event, readLotColumn(rows, lot, 'unit')),
     refused: arrival.refused?.amount ?? null,
   });
   if (arrival.difference === 'open') rows.unexplained.open(transfer, { from });
@@ -279,6 +284,7 @@ export function projectCorrectedArrival(
   const arrived = convert(weight, unit);
   rows.transfer.change(transfer, {
     arrived: arrived.amount,
+    ...(isEnteredForReceiver(before.to, before.enteredFor) && { buyersWeight: arrived.amount }),
     accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount,
   });
   const difference = classifyDifference({ amount: before.amount, unit }, arrived);

@@ -38,6 +38,7 @@ import {
   type InCount,
   type LastCount,
   type OpeningStock,
+  restoreCancelled,
 } from '../lot-state/late-entry.ts';
 import type { Booking, InheritedRestrictions, OnLot } from '../lot-state/movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
@@ -155,15 +156,13 @@ export class Movement {
 
   /** Whether anything would stay in the lot if this amount were taken out. */
   hasMoreThan(id: LotId, amount: Quantity): boolean {
-    const held = this.lot(id).quantity;
-    const reversal = this.findLossReversalForSplit(id, amount);
-    return compare(reversal ? add(held, reversal.change) : held, amount) > 0;
+    const reversed = this.listReversalsForSplit(id, amount).map(({ change }) => change);
+    return compare(reversed.reduce(add, this.lot(id).quantity), amount) > 0;
   }
 
   /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
-    const reversal = this.findLossReversalForSplit(id, amount);
-    if (reversal) this.addBooking(id, reversal);
+    for (const reversal of this.listReversalsForSplit(id, amount)) this.addBooking(id, reversal);
     const lot = this.requireNonEmptyLot(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
@@ -220,6 +219,12 @@ export class Movement {
     const partOf = missed && ({ kind: 'count', id: missed.count } as const);
     const loss = { cause: 'lost', change: negated(excess), ...defined({ partOf }), occurredAt } as const;
     if (inCount === 'yes') this.addBooking(into, loss);
+  }
+
+  /** Merges a lot, or books on it, without looking for a count's difference that this explains. */
+  keepCount(id: LotId, into: LotId, bookings: readonly (Booking & { readonly occurredAt: Instant })[]): void {
+    if (id !== into) this.merge(id, into, 'no');
+    for (const one of bookings) if (one.change.amount !== '0') this.addBooking(into, { ...one, keepsCount: true });
   }
 
   /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
@@ -303,18 +308,19 @@ export class Movement {
 
   /**
    * A part may have left the lot before a stock count, which then booked it as lost. When that split is recorded late,
-   * this returns the booking that reverses the loss.
+   * these bookings reverse the loss.
    * Losses marked `staysOffBooks` are skipped, because the part would come back onto the books. Nothing is reversed for
    * a part that is refused on arrival.
    */
-  private findLossReversalForSplit(id: LotId, amount: Quantity): Booking | undefined {
+  private listReversalsForSplit(id: LotId, amount: Quantity): Booking[] {
     const { offer, differences } = this.lot(id);
-    if (offer) return undefined;
-    return explainCountDifference(
-      negated(amount),
-      this.when.occurredAt,
-      differences?.filter((one) => !one.staysOffBooks),
-    )?.reversal;
+    if (offer) return [];
+    const { occurredAt } = this.when;
+    const restored = restoreCancelled(amount, occurredAt, differences);
+    const rest = restored.reduce((left, { change }) => subtract(left, change), amount);
+    const others = differences?.filter((one) => !one.staysOffBooks && !one.ofCancelled);
+    const reversal = isPositive(rest) ? explainCountDifference(negated(rest), occurredAt, others)?.reversal : undefined;
+    return reversal ? [...restored, reversal] : restored;
   }
 
   private addBooking(id: LotId, booking: Booking): void {

@@ -23,6 +23,8 @@ import {
 import { accountStream } from '../lot-state/lot.events.ts';
 import { salesView } from '../trade/sales.view.ts';
 import type { CarryOverTakings } from './name.commands.ts';
+import { stepOf } from '../limits/step.ts';
+import type { Holder } from '../lot-state/holder.ts';
 
 /** The clauses whose quota the party can use, each with the time from which a taking can still matter to a late sale. */
 function loadQuotaPeriods(id: string, now: Instant, load: Load) {
@@ -54,10 +56,16 @@ export async function loadTakingsOfDouble(command: CarryOverTakings, load: Load,
       const { arrived, refused, unit } = line.get(transfer) ?? handover;
       const mass = massOf({ amount: subtractAmounts(arrived ?? '0', refused ?? '0'), unit });
       const countsAt = (handover.enteredFor?.includes(command.double) && handover.arrivedAt) || undefined;
+      const byId = (id: string): Holder => ({ kind: 'unknown', id });
+      const step = stepOf(
+        { custodian: byId(handover.from), owner: byId(handover.owner) },
+        command.double,
+        handover.passes,
+      );
       const counts =
         at !== null && periods.some(({ clause, from }) => coversMaterial(clause, material) && (countsAt ?? at) >= from);
       return mass && counts && !counted.has(transfer)
-        ? [{ lot, transfer, material, mass, at, ...defined({ countsAt }) }]
+        ? [{ lot, transfer, material, mass, at, ...defined({ countsAt, step }) }]
         : [];
     }),
   );

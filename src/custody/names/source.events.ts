@@ -25,5 +25,6 @@ export const sourceEvents = describeEvents<SourceCorrected>({
   SourceCorrected: {
     wire: 'custody.source-corrected.v1',
     visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
+    internal: ['provenance', 'former'],
   },
 });

@@ -1,6 +1,6 @@
 // Loads what it takes to cancel a sale: its lines, how each lot stood before, and the limits that each counted against.
 import { isKnownParty, party, partyStream } from '#community';
-import { negated, type Act, type Fold } from '#kernel';
+import { negated, type Act, type Fold, instantOf, type Instant } from '#kernel';
 import type { Load } from '#runtime';
 import type { CorrectionContext } from '../corrections/correction.ts';
 import { accountFold, type AccountEvent } from '../limits/account.events.ts';
@@ -17,15 +17,19 @@ import {
 import type { LineChange, Sale } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
 import { isOnOffer } from './selling.context.ts';
+import { loadCountedHeap, type CountedHeap } from './later-count.ts';
 
 interface Handover {
   readonly position: number;
   readonly acceptance: Extract<AnyLotEvent, { type: 'OfferAccepted' }>['data'];
   readonly before: HeldLot;
+  readonly at: Instant;
 }
 
 interface LastHandover {
   readonly lot: Lot;
+  /** The heap that it was split off. */
+  readonly parent?: string | undefined;
   /** Cleared once the lot changes. Corrections of earlier entries do not count as changes. */
   readonly handover?: Handover;
 }
@@ -42,9 +46,12 @@ const lastHandoverFold: Fold<AnyLotEvent, LastHandover> = {
     const before = state.lot;
     const lot = evolveLot(before, event);
     if (lot === before) return state;
-    if (event.type === 'OfferAccepted' && before.status === 'held')
-      return { lot, handover: { position: event.position, acceptance: event.data, before } };
-    return changesLot(event) ? { lot } : { ...state, lot };
+    const { parent = before.status === 'absent' && event.type === 'LotSplit' ? event.data.lot : undefined } = state;
+    if (event.type === 'OfferAccepted' && before.status === 'held') {
+      const at = event.data.occurredAt ?? instantOf(event.time);
+      return { lot, parent, handover: { position: event.position, acceptance: event.data, before, at } };
+    }
+    return changesLot(event) ? { lot, parent } : { ...state, lot };
   },
 };
 
@@ -78,11 +85,12 @@ function loadFreedTakings({ lot, transfer, to, reserved = [] }: Handover['accept
 
 /** Undefined if the lot has changed since the sale. */
 function loadHandover({ lot, transfer }: OfferedLine, { charter }: CorrectionContext, load: Load) {
-  const { handover } = load(lastHandoverFold, lotStream(lot));
+  const { handover, parent } = load(lastHandoverFold, lotStream(lot));
   if (handover?.acceptance.transfer !== transfer) return undefined;
   const { owner, custodian, loan, place } = handover.before;
   return {
     ...handover,
+    parent,
     wasInStock: !loan && [owner, custodian].every((id) => isOurs(loadHolder(id, charter, load))),
     place: place === undefined ? undefined : load(placeFold, placeStream(place)),
     freed: loadFreedTakings(handover.acceptance, load),
@@ -93,14 +101,15 @@ export interface LineToCancel {
   readonly line: OfferedLine;
   readonly context: CorrectionContext;
   readonly handover: ReturnType<typeof loadHandover>;
+  readonly counted: CountedHeap | undefined;
 }
 
-export function loadCancellationContext(asked: AskedCorrection, load: Load, act: Act, state: Sale) {
+export async function loadCancellationContext(asked: AskedCorrection, load: Load, act: Act, state: Sale) {
   const loaded = loadSaleCorrectionContext(asked, load, act, state);
-  const toCancel = loaded.lines.map(({ line, context }): LineToCancel => ({
-    line,
-    context,
-    handover: loadHandover(line, context, load),
-  }));
+  const toCancel: LineToCancel[] = [];
+  for (const { line, context } of loaded.lines) {
+    const handover = loadHandover(line, context, load);
+    toCancel.push({ line, context, handover, counted: handover && (await loadCountedHeap(handover, load, act)) });
+  }
   return { ...loaded, toCancel };
 }

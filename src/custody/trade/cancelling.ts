@@ -1,6 +1,6 @@
 // Cancels a sale that never happened. It is not a return, so no protocol judges it, and no figure counts it.
 import { findDwellDeadline } from '#community';
-import { defined, type Event } from '#kernel';
+import { defined, type Event, type Quantity } from '#kernel';
 import { differenceReversalBookings } from '../corrections/correction-effects.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
@@ -11,9 +11,17 @@ import { placeFieldsOf } from '../movements/place.ts';
 import type { LineToCancel } from './cancelling.context.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import type { SaleEvent } from './sale.events.ts';
+import type { HeldLot } from '../lot-state/lot.ts';
+import { keepCount } from './later-count.ts';
 
 type Cancellation = Extract<SaleEvent, { type: 'SaleCancelled' }>['data'];
 type Handover = NonNullable<LineToCancel['handover']>;
+
+/** The counted heaps, and what is left of their finds, after the sale's earlier lines. */
+interface Counts {
+  readonly heaps: Map<string, HeldLot>;
+  readonly finds: Map<number, Quantity>;
+}
 
 function requireCancellable({ handover, context }: LineToCancel): Handover {
   const { offer, container } = context.lot;
@@ -41,18 +49,25 @@ function transferCancelledEvent(handover: Handover, { charter, now, lot }: LineT
   return { type: 'TransferCancelled', data };
 }
 
-function cancelLine({ correction: id }: Cancellation, line: LineToCancel): Event[] {
+function cancelLine({ correction: id }: Cancellation, line: LineToCancel, counts: Counts): Event[] {
   const handover = requireCancellable(line);
-  const { context } = line;
+  const { context, counted } = line;
+  const { lot } = context.lot;
   const movement = new Movement(context, [context.lot]);
   movement.add(transferCancelledEvent(handover, context));
   for (const booking of differenceReversalBookings(context.trail))
-    movement.book(context.lot.lot, { ...booking, partOf: { kind: 'correction', id } });
-  return [...movement.events, ...handover.freed];
+    movement.book(lot, { ...booking, partOf: { kind: 'correction', id } });
+  if (!counted) return [...movement.events, ...handover.freed];
+  const heap = counts.heaps.get(counted.heap.lot) ?? counted.heap;
+  const keeping = new Movement(context, [movement.lot(lot), heap], handover.at);
+  keepCount(keeping, lot, { ...counted, heap }, counts.finds, context);
+  counts.heaps.set(heap.lot, keeping.lot(heap.lot));
+  return [...movement.events, ...keeping.events, ...handover.freed];
 }
 
 /** @throws Rejection that names the first lot which cannot be taken back */
 export function cancelSale(cancellation: Cancellation, lines: readonly LineToCancel[]): Event[] {
   const cancelled: SaleEvent = { type: 'SaleCancelled', data: cancellation };
-  return [cancelled, ...lines.flatMap((one) => namingLot(one.line.lot, () => cancelLine(cancellation, one)))];
+  const counts: Counts = { heaps: new Map(), finds: new Map() };
+  return [cancelled, ...lines.flatMap((one) => namingLot(one.line.lot, () => cancelLine(cancellation, one, counts)))];
 }

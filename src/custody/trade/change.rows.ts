@@ -1,8 +1,19 @@
 // Changes a sold line's amounts, and keeps its history: no value changes without a row that says why.
-import { add, compare, instantOf, subtract, type Quantity, type Recorded } from '#kernel';
+import {
+  add,
+  compare,
+  instantOf,
+  subtract,
+  type Quantity,
+  type Recorded,
+  inBaseUnit,
+  isPositive,
+  subtractAmounts,
+} from '#kernel';
 import type { Row } from '#runtime';
 import { valueAt } from './price.ts';
 import type { SalesRows, salesTables } from './sales.tables.ts';
+import { accountKey } from '../ledger/equation.ts';
 
 type Line = Row<typeof salesTables.line.columns>;
 type Change = Row<typeof salesTables.change.columns>;
@@ -16,11 +27,26 @@ const quantityIn = (line: Line, column: AmountColumn | 'refused'): Quantity => (
 const valueOf = (line: Line, arrived = quantityIn(line, 'arrived'), price = line.price) =>
   valueAt(price, subtract(arrived, quantityIn(line, 'refused'))) ?? null;
 
+function shortfallOf({ state, sent, buyersWeight, unit }: Line): Quantity {
+  const short = inBaseUnit({ amount: subtractAmounts(sent, buyersWeight ?? sent), unit });
+  return state === 'accepted' && isPositive(short) ? short : { ...short, amount: '0' };
+}
+
+/** Changes a line, and keeps its seller's shortfall in step. */
+export function changeLine(rows: SalesRows, transfer: string, patch: Partial<Line>): void {
+  const before = rows.line.require(transfer);
+  rows.line.change(transfer, patch);
+  const quantity = subtract(shortfallOf({ ...before, ...patch }), shortfallOf(before));
+  if (quantity.amount === '0') return;
+  const key = accountKey({ ...before, quantity });
+  rows.shortfall.put(key, add(quantity, rows.shortfall.current(key) ?? { ...quantity, amount: '0' }));
+}
+
 /** A cancelled line stays as it last stood. */
 export function addToLine(rows: SalesRows, transfer: string, column: AmountColumn, change: Quantity): void {
   const line = rows.line.require(transfer);
   if (line.state !== 'cancelled')
-    rows.line.change(transfer, { [column]: add(quantityIn(line, column), change).amount });
+    changeLine(rows, transfer, { [column]: add(quantityIn(line, column), change).amount });
 }
 
 const unchanged = ({ actor, time }: Recorded, transfer: string, line: Line): Change => ({

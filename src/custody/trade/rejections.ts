@@ -53,6 +53,11 @@ export const tradeRejections = defineRejections({
     'some of this lot has been returned, passed on or changed since, so the sale cannot be cancelled',
     'Correct its weights and prices, or record a return.',
   ],
+  FoundSinceSale: [
+    409,
+    'since this sale, the same material was entered as opening stock at its place, so it could count twice',
+    'Strike out that entry, and cancel again. If it was other material, enter it again afterwards.',
+  ],
   NotSoldFromStock: [
     409,
     'this lot was on loan, or not in our own stock, so its sale cannot be cancelled',

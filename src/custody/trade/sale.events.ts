@@ -87,7 +87,7 @@ export const saleEvents = describeEvents<SaleEvent>({
   PriceSet: { wire: 'custody.price-set.v1', visibility: whoMaySeePrice },
   SaleCorrectionProposed: { wire: 'custody.sale-correction-proposed.v1', visibility: 'community' },
   SaleCorrected: { wire: 'custody.sale-corrected.v1', visibility: ({ to }) => membersAnd(to) },
-  SaleCancelled: { wire: 'custody.sale-cancelled.v1', visibility: ({ to }) => membersAnd(to) },
+  SaleCancelled: { wire: 'custody.sale-cancelled.v1', visibility: ({ to }) => membersAnd(to), internal: ['reason'] },
   SaleCorrectionDropped: { wire: 'custody.sale-correction-dropped.v1', visibility: 'community' },
 });
 

@@ -1,9 +1,9 @@
 // Reads sales. A line is visible to whoever may see its handover, and its price only to members and the buyer.
-import { compare, isInPeriod, maySee, type Period, subtractAmounts, type Viewer } from '#kernel';
+import { compare, isInPeriod, maySee, type Period, subtractAmounts, type Viewer, readsCommunity } from '#kernel';
 import { cursorRejections, slicePage, type Page, type Read, type ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
-import type { Money } from './money.ts';
-import { valueAt } from './price.ts';
+import { type Money, decimalsOf, roundProduct } from './money.ts';
+import { valueAt, type Price } from './price.ts';
 import { whoMaySeePrice } from './sale.events.ts';
 import type { salesView } from './sales.view.ts';
 
@@ -11,17 +11,33 @@ type Tables = typeof salesView.tables;
 export type SalesTables = ReaderOf<Tables>;
 type LineRow = Read<Tables['line']['columns']>;
 
-export interface SaleLine extends Omit<LineRow, 'since' | 'offeredAt' | 'isPrivate' | 'month' | 'isPricedOrWeighed'> {
+export interface SaleLine extends Omit<
+  LineRow,
+  'since' | 'offeredAt' | 'isPrivate' | 'isEntered' | 'month' | 'isPricedOrWeighed'
+> {
   /** What was accepted, as corrected. */
   readonly amount: string;
   readonly value: Money | null;
+  /** The same, less what has come back. Totals add these. */
+  readonly kept: string;
+  readonly valueKept: Money | null;
 }
 
-function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
+/** A price for the whole line is for what the buyer had when it was set. */
+function valueOfKept({ repriced }: SalesTables, line: LineRow, price: Price | null, amount: string, kept: string) {
+  const value = kept === '0' ? undefined : valueAt(price, { amount: kept, unit: line.unit });
+  if (!value || price?.per !== 'line') return value;
+  const priced = subtractAmounts(amount, repriced.get(line.key)?.returned ?? '0');
+  if (Number(priced) <= Number(kept)) return value;
+  return { ...value, amount: roundProduct([value.amount, kept], decimalsOf(value.currency), priced) };
+}
+
+function toSaleLine(tables: SalesTables, row: LineRow, viewer: Viewer): SaleLine {
   const {
     since: _since,
     offeredAt: _offered,
     isPrivate: _private,
+    isEntered: _entered,
     month: _month,
     isPricedOrWeighed: _listed,
     ...line
@@ -30,15 +46,17 @@ function toSaleLine(row: LineRow, viewer: Viewer): SaleLine {
   const amount = row.state === 'cancelled' ? '0' : subtractAmounts(row.arrived ?? '0', row.refused);
   const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
   const broke = maySee(viewer, ['community']) ? row.broke : [];
-  return { ...line, broke, amount, price, value: value ?? null };
+  const kept = row.state === 'accepted' ? subtractAmounts(amount, row.returned) : '0';
+  const valueKept = row.returned === '0' ? value : valueOfKept(tables, row, price, amount, kept);
+  return { ...line, broke, amount, price, value: value ?? null, kept, valueKept: valueKept ?? null };
 }
 
 const isVisible = (viewer: Viewer, { from, owner, to }: LineRow): boolean =>
   maySee(viewer, membersAnd(from, owner, to));
 
-export function saleLineOf({ line }: SalesTables, viewer: Viewer, transfer: string): SaleLine | undefined {
-  const row = line.get(transfer);
-  return row && isVisible(viewer, row) ? toSaleLine(row, viewer) : undefined;
+export function saleLineOf(tables: SalesTables, viewer: Viewer, transfer: string): SaleLine | undefined {
+  const row = tables.line.get(transfer);
+  return row && isVisible(viewer, row) ? toSaleLine(tables, row, viewer) : undefined;
 }
 
 /** False if a keeper only entered a buyer's weight that equals ours. */
@@ -56,14 +74,17 @@ export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
   const rows = [...tables.line.scan({ sale })].filter((row) => isVisible(viewer, row));
   const [first] = rows;
   if (!first) return undefined;
+  const cancellation = tables.cancellation.get(sale);
   const changes = rows.flatMap(({ key }) => listChangesOfLine(tables, viewer, key));
   return {
     sale,
     to: first.to,
-    lines: rows.map((row) => toSaleLine(row, viewer)),
+    lines: rows.map((row) => toSaleLine(tables, row, viewer)),
     changes: changes.toSorted((a, b) => a.since - b.since),
     waiting: (maySee(viewer, ['community']) && tables.waiting.get(sale)) || null,
-    cancellation: tables.cancellation.get(sale) ?? null,
+    cancellation: cancellation
+      ? { ...cancellation, reason: readsCommunity(viewer) ? cancellation.reason : null }
+      : null,
   };
 }
 
@@ -109,7 +130,7 @@ export function* readSoldLines(
       const to = countedAs(row.to);
       const isAsked = (material ?? row.material) === row.material && countedAs(buyer ?? to) === to;
       if (isAsked && isInPeriod(row.day, period) && isVisible(viewer, row))
-        found.push({ ...toSaleLine(row, viewer), to });
+        found.push({ ...toSaleLine(tables, row, viewer), to });
     }
     lines = lines.concat(found.toSorted((a, b) => a.day.localeCompare(b.day)).toReversed());
     if (isEnough?.(lines)) break;

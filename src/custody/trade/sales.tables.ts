@@ -6,6 +6,7 @@ import type { ForbiddingRule } from '../lot-state/sold-lot.events.ts';
 import type { Money } from './money.ts';
 import type { Price } from './price.ts';
 import type { LineChange } from './sale.events.ts';
+import { returnTables } from '../ledger/returns.rows.ts';
 
 export const SALE_KINDS = ['outside', 'member', 'other'] as const;
 
@@ -34,8 +35,11 @@ export const salesTables = {
       unit: oneOf<Unit>(),
       sent: 'text',
       arrived: 'text?',
-      /** Whether `arrived` is the buyer's own weight. */
+      /** Whether `arrived` was stated, and so stays if the intake is corrected. */
       isWeighed: 'boolean',
+      buyersWeight: 'text?',
+      /** Whether a keeper entered the acceptance for the buyer. */
+      isEntered: 'boolean',
       refused: 'text',
       returned: 'text',
       price: nullable(json<Price>()),
@@ -89,21 +93,20 @@ export const salesTables = {
   ),
   /** Who proposed each correction of an entry, keyed by the command that carried it out. Its bookings do not say. */
   proposer: temporal({ person: 'text' }),
-  /** What buyers' scales have taken off each seller's books, by `accountKey`. */
+  /** How much less buyers' scales showed than each seller sent, by `accountKey`. */
   shortfall: temporal({ amount: 'text', unit: oneOf<Unit>() }),
   /** The last price for a unit of each material, by `lastPriceKey`. `earlier` returns if its sale is cancelled. */
   lastPrice: temporal({ price: json<Price>(), day: 'text', sale: 'text', earlier: nullable(json<LastPrice>()) }),
   /** One row. `currency` is that of the last price. */
   settings: temporal({ timeZone: 'text', currency: 'text?' }),
-  party: temporal({ isOurs: 'boolean' }),
+  /** The registered parties and the community. Anybody else is a member. */
+  party: temporal({}),
   /** The parties that were entered twice, each with the entry under which its sales count. */
   double: temporal({ joinedTo: 'text' }),
-  /** Each lot's amount, and the line by which its owner bought it. */
-  lot: temporal({ amount: 'text', unit: oneOf<Unit>(), boughtBy: 'text?' }),
+  lot: temporal({ amount: 'text', unit: oneOf<Unit>() }),
   /** Corrections name an acceptance or a weighing by its log position. This finds the line that it sold. */
   entry: temporal({ transfer: 'text' }),
-  /** Likewise, the line that it returned. */
-  returning: temporal({ transfer: 'text' }),
+  ...returnTables,
 };
 
 export type SalesRows = RowsOf<typeof salesTables>;

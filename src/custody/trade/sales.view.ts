@@ -1,29 +1,19 @@
 // The view of sales: each line's amounts as corrected, its price, and what came back of it. It has the sales that were
 // made with `Sell`, and every other handover by which the community or a facility parted with what it owned.
 import type { CharterEvent, PartyEvent } from '#community';
-import {
-  add,
-  convert,
-  countingDayOf,
-  inBaseUnit,
-  instantOf,
-  msOf,
-  negated,
-  type Quantity,
-  type Recorded,
-  type Unit,
-} from '#kernel';
+import { convert, countingDayOf, inBaseUnit, instantOf, msOf, negated, type Recorded, type Unit } from '#kernel';
 import { view } from '#runtime';
 import type { CorrectionEvent } from '../corrections/correction.events.ts';
-import { statesEqualWeight } from '../corrections/history.ts';
 import { saleIdOf } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { TransferState } from '../material-custody/transfer.rows.ts';
-import { addToLine, followEarlierEntry, recordChange } from './change.rows.ts';
+import { addToLine, followEarlierEntry, recordChange, changeLine } from './change.rows.ts';
 import type { SaleEvent } from './sale.events.ts';
 import { salesTables, type LastPrice, type SalesRows as Rows } from './sales.tables.ts';
-import { accountKey } from '../ledger/equation.ts';
+import { isEnteredForReceiver, readBuyersWeight } from '../handovers/buyers-weight.ts';
+import type { LedgerEvent } from '../ledger/entries.ts';
+import { followReturns } from '../ledger/returns.rows.ts';
 
 type Of<T extends AnyLotEvent['type']> = Recorded<Extract<AnyLotEvent, { type: T }>>;
 
@@ -32,7 +22,7 @@ export const SETTINGS = 'settings';
 export const lastPriceKey = (material: string, unit: Unit): string =>
   `${material} ${inBaseUnit({ amount: '0', unit }).unit}`;
 
-const isOurs = (rows: Rows, party: string): boolean => rows.party.cell(party, 'isOurs') === true;
+const isOurs = (rows: Rows, party: string): boolean => rows.ourSide.current(party) !== undefined;
 
 const dayAt = (time: number, rows: Rows): string =>
   countingDayOf(time, rows.settings.cell(SETTINGS, 'timeZone') ?? 'UTC');
@@ -47,7 +37,7 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const kind = !isOurs(rows, owner) || isOurs(rows, to) ? 'other' : rows.party.current(to) ? 'outside' : 'member';
   if (kind === 'other' && !rows.whole.current(sale)) return;
   const { amount: sent, unit } = rows.lot.require(lot);
-  const amounts = { unit, sent, arrived: null, isWeighed: false, refused: '0', returned: '0' };
+  const amounts = { unit, sent, arrived: null, isWeighed: false, buyersWeight: null, refused: '0', returned: '0' };
   const open = {
     state: 'offered',
     offeredAt: event.position,
@@ -55,6 +45,7 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
     broke: [],
     price: null,
     isPrivate: false,
+    isEntered: false,
     month: null,
     isPricedOrWeighed: false,
   } as const;
@@ -62,45 +53,41 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   rows.line.open(transfer, { sale, lot, material, from, owner, to, kind, sentOn: day, day, ...amounts, ...open });
 }
 
-/** A lot that its buyer hands back to us is a return. Once it has gone to anybody else, it cannot become one. */
-function passOwnership({ data, position }: Of<'OfferAccepted' | 'OwnershipGivenUp'>, to: string, rows: Rows): void {
-  const { boughtBy, ...held } = rows.lot.require(data.lot);
-  if (boughtBy === null || rows.line.cell(boughtBy, 'to') === to) return;
-  rows.lot.change(data.lot, { boughtBy: null });
-  if (!isOurs(rows, to)) return;
-  addToLine(rows, boughtBy, 'returned', held);
-  rows.returning.open(String(position), { transfer: boughtBy });
+function projectReturns(event: Recorded<LedgerEvent>, rows: Rows): void {
+  for (const { sale, amount } of followReturns(rows, event, (lot) => rows.lot.require(lot))) {
+    const transfer = rows.entry.cell(String(sale), 'transfer');
+    const { unit } = inBaseUnit(rows.lot.require(event.data.lot));
+    if (transfer) addToLine(rows, transfer, 'returned', { amount, unit });
+  }
 }
 
 function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
-  const { lot, transfer, to, passes, arrival } = event.data;
+  const { lot, transfer, to, passes, arrival, entered } = event.data;
   if (passes === 'custody') return;
-  passOwnership(event, to, rows);
+  projectReturns(event, rows);
   const line = rows.line.current(transfer);
   if (!line) return;
   const day = dayOfEvent(event, rows);
   const month = line.kind === 'other' ? null : day.slice(0, 7);
   const arrived = convert(arrival?.arrived ?? rows.lot.require(lot), line.unit).amount;
-  const isWeighed = arrival?.difference !== undefined || statesEqualWeight(event);
-  rows.line.change(transfer, {
+  const buyersWeight = readBuyersWeight(event, line.unit);
+  changeLine(rows, transfer, {
     state: 'accepted',
     day,
     month,
     arrived,
-    isWeighed,
+    isWeighed: buyersWeight !== null,
+    buyersWeight,
+    isEntered: isEnteredForReceiver(to, entered?.for),
     refused: arrival?.refused?.amount ?? '0',
   });
   rows.entry.open(String(event.position), { transfer });
-  if (month === null) return;
-  rows.lot.change(lot, { boughtBy: transfer });
-  if (!rows.month.current(month)) rows.month.open(month, {});
+  if (month !== null && !rows.month.current(month)) rows.month.open(month, {});
 }
 
-function addShortfall(rows: Rows, transfer: string, change: Quantity): void {
-  const quantity = inBaseUnit(negated(change));
-  const key = accountKey({ ...rows.line.require(transfer), quantity });
-  const before = rows.shortfall.current(key);
-  rows.shortfall.put(key, before ? add(before, quantity) : quantity);
+function noteStatedWeight(rows: Rows, transfer: string): void {
+  const { isEntered, arrived, state } = rows.line.require(transfer);
+  changeLine(rows, transfer, { isWeighed: true, ...(isEntered && state === 'accepted' && { buyersWeight: arrived }) });
 }
 
 /** The transfer that the booking weighs on arrival, or whose weight on arrival it corrects. */
@@ -111,16 +98,10 @@ function weighedTransferOf({ partOf, reweighed }: Booking): string | undefined {
 function projectWeighing({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
   const transfer = weighedTransferOf(data);
   if (transfer === undefined || !rows.line.current(transfer)) return;
-  rows.line.change(transfer, { isWeighed: true, isPricedOrWeighed: true });
+  rows.line.change(transfer, { isPricedOrWeighed: true });
   if (data.reweighed) addToLine(rows, transfer, 'arrived', data.change);
   else rows.entry.open(String(position), { transfer });
-}
-
-/** A loss on the buyer's scale, or a correction of one, changes the seller's shortfall. */
-function projectShortfall({ data, position }: Of<'QuantityBooked'>, rows: Rows): void {
-  if (data.cause !== 'lost') return;
-  const entry = rows.entry.current(String(data.corrects ?? position));
-  if (entry) addShortfall(rows, entry.transfer, data.change);
+  noteStatedWeight(rows, transfer);
 }
 
 /** An earlier entry of the lot was wrong. If the buyer has weighed it since, that only changes what was sent. */
@@ -139,16 +120,7 @@ function correctPassedOnLines(event: Of<'QuantityBooked'>, rows: Rows): void {
     const entry = rows.entry.current(String(position));
     if (!entry || entry.transfer === weighed) continue;
     followEarlierEntry(rows, event, entry.transfer, booking.change, ['sent', 'arrived']);
-    rows.line.change(entry.transfer, { isWeighed: false });
-  }
-}
-
-/** Corrects the returns that passed on the wrong amount, or whose weight on arrival was wrong. */
-function correctReturns({ passedOn = [], reweighed, corrects, change }: Booking, rows: Rows): void {
-  const positions = reweighed ? [...passedOn, corrects] : passedOn;
-  for (const position of positions) {
-    const returned = rows.returning.current(String(position));
-    if (returned) addToLine(rows, returned.transfer, 'returned', change);
+    changeLine(rows, entry.transfer, { isWeighed: false, buyersWeight: null });
   }
 }
 
@@ -156,10 +128,9 @@ function projectBooking(event: Of<'QuantityBooked'>, rows: Rows): void {
   const booking = event.data;
   rows.lot.change(booking.lot, booking.left);
   projectWeighing(event, rows);
-  projectShortfall(event, rows);
   correctSentAmount(event, rows);
   correctPassedOnLines(event, rows);
-  correctReturns(booking, rows);
+  projectReturns(event, rows);
 }
 
 const endAs =
@@ -184,10 +155,11 @@ function forgetPrice({ lastPrice, cancellation }: Rows, key: string, sale: strin
   else lastPrice.close(key);
 }
 
-function projectCancelledLine({ data: { lot, transfer, material } }: Of<'TransferCancelled'>, rows: Rows): void {
+function projectCancelledLine(event: Of<'TransferCancelled'>, rows: Rows): void {
+  const { transfer, material } = event.data;
   const { sale, unit } = rows.line.require(transfer);
-  rows.line.change(transfer, { state: 'cancelled', broke: [] });
-  rows.lot.change(lot, { boughtBy: null });
+  changeLine(rows, transfer, { state: 'cancelled', broke: [] });
+  projectReturns(event, rows);
   forgetPrice(rows, lastPriceKey(material, unit), sale);
 }
 
@@ -197,24 +169,29 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 7,
+  version: 8,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
       rows.settings.open(SETTINGS, { timeZone, currency: null });
-      rows.party.open(community, { isOurs: true });
+      rows.party.open(community, {});
+      rows.ourSide.open(community, {});
     },
-    PartyRegistered: ({ data: { party, kind } }, rows) => rows.party.open(party, { isOurs: kind === 'facility' }),
+    PartyRegistered({ data: { party, kind } }, rows) {
+      rows.party.open(party, {});
+      if (kind === 'facility') rows.ourSide.open(party, {});
+    },
     PartyJoined: ({ data: { party, into } }, rows) => rows.double.open(party, { joinedTo: into }),
-    LotRegistered: ({ data: { lot, quantity } }, rows) => rows.lot.open(lot, { ...quantity, boughtBy: null }),
-    LotSplit({ data: { lot, part, quantity, left } }, rows) {
-      rows.lot.open(part, { ...rows.lot.require(lot), ...quantity });
+    LotRegistered: ({ data: { lot, quantity } }, rows) => rows.lot.open(lot, quantity),
+    LotSplit(event, rows) {
+      const { lot, part, quantity, left } = event.data;
+      rows.lot.open(part, quantity);
       rows.lot.change(lot, left);
+      projectReturns(event, rows);
     },
-    LotMerged({ data: { lot, into, total } }, rows) {
-      // Nobody can tell which sale a part of a mixed heap came from.
-      const isMixed = rows.lot.cell(lot, 'boughtBy') !== rows.lot.cell(into, 'boughtBy');
-      rows.lot.change(into, { ...total, ...(isMixed && { boughtBy: null }) });
+    LotMerged(event, rows) {
+      rows.lot.change(event.data.into, event.data.total);
+      projectReturns(event, rows);
     },
     QuantityBooked: projectBooking,
     SaleRecorded: ({ data }, rows) => rows.whole.open(data.sale, {}),
@@ -225,7 +202,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     OfferDeclined: endAs('declined'),
     OfferWithdrawn: endAs('withdrawn'),
     OfferLapsed: endAs('lapsed'),
-    OwnershipGivenUp: (event, rows) => passOwnership(event, event.data.community, rows),
+    OwnershipGivenUp: projectReturns,
     PriceSet(event, rows) {
       const { sale, transfer, material, price = null, proposedBy, isPrivate = false } = event.data;
       const { price: formerPrice, unit, day, kind, returned } = rows.line.require(transfer);
@@ -247,7 +224,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     WeightStated(event, rows) {
       const { transfer, proposedBy, arrived } = event.data;
       recordChange(rows, event, { transfer, proposedBy, was: arrived, arrived });
-      rows.line.change(transfer, { isWeighed: true });
+      noteStatedWeight(rows, transfer);
     },
     SaleCorrectionProposed({ data: { sale, correction, proposedBy, lines, cancellation = null } }, rows) {
       rows.waiting.open(sale, { correction, proposedBy, lines, cancellation });

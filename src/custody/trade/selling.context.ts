@@ -61,6 +61,7 @@ class PlannedTakings {
         material,
         quantity,
         countsAt: check.countsAt,
+        step: check.step,
         ...(account === share && { owned: true }),
       };
       this.byStream.set(accountStream(account), [...(this.byStream.get(accountStream(account)) ?? []), taking]);

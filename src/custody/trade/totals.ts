@@ -47,7 +47,16 @@ export const sumAmounts = (all: readonly Quantity[]): Quantity[] => sumByUnit(al
 
 export const sumValues = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ value }) => value));
 
-const differenceOf = ({ sent, arrived, unit }: SaleLine) => ({ amount: subtractAmounts(arrived ?? sent, sent), unit });
+/** What the lines fetched, less what came back. */
+export const sumValuesKept = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ valueKept }) => valueKept));
+
+const keptOf = ({ kept, unit }: SaleLine): Quantity => ({ amount: kept, unit });
+const sumKept = (lines: readonly SaleLine[]): string => sumInBaseUnit(lines.map(keptOf));
+
+const differenceOf = ({ sent, buyersWeight, unit }: SaleLine) => ({
+  amount: subtractAmounts(buyersWeight ?? sent, sent),
+  unit,
+});
 
 export const sumSurpluses = (lines: readonly SaleLine[]) => sumAmounts(lines.map(differenceOf).filter(isPositive));
 
@@ -56,7 +65,7 @@ export const sumShortfalls = (lines: readonly SaleLine[]): Quantity[] =>
   sumAmounts(lines.map(differenceOf).map(negated).filter(isPositive));
 
 function toProceeds(total: Money, lines: readonly SaleLine[]): Proceeds {
-  const priced = sumInBaseUnit(lines.filter(({ value }) => value?.currency === total.currency));
+  const priced = sumKept(lines.filter(({ value }) => value?.currency === total.currency));
   const average = priced === '0' ? null : multiplyAmounts(roundProduct([total.amount], PRICE_PLACES, priced), '1');
   return { ...total, priced, average };
 }
@@ -66,11 +75,11 @@ export const sumByMaterial = (all: readonly SaleLine[]): MaterialTotal[] =>
     [...Map.groupBy(ofMaterial, baseUnitOf)].map(([unit, lines]) => ({
       material,
       unit,
-      amount: sumInBaseUnit(lines),
-      given: sumInBaseUnit(lines.filter(({ price }) => isGift(price))),
-      withoutPrice: sumInBaseUnit(lines.filter(({ price }) => !price)),
+      amount: sumKept(lines),
+      given: sumKept(lines.filter(({ price }) => isGift(price))),
+      withoutPrice: sumKept(lines.filter(({ price }) => !price)),
       returned: sumInBaseUnit(lines.map((line) => ({ amount: line.returned, unit: line.unit }))),
-      values: sumValues(lines).map((total) => toProceeds(total, lines)),
+      values: sumValuesKept(lines).map((total) => toProceeds(total, lines)),
     })),
   );
 
@@ -78,8 +87,8 @@ export function sumSales(lines: readonly SaleLine[]): SalesTotals {
   const sorted = lines.toSorted((a, b) => a.material.localeCompare(b.material));
   const { outside = [], member = [] } = Object.groupBy(sorted, ({ kind }) => kind);
   return {
-    total: sumValues(lines),
-    withoutPrice: sumAmounts(lines.filter(({ price }) => !price)),
+    total: sumValuesKept(lines),
+    withoutPrice: sumAmounts(lines.filter(({ price }) => !price).map(keptOf)),
     byMaterial: sumByMaterial(outside),
     byBuyer: [...Map.groupBy(outside, ({ to }) => to)].flatMap(([to, some]) =>
       sumByMaterial(some).map((sum) => ({ to, ...sum })),

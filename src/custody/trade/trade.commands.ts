@@ -114,7 +114,7 @@ export class CorrectSale extends OnSale {
 }
 
 export class CancelSale extends OnSale {
-  @Doc('What was wrong. The buyer can read it.')
+  @Doc('What was wrong. Only members and auditors can read it.')
   @IsText(500)
   readonly reason!: string;
 }

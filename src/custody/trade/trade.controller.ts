@@ -75,7 +75,7 @@ const BY_LATER_ENTRIES = [
   'LinesShareAHeap',
   'HeavierThanReported',
 ];
-const BY_CANCELLING = ['BuyerAcceptedSale', 'SoldLotHasChanged', 'NotSoldFromStock', 'LotOnHold'];
+const BY_CANCELLING = ['BuyerAcceptedSale', 'SoldLotHasChanged', 'NotSoldFromStock', 'FoundSinceSale', 'LotOnHold'];
 
 @Controller('sales')
 export class TradeController {

@@ -64,14 +64,19 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   ),
   unit: { enum: UNITS },
   sent: text('How much was sent.'),
-  arrived: textOrNull('What the buyer’s scale showed, or else what was sent. Null unless the line is accepted.'),
+  arrived: textOrNull('How much arrived, after all corrections. Null unless the line is accepted.'),
+  buyersWeight: textOrNull(
+    'What the buyer’s scale showed, if that is known. No keeper’s correction replaces a weight that the buyer entered.',
+  ),
   isWeighed: {
     type: 'boolean',
-    description: 'Whether `arrived` is the buyer’s own weight, which stays if the intake is corrected.',
+    description: 'Whether the buyer or keepers stated `arrived`, so that it stays if the intake is corrected.',
   },
   refused: text('How much of that the buyer refused.'),
   amount: text('How much was accepted, after all corrections. Zero if the sale was cancelled.'),
-  returned: text('How much the buyer has given back since. It changes neither the amount nor the value.'),
+  returned: text('How much the buyer has given back since.'),
+  kept: text('`amount` less `returned`. Totals add this.'),
+  valueKept: orNull(objectOf<Money>(money), 'The value of `kept`, if it has one. Totals add this.'),
   price: orNull(price('The agreed price.'), 'Null if none was recorded, or you may not see it.'),
   value: orNull(objectOf<Money>(money), 'Null for a gift, without a price, or unless the line is accepted.'),
   names: namesSchema(NAMED),
@@ -118,7 +123,7 @@ const cancellation = rowOf(salesView.tables.cancellation, {
   at: instant('When it took effect.'),
   proposedBy,
   confirmedBy,
-  reason,
+  reason: { type: ['string', 'null'], description: `${reason} Null for all but members and auditors.` },
 });
 
 const total = listOf(objectOf<Money>(money), 'The sum of the lines’ values in each currency.');
@@ -143,10 +148,10 @@ const proceeds = objectOf<Proceeds>({
 const ofMaterial = {
   material: text(),
   unit: { enum: UNITS },
-  amount: text('All that was accepted, in kilograms, litres or pieces.'),
+  amount: text('What was accepted and has not come back, in kilograms, litres or pieces.'),
   given: text('How much of it was a gift.'),
   withoutPrice: text('How much of it has no price.'),
-  returned: text('How much of it has come back since.'),
+  returned: text('How much has come back. It is in no other figure.'),
   values: listOf(proceeds, 'What it fetched in each currency.'),
 };
 

@@ -21,6 +21,7 @@ import { findEvidence } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { Doc, IsSha256 } from '#validation';
+import { getsOriginal } from '#community';
 
 /** The response to an evidence upload. */
 export class FiledEvidence {
@@ -70,9 +71,12 @@ export class EvidenceController {
 
   @Get(':hash')
   @ForLinkedPersons()
-  @Describes('Download an evidence file by its hash')
+  @Describes(
+    'Download an evidence file by its hash',
+    'Only its uploader and auditors get a photo or a film as it was uploaded. Others get a photo without its GPS position, and so with another hash, or `PictureNotCleanable`.',
+  )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
-  @Rejects('EvidenceStoreUnavailable')
+  @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
   @Header('cache-control', 'private, no-cache')
   @Header('vary', 'authorization')
   async content(
@@ -81,7 +85,8 @@ export class EvidenceController {
     @Viewing() viewer: Viewer,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
-    return this.files.downloadOriginal(await this.requireEvidenceRow(hash, at, viewer, reply));
+    const file = await this.requireEvidenceRow(hash, at, viewer, reply);
+    return this.files.download(file, getsOriginal(viewer, file));
   }
 
   @Get(':hash/picture')

@@ -30,7 +30,9 @@ export type KnowsType = (type: string) => boolean;
 
 type FormatReader = Pick<LogReader, 'streamHead' | 'readStream' | 'readAll'>;
 
-const isFormatNotice = (type: string): boolean => type === LOG_OPENED_TYPE || type === FORMAT_RAISED_TYPE;
+export const FORMAT_NOTICES = [LOG_OPENED_TYPE, FORMAT_RAISED_TYPE];
+
+const isFormatNotice = (type: string): boolean => FORMAT_NOTICES.includes(type);
 
 /** The event that names the log's present format. Undefined for an empty log. */
 export function readFormatNotice(log: FormatReader): StoredEvent | undefined {
@@ -79,6 +81,10 @@ export function raisingFormatFirst(log: FormatReader, append: Append): Append {
     return raising.then(() => append(request));
   };
 }
+
+/** Tells a log in an older format of this one now, instead of at its next write. */
+export const raiseFormatNow = (log: FormatReader & { append: Append }): Promise<Appended> =>
+  log.append(createFormatAppend(log.streamHead(FORMAT_STREAM)?.revision ?? 'none'));
 
 /** Every replica builds the same request, so the first to arrive is stored and the others count as resends. */
 const createFormatAppend = (expected: number | 'none'): AppendRequest => ({

@@ -17,7 +17,8 @@ export type { StoredRow } from './sqlite/chain.ts';
 export { readClockKind } from './log-opened.ts';
 export {
   findFirstPositionInFormat,
-  FORMAT_RAISED_TYPE,
+  FORMAT_NOTICES,
+  raiseFormatNow,
   LOG_OPENED_TYPE,
   readFormatNotice,
   type FormatNotice,

@@ -2,6 +2,7 @@
 // and versioned.
 
 import { findSimilarName } from './similar-name.ts';
+import { maySee, readsCommunity, type Viewer } from './viewer.ts';
 
 /** An event as a decision returns it, before it is stored. `data` is plain JSON. */
 export interface Event<Type extends string = string, Data = unknown> {
@@ -58,6 +59,10 @@ export interface EventDescription<Data> {
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */
   readonly withheld?: readonly (keyof Data & string)[];
+  /** Our notes and sources. Of those who may see the event, only members, auditors and its actor read these. */
+  readonly internal?: readonly (keyof Data & string)[];
+  /** If set, only members, auditors and these parties read the event's `location` and `place`. */
+  readonly placeOf?: (data: Data) => readonly string[];
   /** Other streams whose folds also see this event. The command's binding must load each of them. */
   readonly touches?: (data: Data) => readonly string[];
   /** For ballots, check-ins and the like: whose it is. In a meeting, only that person's phone refreshes for it. */
@@ -76,6 +81,11 @@ export function describeEvents<E extends Event>(descriptions: EventDescriptions<
 }
 
 const WIRE_NAME = /^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/;
+
+export const withoutProperties = (data: unknown, names: readonly string[]): unknown =>
+  names.length === 0
+    ? data
+    : Object.fromEntries(Object.entries(data as object).filter(([name]) => !names.includes(name)));
 
 interface Decoding {
   readonly type: string;
@@ -130,12 +140,21 @@ export class EventCatalogue {
     return visibility === 'officers' ? [{ role: 'steward' }, { role: 'guardian' }] : [visibility];
   }
 
-  /** An event's data without its `withheld` properties. */
-  visibleDataOf({ type, data }: Event): unknown {
-    const { withheld } = this.describe(type);
-    return withheld
-      ? Object.fromEntries(Object.entries(data as object).filter(([name]) => !withheld.includes(name)))
-      : data;
+  /** The properties of an event that a viewer who may see it does not get, because they are the community's own. */
+  internalNamesOf({ type, data, actor }: Event & { readonly actor?: string }, viewer: Viewer): string[] {
+    const { internal = [], placeOf } = this.describe(type);
+    if (readsCommunity(viewer)) return [];
+    const holders = placeOf?.(data as never).map((party) => ({ party }));
+    return [
+      ...(actor !== undefined && actor === viewer.person ? [] : internal),
+      ...(holders && !maySee(viewer, holders) ? ['location', 'place'] : []),
+    ].filter((name) => name in (data as object));
+  }
+
+  /** An event's data without its `withheld` properties and, for a viewer, without those that are internal. */
+  visibleDataOf(event: Event & { readonly actor?: string }, viewer?: Viewer): unknown {
+    const { withheld = [] } = this.describe(event.type);
+    return withoutProperties(event.data, viewer ? [...withheld, ...this.internalNamesOf(event, viewer)] : withheld);
   }
 
   describe(type: string): EventDescription<never> {

@@ -1,12 +1,12 @@
 // An event as programs get it: on the feed, and in an operator's own projection.
-import { type EventCatalogue, type Instant, instantOf, type Recorded } from '#kernel';
+import { type EventCatalogue, type Instant, instantOf, type Recorded, type Viewer } from '#kernel';
 
 /** Personal texts stay encrypted. */
 export interface PublishedEvent extends Omit<Recorded, 'time'> {
   readonly time: Instant;
 }
 
-export function toPublishedEvent(catalogue: EventCatalogue, event: Recorded): PublishedEvent {
+export function toPublishedEvent(catalogue: EventCatalogue, event: Recorded, viewer?: Viewer): PublishedEvent {
   const { position, type, stream, revision, time, actor, onBehalfOf, commandId } = event;
   return {
     position,
@@ -17,6 +17,6 @@ export function toPublishedEvent(catalogue: EventCatalogue, event: Recorded): Pu
     actor,
     ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
     commandId,
-    data: catalogue.visibleDataOf(event),
+    data: catalogue.visibleDataOf(event, viewer),
   };
 }

@@ -1,7 +1,7 @@
 // Routes for attaching files to a proposal, and for reading them.
 import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { communityRejections } from '#community';
+import { communityRejections, canStripMetadata } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
   Acting,
@@ -109,7 +109,9 @@ export class AttachmentController {
     const { position, tables } = await this.views.read(textsView, at);
     const file = findAttachment(tables, this.readerOf(viewer), proposal, id) ?? notFound('attachment', id);
     void reply.header('biolithic-position', String(position));
-    return this.files.downloadOriginal({ ...file, key: file.hash }, file.name ?? undefined);
+    // A film was attached for all members to watch.
+    const isOriginal = viewer.roles.includes('auditor') || !canStripMetadata(file);
+    return this.files.download({ ...file, key: file.hash }, isOriginal, file.name ?? undefined);
   }
 
   private readerOf(viewer: Viewer) {

@@ -110,8 +110,14 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     const view = reader.member ? 'member' : 'limited';
     const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
     const taken = new Map<number, Recorded>();
+    const cut = new Map<number, Recorded>();
     function includeIfVisible(event: Recorded): boolean {
       if (!isShown(event)) return false;
+      const data = whole.catalogue.visibleDataOf(event, reader);
+      if (whole.catalogue.internalNamesOf(event, reader).length > 0) {
+        cut.set(event.position, { ...event, ...whole.catalogue.encode({ type: event.type, data }) });
+        return false;
+      }
       if (taken.set(event.position, event).size > MAX_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
       return true;
     }
@@ -123,7 +129,7 @@ export const caseFileEntries: Inquiry<CaseFileRequest, Selection | undefined> = 
     if (story.size === 0) return undefined;
     for (const event of chosen.support ?? []) includeIfVisible(event);
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
-    const stated: StatedFacts = { view, ...chosen.stated };
+    const stated: StatedFacts = { view, ...chosen.stated, ...(cut.size > 0 && { cut: [...cut.values()] }) };
     return {
       entries,
       story: [...story],

@@ -35,13 +35,16 @@ export function subjectOfCase(log: WholeLog, id: string): Subject | undefined {
     : { kind: state.about, id: state.subject, ...defined({ lot: state.lot }) };
 }
 
-/** Works out what the entries show about the subject. `entries` must be in log order. */
+/** Works out what the entries show about the subject. `proven` must be in log order. */
 export function deriveFindings(
   catalogue: EventCatalogue,
-  entries: readonly Recorded[],
+  proven: readonly Recorded[],
   subject: Subject,
   stated: StatedFacts,
 ): Findings {
+  const cut = (stated.view === 'limited' && stated.cut) || [];
+  const decoded = cut.map((one) => ({ ...one, ...catalogue.decode(one.type, one.data) }));
+  const entries = cut.length === 0 ? proven : [...proven, ...decoded].toSorted((a, b) => a.position - b.position);
   const log = logFromEvents(catalogue, entries);
   function deriveFindingsAbout({ kind, id }: Subject): Findings {
     switch (kind) {

@@ -3,7 +3,7 @@ import { Controller, Get, Header, Post, Put, Res, type StreamableFile } from '@n
 import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { defenceLogView } from '#defence/defence-log';
-import { canStripMetadata } from '#community';
+import { getsOriginal } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { FiledEvidence } from '#defence/defence-log/evidence.controller.ts';
 import {
@@ -205,7 +205,7 @@ export class CasesController {
   @ForLinkedPersons()
   @Describes(
     'Download a file attached to a case',
-    'For everybody who may see the case. Photos come without their GPS position.',
+    'For everybody who may see the case. Except for its judges, auditors and the uploader, photos come without their GPS position.',
   )
   @Answers({ type: 'string', format: 'binary' }, 'one', { mediaType: '*/*' })
   @Rejects('PictureNotCleanable', 'EvidenceStoreUnavailable')
@@ -224,6 +224,7 @@ export class CasesController {
     const defence = await this.views.read(defenceLogView, { asOf: position, waitFor: position });
     const file = defence.tables.evidence.get(hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));
-    return canStripMetadata(file) ? this.files.downloadWithoutMetadata(file) : this.files.downloadOriginal(file);
+    const isJudge = viewer.person !== undefined && row.judges?.includes(viewer.person) === true;
+    return this.files.download(file, isJudge || getsOriginal(viewer, file));
   }
 }

@@ -134,7 +134,7 @@ export class ProofsController {
     const proof = await this.proofs.proveEntry(
       position,
       size,
-      this.catalogue.describe(event.type).withheld ? 'hidden' : 'shown',
+      this.catalogue.visibleDataOf(event, viewer) === event.data ? 'shown' : 'hidden',
     );
     if (!maySee({ ...viewer, roles: [] }, audience)) await this.disclosures.record(viewer, 'log');
     void reply.header('content-disposition', `attachment; filename="entry-${position}.tlog-proof"`);

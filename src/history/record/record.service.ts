@@ -72,6 +72,6 @@ export class RecordReader {
       .filter(({ audience }) => maySee(viewer, audience));
     const outOfOffice = { ...viewer, roles: [] };
     if (events.some(({ audience }) => !maySee(outOfOffice, audience))) await this.disclosures.record(viewer, 'log');
-    return events.map(({ event }) => ({ ...event, data: catalogue.visibleDataOf(event) }));
+    return events.map(({ event }) => ({ ...event, data: catalogue.visibleDataOf(event, viewer) }));
   }
 }

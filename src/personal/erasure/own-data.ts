@@ -64,7 +64,7 @@ function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): Ow
   const isShown =
     isOwnBallot(event, viewer.person) || maySee({ ...viewer, roles: [] }, currentAudienceOf(catalogue, log, event));
   if (!isShown && event.actor !== viewer.person) return undefined;
-  const fields = Object.entries(catalogue.visibleDataOf(event) as object).flatMap(
+  const fields = Object.entries(catalogue.visibleDataOf(event, viewer) as object).flatMap(
     ([name, value]: [string, unknown]) => {
       const text = decryptOwnText(viewer.person, value, sources);
       return text !== undefined || isShown ? [[name, text ?? value] as const] : [];

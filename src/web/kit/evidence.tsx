@@ -1,5 +1,5 @@
-// Displays evidence files. Photos are served without their GPS position; any other file comes with a warning.
-import { canStripMetadata } from '#community';
+// Displays evidence files. Photos are served without their GPS position; a film has no link unless the reader may have its original.
+import { canStripMetadata, getsOriginal, mayHoldPosition } from '#community';
 import type { EvidenceRow } from '#defence/defence-log';
 import type { Visit } from '../visit.ts';
 
@@ -9,6 +9,8 @@ interface Props {
    * Overrides the file's URL. Used where non-members may see the file, which they must fetch through a different route.
    */
   readonly pathOf?: (file: EvidenceRow) => string;
+  /** Whether the reader judges the case that `pathOf` leads to. */
+  readonly isJudge?: boolean | undefined;
 }
 
 const defaultEvidencePath = (file: EvidenceRow): string =>
@@ -18,12 +20,14 @@ export function EvidenceLink({
   visit,
   file,
   text,
+  isJudge,
   pathOf = defaultEvidencePath,
 }: Props & { readonly file: EvidenceRow; readonly text: string }) {
+  const isWithheld = mayHoldPosition(file) && !canStripMetadata(file) && !isJudge && !getsOriginal(visit.viewer, file);
+  if (!isWithheld) return <a href={pathOf(file)}>{text}</a>;
   return (
     <>
-      <a href={pathOf(file)}>{text}</a>{' '}
-      {!canStripMetadata(file) && <span class="soft">{visit.words.defence.unchanged}</span>}
+      {text} <span class="soft">{visit.words.defence.withheld}</span>
     </>
   );
 }
@@ -36,7 +40,14 @@ interface ListProps extends Props {
   readonly isForPrint?: boolean;
 }
 
-export function EvidenceList({ visit, files, isCredited, isForPrint, pathOf = defaultEvidencePath }: ListProps) {
+export function EvidenceList({
+  visit,
+  files,
+  isCredited,
+  isForPrint,
+  isJudge,
+  pathOf = defaultEvidencePath,
+}: ListProps) {
   const { words, say } = visit;
   const { defence } = words;
   const formatKilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
@@ -57,6 +68,7 @@ export function EvidenceList({ visit, files, isCredited, isForPrint, pathOf = de
             visit={visit}
             file={file}
             pathOf={pathOf}
+            isJudge={isJudge}
             text={defence.file({ kind: file.mediaType.replace(/\/.*/, ''), kilobytes: formatKilobytes(file) })}
           />
           {!isCredited && (

@@ -77,7 +77,7 @@ export const form = {
     needsScript: 'Attaching a file needs JavaScript.',
     remove: 'Remove the file',
     sentAtOnce:
-      'The file is sent as soon as you choose it. Pages show photos without their GPS position, but every member can download the original, which may reveal where it was taken.',
-    original: 'Every member can download the original file. A photo may reveal where it was taken.',
+      'The file is sent as soon as you choose it. Every member can download it, and photos come without their GPS position.',
+    original: 'Every member can download the file. Photos come without their GPS position.',
   },
 };

@@ -56,12 +56,48 @@ interface Step {
   readonly to: string;
 }
 
+/** Which sales each return undoes, worked out once from the handovers' final amounts. */
+class Returns {
+  readonly passed = new Map<Step, bigint>();
+  private readonly bought = new Map<string, Step[]>();
+  private readonly all: { back: Step; sales: Step[]; row: string }[] = [];
+  private readonly us: unknown[];
+
+  constructor(history: readonly Recorded[]) {
+    const data = history.map((event) => event.data as { community?: string; party?: string; kind?: string });
+    this.us = data.flatMap(({ community, party, kind }) => (kind === 'facility' ? party : (community ?? [])));
+  }
+
+  follow({ type, data }: Recorded, step: Step, row: string): void {
+    const { lot, into, from, to } = step;
+    const sales = this.bought.get(lot) ?? [];
+    if (type === 'LotSplit') this.bought.set((data as { part: string }).part, sales);
+    if (into) this.bought.set(into, [...new Set([...sales, ...(this.bought.get(into) ?? [])])]);
+    if (from === to) return;
+    const own = sales.filter((one) => one.from === to || [one.from, to].every((party) => this.us.includes(party)));
+    if (own.length > 0) this.all.push({ back: step, sales: own.toSorted((a, b) => b.position - a.position), row });
+    this.bought.set(lot, own.length > 0 ? [] : [step]);
+  }
+
+  *listUndone() {
+    const kept = new Map(this.passed);
+    for (const { back, sales, row } of this.all)
+      for (const sale of sales) {
+        const [rest = 0n, sold = 0n] = [kept.get(back), kept.get(sale)];
+        const amount = rest < sold ? rest : sold;
+        kept.set(back, rest - amount).set(sale, sold - amount);
+        if (amount > 0n) yield { sale, back, row, amount };
+      }
+  }
+}
+
 export function listStockEffects(history: readonly Recorded[], outsiders: readonly string[], timeZone: string) {
   const { format } = new Intl.DateTimeFormat('sv', { timeZone });
   const isOurs = (party: string) => !outsiders.includes(party);
   const lots = new Map<string, HeldLot>();
   const steps = [] as Step[];
   const effects = [] as StockEffect[];
+  const returns = new Returns(history);
   for (const event of history.filter((one) => lotsNamedBy(one).length > 0)) {
     const { lot, into, load = lot, cause = 'intake', corrects, occurredAt } = event.data as Fields;
     const before = lots.get(lot);
@@ -77,12 +113,15 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
       to: after.owner,
     };
     const common = { row: rowOfLot(after), isCorrection: corrects !== undefined };
-    const pass = ({ day, from, to }: Step, amount: bigint): void => {
+    const pass = (step: Step, amount: bigint): void => {
+      const { day, from, to } = step;
+      returns.passed.set(step, (returns.passed.get(step) ?? 0n) + amount);
       if (isOurs(from) === isOurs(to)) return;
       if (isOurs(from)) effects.push({ ...common, day, measure: 'passedOn', change: -amount, party: to });
       else effects.push({ ...common, day, measure: 'received', change: amount, party: from });
     };
     steps.push(own);
+    returns.follow(event, own, common.row);
     pass(own, amountIn(after));
     if (event.type !== 'LotRegistered' && event.type !== 'QuantityBooked') continue;
     // Go back to the entry, and replay what happened to its lot as if the change had been made then.
@@ -99,6 +138,12 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
       pass(step, change);
       carrier = step.into ?? carrier;
     }
+  }
+  for (const { sale, back, row, amount } of returns.listUndone()) {
+    if (!isOurs(sale.from) || isOurs(sale.to)) continue;
+    const undone = { row, party: sale.to, isCorrection: true };
+    effects.push({ ...undone, day: sale.day, measure: 'passedOn', change: amount });
+    effects.push({ ...undone, day: back.day, measure: 'received', change: -amount });
   }
   return effects;
 }

@@ -198,6 +198,17 @@ describe('in a random history', () => {
     }
   });
 
+  test('neither the stock nor what is diverted ever exceeds what came in, and no return undoes more than was sold', async () => {
+    for (const { position } of history.filter((_, n) => n % 50 === 0))
+      for (const row of sumMaterials(await readLedger(position), [ALL_TIME]).flat()) {
+        const sum = (...names: (keyof typeof row)[]) => total(names.map((name) => toBillionths(row[name])));
+        expect(sum('inStock')).toBeLessThanOrEqual(sum(...GAINS));
+        expect(sum('passedOn')).toBeGreaterThanOrEqual(0n);
+        expect(sum('received')).toBeGreaterThanOrEqual(0n);
+        expect(sum('destroyed', 'lost', 'stolen')).toBeGreaterThanOrEqual(0n);
+      }
+  });
+
   test('the five outflows are all that came in and is no longer in stock, and the shares follow from them', async () => {
     const shares = new Set<boolean>();
     for (const { from, to } of periods) {

@@ -31,6 +31,8 @@ interface Line {
   sent: number;
   weighed?: number | undefined;
   returned: number;
+  /** What had come back when the price was last set. */
+  returnedWhenPriced?: number;
 }
 
 const TODAY = '2147-07-03';
@@ -150,6 +152,7 @@ async function mendLoad(amount: number) {
 }
 
 const amountOf = ({ weighed, sent }: Line) => weighed ?? sent;
+const keptOf = (line: Line) => amountOf(line) - line.returned;
 
 /** Returns false if the step does not apply. */
 async function play(step: Step) {
@@ -171,9 +174,10 @@ async function play(step: Step) {
     await correct(town, sale, { lot, arrived: kg((line.weighed = amount)) });
   else if (kind === 'agree' && line.weighed === undefined)
     await correct(town, sale, { lot, arrived: kg((line.weighed = line.sent)) });
-  else if (kind === 'price' && price?.amount !== line.price?.amount)
+  else if (kind === 'price' && price?.amount !== line.price?.amount) {
     await correct(town, sale, { lot, clearPrice: true, price: (line.price = price) });
-  else if (kind === 'intake' && line.isWhole && amount !== line.sent)
+    line.returnedWhenPriced = line.returned;
+  } else if (kind === 'intake' && line.isWhole && amount !== line.sent)
     await correctIntake(town, lot, (line.sent = amount));
   else if (kind === 'return' && dealers.includes(line.to)) {
     await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: town.community, passes: OWN, quantity: kg(2) });
@@ -207,20 +211,28 @@ function centsOf(line: Line): number {
   return Math.floor((Math.round(Number(amount) * 1000) * grams + 5_000_000) / 10_000_000);
 }
 
+function centsKeptOf(line: Line): number {
+  if (line.price?.per !== 'line') return centsOf({ ...line, weighed: keptOf(line) });
+  return Math.round((centsOf(line) * keptOf(line)) / (amountOf(line) - (line.returnedWhenPriced ?? 0)));
+}
+
 const expected = (some: readonly Line[], keyOf: (line: Line) => string) =>
   [...Map.groupBy(some, keyOf)]
     .map(([key, all]) => {
       const values = [...Map.groupBy(all.filter(centsOf), ({ price }) => price?.currency)].map(([currency, priced]) =>
         [
           currency,
-          (sum(priced, centsOf) / 100).toFixed(2),
-          Math.round((100 * sum(priced, centsOf)) / sum(priced)) / 10_000,
+          (sum(priced, centsKeptOf) / 100).toFixed(2),
+          Math.round((100 * sum(priced, centsKeptOf)) / sum(priced, keptOf)) / 10_000,
         ].join(),
       );
       const parts = [all, all.filter(({ price }) => price?.amount === '0'), all.filter(({ price }) => !price)];
-      return [key, ...parts.map((part) => sum(part)), sum(all, ({ returned }) => returned), ...values.toSorted()].join(
-        ' ',
-      );
+      return [
+        key,
+        ...parts.map((part) => sum(part, keptOf)),
+        sum(all, ({ returned }) => returned),
+        ...values.toSorted(),
+      ].join(' ');
     })
     .toSorted();
 
@@ -270,10 +282,9 @@ test.each([
       counted.map(({ lot, day, sent }) => `${lot} ${day} ${sent}`).toSorted(),
     );
     const { custody } = await town.reads<Dashboard>(town.mara, `/dashboard?${query}`);
-    const returns = known.filter(() => to === TODAY);
     expect(custody).toMatchObject({
-      passedOn: String(sum(outside)),
-      received: String(sum(returns, ({ returned }) => returned)),
+      passedOn: String(sum(outside, keptOf)),
+      received: '0',
       lost: String(sum(counted, (line) => Math.max(0, line.sent - amountOf(line)))),
     });
   }

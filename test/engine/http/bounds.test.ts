@@ -174,7 +174,12 @@ describe('a reader that does not read', () => {
     const reader = new FeedReader(feed, stuck as unknown as ServerResponse, {
       after: 0,
       types: undefined,
-      sight: () => ({ maySee: () => true, isOnRecord: () => true, isOver: () => false }),
+      sight: () => ({
+        viewer: { linked: true, member: true, roles: [], parties: [] },
+        maySee: () => true,
+        isOnRecord: () => true,
+        isOver: () => false,
+      }),
       isEntitled: () => true,
       onEnd: () => {
         ended = true;
@@ -196,7 +201,12 @@ describe('a reader that does not read', () => {
     const reader = new FeedReader(feed, stuck as unknown as ServerResponse, {
       after: 0,
       types: undefined,
-      sight: () => ({ maySee: () => true, isOnRecord: () => true, isOver: () => false }),
+      sight: () => ({
+        viewer: { linked: true, member: true, roles: [], parties: [] },
+        maySee: () => true,
+        isOnRecord: () => true,
+        isOver: () => false,
+      }),
       isEntitled: () => true,
       onEnd: () => {},
     });

@@ -49,7 +49,12 @@ interface Reading {
   readonly reader: FeedReader;
 }
 
-const SEES: FeedAccess = { maySee: () => true, isOnRecord: () => true, isOver: () => false };
+const SEES: FeedAccess = {
+  viewer: { linked: true, member: true, roles: [], parties: [] },
+  maySee: () => true,
+  isOnRecord: () => true,
+  isOver: () => false,
+};
 
 function reading(sight: () => FeedAccess): Reading {
   const log = new MemoryLog();

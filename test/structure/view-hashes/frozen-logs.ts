@@ -6,7 +6,7 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import type { LogReader, StoredEvent } from '#event-log';
 import { contentHash, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { toRecordedEvent } from '#runtime';
+import { toProjectedEvent } from '#runtime';
 
 type Log = readonly Recorded[];
 export type LogSets = Readonly<Record<string, readonly Log[]>>;
@@ -15,7 +15,7 @@ const LOGS = fileURLToPath(new URL('./logs/', import.meta.url));
 
 function readLog(file: string): Log {
   const stored: StoredEvent[] = JSON.parse(brotliDecompressSync(readFileSync(join(LOGS, file))).toString());
-  return stored.flatMap((event) => toRecordedEvent(catalogue, event) ?? []);
+  return stored.flatMap((event) => toProjectedEvent(catalogue, event) ?? []);
 }
 
 export function readFrozenLogs(): LogSets {

@@ -10,6 +10,12 @@ export interface Composition {
 /** What a party acquires: custody (responsibility for the material), ownership (the right to it), or both. */
 export type Acquired = 'custody' | 'ownership' | 'ownership-and-custody';
 
+/**
+ * How a handover relates to the party's earlier ones. `held`: it gets only custody. `bought`: it gets the ownership of
+ * what it holds. `moved`: the lot only passes to it from its own double.
+ */
+export type TakingStep = 'held' | 'bought' | 'moved';
+
 /** An amount that a party has received or is about to receive. */
 export interface Taking {
   readonly material: string;
@@ -21,6 +27,7 @@ export interface Taking {
   readonly countsAt?: Instant | undefined;
   /** When the quota began, if it was taken before then. It limits only other entries from before that time. */
   readonly countsUntil?: Instant;
+  readonly step?: TakingStep | undefined;
 }
 
 /** For each party id named in a quota, the amounts that the party and its affiliates have taken. */
@@ -53,6 +60,7 @@ export interface Movement extends Composition {
   readonly attempts: readonly Instant[];
   /** Absent if the quantity cannot be expressed as a mass. */
   readonly mass?: Quantity;
+  readonly step?: TakingStep | undefined;
   /** Usage of each quota that the party can draw on. Absent if there are none. */
   readonly takings?: Takings;
   /** When it counts against a quota, if that is earlier than `at`. */

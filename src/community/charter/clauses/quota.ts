@@ -1,5 +1,15 @@
 // How much of a quota is used. A handover that a keeper entered late counts at the time when it happened.
-import { add, compare, msOf, msOfDuration, negated, type Duration, type Instant, type Quantity } from '#kernel';
+import {
+  add,
+  compare,
+  msOf,
+  msOfDuration,
+  negated,
+  type Duration,
+  type Instant,
+  type Quantity,
+  subtract,
+} from '#kernel';
 import type { Taking } from './movement.ts';
 import { coversMaterial, type OnMaterials } from './terms.ts';
 
@@ -12,6 +22,25 @@ export interface Quota {
   /** Always a mass. */
   readonly quantity: Quantity;
   readonly window: Duration;
+}
+
+/** A load uses a quota once. So buying what one holds counts only beyond the holdings of that material that counted. */
+export function countOnce<T extends Taking>(takings: readonly T[]): readonly T[] {
+  if (takings.every(({ step }) => step === undefined || step === 'held')) return takings;
+  const held = new Map<string, Quantity>();
+  const counted = new Map<T, Quantity>();
+  const timeOf = ({ at }: T): number => (at === undefined ? Number.MAX_SAFE_INTEGER : msOf(at));
+  const isBought = ({ step }: T): number => Number(step === 'bought');
+  for (const one of takings.toSorted((a, b) => timeOf(a) - timeOf(b) || isBought(a) - isBought(b))) {
+    const { material, quantity, step } = one;
+    const none = { ...quantity, amount: '0' };
+    const rest = held.get(material) ?? none;
+    const covered = compare(rest, quantity) < 0 ? rest : quantity;
+    if (step === 'held') held.set(material, add(rest, quantity));
+    if (step === 'bought') held.set(material, subtract(rest, covered));
+    counted.set(one, step === 'bought' ? subtract(quantity, covered) : step === 'moved' ? none : quantity);
+  }
+  return takings.map((one) => ({ ...one, quantity: counted.get(one) ?? one.quantity }));
 }
 
 /**
@@ -27,8 +56,7 @@ export function sumQuotaUsage(
 ): Quantity {
   const length = msOfDuration(window);
   const firstEnd = msOf(at);
-  const near = takings
-    .filter(({ material }) => coversMaterial(clause, material))
+  const near = countOnce(takings.filter(({ material }) => coversMaterial(clause, material)))
     .filter(({ countsUntil }) => countsUntil === undefined || at < countsUntil)
     .map((one) => ({ time: msOf(one.countsAt ?? one.at ?? now), quantity: one.quantity }))
     .filter(({ time }) => Math.abs(time - firstEnd) < length);

@@ -2,7 +2,7 @@
 import { add, compare, subtract, type Quantity } from '#kernel';
 import type { ClauseRules, ClauseSetting } from './clause-rules.ts';
 import type { Movement } from './movement.ts';
-import { sumQuotaUsage, type Quota } from './quota.ts';
+import { sumQuotaUsage, type Quota, countOnce } from './quota.ts';
 import {
   coversMaterial,
   describeDuration,
@@ -46,13 +46,14 @@ const sumUsageFor = (quota: Quota, clause: Untouchable, { takings, at, countsAt 
 
 /** True if at least one quota applies to the movement and none would be exceeded. */
 function isWithinQuotas(clause: Untouchable, movement: Movement): boolean {
-  const { mass } = movement;
+  const { mass: quantity, material, step, takings } = movement;
   const quotas = applicableQuotas(clause, movement);
-  return (
-    mass !== undefined &&
-    quotas.length > 0 &&
-    quotas.every((quota) => compare(add(sumUsageFor(quota, clause, movement), mass), quota.quantity) <= 0)
-  );
+  if (quantity === undefined || quotas.length === 0) return false;
+  return quotas.every((quota) => {
+    const earlier = (takings?.[quota.party] ?? []).filter((one) => one.material === material);
+    const counted = countOnce([...earlier, { material, quantity, step }]).at(-1)?.quantity ?? quantity;
+    return counted.amount === '0' || compare(add(sumUsageFor(quota, clause, movement), counted), quota.quantity) <= 0;
+  });
 }
 
 function isExempt(clause: Untouchable, movement: Movement, { protocols }: ClauseSetting): boolean {

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable, type Type } from '@nestjs/common';
 import { CommandBus } from '@nestjs/cqrs';
-import { Rejection } from '#kernel';
+import { Rejection, EventCatalogue, withoutProperties, type Event } from '#kernel';
 import { CommandExecutor, type Acknowledgement as Executed, type Submission } from '#runtime';
 import type { Acting } from './acting.ts';
 import { Acknowledgement } from '../responses/answer.ts';
@@ -11,6 +11,7 @@ import { DryRun, DryRunFinished } from './dry-run.ts';
 import { pinRuleOf } from '#validation';
 import type { SharedPhone } from '../auth/shared-phone.ts';
 import { edgeRejections } from '../problems/rejections.ts';
+import { CallerStanding } from '../auth/standing.ts';
 
 type Screen<C> = (command: C, acting: Omit<Acting, 'as'>) => Promise<void>;
 
@@ -21,6 +22,8 @@ export class Commands {
   constructor(
     private readonly bus: CommandBus,
     private readonly executor: CommandExecutor,
+    private readonly catalogue: EventCatalogue,
+    private readonly standing: CallerStanding,
   ) {}
 
   /** Lets a feature refuse these commands before their deciders see them, whichever route or form sends them. */
@@ -60,11 +63,26 @@ export class Commands {
       ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
       ...(ifPosition === undefined ? {} : { ifPosition }),
     };
-    if (dryRun) throw new DryRunFinished(new DryRun(await this.executor.rehearse(submission), dryRun));
+    if (dryRun)
+      throw new DryRunFinished(
+        new DryRun(this.withoutInternal(await this.executor.rehearse(submission), actor), dryRun),
+      );
     submissions.set(command, submission);
-    const done = new Acknowledgement(await this.bus.execute<object, Executed>(command));
+    const done = new Acknowledgement(this.withoutInternal(await this.bus.execute<object, Executed>(command), actor));
     onRecorded?.(done.position);
     return done;
+  }
+
+  /** An outsider's command can write events that name our store, such as for the part of a load that she refuses. */
+  private withoutInternal<T extends { readonly events: readonly Event[] }>(outcome: T, actor: string): T {
+    const { catalogue } = this;
+    if (outcome.events.every(({ type }) => !catalogue.describe(type).placeOf)) return outcome;
+    const viewer = this.standing.viewerOf(actor);
+    const events = outcome.events.map((event) => ({
+      ...event,
+      data: withoutProperties(event.data, catalogue.internalNamesOf({ ...event, actor }, viewer)),
+    }));
+    return { ...outcome, events };
   }
 
   /** Why the command would be refused if this person sent it now. Writes nothing. */

@@ -217,12 +217,12 @@ export class EventsController {
     let cursor = after;
     while (cursor < end && lines < limit && text.length < MAX_BYTES && cursor - after < MAX_SCANNED) {
       const events = this.log.readAll(cursor, Math.min(page, end - cursor), 'proven');
-      for (const { position, type, audience, json } of this.feed.toFeedEntries(events)) {
+      for (const { position, type, audience, jsonFor } of this.feed.toFeedEntries(events)) {
         if (wanted && !wanted.has(type)) continue;
         const readers = audience();
         if (!sight.maySee(readers)) continue;
         inConfidence ||= !maySee(outOfOffice, readers);
-        text += `${json}\n`;
+        text += `${jsonFor(sight.viewer)}\n`;
         lines += 1;
         if (lines === limit) {
           cursor = position;
@@ -271,6 +271,7 @@ export class EventsController {
     const viewer = this.standing.viewerOf(identity && this.standing.personBehind(identity));
     const until = viewer.until === undefined ? Infinity : msOf(viewer.until);
     return {
+      viewer,
       maySee: (audience) => maySee(viewer, audience),
       isOnRecord: () => !seesConfidentialEvents(viewer) || this.disclosures.today() === recordedOn,
       isOver: () => this.clock.now() >= until,
@@ -279,7 +280,12 @@ export class EventsController {
 }
 
 /** For readers that receive only positions, and no events. */
-const NO_EVENTS: FeedAccess = { maySee: () => false, isOnRecord: () => true, isOver: () => false };
+const NO_EVENTS: FeedAccess = {
+  viewer: { linked: false, member: false, roles: [], parties: [] },
+  maySee: () => false,
+  isOnRecord: () => true,
+  isOver: () => false,
+};
 
 /** Whether the viewer has a role that can see more on the feed than ordinary members. */
 const seesConfidentialEvents = ({ roles }: Viewer): boolean =>

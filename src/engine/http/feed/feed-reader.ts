@@ -1,10 +1,11 @@
 // One client of the live feed, over Server-Sent Events. A slow client is paused by its socket, so nothing piles up in
 // memory.
 import type { ServerResponse } from 'node:http';
-import type { Audience } from '#kernel';
+import { type Audience, type Viewer } from '#kernel';
 import type { Feed, FeedBatch, FeedEntry } from './feed.ts';
 
 export interface FeedAccess {
+  readonly viewer: Viewer;
   readonly maySee: (audience: readonly Audience[]) => boolean;
   /** False if the reader can see confidential events and that access has not been recorded today. */
   readonly isOnRecord: () => boolean;
@@ -163,9 +164,9 @@ export class FeedReader {
       return this.write(`id: ${upTo}\ndata: ${upTo}\n\n`);
     }
     let text = '';
-    for (const { position, type, audience, json } of entries) {
+    for (const { position, type, audience, jsonFor } of entries) {
       if ((types === undefined || types.has(type)) && this.sight.maySee(audience())) {
-        text += `id: ${position}\nevent: ${type}\ndata: ${json}\n\n`;
+        text += `id: ${position}\nevent: ${type}\ndata: ${jsonFor(this.sight.viewer)}\n\n`;
         this.told = position;
       }
       this.cursor = position;

@@ -1,6 +1,6 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
 import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
-import { type Audience, type EventCatalogue, type Recorded } from '#kernel';
+import { type Audience, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
 import { createTurns, currentAudienceOf, toPublishedEvent, toRecordedEvent } from '#runtime';
 
 export interface FeedEntry {
@@ -12,6 +12,8 @@ export interface FeedEntry {
   readonly routineOf: string | undefined;
   /** The published event as one line of JSON. */
   readonly json: string;
+  /** Without what is internal, for a non-member. */
+  readonly jsonFor: (viewer: Viewer) => string;
 }
 
 /** The events up to position `upTo`, without void events and unknown types. */
@@ -106,13 +108,18 @@ export class Feed {
 
   private toFeedEntry(event: Recorded): FeedEntry {
     const published = toPublishedEvent(this.catalogue, event);
+    const json = JSON.stringify(published);
     const fixed = this.catalogue.describe(event.type).isWithdrawnBy ? undefined : this.catalogue.audienceOf(event);
     return {
       position: event.position,
       type: published.type,
       audience: () => fixed ?? currentAudienceOf(this.catalogue, this.log, event),
       routineOf: this.catalogue.routineOf(event),
-      json: JSON.stringify(published),
+      json,
+      jsonFor: (viewer) =>
+        this.catalogue.internalNamesOf(event, viewer).length === 0
+          ? json
+          : JSON.stringify(toPublishedEvent(this.catalogue, event, viewer)),
     };
   }
 

@@ -1,7 +1,8 @@
 // Divides views into groups for building. Each group gets one thread and one pass over the log.
-import type { LogReader } from '#event-log';
+import { type LogReader, FORMAT_NOTICES } from '#event-log';
 import type { EventCatalogue } from '#kernel';
 import type { View } from '../view.ts';
+import { FORMAT_NOTICED } from '../recorded.ts';
 
 /** How many places in the log to sample. */
 const SAMPLES = 32;
@@ -10,7 +11,8 @@ const SAMPLE = 64;
 /** The wire names of the events that a view handles. */
 export function handledWireNamesOf(view: View, catalogue: EventCatalogue): readonly string[] {
   const handled = catalogue.types().filter((type) => '*' in view.project || type in view.project);
-  return handled.flatMap((type) => catalogue.wireNamesOf(type));
+  const notices = FORMAT_NOTICED in view.project ? FORMAT_NOTICES : [];
+  return [...notices, ...handled.flatMap((type) => catalogue.wireNamesOf(type))];
 }
 
 /** Balances the groups: each view, heaviest first, goes to the group with the least work. */

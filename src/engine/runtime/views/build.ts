@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import type { LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
-import { toRecordedEvent } from '../recorded.ts';
+import { toProjectedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
 import { handledWireNamesOf } from './build-groups.ts';
@@ -115,7 +115,7 @@ function projectLog(
   while (position < upTo && builds.some(({ error }) => !error)) {
     const end = Math.min(position + PAGE, upTo, log.head().position);
     if (end <= position) break;
-    const events = log.readOf(types, position, end).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
+    const events = log.readOf(types, position, end).flatMap((stored) => toProjectedEvent(catalogue, stored) ?? []);
     for (const build of builds) attempt(build, () => build.file?.writer.applyAll(events, catalogue));
     position = end;
     if (builds.reduce((sum, { file, error }) => sum + (error ? 0 : (file?.writer.weight ?? 0)), 0) > memory) {

@@ -2,7 +2,7 @@
 // delay the others.
 import { LogError, type LogReader } from '#event-log';
 import { errorMessageOf, type Event, type EventCatalogue, type Recorded } from '#kernel';
-import { toRecordedEvent } from '../recorded.ts';
+import { toProjectedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
 import { isDamage, LiveViewFile, ViewFileUnusable } from './view-file.ts';
@@ -110,7 +110,7 @@ export class LiveProjection {
     const page = log.readAll(front, front < foremost ? HINDMOST_PAGE : PAGE);
     const end = page.at(-1)?.position;
     if (end === undefined) return 'unseen';
-    const events = page.flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
+    const events = page.flatMap((stored) => toProjectedEvent(catalogue, stored) ?? []);
     for (const projected of this.files)
       if (projected.state === 'running' && projected.position === front) this.applyEvents(projected, events, end);
     this.parts.tell({ kind: 'applied' });

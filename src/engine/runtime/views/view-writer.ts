@@ -7,6 +7,7 @@ import { FOREVER } from './history-tree.ts';
 import type { TableLayout } from './layout.ts';
 import { ListValues } from './list-values.ts';
 import { TemporalRowsWriter } from './temporal-rows.ts';
+import { FORMAT_NOTICED } from '../recorded.ts';
 
 type Handler = (event: Recorded<Event>, rows: object, catalogue: EventCatalogue) => void;
 
@@ -67,7 +68,7 @@ export class ViewWriter {
     if (event.position >= FOREVER) throw new RangeError(`views hold positions below ${FOREVER}`);
     this.place.position = event.position;
     try {
-      this.every?.(event, this.rows, catalogue);
+      if (event.type !== FORMAT_NOTICED) this.every?.(event, this.rows, catalogue);
       handler?.(event, this.rows, catalogue);
     } catch (error) {
       // The driver's errors (full disk, I/O) are not the view's fault.

@@ -1,9 +1,7 @@
 // Spreadsheet columns for the lists of stock, movements, handovers and production.
 import {
   ACCOUNTED,
-  findOriginalArrival,
   isAboutOurStock,
-  isArrivalReplaced,
   INCOMING,
   isMixed,
   ledgerView,
@@ -14,7 +12,7 @@ import {
   isOfOpeningStock,
 } from '#custody';
 import type { PagedRows } from '#http';
-import { add, subtract, type Quantity, type Unit } from '#kernel';
+import { add, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { UNCLASSIFIED } from '#web/pages/custody/lots/intake.form.ts';
 import { describeLaterWeight, isWeightOfSale } from '#web/pages/custody/recorded-handovers/handover-options.ts';
@@ -26,6 +24,7 @@ import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferCol
 import { nameByToday } from './naming.ts';
 import { sortRowsByName } from './order.ts';
 import { isOutsider } from '#web/kit/members.ts';
+import { breakDownLoad, statedAmountOf } from '#web/pages/custody/handovers/load.tsx';
 
 /**
  * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or
@@ -49,7 +48,7 @@ async function movementKindColumn({ text, visit, lookups: { custody } }: Columns
     const isOfWeighing = (kind === 'lost' || kind === 'found') && ledger.arrival.get(key);
     if (isOfWeighing && isWeightOfSale(visit, custody, lot, since)) return words.custody.trade.difference;
     const laterWeight = reweighed && describeLaterWeight(visit, custody.transfer.get(reweighed));
-    if (laterWeight) return laterWeight;
+    if (reweighed) return laterWeight || movements.reweighed;
     const isOpeningStock = isOfOpeningStock(ledger, { kind, since, corrects });
     const label = isOpeningStock ? words.dashboards.measures.openingStock : (labels[kind] ?? '');
     if (corrects !== null && kind === 'handed-over')
@@ -208,12 +207,9 @@ const arrivalColumns = (make: Columns): Column[] =>
 function correctedArrivalColumns(make: Columns): Column[] {
   const { custody, corrections, sales } = make.lookups;
   function findOriginallyAccepted({ key }: Row): Quantity | undefined {
-    const original = findOriginalArrival(corrections, String(key));
-    if (!original) return undefined;
     const transfer = custody.transfer.require(String(key));
-    // A corrected load changes the later entries of its lot, but not what a handover's row says.
-    if (!isArrivalReplaced(original, transfer)) return undefined;
-    return subtract(original, { amount: transfer.refused ?? '0', unit: transfer.unit });
+    const isCorrected = breakDownLoad(transfer).correction.amount !== '0';
+    return isCorrected ? breakDownLoad(transfer, statedAmountOf(transfer)).accepted : undefined;
   }
   function describeCorrections(row: Row): string {
     const steps = findOriginallyAccepted(row)

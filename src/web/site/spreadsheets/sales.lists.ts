@@ -12,6 +12,7 @@ import { optional, summed, type Column, type Columns } from './columns.ts';
 import type { ListSheets } from './list.ts';
 import { nameByPeriod, readAskedPeriod } from './naming.ts';
 import type { Table, Workbook } from './workbook.ts';
+import { isCorrectedByKeepers } from '#web/pages/custody/trade/lines.tsx';
 
 type Heading = keyof Columns['words']['custody']['trade']['columns'];
 
@@ -46,6 +47,11 @@ function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
     currency,
     summed({ ...column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')), currency }),
     ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned).map(summed),
+    ...make.quantity('kept', undefined, columns.kept).map(summed),
+    summed({
+      ...column('number', 'valueKept', ({ price, valueKept }) => price && (valueKept?.amount ?? '0')),
+      currency,
+    }),
   ];
 }
 
@@ -75,6 +81,9 @@ async function loadAftermathColumns(make: Columns): Promise<Column[]> {
   ];
 }
 
+const correctionOf = (line: SaleLine): string =>
+  isCorrectedByKeepers(line) ? subtractAmounts(line.arrived ?? '0', line.buyersWeight ?? line.sent) : '';
+
 function differenceColumns(make: Columns): Column[] {
   const { ledger } = make.words.custody;
   const { difference, columns } = make.words.custody.trade;
@@ -83,8 +92,9 @@ function differenceColumns(make: Columns): Column[] {
     make.quantity(heading, (row) => ifPositive(amountOf(row as unknown as SaleLine)), heading);
   return [
     // As on the dashboard, only a lower weight is a difference. A higher one is a find.
-    ...quantity(difference, ({ sent, arrived }) => subtractAmounts(sent, arrived ?? sent)),
-    ...quantity(ledger.kinds.found, ({ sent, arrived }) => subtractAmounts(arrived ?? sent, sent)),
+    ...quantity(difference, ({ sent, buyersWeight }) => subtractAmounts(sent, buyersWeight ?? sent)),
+    ...quantity(ledger.kinds.found, ({ sent, buyersWeight }) => subtractAmounts(buyersWeight ?? sent, sent)),
+    ...make.quantity(columns.correction, (row) => correctionOf(row as unknown as SaleLine), columns.correction),
     ...quantity(columns.refused, ({ refused }) => refused),
   ].map((column) => optional(summed(column)));
 }

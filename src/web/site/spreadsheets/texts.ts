@@ -13,7 +13,7 @@ export const spreadsheets = {
   individuals: 'Individual people',
   terms: { grantedAt: 'In office from', until: 'Term until', endedAt: 'Left office' },
   ofWhichOpeningStock: 'Of which stock that was already here',
-  lostAtScale: 'Of that, difference at the buyer’s scale',
+  lostAtScale: 'Short on buyers’ scales',
   withoutSold: 'The total leaves out the lots that outside parties own.',
   beginnings: {
     'taken-in': 'Taken in',

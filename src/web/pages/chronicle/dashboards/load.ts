@@ -35,8 +35,12 @@ export async function loadQuery(visit: Visit, asked?: AskedPeriod): Promise<Dash
 export const loadDashboard = async (visit: Visit, period?: AskedPeriod): Promise<Dashboard> =>
   readDashboard((view) => visit.read(view), await loadQuery(visit, period));
 
-/** The part of the dashboard's losses that buyers' scales showed. */
-export const loadDashboardShortfalls = async (visit: Visit, dashboard: Dashboard): Promise<Quantity[]> =>
+/** What buyers' scales showed less in the dashboard's period. */
+export const loadDashboardShortfalls = async (
+  visit: Visit,
+  dashboard: Dashboard,
+  isBefore2 = false,
+): Promise<Quantity[]> =>
   dashboard.custody && showsLosses(dashboard.custody)
-    ? loadShortfalls(visit, dashboard, dashboard.material ?? undefined)
+    ? loadShortfalls(visit, dashboard, dashboard.material ?? undefined, isBefore2)
     : [];

@@ -5,9 +5,9 @@ import type { ChartProps } from './chart-parts.tsx';
 import { Co2eFactors, hasEstimate } from './co2e.tsx';
 import { formatExactAmounts } from './wording.ts';
 
-type Props = ChartProps & { readonly shortfalls: readonly Quantity[] };
+type Props = ChartProps & { readonly shortfalls: readonly Quantity[]; readonly isBefore2?: boolean };
 
-function explainCustody({ visit, shortfalls }: Props, custody: CustodyShown) {
+function explainCustody({ visit, shortfalls, isBefore2 }: Props, custody: CustodyShown) {
   const { method } = visit.words.dashboards;
   const short = shortfalls.filter(isPositive);
   const losses = [
@@ -19,7 +19,7 @@ function explainCustody({ visit, shortfalls }: Props, custody: CustodyShown) {
   ];
   return [
     method.days,
-    method.returns,
+    isBefore2 && method.returns,
     ...(showsLosses(custody) ? losses : [method.withheld]),
     hasEstimate(custody) && method.co2e,
   ];

@@ -11,7 +11,11 @@ import { Co2eFigure, showsCo2e } from './co2e.tsx';
 import { Earlier } from './comparison.tsx';
 import { formatAlike, formatShare } from './wording.ts';
 
-type Props = ChartProps & { readonly custody: CustodyShown; readonly shortfalls: readonly Quantity[] };
+type Props = ChartProps & {
+  readonly custody: CustodyShown;
+  readonly shortfalls: readonly Quantity[];
+  readonly isBefore2?: boolean;
+};
 
 interface Line {
   readonly name: string;
@@ -86,7 +90,7 @@ function Diverted({ custody, ...props }: Props) {
         {formatShare(visit, diverted)}
         {leavesOutUnits(custody) && <small> {tiles.byWeight}</small>} <small class="unbroken">({weight})</small>
       </dd>
-      {ownWeight !== weight && <dd>{outflow.withoutReceived({ rest: ownWeight })}</dd>}
+      {props.isBefore2 && ownWeight !== weight && <dd>{outflow.withoutReceived({ rest: ownWeight })}</dd>}
       {dashboard.comparison && (
         <dd>
           <Earlier {...props} text={earlier} />

@@ -152,18 +152,22 @@ const co2e = {
 const method = {
   title: 'How this is counted',
   days: 'The figures cover what the community, its facilities and its members own. An entry counts on the day it happened, even if it was entered later.',
-  returns: 'What a buyer returns counts as “Came from outsiders”. The sale stays under “Passed on to outsiders”.',
+  /** Only for reports from before 2.0. */
+  returns:
+    'In this report, what a buyer returned counts as “Came from outsiders”, and its sale stays under “Passed on to outsiders”. So it is diverted twice, and adds to the CO₂e avoided.',
   withheld: 'Only members see what was found, used, disposed of, lost or stolen.',
   keptHere: '“Kept here” is what came in, less what was passed on to outsiders, disposed of, lost or stolen.',
   diverted:
-    '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. So stock counts as diverted, and material that is sold and taken back counts twice. We do not know what outsiders did with what they got.',
+    '“Diverted from disposal” is what came in, less what was burnt, landfilled, lost or stolen. So stock counts as diverted. We do not know what outsiders did with what they got.',
   shares:
     'Both are shares of what was taken in or came from outsiders. Litres and pieces are never added to a weight. Older stock counts when it leaves, so a period in which more left than came in has no share. Nor has one in which more came back from thefts than was lost.',
   usedHere:
     '“Used here” is what was used, less what was made from it, so it includes the water and gas that runs lose. A run’s rejects are a material of their own, and count as disposed of.',
-  shortfalls: message<{ amount: string }>('The losses include {amount} short on buyers’ scales.'),
+  shortfalls: message<{ amount: string }>(
+    'Buyers’ scales showed {amount} less than was sent. That is booked as lost, unless keepers have corrected it.',
+  ),
   kept: '“Refused” counts outsiders’ siphon attempts, and our own offers to them that were blocked, unless the material was reported to have left all the same.',
-  co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it, and so does a buyer’s return. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
+  co2e: 'CO₂e avoided is an estimate from our own factors, and does not follow material into what we make of it. What came from outsiders adds to it. Older stock that is wasted counts against it, at the later factor. Rejects lower it only if they have a factor.',
 };
 
 const beforeAndAfter = {

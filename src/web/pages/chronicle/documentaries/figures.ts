@@ -16,12 +16,15 @@ import { describeMissingFactors } from '../dashboards/co2e.tsx';
 import { formatShare } from '../dashboards/wording.ts';
 import { formatExactFigure } from '../stories/wording.ts';
 import type { Period, ReportRow } from '#chronicle/documentaries';
+import { countsReturnsTwice, ledgerView } from '#custody';
 
 export interface Figures {
   /** The log position at which they were read. */
   readonly position: number;
   readonly dashboard: Dashboard;
   readonly shortfalls: readonly Quantity[];
+  /** Whether they are from before 2.0, and so count returns as received. */
+  readonly isBefore2: boolean;
 }
 
 /** A range of log positions: `start` is excluded and `end` is included. */
@@ -52,7 +55,8 @@ export async function readFigures(visit: Visit, period: Period, published: Publi
     today: today < lastDay ? today : lastDay,
     clearance: clearanceOf(visit.viewer),
   });
-  return { position, dashboard, shortfalls: await loadDashboardShortfalls(then, dashboard) };
+  const isBefore2 = countsReturnsTwice(await then.read(ledgerView));
+  return { position, dashboard, isBefore2, shortfalls: await loadDashboardShortfalls(then, dashboard, isBefore2) };
 }
 
 /** A figure's name, and its value with every digit. */

@@ -38,11 +38,11 @@ const formatMonth = ({ say }: Visit, at: Instant): string =>
 
 /** The dashboard's own parts, so that a figure has the same name and value in both. */
 function ReportFigures({ visit, figures, isOnline }: { visit: Visit; figures: Figures; isOnline: boolean }) {
-  const { dashboard, shortfalls } = figures;
+  const { dashboard, shortfalls, isBefore2 } = figures;
   const { custody } = dashboard;
   const words = visit.words.dashboards;
   const links = isOnline && readsCommunity(visit.viewer);
-  const shown = { visit: visit.linkingTo(figures.position), dashboard, shortfalls, links };
+  const shown = { visit: visit.linkingTo(figures.position), dashboard, shortfalls, isBefore2, links };
   return (
     <div class="period-dashboard">
       <Tiles {...shown} />

@@ -7,7 +7,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyRelativeToReader, partyAsObject } from '../lots/naming.ts';
 import { onBehalfOf } from '../lots/actions.ts';
-import { describeWhoSeesPlace, placeOptions } from '../lots/place-options.ts';
+import { placeOptions } from '../lots/place-options.ts';
 import type { Recipients } from '../lots/recipients.ts';
 import { MemberSearch, RecipientField } from '../lots/actions.page.tsx';
 import { isKeeper } from '../recorded-handovers/handover-options.ts';
@@ -49,13 +49,7 @@ export function OpenContainerOffer({ visit, tables, row, holds, offer, isConfirm
       {answers && (
         <PostForm id="accept" action={`${path}/acceptance`} onBehalfOf={onBehalfOf(visit, offer.to)}>
           {places.length > 0 && (
-            <Select
-              visit={visit}
-              name="place"
-              label={answer.place}
-              hint={describeWhoSeesPlace(visit, offer)}
-              options={[['', words.stays], ...places]}
-            />
+            <Select visit={visit} name="place" label={answer.place} options={[['', words.stays], ...places]} />
           )}
         </PostForm>
       )}

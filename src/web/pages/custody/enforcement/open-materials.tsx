@@ -11,17 +11,16 @@ export type Materials = readonly { readonly code: string; readonly name: string 
 
 /** The catalogue, with the ids of the rules that would refuse each material to the party. */
 export async function listMaterialsFor(visit: Visit, party: string) {
-  const { material, ours } = await visit.read(materialCustodyView);
+  const { material } = await visit.read(materialCustodyView);
   const governance = await visit.read(protocolStatusView);
   const refusing = findRefusingRules(party, governance, await visit.read(mandatesView), visit.now);
-  return material.list({ limit: MAX_MATERIALS }).rows.map(({ key: code, name }) => {
-    const isInStock = ours.list({ where: { material: code }, limit: 1 }).rows.length > 0;
-    return { code, name, isInStock, refusedBy: refusing(code) };
-  });
+  return material
+    .list({ limit: MAX_MATERIALS })
+    .rows.map(({ key: code, name }) => ({ code, name, refusedBy: refusing(code) }));
 }
 
 export const listMaterialsOpenTo = async (visit: Visit, party: string): Promise<Materials> =>
-  (await listMaterialsFor(visit, party)).filter(({ isInStock, refusedBy }) => isInStock && refusedBy.length === 0);
+  (await listMaterialsFor(visit, party)).filter(({ refusedBy }) => refusedBy.length === 0);
 
 export const MaterialList = ({ materials }: { readonly materials: Materials }) => (
   <>

@@ -11,13 +11,13 @@ import { parseAmountIn } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../lots/actions.ts';
 import { describeOwner } from '../lots/naming.ts';
-import { describeWhoSeesPlace } from '../lots/place-options.ts';
 import type { RefusalExplained } from '../enforcement/refusal.ts';
 import { RefusalNotice } from '../enforcement/refusal.page.tsx';
 import { describeLoan } from '../loans/describe-loan.ts';
 import { parseArrivalAmounts } from './handovers.form.ts';
 import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, type Load } from './load.tsx';
 import { WhenField } from '#web/kit/backdate-field.tsx';
+import { lotById } from '#custody/material-custody/lots.queries.ts';
 
 export interface ArrivalPageProps {
   readonly visit: Visit;
@@ -115,7 +115,7 @@ function RefusedPartFields(seen: ArrivalPageProps) {
           </label>
         ))}
       </div>
-      <Field visit={visit} name="note" label={words.note} />
+      <Field visit={visit} name="note" label={words.note({ giver: visit.name(transfer.from) })} />
       <ArrivalPhotoField {...seen} />
     </details>
   );
@@ -133,15 +133,15 @@ function ArrivalPlaceAndTimeFields({ visit, tables, transfer }: ArrivalPageProps
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
   const hasPlaces = places.length > 0;
-  const whoSees = describeWhoSeesPlace(visit, transfer);
-  const hint = [whoSees, answer.placeHint({ place: tables.lot.get(lot)?.location ?? '' })].filter(Boolean).join(' ');
+  const location = lotById(tables, visit.viewer, lot)?.location;
+  const hint = location ? answer.placeHint({ place: location }) : undefined;
   const isOpen = Boolean(typedValueOf(visit, 'when') || (hasPlaces && typedValueOf(visit, 'location')));
   return (
     <>
       <details open={isOpen}>
         <summary>{hasPlaces ? words.earlierOrElsewhere : words.earlier}</summary>
         <WhenField visit={visit} label={words.when} />
-        {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} hint={whoSees} />}
+        {hasPlaces && <Field visit={visit} name="location" label={words.elsewhere} />}
       </details>
       {hasPlaces ? (
         <Select
@@ -168,7 +168,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
   const labels = {
     arrived: words.amount[dimensionOf(transfer.unit)],
     refused: words.refused,
-    note: words.note,
+    note: words.note({ giver: visit.name(transfer.from) }),
     when: words.when,
   };
   return (

@@ -45,7 +45,7 @@ export async function loadMaterialChoices(visit: Visit) {
     const allowed = hers.find(({ refusedBy }) => refusedBy.length === 0);
     const refusing = allowed ? [] : hers.flatMap(({ refusedBy }) => refusedBy);
     const keptBy = findRules(code).filter(({ id }) => refusing.includes(id));
-    return { code, name, keptBy, isOpen: allowed?.isInStock === true, isOutOfStock: allowed?.isInStock === false };
+    return { code, name, keptBy, isOpen: allowed !== undefined };
   });
 }
 
@@ -70,8 +70,7 @@ export function RequestMaterialPage({ visit, choices, refusal }: AskingProps) {
   const words = visit.words.custody.handovers.asking;
   const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
   const open = choices.filter(({ isOpen }) => isOpen);
-  const options = choices.map(({ code, name, keptBy, isOutOfStock }): [string, string] => {
-    if (isOutOfStock) return [code, words.outOfStock({ material: name })];
+  const options = choices.map(({ code, name, keptBy }): [string, string] => {
     return [code, keptBy.length > 0 ? words.keptOption({ material: name }) : name];
   });
   const form = parties.length > 0 && (

@@ -13,20 +13,23 @@ export interface Load {
   /** The absolute difference between the offered amount and the amount that arrived. */
   readonly difference: Quantity;
   readonly isOver: boolean;
+  /** What keepers have added to the receiver's figure. Negative if they took some off. */
+  readonly correction: Quantity;
 }
 
+/** What the receiver accepted the load as, before any keeper corrected that. */
+export const statedAmountOf = ({ buyersWeight, amount }: TransferRow): string => buyersWeight ?? amount;
+
 /** Splits a transfer into accepted, refused and missing amounts. The inputs default to the recorded amounts. */
-export function breakDownLoad(
-  transfer: TransferRow,
-  arrivedAmount = transfer.arrived,
-  refusedAmount = transfer.refused,
-): Load {
+export function breakDownLoad(transfer: TransferRow, statedAmount?: string, refusedAmount = transfer.refused): Load {
   const offered = quantityOf(transfer);
-  const arrived = { ...offered, amount: arrivedAmount ?? offered.amount };
+  const stated = { ...offered, amount: statedAmount ?? statedAmountOf(transfer) };
+  const arrived = { ...offered, amount: statedAmount ?? transfer.arrived ?? offered.amount };
   const refused = { ...offered, amount: refusedAmount ?? '0' };
-  const missing = subtract(offered, arrived);
+  const missing = subtract(offered, stated);
   const isOver = isNegative(missing);
-  return { accepted: subtract(arrived, refused), refused, difference: isOver ? negated(missing) : missing, isOver };
+  const difference = isOver ? negated(missing) : missing;
+  return { accepted: subtract(arrived, refused), refused, difference, isOver, correction: subtract(arrived, stated) };
 }
 
 /** Formats a quantity with non-breaking spaces, so that the number and its unit stay on one line. */

@@ -1,5 +1,4 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
-import { convert } from '#kernel';
 import type { VNode } from 'preact';
 import { tolerancePercent } from '#custody/lot-state/tolerance.ts';
 import { viewerActsFor, type SaleLine } from '#custody';
@@ -20,12 +19,20 @@ import { More } from '#web/kit/more.tsx';
 import { RefusalNotice } from '../enforcement/refusal.page.tsx';
 import { describeLoanHandover } from '../loans/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../recorded-handovers/recorded-on-behalf.ts';
-import { isArrivalReplaced } from '#custody/corrections/corrections.queries.ts';
 import type { LaterSteps } from '../trade/later-steps.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
-import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
+import {
+  differenceInWords,
+  giverNameOf,
+  LoadBar,
+  breakDownLoad,
+  offerInWords,
+  formatNonBreaking,
+  statedAmountOf,
+} from './load.tsx';
 import { describePrice, describeSoldLine } from '../trade/wording.ts';
 import { materialInSentence } from '../lots/naming.ts';
+import { formatSignedAmount } from '../ledger/entries.page.tsx';
 
 interface RecordPageProps extends ArrivalPageProps {
   readonly photos: readonly EvidenceRow[];
@@ -48,7 +55,13 @@ function DifferenceResponse({ visit, transfer }: RecordPageProps) {
       {visit.people.member.get(transfer.to) && <p>{words.freesRation}</p>}
       <PostForm action={`/transfers/${key}/explanation`} onBehalfOf={onBehalfOf(visit, from)}>
         <input type="hidden" name="lot" value={lot} />
-        <Field visit={visit} name="explanation" label={words.explanation} rows={2} required />
+        <Field
+          visit={visit}
+          name="explanation"
+          label={words.explanation({ receiver: visit.name(transfer.to) })}
+          rows={2}
+          required
+        />
         <div class="acts">
           <button class="btn" name="agrees:boolean" value="true">
             {words.agree}
@@ -106,10 +119,9 @@ function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
   const { sales } = visit.words.custody;
   const entered = describeRecordedOnBehalf(visit, transfer);
   const sent = words.sent({ giver: giverNameOf(visit, transfer), receiver: visit.name(to) });
-  const arrived = later.original && convert(later.original, transfer.unit).amount;
   const accepted = words.accepted({
     receiver: visit.name(to),
-    amount: formatNonBreaking(visit, breakDownLoad(transfer, arrived).accepted),
+    amount: formatNonBreaking(visit, breakDownLoad(transfer, statedAmountOf(transfer)).accepted),
   });
   const answer = answered({
     giver: visit.nameOf(explainedBy ?? from) ?? visit.name(from),
@@ -121,14 +133,6 @@ function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
     { at: arrivedAt ?? settledAt, text: entered ?? accepted },
     ...afterwards.toSorted((a, b) => a.at.localeCompare(b.at)),
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
-}
-
-/** Once keepers have changed what the buyer accepted herself, the difference is no longer that of her scale. */
-function nameDifference({ visit: { words }, transfer, later }: RecordPageProps) {
-  const isChanged = later.original && isArrivalReplaced(later.original, transfer);
-  return isChanged && !transfer.enteredFor?.includes(transfer.to)
-    ? words.spreadsheets.headings.difference
-    : words.custody.trade.difference;
 }
 
 /**
@@ -170,17 +174,17 @@ export function RecordPage(seen: RecordPageProps) {
         <RefusalNotice
           visit={visit}
           refusal={refusal}
-          labels={{ explanation: words.explanation, evidence: words.photo.label }}
+          labels={{
+            explanation: words.explanation({ receiver: visit.name(transfer.to) }),
+            evidence: words.photo.label,
+          }}
         />
         {transfer.state === 'accepted' && (
           <>
-            <LoadBar
-              visit={visit}
-              material={transfer.material}
-              load={load}
-              differenceName={line && nameDifference(seen)}
-            />
-            {seen.later.original && seen.later.steps.length > 0 && <p class="wait">{words.corrected}</p>}
+            <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
+            {load.correction.amount !== '0' && (
+              <p class="wait">{words.corrected({ amount: formatSignedAmount({ visit, row: load.correction }) })}</p>
+            )}
             <DifferenceResponse {...seen} />
             <div class="lead">
               <ReceiverRemarks {...seen} />

@@ -17,7 +17,6 @@ import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import { formatFileSize } from '#web/kit/file.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
-import { describeWhoSeesPlace } from '#web/pages/custody/lots/place-options.ts';
 import { describeHoldRefusal } from '#web/kit/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadYardBringers } from '../brought/bringers.ts';
@@ -133,7 +132,6 @@ function listOpenOffers(
       transfer: offer.key,
       to: offer.to,
       giver: visit.name(offer.from),
-      whoSeesPlace: describeWhoSeesPlace(visit, offer),
       passesOwnership: offer.passes !== 'custody',
       needsSecond: missingConfirmationRoles(asking, offer).length > 0,
       mayAccept: permissions.answer.may,

@@ -18,7 +18,6 @@ import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../lots/actions.ts';
 import { ActionPanel, offersPathOf } from '../lots/answers.page.tsx';
 import { describeMaterialAmount, partyAsObject } from '../lots/naming.ts';
-import { describeWhoSeesPlace } from '../lots/place-options.ts';
 import { describeRecordedOnBehalf } from '../recorded-handovers/recorded-on-behalf.ts';
 import { describeLoanHandover, describeLoanInFull, hasLenderLeft, lenderNameOf, returnDayOf } from './describe-loan.ts';
 import { ExtensionFold } from './extension.page.tsx';
@@ -139,15 +138,12 @@ export function AcceptLoanForm(seen: LoanOnLot & { readonly offer: TransferRow }
 
 /** The return is dated to when the borrower gave it back, however long the lender takes to confirm that. */
 export function AcceptReturnForm(seen: LoanOnLot & { readonly offer: TransferRow }) {
-  const { visit, row, loan, offer } = seen;
+  const { visit, loan, offer } = seen;
   const occurredAt = offer.sentAt ?? offer.offeredAt;
   const { acceptBack: words } = visit.words.custody.loans;
   return (
     <ActionPanel title={words.title}>
-      <p>
-        {words.text({ borrower: visit.name(loan.borrower), day: visit.say.day(occurredAt) })}{' '}
-        {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner, to: loan.lender })}
-      </p>
+      <p>{words.text({ borrower: visit.name(loan.borrower), day: visit.say.day(occurredAt) })}</p>
       <OfferAnswers {...seen} act={words.act} values={{ occurredAt }} />
       <p>
         <a href={`/transfers/${offer.key}/arrival`}>{words.later}</a>
@@ -215,10 +211,7 @@ export function RecordReturnForm(seen: LoanOnLot) {
       <div class="acts">
         <ActionButton action={action}>{sales.back.act}</ActionButton>
       </div>
-      <p>
-        {describeUnconfirmedReturn(visit, loan)}{' '}
-        {describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
-      </p>
+      <p>{describeUnconfirmedReturn(visit, loan)}</p>
       <p>
         <a href={action}>{loans.back.otherwise}</a>
       </p>

@@ -4,7 +4,6 @@ import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { visiblePlaces } from '../heaps/possible-changes.ts';
-import { describeWhoSeesPlace } from '../lots/place-options.ts';
 import { isCommunityOrFacility, isKeeper } from '../recorded-handovers/handover-options.ts';
 import { LotFormLayout, SubmitWithNote, type LotFormProps } from '../recorded-handovers/lot-form.tsx';
 import { LoanAmountField } from './amount-field.tsx';
@@ -45,7 +44,6 @@ export function ReturnPage(seen: LotFormProps & { readonly loan: LoanRow | undef
             visit={visit}
             name="place"
             label={sales.back.place}
-            hint={describeWhoSeesPlace(visit, { from: loan.borrower, owner: row.owner })}
             options={goesToLender ? [['', loans.back.samePlace], ...places] : places}
           />
           <BackdateField visit={visit} summary={loans.back.earlier} label={loans.back.when} />

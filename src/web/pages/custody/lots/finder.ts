@@ -53,12 +53,13 @@ async function findMaterials(visit: Visit, wanted: Wanted): Promise<Candidate[]>
  * The latest lots that may match. Non-members get their own from the lists by party, because the index would have to
  * skip everybody else's.
  */
-function listLatestLots(visit: Visit, { lot, material }: CustodyTables, wanted: Wanted): LotRow[] {
+function listLatestLots(visit: Visit, tables: CustodyTables, wanted: Wanted): LotRow[] {
+  const { lot, material } = tables;
   const listLatest = (where: Partial<LotRow>, limit = wanted.limit) => lot.list({ where, order: 'newest', limit }).rows;
   if (!seesAllLots(visit))
     return ownParties(visit).flatMap((party) =>
       [{ custodian: party }, { owner: party }, { offeredTo: party }].flatMap((where) =>
-        listLatest(where, MAX_OWN_LOTS),
+        listLatest(where, MAX_OWN_LOTS).flatMap(({ key }) => lotById(tables, visit.viewer, key) ?? []),
       ),
     );
   const materials = material.find({ ...wanted, limit: MAX_MATERIALS }).rows;

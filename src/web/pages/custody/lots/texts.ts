@@ -226,7 +226,6 @@ export const materials = {
     second: message<{ role: string }>('Another {role} has to confirm the offer before it can be accepted.'),
     place: 'Where will it be kept?',
     placeHint: message<{ place: string }>('Currently: {place}'),
-    placeIsShown: message<{ outsiders: string }>('The place is shown to {outsiders}.'),
     accept: 'Accept',
     decline: 'Decline',
   },
@@ -277,7 +276,7 @@ export const materials = {
     never: 'No deadline',
     until: message<{ when: string }>('Until {when}'),
     act: 'Offer it',
-    note: 'It stays where it is until they accept. They will see where it is stored.',
+    note: 'It stays where it is until they accept.',
   },
 
   requested: {

@@ -20,7 +20,7 @@ export const names = {
   source: {
     title: 'Correct the source',
     fields: {
-      provenance: { label: 'Where did the load come from?', hint: 'Outside parties that get this lot can read this.' },
+      provenance: { label: 'Where did the load come from?' },
     },
     consequence: 'Totals, traces and parts of this load will show the new source. The old one stays in its history.',
     submit: 'Save the source',

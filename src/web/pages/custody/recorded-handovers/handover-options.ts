@@ -31,13 +31,11 @@ export function isWeightOfSale(visit: Visit, custody: CustodyTables, lot: string
   return isSale(visit, custody.transfer.get(link?.transfer ?? ''));
 }
 
-/** Names a weight that a keeper entered after a sale. If the buyer had accepted it in person, it corrects their word. */
-export function describeLaterWeight(visit: Visit, transfer: TransferRow | undefined): string | undefined {
-  if (!transfer || !isSale(visit, transfer)) return undefined;
-  const { trade, ledger } = visit.words.custody;
-  const isFirstWord = transfer.enteredFor?.includes(transfer.to);
-  return isFirstWord ? trade.difference : ledger.movements.corrected({ kind: trade.difference });
-}
+/** Names a weight that a keeper entered after a sale, if it is the buyer's. Otherwise it only corrects her word. */
+export const describeLaterWeight = (visit: Visit, transfer: TransferRow | undefined): string | undefined =>
+  transfer && isSale(visit, transfer) && transfer.enteredFor?.includes(transfer.to)
+    ? visit.words.custody.trade.difference
+    : undefined;
 
 export const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
   !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;

@@ -5,7 +5,6 @@ import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios } from '#web/kit/form.tsx';
 import { visiblePlaces } from '../heaps/possible-changes.ts';
 import { PlaceField } from '../lots/place-field.tsx';
-import { describeWhoSeesPlace } from '../lots/place-options.ts';
 import { isCommunityOrFacility } from './handover-options.ts';
 import { LoadAmountField } from '../lots/actions.page.tsx';
 import { LotFormLayout, SubmitWithNote, type LotFormProps } from './lot-form.tsx';
@@ -33,12 +32,7 @@ export function ReturnPage(props: LotFormProps, mayRecord: boolean) {
     >
       {mayRecord && (
         <PostForm action={`/lots/${row.key}/return`}>
-          <PlaceField
-            visit={visit}
-            label={words.place}
-            hint={describeWhoSeesPlace(visit, { from: row.custodian, owner: row.owner })}
-            options={places.map(({ key, name }) => [key, name])}
-          />
+          <PlaceField visit={visit} label={words.place} options={places.map(({ key, name }) => [key, name])} />
           {hasNoAccount(visit, row.owner) ? (
             <Radios
               visit={visit}

@@ -1,9 +1,7 @@
 // Cancelling on a sale's page: its form, what it does, and entering the sale again.
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
-import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { CountRow } from '#custody/counts/counts.queries.ts';
 import { isKeeper, listBuyers } from '../recorded-handovers/handover-options.ts';
 import type { SaleLine, SaleShown } from '#custody/trade/sales.queries.ts';
 import { toFieldsOfReport } from '../breaches/already-left.tsx';
@@ -19,31 +17,12 @@ import {
   type SaleProps,
 } from './sale.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
-
-export interface WithLaterCounts {
-  readonly laterCounts: readonly CountRow[];
-}
-
-type Props = SaleProps & WithLaterCounts;
-
-export const LaterCounts = ({ visit, laterCounts }: Props) => (
-  <>
-    {laterCounts.map(({ key, location: place, occurredAt }) => (
-      <p class="later-count">
-        <Phrase
-          of={visit.words.custody.trade.cancel.laterCount({
-            link: linkTo(visit.to(`/counts/${key}`)),
-            place,
-            day: visit.say.day(occurredAt),
-          })}
-        />
-      </p>
-    ))}
-  </>
-);
+import { add, convert } from '#kernel';
+import { findLotUnchecked, followMerges } from '#custody/material-custody/lots.queries.ts';
+import { toAmountField } from '#web/kit/amount.tsx';
 
 /** The form is left out if the buyer accepted in person. The command checks the rest. */
-export function CancelForm(props: Props) {
+export function CancelForm(props: SaleProps) {
   const { visit, sale, lines } = props;
   const { cancel: words, weights } = visit.words.custody.trade;
   const isRefused = visit.refused?.typed.has('reason') === true;
@@ -55,8 +34,7 @@ export function CancelForm(props: Props) {
         <summary>{words.open}</summary>
         <PostForm action={`/sales/${sale}/cancellation`}>
           <p class="hint">{words.when}</p>
-          <Field visit={visit} name="reason" label={words.why} hint={words.whyHint} required autocomplete="off" />
-          <LaterCounts {...props} />
+          <Field visit={visit} name="reason" label={words.why} required autocomplete="off" />
           <InPublishedReport visit={visit} at={listTimesSold(props)} />
           <p class="consequence">
             {words.effect} {needsSecondPerson(props) && weights.second}
@@ -71,9 +49,9 @@ export function CancelForm(props: Props) {
 }
 
 export const describeCancellation = (visit: Visit, { proposedBy, reason }: NonNullable<SaleShown['cancellation']>) =>
-  visit.words.custody.trade.cancel.cancelledBy({ name: visit.name(proposedBy), reason });
+  visit.words.custody.trade.cancel.cancelledBy({ name: visit.name(proposedBy), reason: reason ?? undefined });
 
-export function Cancellation(props: Props) {
+export function Cancellation(props: SaleProps) {
   const { visit, cancellation } = props;
   if (!cancellation) return null;
   const { trade, corrections } = visit.words.custody;
@@ -86,7 +64,6 @@ export function Cancellation(props: Props) {
         {confirmedBy !== proposedBy && ` · ${corrections.confirmedBy({ name: visit.name(confirmedBy) })}`}
       </p>
       {visit.viewer.member && <p>{`${trade.cancel.done} ${trade.cancel.againHint}`}</p>}
-      <LaterCounts {...props} />
     </section>
   );
 }
@@ -107,9 +84,17 @@ export function toLineFields(
 
 /** Opens the form for selling, with the lines that can still be sold. It is posted, to keep prices out of the address. */
 export function EnterAgainButton({ visit, custody, breach, lines: all }: SaleProps) {
-  const lines = all.filter(isCancelled).filter(({ lot, owner }) => {
-    const row = custody.lot.get(lot);
-    return row?.owner === owner && listBuyers(visit, row);
+  // After a count, a line is back in its heap.
+  const lines = all.filter(isCancelled).flatMap((line) => {
+    const own = findLotUnchecked(custody, line.lot);
+    const row = own && followMerges(custody, own);
+    return row?.owner === line.owner && listBuyers(visit, row) ? { ...line, lot: row.key, isInHeap: row !== own } : [];
+  });
+  const amounts = [...Map.groupBy(lines, ({ lot }) => lot)].flatMap(([lot, some]) => {
+    const sum = some
+      .map(({ sent, unit }) => convert({ amount: sent, unit }, custody.lot.require(lot).unit))
+      .reduce(add);
+    return some.some(({ isInHeap }) => isInHeap) ? [[fieldOf(lot, 'amount'), toAmountField(visit, sum.amount)]] : [];
   });
   if (!lines[0] || !isKeeper(visit)) return null;
   const { arrivedAt, settledAt } = custody.transfer.require(lines[0].key);
@@ -119,7 +104,7 @@ export function EnterAgainButton({ visit, custody, breach, lines: all }: SalePro
     ...(currency && { currency }),
     // Going through the refusal again would leave the first blocked offer counting as one.
     ...(breach?.isReported && toFieldsOfReport(visit, breach)),
-    ...Object.fromEntries(lines.flatMap((line) => toLineFields(visit, line, currency))),
+    ...Object.fromEntries([...lines.flatMap((line) => toLineFields(visit, line, currency)), ...amounts]),
   };
   return (
     <ActionButton action={breach?.isReported ? '/breaches/new' : '/sales/new'} values={values}>

@@ -9,7 +9,6 @@ import { formatNames } from '#web/kit/members.ts';
 import { describeCorrectors } from '../corrections/corrections.ts';
 import { sumMoney, valueAt, type Price } from '#custody/trade/price.ts';
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
-import { LaterCounts, type WithLaterCounts } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
 import { listTimesSold, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
@@ -69,7 +68,7 @@ function DeclinedCorrection({ visit, sales, sale, cancellation }: SaleProps) {
   );
 }
 
-export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
+export function WaitingCorrection(props: SaleProps) {
   const { visit, sale, waiting } = props;
   if (!waiting) return <DeclinedCorrection {...props} />;
   const { trade, corrections } = visit.words.custody;
@@ -90,7 +89,6 @@ export function WaitingCorrection(props: SaleProps & WithLaterCounts) {
       {cancellation ? (
         <>
           <p>{trade.cancel.effect}</p>
-          <LaterCounts {...props} />
         </>
       ) : (
         <ProposedFigures {...props} waiting={waiting} />

@@ -5,7 +5,7 @@ import { runInSteps } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { readSoldLines, type SaleLine } from '#custody/trade/sales.queries.ts';
 import { salesView } from '#custody/trade/sales.view.ts';
-import { sumAmounts, sumShortfalls, sumValues } from '#custody/trade/totals.ts';
+import { sumAmounts, sumShortfalls, sumValuesKept } from '#custody/trade/totals.ts';
 import { formatMoney } from './wording.ts';
 import { buildHref } from '../ledger/links.tsx';
 
@@ -17,16 +17,18 @@ export async function loadPricedOrWeighed(visit: Visit, period: Period, material
   return maySee(visit.viewer, ['community']) ? readLines(visit, visit.viewer, period, material) : [];
 }
 
-/** They are a part of the losses, so they are for everybody who may see those. */
-export const loadShortfalls = async (visit: Visit, period: Period, material?: string): Promise<Quantity[]> =>
-  sumShortfalls(await readLines(visit, { ...PUBLIC, member: true }, period, material));
+/** They are for everybody who may see the losses. Before 2.0, a keeper's correction counted as the buyer's weight. */
+export async function loadShortfalls(visit: Visit, period: Period, material?: string, isBefore2 = false) {
+  const lines = await readLines(visit, { ...PUBLIC, member: true }, period, material);
+  return sumShortfalls(isBefore2 ? lines.map((line) => ({ ...line, buyersWeight: line.arrived })) : lines);
+}
 
 export function isOnlyShortfall(shortfalls: readonly Quantity[], lost: readonly Quantity[]): boolean {
   const sums = sumAmounts(shortfalls.filter(isPositive));
   return lost.every((whole) => sums.some((one) => one.unit === whole.unit && compare(one, whole) === 0));
 }
 
-/** A shortfall is booked as lost. A figure that includes one says so in its name. */
+/** A shortfall is booked as lost. So the losses name it, although keepers may have corrected it since. */
 export function nameLosses(
   visit: Visit,
   shortfalls: readonly Quantity[],
@@ -44,7 +46,7 @@ export function nameLosses(
 
 /** The label and figure of what sales brought in. Undefined unless there are prices. */
 export function renderSales(visit: Visit, lines: readonly SaleLine[], { from, to }: Period, material?: string) {
-  const total = sumValues(lines);
+  const total = sumValuesKept(lines);
   if (total.length === 0) return undefined;
   return (
     <div>

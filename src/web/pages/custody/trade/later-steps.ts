@@ -1,13 +1,8 @@
 // What was changed about a handover after its receiver accepted it.
-import type { Instant, Quantity } from '#kernel';
+import type { Instant } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import {
-  findArrivalEntry,
-  findCorrections,
-  findOriginalArrival,
-  type CorrectionTables,
-} from '#custody/corrections/corrections.queries.ts';
+import { findArrivalEntry, findCorrections, type CorrectionTables } from '#custody/corrections/corrections.queries.ts';
 import { correctionsView } from '#custody/corrections/corrections.view.ts';
 import { describeCorrectors } from '../corrections/corrections.ts';
 import { altersFigure, listChangesOfLine, type SalesTables } from '#custody/trade/sales.queries.ts';
@@ -15,8 +10,6 @@ import { salesView } from '#custody/trade/sales.view.ts';
 import { describeChange } from './changes.tsx';
 
 export interface LaterSteps {
-  /** What the receiver said had arrived, if that has changed. */
-  readonly original: Quantity | undefined;
   readonly steps: readonly { readonly at: Instant; readonly text: string; readonly isOfPrice: boolean }[];
 }
 
@@ -32,7 +25,6 @@ export function findLaterSteps(
   const { viewer } = visit;
   const words = visit.words.custody.corrections;
   const entry = findArrivalEntry(corrections, transfer);
-  const original = findOriginalArrival(corrections, transfer);
   const toStep = (at: Instant, change: string, proposedBy: string, confirmedBy: string | null, isOfPrice = false) => ({
     at,
     isOfPrice,
@@ -43,7 +35,7 @@ export function findLaterSteps(
     const steps = changes.map((one) =>
       toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy, !one.arrived),
     );
-    return { original, steps };
+    return { steps };
   }
   const made = entry
     ? findCorrections(corrections, viewer, { lot: entry.lot, entry: entry.entry, state: 'made' }).rows
@@ -55,5 +47,5 @@ export function findLaterSteps(
     });
     return toStep(settledAt ?? proposedAt, change, proposedBy, settledBy);
   });
-  return { original, steps };
+  return { steps };
 }

@@ -1,5 +1,5 @@
 // A sale's lines and total, as its page and its delivery note both show them.
-import type { Quantity } from '#kernel';
+import { subtractAmounts } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Column } from '#web/kit/figures-table.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -17,23 +17,18 @@ export const isCancelled = ({ state }: SaleLine): boolean => state === 'cancelle
 export const sumAsOffered = (lines: readonly SaleLine[]): Money[] =>
   sumMoney(lines.map(({ price, sent, unit }) => valueAt(price, { amount: sent, unit })));
 
+export const isCorrectedByKeepers = ({ sent, buyersWeight, arrived }: SaleLine): boolean =>
+  arrived !== null && subtractAmounts(arrived, buyersWeight ?? sent) !== '0';
+
 /** A weight that the buyer entered stays under her scale, and its correction goes beside it. */
-export function amountColumns(
-  visit: Visit,
-  replacedWeights: ReadonlyMap<string, Quantity | undefined>,
-): Column<SaleLine>[] {
+export function amountColumns(visit: Visit): Column<SaleLine>[] {
   const { columns } = visit.words.custody.trade;
   const format = (amount: string | null, { unit }: SaleLine) =>
     amount !== null && formatExactQuantity(visit, { amount, unit });
-  function formatBuyersWeight(line: SaleLine) {
-    if (!replacedWeights.has(line.key)) return line.isWeighed && format(line.arrived, line);
-    const own = replacedWeights.get(line.key);
-    return own && formatExactQuantity(visit, own);
-  }
   return [
     { heading: columns.sent, of: (line) => format(line.sent, line) },
-    { heading: columns.arrived, of: formatBuyersWeight },
-    { heading: columns.correctedTo, of: (line) => replacedWeights.has(line.key) && format(line.arrived, line) },
+    { heading: columns.arrived, of: (line) => format(line.buyersWeight, line) },
+    { heading: columns.correctedTo, of: (line) => isCorrectedByKeepers(line) && format(line.arrived, line) },
     { heading: columns.refused, of: (line) => line.refused !== '0' && format(line.refused, line) },
   ];
 }

@@ -35,7 +35,7 @@ export async function loadNamesOfNote({ visit, sales, lines }: SaleProps) {
 type NoteProps = SaleProps & { readonly names: Awaited<ReturnType<typeof loadNamesOfNote>> };
 
 export function DeliveryNotePage(props: NoteProps) {
-  const { visit, custody, sale, to, lines: all, changes, cancellation, names, replacedWeights } = props;
+  const { visit, custody, sale, to, lines: all, changes, cancellation, names } = props;
   const { say, community } = visit;
   const { note: words, columns } = visit.words.custody.trade;
   const lines = all.filter(isOnNote);
@@ -51,7 +51,7 @@ export function DeliveryNotePage(props: NoteProps) {
   const shownChanges = changes.filter(altersFigure).filter(({ arrived }) => arrived || showsPrices);
   const corrections = shownChanges.map((change) => summariseChange(visit, all, change)).join(' ');
   const detail = cancellation
-    ? words.cancelledOn({ day: say.dayAndYear(cancellation.at), reason: cancellation.reason })
+    ? words.cancelledOn({ day: say.dayAndYear(cancellation.at) })
     : [lines.some(isOnOffer) && words.waits, shownChanges.length > 0 && words.corrected].filter(Boolean).join(' ');
   const actions = (
     <>
@@ -88,7 +88,7 @@ export function DeliveryNotePage(props: NoteProps) {
               heading: visit.words.spreadsheets.headings.wasteCode,
               of: ({ material }) => custody.material.get(material)?.wasteCode,
             },
-            ...amountColumns(visit, replacedWeights),
+            ...amountColumns(visit),
             ...(showsPrices ? priceColumns(visit, lines) : []),
           ]}
         />

@@ -28,7 +28,6 @@ import {
   parseLineAmount,
 } from './lines.form.ts';
 import { isCancelled, isOnOffer, isSold } from './lines.tsx';
-import { findLaterCounts } from './later-counts.ts';
 import { DeliveryNotePage, isOnNote, loadNamesOfNote } from './note.page.tsx';
 import { SalePage } from './sale.page.tsx';
 import { loadSale, type SaleProps } from './sale.ts';
@@ -83,7 +82,6 @@ export class TradePages {
         refusal,
         parts,
         waits: await describeWaits(seen),
-        laterCounts: await findLaterCounts(seen),
       }),
     });
   }

@@ -13,7 +13,7 @@ import { describeRecordedOnBehalf } from '../recorded-handovers/recorded-on-beha
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
 import { sumShortfalls, sumSurpluses, sumValues } from '#custody/trade/totals.ts';
 import { Answers } from './answers.tsx';
-import { CancelForm, Cancellation, EnterAgainButton, type WithLaterCounts } from './cancellation.tsx';
+import { CancelForm, Cancellation, EnterAgainButton } from './cancellation.tsx';
 import { LaterChanges, WaitingCorrection } from './changes.tsx';
 import { LinesRefusal } from './line-fields.tsx';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
@@ -71,13 +71,12 @@ function SaleHeadline(props: SaleProps) {
   );
 }
 
-function Lines({ visit, lines, cancellation, replacedWeights }: SaleProps) {
+function Lines({ visit, lines, cancellation }: SaleProps) {
   const { trade, handovers } = visit.words.custody;
   const differences = [
     ...sumShortfalls(lines).map((sum) => trade.less({ amount: formatExactQuantity(visit, sum) })),
     ...sumSurpluses(lines).map((sum) => trade.more({ amount: formatExactQuantity(visit, sum) })),
   ];
-  const differenceName = replacedWeights.size > 0 ? visit.words.spreadsheets.headings.difference : trade.difference;
   const states = { ...handovers.overview.outcomes, offered: trade.sale.waiting };
   function renderName({ key, lot, material, state }: SaleLine) {
     const name = nameLine(visit, lines, { lot, material });
@@ -97,20 +96,20 @@ function Lines({ visit, lines, cancellation, replacedWeights }: SaleProps) {
         rows={lines}
         columns={[
           { heading: trade.columns.material, of: renderName },
-          ...amountColumns(visit, replacedWeights),
+          ...amountColumns(visit),
           { heading: trade.columns.returned, of: formatReturned },
           ...priceColumns(visit, lines),
         ]}
       />
       <SaleTotal visit={visit} lines={lines} />
       {differences.length > 0 && !cancellation && (
-        <p class="quote">{`${differenceName}: ${visit.say.list(differences)}`}</p>
+        <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>
       )}
     </section>
   );
 }
 
-interface Props extends SaleProps, WithLaterCounts {
+interface Props extends SaleProps {
   readonly refusal: RefusalExplained | undefined;
   readonly parts: readonly VNode[];
   readonly waits: readonly string[];

@@ -1,31 +1,16 @@
 // Loads what a sale's pages show.
 import { assertMembersOnly } from '#community';
-import { correctionsView, correctorsOf, materialCustodyView, type CustodyTables } from '#custody';
+import { correctionsView, correctorsOf, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import type { Visit } from '#web/visit.ts';
 import { displacesCorrection } from '#custody/lot-state/remedy.ts';
-import { saleById, type SaleShown } from '#custody/trade/sales.queries.ts';
+import { saleById } from '#custody/trade/sales.queries.ts';
 import { salesView } from '#custody/trade/sales.view.ts';
 import { findBreachOfSale } from '#custody/breaches/breaches.queries.ts';
 import { loadBreachSources } from '../breaches/sources.ts';
-import { isArrivalReplaced } from '#custody/corrections/corrections.queries.ts';
 import { isSold } from './lines.tsx';
-import type { Instant, Quantity } from '#kernel';
-
-/** The lines that the buyer accepted herself and that a correction has changed, each with her weight if she gave one. */
-async function loadReplacedWeights(visit: Visit, custody: CustodyTables, { to, lines, changes }: SaleShown) {
-  const weights = new Map<string, Quantity | undefined>();
-  for (const line of lines) {
-    const { key } = line;
-    const first = changes.find(({ transfer, was, sent }) => transfer === key && was && !sent);
-    if (!first?.was || !isArrivalReplaced(first.was, line) || custody.transfer.get(key)?.enteredFor?.includes(to))
-      continue;
-    const before = await visit.atPosition(first.since - 1).read(salesView);
-    weights.set(key, before.line.get(key)?.isWeighed ? first.was : undefined);
-  }
-  return weights;
-}
+import type { Instant } from '#kernel';
 
 /** @throws Rejection NotFound */
 export async function loadSale(visit: Visit) {
@@ -42,7 +27,6 @@ export async function loadSale(visit: Visit) {
     correctorsFor: (proposedBy: string) => correctorsOf(visit.people, corrections, proposedBy, lots, 'sale'),
     breach: findBreachOfSale(await loadBreachSources(visit), id),
     custody,
-    replacedWeights: await loadReplacedWeights(visit, custody, shown),
     governance: await visit.read(protocolStatusView),
     ...shown,
   };

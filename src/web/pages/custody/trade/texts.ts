@@ -1,12 +1,12 @@
 // Texts for sales with lines and prices.
-import { message, sentence, type Link } from '#messages';
+import { message, sentence } from '#messages';
 import { tradeEvents } from './event.texts.ts';
 
 export const trade = {
   ...tradeEvents,
   refusedLine: message<{ material: string; lot: string }>('Nothing went through, because of {material} ({lot}).'),
   difference: 'Difference at the buyer’s scale',
-  withDifference: message<{ losses: string; amount: string }>('{losses} (includes {amount} short on buyers’ scales)'),
+  withDifference: message<{ losses: string; amount: string }>('{losses} ({amount} short on buyers’ scales)'),
   less: message<{ amount: string }>('{amount} less'),
   more: message<{ amount: string }>('{amount} more'),
   changed: message<{ day: string; line: string; change: string }>('{line}, corrected on {day}: {change}.'),
@@ -34,6 +34,9 @@ export const trade = {
     given: 'Given away',
     withoutPrice: 'Without a price',
     returned: 'Came back',
+    kept: 'Kept',
+    valueKept: 'Value of what was kept',
+    correction: 'Keepers’ correction',
     price: 'Price',
     basis: 'The price is',
     average: 'Average price',
@@ -160,12 +163,8 @@ export const trade = {
     open: 'Cancel this sale',
     when: 'For a sale that never happened as it was entered, such as one to the wrong buyer. If material really came back, record a return on its lot’s page.',
     why: 'What was wrong?',
-    whyHint: 'The buyer can read this.',
     effect:
-      'Each line will be ours again, as a lot of its own at its former place. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
-    laterCount: sentence<{ link: Link; place: string; day: string }>(
-      '<link>{place} was counted on {day}</link>, after the sale. It may have found the same material, or missed it. Cancelling changes no count. If the sale did take place, enter it again first. Either way, count again.',
-    ),
+      'Each line will be ours again, at its former place. If that was counted since, the stock stays as counted. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
     act: 'Cancel the sale',
     task: message<{ name: string; buyer: string }>('{name} asks you to confirm that a sale to {buyer} is cancelled.'),
     asks: 'Should this sale be cancelled?',
@@ -173,8 +172,10 @@ export const trade = {
     confirm: 'Yes, cancel it',
     decline: 'No, keep it',
     withdraw: 'Keep the sale after all',
-    cancelledBy: message<{ name: string; reason: string }>('Cancelled by {name}: “{reason}”'),
-    done: 'Each line went back into stock, as a lot of its own. The sale counts nowhere.',
+    cancelledBy: message<{ name: string; reason: string | undefined }>(
+      'Cancelled by {name}{hasReason, select, true {: “{reason}”} other {.}}',
+    ),
+    done: 'Each line is ours again, unless a count has shown since that it is not here. The sale counts nowhere.',
     declined: message<{ name: string; author: string; day: string }>(
       'On {day}, {name} declined to cancel this sale, as {author} had asked. It still counts.',
     ),
@@ -185,7 +186,7 @@ export const trade = {
   note: {
     title: 'Delivery note',
     cancelled: 'Cancelled: this delivery note is void',
-    cancelledOn: message<{ day: string; reason: string }>('The sale was cancelled on {day}: “{reason}”'),
+    cancelledOn: message<{ day: string }>('The sale was cancelled on {day}.'),
     corrected: 'This note has been corrected, so an earlier copy may differ.',
     print: 'Print',
     showPrices: 'Show prices',

@@ -6,7 +6,14 @@ import type { SaleLine } from '#custody/trade/sales.queries.ts';
 import { findUsualCurrency } from './currencies.ts';
 import { CurrencyAndTotal, LineFields, PriceFields } from './line-fields.tsx';
 import { isSold } from './lines.tsx';
-import { listTimesSold, mayCorrectSale, mustWait, needsSecondPerson, type SaleProps } from './sale.ts';
+import {
+  listTimesSold,
+  mayCorrectSale,
+  mustWait,
+  needsSecondPerson,
+  type SaleProps,
+  isRecordedForBuyer,
+} from './sale.ts';
 import { formatPrice, nameLine } from './wording.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
 
@@ -35,7 +42,7 @@ export function WeightsForm(props: SaleProps) {
                 <legend>
                   {nameLine(visit, lines, { lot, material })}, {formatExactQuantity(visit, { amount: sent, unit })}
                 </legend>
-                <LineFields {...line} label={columns.arrived}>
+                <LineFields {...line} label={isRecordedForBuyer(props) ? columns.arrived : columns.correctedTo}>
                   <PriceFields {...line} price={price} currency={currency} hint={other} />
                 </LineFields>
               </fieldset>

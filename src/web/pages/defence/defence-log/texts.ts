@@ -171,7 +171,7 @@ export const defence = {
   file: message<{ kind: string; kilobytes: string }>(
     '{kind, select, image {Picture} audio {Sound} video {Video} text {Text} application {Document} other {File}}, {kilobytes} kB',
   ),
-  unchanged: 'This is the original file, which may reveal where it was made.',
+  withheld: 'It may reveal where it was made, so only whoever added it, auditors and judges can open it.',
   adding: { title: 'Add evidence', label: 'A photo, video, recording or document', act: 'Add to the report' },
   filedBy: message<{ name: string; when: string }>('Filed by {name}, {when}'),
   reportedBy: message<{ name: string; when: string }>('Reported by {name}, {when}.'),

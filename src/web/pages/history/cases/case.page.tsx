@@ -150,6 +150,7 @@ function Statements({ visit, tables, row, statements }: Props) {
               visit={visit}
               files={one.evidence.flatMap((hash) => tables.defence.evidence.get(hash) ?? [])}
               pathOf={({ key }) => `/cases/${row.key}/evidence/${key}`}
+              isJudge={row.judges?.includes(visit.viewer.person ?? '')}
               isCredited
             />
           )}

@@ -46,8 +46,8 @@ export const figures = {
     lost: 'What went missing, such as in a stock count, on the way, or as a difference at the buyer’s scale.',
     stolen: 'What was taken without permission, less what came back.',
     inStock: 'What the community, its facilities and its members owned after the last day.',
-    received: 'What outside parties gave, sold or returned to us.',
-    passedOn: 'What was sold or given to outside parties.',
+    received: 'What outside parties gave or sold to us.',
+    passedOn: 'What was sold or given to outside parties, less what they returned.',
     recovered: 'The part of what was disposed of that has a code from R2 to R13.',
     destroyed: 'The part of what was disposed of that has a D code, or R1.',
     usedHere: 'What was used, less what was made.',
@@ -57,8 +57,8 @@ export const figures = {
     diverted:
       '1 − (burnt or landfilled + lost + stolen) ÷ (taken in + came from outsiders). Empty unless that is between 0 and 100%. We do not know what outsiders did with what they got.',
     divertedAmount:
-      'Taken in + came from outsiders − burnt or landfilled − lost − stolen. What is still in stock counts as diverted. Material that was sold and taken back counts twice, so take off what came from outsiders to count it once.',
-    co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. A buyer’s return counts as coming in. The estimate does not follow material into what we make of it.',
+      'Taken in + came from outsiders − burnt or landfilled − lost − stolen. What is still in stock counts as diverted.',
+    co2e: 'An estimate: a material’s factor times what came in of it, less what was burnt, landfilled, lost or stolen. The estimate does not follow material into what we make of it.',
     keptFromOutsiders: 'Siphon attempts, and those of our blocked offers that were meant for an outside party.',
     siphonAttempts: 'Requests and acceptances by outside parties that a protocol or a barrier refused.',
     blockedOffers: 'Our own offers that a protocol or a barrier refused.',

@@ -174,7 +174,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect((await kim.open('/incidents')).text).toContain('No incident is open');
 });
 
-test('a photo can be added to an alarm without text, and only members see it, without its GPS position', async () => {
+test('a photo can be added to an alarm without text, and only members see it, and only its uploader with its GPS position', async () => {
   const path = await taps(mara, '/alarm', 'break-in');
   const jpeg = Buffer.concat([Buffer.from('ffd8', 'hex'), jpegSegment(0xda, 'scan'), Buffer.from('01ffd9', 'hex')]);
   const { hash } = (await town.mara.brings(withPosition(jpeg), 'image/jpeg')).body as { hash: string };
@@ -185,6 +185,12 @@ test('a photo can be added to an alarm without text, and only members see it, wi
   const shown = await kim.open(picture);
   expect([shown.status, shown.html.includes(POSITION)]).toEqual([200, false]);
   expect((await rana.open(picture)).status).toBe(404);
+
+  const files = await Promise.all([mara, kim].map((who) => who.open(`/evidence/${hash}`)));
+  expect(files.map(({ status, html }) => [status, html.includes(POSITION)])).toEqual([
+    [200, true],
+    [200, false],
+  ]);
 });
 
 test('a facility and its own place share one label and one incident, which a sabotage report joins', async () => {

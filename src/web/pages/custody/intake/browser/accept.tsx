@@ -215,8 +215,8 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
         </SelectInput>
       )}
       <p class="yard-note">
-        {places.length > 0 && offer.whoSeesPlace} {words.signsFor({ party: say.name(offer.to) })}{' '}
-        {offer.passesOwnership && words.owned} {refused && words.goesBack({ giver: offer.giver })}
+        {words.signsFor({ party: say.name(offer.to) })} {offer.passesOwnership && words.owned}{' '}
+        {refused && words.goesBack({ giver: offer.giver })}
       </p>
       {offer.needsSecond && <p class="wait">{entries.needsSecond}</p>}
       <YardSubmitButton text={words.act({ amount: accepted ? say.amount(accepted) : '' })} />

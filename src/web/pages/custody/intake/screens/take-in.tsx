@@ -153,7 +153,6 @@ function SourceFields({ yard, say, form }: SectionProps) {
         name="source"
         textName="newSource"
         label={broughtBy ? words.optionalSource : words.source}
-        hint={words.sourceHint}
         known={sources}
       />
       <div aria-live="polite">

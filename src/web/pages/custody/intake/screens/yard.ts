@@ -45,8 +45,6 @@ export interface YardOffer extends YardLot {
   readonly transfer: string;
   readonly to: string;
   readonly giver: string;
-  /** Says which outsiders will see the place that the load is accepted into. */
-  readonly whoSeesPlace?: string | undefined;
   readonly passesOwnership: boolean;
   readonly needsSecond: boolean;
   readonly mayAccept: boolean;

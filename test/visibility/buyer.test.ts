@@ -1,0 +1,180 @@
+// Every text of custody gets a marked word. The buyer follows all that she can reach, and finds only her own.
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { verifyCaseFile } from '#history/case-files';
+import { catalogue } from '#registry.ts';
+import { brl, OWN, sell } from '../custody/trade/selling.ts';
+import { keyShownTo } from '../support/case-file.ts';
+import type { Somebody } from '../support/person.ts';
+import { browserOf, decodeEntities } from '../support/plain-browser.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { sheetsOf } from '../support/workbook.ts';
+
+let town: TownWithYard;
+/** What she was sent in answer to her own commands. */
+const answers: string[] = [];
+const ids = new Set<string>();
+let cancelled: string;
+
+/** Ours begin with Zqours, and those addressed to her with Zqhers. */
+const ours = (what: string) => `Zqours${what}`;
+const hers = (what: string) => `Zqhers${what}`;
+
+async function does(who: Somebody, request: string, body: object = {}) {
+  const reply = await town.does(who, request, body);
+  if (who === town.rana) answers.push(JSON.stringify(reply.body));
+  return { id: reply.body['id'] as string, position: reply.body['position'] as number };
+}
+
+beforeAll(async () => {
+  town = await openTownWithYard();
+  const { kim, lee, rana, meridian, community } = town;
+  const material = await town.material('Copper');
+  const { id: place } = await does(kim, 'POST /places', { name: ours('store'), party: community });
+  const texts = { provenance: ours('source'), ticket: ours('ticket') };
+  const takeIn = async (owner = community) =>
+    (
+      await does(kim, 'POST /intakes', {
+        material,
+        quantity: kg(300),
+        owner,
+        custodian: community,
+        place,
+        ...texts,
+        confirmed: true,
+      })
+    ).id;
+  const offers = async (who: Somebody, lot: string, to: string, passes: string) =>
+    `/lots/${lot}/offers/${(await does(who, `POST /lots/${lot}/offers`, { to, passes })).id}`;
+  const confirms = (id: string) => town.tries(lee, `POST /corrections/${id}/confirmation`);
+
+  // She buys a lot and refuses some of it. Its weight and source are corrected afterwards.
+  const bought = await takeIn();
+  await does(rana, `POST ${await offers(kim, bought, meridian, OWN)}/acceptance`, {
+    arrived: kg(250),
+    refused: kg(20),
+    reason: hers('wet'),
+  });
+  const { rows } = await town.reads<{ rows: { key: string }[] }>(kim, `/transfers?lot=${bought}`);
+  await does(kim, `POST /lots/${bought}/offers/${rows[0]!.key}/explanation`, {
+    agrees: false,
+    explanation: hers('answer'),
+  });
+  await does(rana, 'POST /cases', { lot: bought, transfer: rows[0]!.key, statement: hers('dispute') });
+  const { id: second } = await does(kim, 'POST /lots', {
+    material,
+    quantity: kg(300),
+    method: 'weighed',
+    model: 'segregated',
+    owner: community,
+    custodian: community,
+    location: ours('corner'),
+    provenance: ours('source'),
+    instrument: ours('scale'),
+  });
+  await does(rana, `POST ${await sell(town, meridian, { lot: second, price: brl('2') })}/acceptance`);
+  await confirms(
+    (await does(kim, `POST /lots/${second}/corrections`, { quantity: kg(290), reason: ours('correction') })).id,
+  );
+  await does(kim, `PUT /lots/${second}/source`, { provenance: ours('newsource') });
+
+  // She hands one back. We store one of hers, and move it, count it and write some off.
+  await does(kim, `POST ${await offers(rana, second, community, 'custody')}/acceptance`, { place });
+  const { id: other } = await does(kim, 'POST /places', { name: ours('shed'), party: community });
+  await does(kim, `POST /lots/${second}/moves`, { place: other });
+  await does(kim, `POST /lots/${second}/splits`, { parts: [kg(10)] });
+  await does(kim, `POST /lots/${second}/write-offs`, { cause: 'lost', quantity: kg(1), reason: ours('writeoff') });
+
+  // A lot and a container are on offer to her.
+  await offers(kim, await takeIn(), meridian, 'custody');
+  const { id: container } = await does(kim, 'POST /containers', { name: hers('crate'), place, lots: [await takeIn()] });
+  await does(kim, `POST /containers/${container}/offers`, { to: meridian, passes: 'custody' });
+
+  // A sale from before she had an account is cancelled.
+  const helix = await town.party('external', 'Helix');
+  cancelled = await sell(town, helix, { lot: await takeIn(), quantity: kg(5) });
+  const { id } = await does(kim, `POST ${cancelled}/cancellation`, { reason: ours('cancel') });
+  await does(lee, `POST ${cancelled}/corrections/${id}/confirmation`);
+  const until = town.in({ days: 30 });
+  const { body: seat } = await town.zara.posts(`/parties/${helix}/invitations`, { scope: ['transfers'], until });
+  await rana.accepts(seat.invitation, seat.code, 'Rana');
+  await town.passes({});
+});
+afterAll(() => town.close());
+
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+const get = (path: string) => fetch(town.url + path, { headers: { authorization: `Bearer ${town.rana.token}` } });
+
+async function readAsProgram(path: string): Promise<string> {
+  const response = await get(path);
+  return path.includes('.xlsx') && response.ok ? JSON.stringify(await sheetsOf(response)) : response.text();
+}
+
+/** Each marked word, with the first place where she found it. */
+const found = new Map<string, string>();
+function note(where: string, text: string): void {
+  for (const [word] of text.matchAll(/Zq(ours|hers)[a-z]+/g))
+    found.set(`${word} ${where.replaceAll(UUID, 'ID').split('?')[0]}`, word);
+}
+const listLeaks = () => [...found.keys()].filter((one) => one.startsWith('Zqours'));
+
+test('no answer to her commands, no feed, route, download or proof has a word of ours', async () => {
+  for (const answer of answers) note('an answer', answer);
+  const events = await readAsProgram('/events');
+  for (const [id] of events.matchAll(UUID)) ids.add(id);
+  const feed = (await get('/feed?after=0')).body!.pipeThrough(new TextDecoderStream());
+  const last = `id: ${(JSON.parse(events.trim().split('\n').at(-1)!) as { position: number }).position}\n`;
+  for await (const chunk of feed) if ((note('/feed', chunk), chunk.includes(last))) break;
+  for (const line of events.trim().split('\n')) {
+    const proof = await readAsProgram(`/record/proofs/${(JSON.parse(line) as { position: number }).position}`);
+    note('a proof', proof + Buffer.from(/^extra (\S+)/m.exec(proof)?.[1] ?? '', 'base64').toString());
+  }
+  const { paths } = (await (await get('/openapi.json')).json()) as { paths: Record<string, { get?: object }> };
+  const reads = Object.keys(paths).filter(
+    (path) => paths[path]!.get && path !== '/feed' && path.split('{').length <= 2,
+  );
+  const isOfCustody = /^\/(lots|transfers|sales|containers|corrections|cases|parties|places|counts|heaps)\//;
+  for (const path of reads) {
+    const filled = path.includes('{')
+      ? [...ids].flatMap((id) => (isOfCustody.test(path) ? path.replace(/\{\w+\}/, id) : []))
+      : ['', '.csv', '.xlsx'].map((ending) => path + ending);
+    for (const one of filled) note(one, await readAsProgram(one));
+  }
+  expect(listLeaks()).toEqual([]);
+  expect([...new Set(found.values())].toSorted()).toEqual(['answer', 'crate', 'dispute', 'wet'].map(hers));
+}, 300_000);
+
+test('nor does any page that she can reach, or any case file', async () => {
+  const rana = await browserOf(town.service, town.rana.id);
+  const starts = [...ids].flatMap((id) => [`/lots/${id}`, `/case-files/lot/${id}`, `/transfers/${id}/arrival`]);
+  const paths = new Set(['/', '/my-page', '/record', '/movements', cancelled, ...starts]);
+  const isWorthIt =
+    /^\/(?!docs|assets|sign-|history|clock|feed|proposals|charter|stories|network)(?!.*(asOf|language|lang)=)/;
+  for (const path of paths) {
+    const { status, html } = await rana.open(path);
+    note(path, html);
+    if (status !== 200 || paths.size > 1_500) continue;
+    for (const [, href = ''] of html.matchAll(/href="([^"#]+)/g))
+      if (isWorthIt.test(href)) paths.add(decodeEntities(href));
+  }
+  expect(listLeaks()).toEqual([]);
+  expect([...paths].filter((path) => path.startsWith('/case-files/handover/')).length).toBeGreaterThan(0);
+}, 300_000);
+
+test('a search confirms no guess', async () => {
+  for (const word of ['store', 'shed', 'source', 'newsource'].map(ours)) {
+    expect(await town.reads(town.rana, `/lots?search=${word}`)).toMatchObject({ rows: [] });
+    expect((await (await browserOf(town.service, town.rana.id)).open(`/search?q=${word}`)).html).not.toMatch(
+      /href="\/lots\//,
+    );
+  }
+  expect((await town.reads<{ rows: object[] }>(town.rana, '/lots?search=copper')).rows).not.toEqual([]);
+});
+
+test('her case file of the cancelled sale verifies, and still says that it was cancelled', async () => {
+  const rana = await browserOf(town.service, town.rana.id);
+  const { lines } = await town.reads<{ lines: { key: string }[] }>(town.rana, cancelled);
+  const { html } = await rana.open(`/case-files/handover/${lines[0]!.key}`);
+  const { summary } = verifyCaseFile(Buffer.from(html), await keyShownTo(rana), catalogue);
+  expect(summary.findings.handover).toMatchObject({ state: 'cancelled' });
+  expect(html).not.toContain('Zqours');
+});
