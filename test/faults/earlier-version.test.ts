@@ -24,6 +24,7 @@
 // `event-format-5.json.br` has the first reports of a breach, in every state but waiting, and the first dated takings.
 // `release-1.3.json.br` was left by 1.3.0, and has every event that format 5 added, and its new properties in most events.
 // `release-1.4.json.br` was left by 1.4.0, and has the same of format 6.
+// `returned-load.json.br` has a report that 1.6.0 published on a tonne that was sold, returned and sold again.
 // Never write any of them again.
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -525,6 +526,18 @@ test('a gross report and quotes, a dated factor and rejects read as before', asy
   expect(story).toContain('We took in 10,980 kg , and 1,100 kg went out.');
   expect(await read('/carbon-factors')).toMatchObject({ rows: [{ from: null }, { from: '2026-01-01' }] });
   expect(await read('/dashboard')).toMatchObject({ custody: { destroyed: '3780', usedHere: '300' } });
+});
+
+test('a report of 1.6 that counted a returned load twice keeps its figures, and says what has changed', async () => {
+  const { rows, read } = await openedAsFounder('returned-load.json.br');
+  const [report] = await rows('/documentaries');
+  await read('/ledger');
+  const { text } = await new Browser(service!.url).open(`/documentaries/${report!.key}/report`);
+  expect(text).toContain('Later entries have changed this period');
+  expect(text).toMatch(/Weight diverted from disposal 2,000\skg 1,000\skg/);
+  expect(text).toMatch(/Diverted from disposal 100% \(2,000\skg\)/);
+  expect(await read('/dashboard')).toMatchObject({ custody: { divertedAmount: '1000', co2e: { avoided: '9000' } } });
+  expect(await differingViews(place.path)).toEqual([]);
 });
 
 test('a joined party, a renamed community and a readmitted member read as before', async () => {

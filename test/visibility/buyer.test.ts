@@ -77,7 +77,7 @@ beforeAll(async () => {
   );
   await does(kim, `PUT /lots/${second}/source`, { provenance: ours('newsource') });
 
-  // She hands one back. We store one of hers, and move it, count it and write some off.
+  // She hands one back. We store one of hers, and move it, split it and write some off.
   await does(kim, `POST ${await offers(rana, second, community, 'custody')}/acceptance`, { place });
   const { id: other } = await does(kim, 'POST /places', { name: ours('shed'), party: community });
   await does(kim, `POST /lots/${second}/moves`, { place: other });

@@ -8,7 +8,7 @@ export class ExplainDifference extends OnOffer {
   @IsBoolean()
   readonly agrees!: boolean;
 
-  @Doc('What the giver knows about the difference.')
+  @Doc('A message to the receiver: what the giver knows about the difference.')
   @IsText(1000)
   readonly explanation!: string;
 }

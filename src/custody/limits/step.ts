@@ -12,6 +12,7 @@ export function stepOf(
   to: string,
   passes: Passes,
 ): TakingStep | undefined {
+  if (countsAs(owner, to)) return 'moved';
   if (!countsAs(custodian, to)) return passes === 'custody' ? 'held' : undefined;
-  return passes === 'custody' || countsAs(owner, to) ? 'moved' : 'bought';
+  return passes === 'custody' ? 'moved' : 'bought';
 }

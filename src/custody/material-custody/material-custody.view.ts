@@ -33,6 +33,7 @@ import {
   projectCustodyOffered,
   projectPhotosAdded,
   projectCorrectedArrival,
+  projectWeightStated,
   transferTables,
 } from './transfer.rows.ts';
 import { projectSeller, type SaleRecorded } from './seller.rows.ts';
@@ -144,8 +145,11 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
       for (const lot of lots)
         if (readLotColumn(rows, lot, 'place') === place) updateLotRow(rows, lot, { location: name });
     },
-    SourceCorrected({ data: { lot, material, provenance, former, quantity, parts } }, rows) {
-      for (const one of [lot, ...parts]) updateLotRow(rows, one, { provenance });
+    SourceCorrected({ data: { lot, material, provenance, former, quantity, parts }, actor }, rows) {
+      for (const one of [lot, ...parts]) {
+        updateLotRow(rows, one, { provenance });
+        if (rows.typedBy.current(one)) rows.typedBy.change(one, { person: actor });
+      }
       adjustSourceTotal(rows, { material, provenance: former }, negated(quantity), -1);
       adjustSourceTotal(rows, { material, provenance }, quantity, 1);
     },
@@ -167,7 +171,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     TransferConfirmed: projectTransferConfirmed,
     SaleRecorded: projectSeller,
     OfferAccepted: projectOfferAccepted,
-    WeightStated: ({ data }, rows) => projectCorrectedArrival(data, rows),
+    WeightStated: projectWeightStated,
     TransferCancelled: projectTransferCancelled,
     DifferenceExplained: projectDifferenceExplained,
     ArrivalPhotosAdded: projectPhotosAdded,

@@ -293,3 +293,10 @@ export function projectCorrectedArrival(
   rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
   if (waits) rows.unexplained.close(transfer);
 }
+
+/** A weight that needed no booking. If it differs from this row, it matches a load that was corrected since. */
+export function projectWeightStated({ data }: { readonly data: NonNullable<Booking['reweighed']> }, rows: Rows): void {
+  const row = rows.transfer.current(data.transfer);
+  if (row && convert(data.arrived, row.unit).amount === (row.arrived ?? row.amount))
+    projectCorrectedArrival(data, rows);
+}

@@ -78,10 +78,11 @@ export async function loadCountedHeap(sold: Sold, load: Load, act: Act): Promise
     [...count.scan()]
       .filter((one) => one.occurredAt > at && isAtPlaceOf(before, one))
       .flatMap(({ key }) => [...line.scan({ count: key })].filter(({ material }) => material === before.material))
-      .map(({ lot }) => lot),
+      .map(({ lot, outcome }) => ({ lot, outcome })),
   );
+  if (neighbours.some(({ outcome }) => outcome === 'waiting')) throw tradeRejections.CountWaits();
   const counted: CountedHeap[] = [];
-  for (const id of new Set([parent ?? [], neighbours].flat())) {
+  for (const id of new Set([parent ?? [], neighbours.map(({ lot }) => lot)].flat())) {
     const heap = load(lotFold, lotStream(id));
     if (heap.status === 'absent' || dimensionOf(heap.quantity.unit) !== dimensionOf(before.quantity.unit)) continue;
     const { lastCount: count, differences = [] } = heap.owner === before.owner ? heap : (heap.formerCounts ?? {});

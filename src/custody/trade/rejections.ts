@@ -53,6 +53,11 @@ export const tradeRejections = defineRejections({
     'some of this lot has been returned, passed on or changed since, so the sale cannot be cancelled',
     'Correct its weights and prices, or record a return.',
   ],
+  CountWaits: [
+    409,
+    'a later count of this material still waits for a second person',
+    'Have that count confirmed or dismissed, and cancel again.',
+  ],
   FoundSinceSale: [
     409,
     'since this sale, the same material was entered as opening stock at its place, so it could count twice',

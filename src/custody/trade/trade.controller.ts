@@ -75,7 +75,14 @@ const BY_LATER_ENTRIES = [
   'LinesShareAHeap',
   'HeavierThanReported',
 ];
-const BY_CANCELLING = ['BuyerAcceptedSale', 'SoldLotHasChanged', 'NotSoldFromStock', 'FoundSinceSale', 'LotOnHold'];
+const BY_CANCELLING = [
+  'BuyerAcceptedSale',
+  'SoldLotHasChanged',
+  'NotSoldFromStock',
+  'CountWaits',
+  'FoundSinceSale',
+  'LotOnHold',
+];
 
 @Controller('sales')
 export class TradeController {

@@ -52,6 +52,8 @@ describe('a return', () => {
     expect((await town.reads<SaleShown>(town.mara, first)).lines).toMatchObject([
       { amount: '1000', value: { amount: '7000.00' }, kept: '0', valueKept: null },
     ]);
+    const { text } = await (await browserOf(town.service, town.kim.id)).open(`/sales?material=${material}`);
+    expect(text).toMatch(/Came back: 1,000\skg of cans(?!.*7,000)/);
     expect(await town.reads(town.mara, `/movements?measure=received&material=${material}`)).toMatchObject({ rows: [] });
   });
 
@@ -140,6 +142,14 @@ describe('a count stands when an earlier sale is cancelled', () => {
     expect(await figuresOf(material)).toMatchObject({ inStock: '500', found: '0', lost: '0' });
   });
 
+  test('and it is refused while that count waits for a second person', async () => {
+    const lot = await takeIn(await town.material('Steel'), 500);
+    const sale = await sell(town, dealer, { lot, quantity: kg(200) });
+    await town.passes({ hours: 1 });
+    await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot, quantity: kg(500) }] });
+    await town.refuses('CountWaits', town.kim, `POST ${sale}/cancellation`, { reason: 'No truck' });
+  });
+
   test('and it is refused while the same material is on the books as later opening stock', async () => {
     const { kim, community, place } = town;
     const material = await town.material('Nickel');
@@ -151,7 +161,7 @@ describe('a count stands when an earlier sale is cancelled', () => {
   });
 });
 
-test('a load that its holder later buys uses a quota once, even a full one', async () => {
+test('a load that its holder later buys, stores with us and collects uses a quota once, even a full one', async () => {
   const { kim, mara } = town;
   const material = await town.material('Copper');
   const quotas = [{ party: dealer, quantity: kg(50), window: { days: 30 } }];
@@ -161,6 +171,8 @@ test('a load that its holder later buys uses a quota once, even a full one', asy
   const lot = await takeIn(material, 50);
   await town.does(kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: 'custody' });
   await town.does(kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: OWN });
+  await returns(lot, { passes: 'custody' });
+  await town.does(kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: 'custody' });
   expect(await town.reads(mara, '/quotas')).toMatchObject({ rows: [{ taken: kg(50) }] });
   await town.refuses('DeniedByProtocol', kim, 'POST /sales', {
     to: dealer,

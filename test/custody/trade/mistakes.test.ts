@@ -148,14 +148,14 @@ describe('a cancelled sale', () => {
     },
   );
 
-  test('shows its buyer that it was cancelled, but not where we keep the lot', async () => {
+  test('shows its buyer that it was cancelled, but not why, nor where we keep the lot', async () => {
     const buyer = await town.party('external', 'Oak');
     const lot = await load(10);
     const sale = await sell(town, buyer, { lot });
     await cancel(town, sale);
     const olga = await town.representative(buyer, 'Olga');
     const { lines, cancellation } = await read(sale, olga);
-    expect(cancellation).toMatchObject(WHY);
+    expect(cancellation).toMatchObject({ reason: null });
     expect(await town.reads(olga, `/transfers/${lines[0]!.key}`)).toMatchObject({ state: 'cancelled', accepted: null });
     for (const path of [`/movements?lot=${lot}`, `/lots/${lot}/epcis`, '/events']) {
       const text = await (await fetch(town.url + path, { headers: { authorization: `Bearer ${olga.token}` } })).text();
@@ -258,7 +258,7 @@ describe('cancelling', () => {
     await town.refuses('NotSoldFromStock', town.kim, `POST ${await sell(town, birch, { lot })}/cancellation`, WHY);
   });
 
-  test('on the pages names a later count, strikes the sale through, and enters it again', async () => {
+  test('on the pages keeps a later count, strikes the sale through, and enters it again', async () => {
     const material = await town.material('Tins');
     const heap = await load(300, material, { occurredAt: town.ago(5 * DAY) });
     await sell(town, beech, { lot: await load(1, material), price: brl('1.5') });
@@ -267,12 +267,11 @@ describe('cancelling', () => {
     const sale = `/sales/${await town.makes(town.kim, 'POST /sales', { to: birch, lines, occurredAt })}`;
     await town.passes({ days: 1 });
     await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(101) }] });
-    expect(await textOf(sale)).toMatch(/Cancel this sale.*East yard was counted on/);
 
     await kim.send(`${sale}/cancellation`, WHY);
     expect(await textOf('/', lee)).toContain('Kim asks you to confirm that a sale to Birch is cancelled');
     const asked = await lee.open(sale);
-    expect(asked.text).toMatch(/Should this sale be cancelled\?.*Wrong buyer.*East yard was counted on/);
+    expect(asked.text).toMatch(/Should this sale be cancelled\?.*Wrong buyer/);
     await lee.send(/action="([^"]*confirmation)"/.exec(asked.html)![1]!);
 
     const list = await kim.open(`/sales?material=${material}`);

@@ -51,7 +51,7 @@ export function describeOrigin(visit: Visit, row: LotRow, intake: LinkRow | unde
   const source = isMixed ? severalLoads : provenance;
   return [
     // Omit the place if it has the same name as the facility that holds the lot.
-    amount !== '0' && location !== visit.nameOf(custodian) && lot.place({ place: location }),
+    amount !== '0' && location !== '' && location !== visit.nameOf(custodian) && lot.place({ place: location }),
     source && lot.from({ source }),
     isOneLoad && lot.measured({ method, day: say.day(intake.at) }),
     isOneLoad && model !== 'segregated' && lot.kept[model],

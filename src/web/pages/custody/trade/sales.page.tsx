@@ -16,7 +16,7 @@ import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../lots/naming.ts';
 import { basesFor, sumMoney } from '#custody/trade/price.ts';
 import type { SaleLine, SalesFilter, SalesTables } from '#custody/trade/sales.queries.ts';
-import { sumSales, sumValues, type MaterialTotal, type SalesTotals } from '#custody/trade/totals.ts';
+import { sumSales, sumValuesKept, type MaterialTotal, type SalesTotals } from '#custody/trade/totals.ts';
 import { describeCancellation } from './cancellation.tsx';
 import { isSold } from './lines.tsx';
 import { describeGoods } from './offers.ts';
@@ -109,16 +109,21 @@ function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: 
       </ListItem>
     );
   }
+  const returned = lines
+    .filter((one) => one.returned !== '0')
+    .map((one) => describeLine({ ...one, amount: one.returned }));
+  const priceless = returned.length > 0 ? '' : trade.price[dealOf(lines) === 'given' ? 'gift' : 'none'];
   const detail = (
     <>
       {goods}
+      {returned.length > 0 && ` · ${trade.columns.returned}: ${say.list(returned)}`}
       {last.enteredOn > last.day && ` · ${breaches.enteredOn({ day: say.day(say.noonOn(last.enteredOn)) })}`}{' '}
       {lines.some(({ broke }) => broke.length > 0) && <Badge tone="alarm">{breaches.labels.breach}</Badge>}
     </>
   );
   return (
     <ListItem href={href} title={title} detail={detail}>
-      <span>{formatMoney(visit, ...sumValues(lines)) || trade.price[dealOf(lines) === 'given' ? 'gift' : 'none']}</span>
+      <span>{formatMoney(visit, ...sumValuesKept(lines)) || priceless}</span>
     </ListItem>
   );
 }

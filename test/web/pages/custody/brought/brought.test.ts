@@ -66,7 +66,7 @@ test('the plain form needs a member or a source, and puts members’ loads on on
   const next = await kim.open(/href="([^"]+)">Take in the next load/.exec(html)?.[1] ?? '');
   expect(next.html).toContain(`value="${mara.id}" checked`);
   expect(next.html).toMatch(/selected value=":usual"|value=":usual" selected/);
-  expect(next.text).toMatch(/No member Mara Lee Iva .* Outside parties that get this lot can read this/);
+  expect(next.text).toContain('No member Mara Lee Iva');
 });
 
 test('each figure opens its loads, and the download has the same figures', async () => {

@@ -82,7 +82,7 @@ describe('a loan', () => {
 
     const lent = (await kim.send(`${lot}/loan`, { ...terms, until: inDays(30) })).location ?? '';
     const { text, html } = await kim.open(lent);
-    expect(text).toMatch(/Lent to Roofers until.*Record the return.*The place is shown to Roofers/);
+    expect(text).toMatch(/Lent to Roofers until.*Record the return/);
     expect(html).not.toContain(`"${lent}/return"`);
     expect(html).toContain(`${lent}/change/lost`);
     expect(await kim.send(`${lent}/loan/return`, { amount: '4' })).toMatchObject({

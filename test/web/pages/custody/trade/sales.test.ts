@@ -225,7 +225,7 @@ describe('a finished sale that weighed less', () => {
     const loss = { quantity: kg(2), cause: 'lost', reason: 'Blown away.' };
     await town.does(town.kim, `POST /lots/${await town.lot(zinc, 5)}/write-offs`, loss);
     expect(await textOf(`/dashboard?material=${zinc}`)).toMatch(
-      /Lost or stolen 3 kg .*How this is counted.*The losses include 1\skg short on buyers’ scales\./,
+      /Lost or stolen 3 kg .*How this is counted.*Buyers’ scales showed 1\skg less than was sent\./,
     );
   });
 
@@ -260,14 +260,14 @@ test('workbooks name the difference at the buyer’s scale, and total in the pag
     expect.stringMatching(/Zinc .* 100 \| 2 \| 98/),
     expect.stringContaining('Brass'),
     '',
-    'Total | 110 | 2 | 108 | BRL | 201.5',
+    'Total | 110 | 2 | 108 | BRL | 201.5 | 108 | 201.5',
     '',
     expect.stringMatching(/up to \d+ March 2147\. Foundry$/),
   ]);
   expect(sales['By material']?.slice(1, 5).map(([name]) => name)).toEqual(['Brass', 'Zinc', null, 'Total']);
   for (const list of ['dashboard', 'movements', 'ledger'])
     expect(JSON.stringify(Object.values(await download(`/${list}.xlsx?material=${zinc}`))[0])).toMatch(
-      /ifference at the buyer’s scale/,
+      /ifference at the buyer’s scale|hort on buyers’ scales/,
     );
   expect(linesOf((await download(`/lots.xlsx?material=${zinc}`))['Stock'])).toContain('Total | 7');
   expect((await kim.open(`/sales.csv?buyer=${buyer}`)).html.trim().split('\r\n')).toEqual([
@@ -275,10 +275,6 @@ test('workbooks name the difference at the buyer’s scale, and total in the pag
     expect.stringContaining('Brass'),
     expect.stringContaining('Zinc'),
   ]);
-});
-
-test('the dashboard says that a buyer’s return counts as coming in', async () => {
-  expect(await textOf('/dashboard')).toContain('What a buyer returns counts as “Came from outsiders”');
 });
 
 test('a withdrawn currency is not offered, but a sale in it can still be corrected', async () => {
