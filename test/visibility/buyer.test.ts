@@ -84,6 +84,28 @@ beforeAll(async () => {
   await does(kim, `POST /lots/${second}/splits`, { parts: [kg(10)] });
   await does(kim, `POST /lots/${second}/write-offs`, { cause: 'lost', quantity: kg(1), reason: ours('writeoff') });
 
+  await does(kim, `POST /lots/${second}/finds`, { quantity: kg(1), reason: ours('find') });
+  await does(kim, 'POST /counts', { place: other, lots: [{ lot: second, quantity: kg(279) }] });
+
+  // She asks for a lot and borrows it. Our loom works up another that she owns.
+  const lent = await takeIn();
+  await does(rana, 'POST /requests', { party: meridian, lot: lent, purpose: hers('purpose') });
+  const { id: loan } = await does(kim, `POST /lots/${lent}/offers`, {
+    to: meridian,
+    passes: 'custody',
+    loan: { until: town.in({ days: 9 }).slice(0, 10) },
+  });
+  await does(rana, `POST /lots/${lent}/offers/${loan}/acceptance`);
+  const { loom } = town;
+  await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
+  const input = await takeIn();
+  await does(rana, `POST ${await offers(kim, input, meridian, OWN)}/acceptance`);
+  await does(kim, `POST ${await offers(rana, input, loom, 'custody')}/acceptance`);
+  const outputs = [{ material: await town.material('Wire'), quantity: kg(200) }];
+  const { id: run } = await does(kim, 'POST /runs', { facility: loom, inputs: [{ lot: input }], outputs });
+  await does(lee, `POST /runs/${run}/review`, { note: ours('review') });
+  await does(kim, `POST /runs/${run}/cancellation`, { reason: ours('run') });
+
   // A lot and a container are on offer to her.
   await offers(kim, await takeIn(), meridian, 'custody');
   const { id: container } = await does(kim, 'POST /containers', { name: hers('crate'), place, lots: [await takeIn()] });
@@ -132,7 +154,8 @@ test('no answer to her commands, no feed, route, download or proof has a word of
   const reads = Object.keys(paths).filter(
     (path) => paths[path]!.get && path !== '/feed' && path.split('{').length <= 2,
   );
-  const isOfCustody = /^\/(lots|transfers|sales|containers|corrections|cases|parties|places|counts|heaps)\//;
+  const isOfCustody =
+    /^\/(lots|transfers|sales|containers|corrections|cases|parties|places|counts|heaps|runs|loans|requests)\//;
   for (const path of reads) {
     const filled = path.includes('{')
       ? [...ids].flatMap((id) => (isOfCustody.test(path) ? path.replace(/\{\w+\}/, id) : []))
@@ -140,12 +163,17 @@ test('no answer to her commands, no feed, route, download or proof has a word of
     for (const one of filled) note(one, await readAsProgram(one));
   }
   expect(listLeaks()).toEqual([]);
-  expect([...new Set(found.values())].toSorted()).toEqual(['answer', 'crate', 'dispute', 'wet'].map(hers));
+  expect([...new Set(found.values())].toSorted()).toEqual(['answer', 'crate', 'dispute', 'purpose', 'wet'].map(hers));
 }, 300_000);
 
 test('nor does any page that she can reach, or any case file', async () => {
   const rana = await browserOf(town.service, town.rana.id);
-  const starts = [...ids].flatMap((id) => [`/lots/${id}`, `/case-files/lot/${id}`, `/transfers/${id}/arrival`]);
+  const starts = [...ids].flatMap((id) => [
+    `/lots/${id}`,
+    `/case-files/lot/${id}`,
+    `/transfers/${id}/arrival`,
+    `/runs/${id}`,
+  ]);
   const paths = new Set(['/', '/my-page', '/record', '/movements', cancelled, ...starts]);
   const isWorthIt =
     /^\/(?!docs|assets|sign-|history|clock|feed|proposals|charter|stories|network)(?!.*(asOf|language|lang)=)/;

@@ -7,6 +7,7 @@ import { unexplainedMassOf, type Recipe } from './balance.ts';
 import { facilityFold, type Facility } from '../lot-state/facility.ts';
 import type { ProductionTables } from './production.view.ts';
 import { whoMaySeeRun, type Figures, type RunFields, type RunCorrection } from './recording/run.ts';
+import { readsNotesOf } from '../material-custody/redacting.ts';
 
 export interface FacilityShown extends Facility {
   readonly facility: string;
@@ -47,7 +48,7 @@ export interface RunShown extends RunFields, Figures {
 
 type RunRow = NonNullable<ReturnType<ProductionTables['run']['get']>>;
 
-function toRunShown(row: RunRow): RunShown {
+function toRunShown(viewer: Viewer, row: RunRow): RunShown {
   const { key: run, facility, owner, at, by, state, inputs, outputs, losses, recipe, waiting } = row;
   const figures = { state, inputs, outputs, losses };
   return {
@@ -59,13 +60,13 @@ function toRunShown(row: RunRow): RunShown {
     ...figures,
     unexplained: unexplainedMassOf(figures),
     ...(recipe ? { recipe } : {}),
-    ...(waiting ? { waiting } : {}),
+    ...(waiting ? { waiting: readsNotesOf(viewer, waiting.by) ? waiting : { ...waiting, reason: '' } } : {}),
   };
 }
 
 export function runById(tables: ProductionTables, viewer: Viewer, run: string): RunShown | undefined {
   const row = tables.run.get(run);
-  return row && maySee(viewer, whoMaySeeRun(row)) ? toRunShown(row) : undefined;
+  return row && maySee(viewer, whoMaySeeRun(row)) ? toRunShown(viewer, row) : undefined;
 }
 
 type RunFilter = { readonly facility: string } | { readonly needsSecond: true };
@@ -80,5 +81,5 @@ export function listVisibleRuns(
   const found = readVisiblePage<RunRow>(viewer, whoMaySeeRun, (later) =>
     tables.run.list({ where, order: 'newest', ...toPageOptions(page, later) }),
   );
-  return { ...found, rows: found.rows.map(toRunShown) };
+  return { ...found, rows: found.rows.map((row) => toRunShown(viewer, row)) };
 }

@@ -78,7 +78,7 @@ const figures = {
 
 const correction = objectOf<RunCorrection>({
   correction: text('The correction’s id.'),
-  reason: text('What was wrong.'),
+  reason: text('What was wrong. Empty for outside parties.'),
   ...figures,
 });
 

@@ -64,10 +64,10 @@ export const whoMaySeeRun = ({ facility, owner }: Omit<RunFields, 'run'>) => mem
 
 export const runEvents = describeEvents<RunEvent>({
   RunRecorded: { wire: 'custody.run-recorded.v1', visibility: whoMaySeeRun },
-  RunReviewed: { wire: 'custody.run-reviewed.v1', visibility: whoMaySeeRun },
-  RunCorrectionProposed: { wire: 'custody.run-correction-proposed.v1', visibility: whoMaySeeRun },
+  RunReviewed: { wire: 'custody.run-reviewed.v1', visibility: whoMaySeeRun, internal: ['note'] },
+  RunCorrectionProposed: { wire: 'custody.run-correction-proposed.v1', visibility: whoMaySeeRun, internal: ['reason'] },
   RunCorrectionDropped: { wire: 'custody.run-correction-dropped.v1', visibility: whoMaySeeRun },
-  RunCorrected: { wire: 'custody.run-corrected.v1', visibility: whoMaySeeRun },
+  RunCorrected: { wire: 'custody.run-corrected.v1', visibility: whoMaySeeRun, internal: ['reason'] },
 });
 
 export interface Run extends RunFields, Figures {

@@ -23,6 +23,7 @@ import { describeAmounts, MassBar, materialName, type ProductionPageProps } from
 import { formatLotName } from '#web/pages/custody/lots/naming.ts';
 import { Headline } from '#web/kit/headline.tsx';
 import { InPublishedReport } from '#web/kit/published.tsx';
+import { readsNotesOf } from '#custody/material-custody/redacting.ts';
 
 export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
@@ -116,7 +117,12 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
       title={waiting.state === 'struck-out' ? words.strikeWaits : words.waits}
     >
       <p>
-        {visit.name(waiting.by)}: <q>{waiting.reason}</q>
+        {visit.name(waiting.by)}
+        {waiting.reason && (
+          <>
+            : <q>{waiting.reason}</q>
+          </>
+        )}
       </p>
       {changes.map(([name, before, after]) => (
         <p>
@@ -187,7 +193,7 @@ function RunHistory({ visit, run: { run }, tables }: RunPageProps) {
           <li>
             <b>{acts[type]}</b>
             {visit.name(by)}, <a href={`/runs/${run}?asOf=${since}`}>{visit.say.dayAndTime(at)}</a>
-            {note !== null && (
+            {note !== null && readsNotesOf(visit.viewer, by) && (
               <p>
                 <q>{note}</q>
               </p>
