@@ -29,7 +29,7 @@ inBrowser('an attachment', (browser) => {
 
   test('survives a slow upload and a refused form, and is shown upright without its GPS position', async () => {
     const page = await reporting('x'.repeat(10_001));
-    await page.getByText('every member can download the original').waitFor();
+    await page.getByText('The file is sent as soon as you choose it').waitFor();
     const photo = withPosition(
       await page.screenshot({ type: 'jpeg', scale: 'css', clip: { x: 0, y: 0, width: 300, height: 200 } }),
     );
@@ -49,7 +49,9 @@ inBrowser('an attachment', (browser) => {
     expect(await picture.evaluate(size)).toEqual([200, 300]);
     const path = (await picture.getAttribute('src')) ?? '';
     expect(String((await town.zara.reads(path)).body)).not.toContain(POSITION);
-    expect(String((await town.zara.reads(path.replace('/picture', ''))).body)).toContain(POSITION);
+    const file = path.replace('/picture', '');
+    expect(String((await town.zara.reads(file)).body)).not.toContain(POSITION);
+    expect(String((await town.oren.reads(file)).body)).toContain(POSITION);
   });
 
   test('that is a photo is shown as soon as it is chosen, until it is removed', async () => {
@@ -91,7 +93,7 @@ inBrowser('an attachment', (browser) => {
     await report.getByRole('link', { name: 'Add evidence' }).click();
     await choose(page, 'fence.heic', Buffer.from('ftypheic'));
     await press(page, 'Add to the report');
-    await report.getByText('This is the original file, which may reveal where it was made.').waitFor();
+    await report.locator('.evidence a').first().waitFor();
     expect(await report.locator('.report .evidence img').count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });

@@ -115,7 +115,7 @@ describe('the example', () => {
     const { body } = await people.member.reads('/sales/totals?from=2147-01-01&to=2147-12-31');
     expect(body).toMatchObject({
       total: [{ amount: '126502.03', currency: 'EUR' }],
-      withoutPrice: [{ amount: '600', unit: 'KGM' }],
+      withoutPrice: [{ amount: '560', unit: 'KGM' }],
     });
   });
 

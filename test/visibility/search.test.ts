@@ -192,7 +192,7 @@ async function expectNoTrace(reader: string, word: string, more = ''): Promise<v
 describe('while decisions are public', () => {
   testReaders({
     visitor: marks(PUBLIC, DECISIONS),
-    outsider: marks(PUBLIC, DECISIONS, 'depot offered'),
+    outsider: marks(PUBLIC, DECISIONS, 'depot'),
     resigned: marks(PUBLIC, DECISIONS),
     suspended: marks(PUBLIC, DECISIONS, 'person'),
     member: marks(PUBLIC, DECISIONS, INTERNAL),
@@ -362,7 +362,7 @@ describe('while decisions are kept to members', () => {
 
   testReaders({
     visitor: marks(PUBLIC),
-    outsider: marks(PUBLIC, 'ally depot offered'),
+    outsider: marks(PUBLIC, 'ally depot'),
     resigned: marks(PUBLIC),
     expelled: marks(PUBLIC, 'decided'),
     suspended: marks(PUBLIC, DECISIONS, 'person'),

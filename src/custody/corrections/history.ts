@@ -4,7 +4,6 @@ import { add, instantOf, negated, subtract, type Fold, type Instant, type Quanti
 import type { Load } from '#runtime';
 import {
   lotStream,
-  saleStream,
   type Arrival,
   type ClauseInForce,
   type FreedRation,
@@ -13,8 +12,7 @@ import {
 } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import type { Booking, Cause } from '../lot-state/movement.events.ts';
-
-type Acceptance = Extract<AnyLotEvent, { type: 'OfferAccepted' }>;
+import { statesEqualWeight } from '../lot-state/buyers-weight.ts';
 
 interface StepHeader {
   readonly lot: LotId;
@@ -87,12 +85,6 @@ interface History {
 
 /** The log position of the entry that a step corrects or, if it corrects none, its own. */
 const entryPositionOf = (step: Step): number => ('corrects' in step ? step.corrects : undefined) ?? step.position;
-
-/** Older acceptances lack `isStated`. Only those of a whole sale never carried a prefilled amount. */
-export function statesEqualWeight({ data: { arrival, passes }, stream }: Recorded<Acceptance>): boolean {
-  if (!arrival || arrival.difference || passes === 'custody') return false;
-  return arrival.isStated ?? stream.startsWith(saleStream(''));
-}
 
 function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
   const { type, data, position, time, actor } = event;

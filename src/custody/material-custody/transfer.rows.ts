@@ -10,7 +10,7 @@ import type { Booking } from '../lot-state/movement.events.ts';
 import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
-import { isEnteredForReceiver, readBuyersWeight } from '../handovers/buyers-weight.ts';
+import { isEnteredForReceiver, readBuyersWeight } from '../lot-state/buyers-weight.ts';
 
 export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed', 'cancelled'] as const;
 export type TransferState = (typeof TRANSFER_STATES)[number];

@@ -11,7 +11,7 @@ import type { TransferState } from '../material-custody/transfer.rows.ts';
 import { addToLine, followEarlierEntry, recordChange, changeLine } from './change.rows.ts';
 import type { SaleEvent } from './sale.events.ts';
 import { salesTables, type LastPrice, type SalesRows as Rows } from './sales.tables.ts';
-import { isEnteredForReceiver, readBuyersWeight } from '../handovers/buyers-weight.ts';
+import { isEnteredForReceiver, readBuyersWeight } from '../lot-state/buyers-weight.ts';
 import type { LedgerEvent } from '../ledger/entries.ts';
 import { followReturns } from '../ledger/returns.rows.ts';
 

@@ -1,9 +1,14 @@
 // What the receiver's own scale showed. Keepers can correct what arrived, but that never becomes her weight.
 import { convert, type Recorded, type Unit } from '#kernel';
-import { statesEqualWeight } from '../corrections/history.ts';
-import type { LotEvent } from '../lot-state/lot.events.ts';
+import { saleStream, type LotEvent } from './lot.events.ts';
 
 type Acceptance = Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>;
+
+/** Older acceptances lack `isStated`. Only those of a whole sale never carried a prefilled amount. */
+export function statesEqualWeight({ data: { arrival, passes }, stream }: Acceptance): boolean {
+  if (!arrival || arrival.difference || passes === 'custody') return false;
+  return arrival.isStated ?? stream.startsWith(saleStream(''));
+}
 
 /** Null if she accepted the load without a weight of her own. */
 export function readBuyersWeight(event: Acceptance, unit: Unit): string | null {
