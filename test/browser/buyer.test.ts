@@ -83,7 +83,7 @@ inBrowser('a buyer with an account', (browser) => {
     async function correctWeight(keeper: Page, second: Page, weight: string) {
       await keeper.goto(sale);
       await keeper.getByText('Enter the buyer’s weights, or change prices').click();
-      await keeper.getByLabel(/^Buyer’s scale/).fill(weight);
+      await keeper.getByLabel(/^Corrected to/).fill(weight);
       await submit(keeper, 'Record weights and prices');
       await second.goto(sale);
       await submit(second, 'Confirm');

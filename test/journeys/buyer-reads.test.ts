@@ -79,17 +79,19 @@ describe('a weight that keepers correct', () => {
     await correct({ arrived: kg(495) });
     for (const path of [sale, `${sale}/note`])
       expect(await textOf(bea, path)).toMatch(new RegExp(`Buyer’s scale Corrected to .* 500 kg ${hers} kg 495 kg`));
-    expect(await textOf(bea, sale)).toContain('Difference: 5 kg less');
+    expect(/Difference[^:]*: \d+ kg less/.exec(await textOf(bea, sale))?.[0]).toBe(
+      hers === 470 ? 'Difference at the buyer’s scale: 30 kg less' : undefined,
+    );
     await correct({ arrived: kg(hers) });
     expect(await textOf(bea, `${sale}/note`)).not.toContain('Corrected to');
   });
 
-  test('is not called a difference at her scale on the handover’s page', async () => {
+  test('leaves the difference at her scale as it was on the handover’s page', async () => {
     const { bea, sale, correct } = await buy('Damson', 470);
     const [handover = ''] = /\/transfers\/[^"]+\/arrival/.exec((await pageOf(bea, sale)).html) ?? [];
     expect(await textOf(bea, handover)).toContain('Difference at the buyer’s scale 30 kg');
     await correct({ arrived: kg(495) });
-    expect(await textOf(bea, handover)).toMatch(/^(?!.*buyer’s scale).*Difference 5 kg.*accepted 470 kg/);
+    expect(await textOf(bea, handover)).toMatch(/buyer’s scale 30 kg.*by \+25 kg.*accepted 470 kg/);
   });
 
   test('is not her scale’s either if she accepted without weighing', async () => {
@@ -127,14 +129,14 @@ describe('the form for asking', () => {
     expect(await textOf(bea, '/requests/new')).toContain('“not-elm”');
   });
 
-  test('offers what is in stock, and says of the rest that there is none', async () => {
+  test('tells an outsider nothing of what is in stock', async () => {
     await town.lot(await town.material('Felt'), 5);
     await town.material('Jute');
     const lot = await town.lot(await town.material('Hemp'), 5);
     await town.does(town.kim, 'POST /sales', { to: await town.party('external', 'Fir'), lines: [{ lot }] });
     const [form, offered] = (await textOf(town.rana, '/requests/new')).split('What you can ask for');
-    expect(offered).toMatch(/^(?!.*(Jute|Hemp)).*Felt/);
-    expect(form).toMatch(/Felt (?!\().*Hemp \(out of stock\).*Jute \(out of stock\)/);
+    expect(offered).toMatch(/Felt.*Hemp.*Jute/);
+    expect(form).not.toContain('out of stock');
   });
 });
 

@@ -143,10 +143,10 @@ describe('a count stands when an earlier sale is cancelled', () => {
   });
 
   test('and it is refused while that count waits for a second person', async () => {
-    const lot = await takeIn(await town.material('Steel'), 500);
-    const sale = await sell(town, dealer, { lot, quantity: kg(200) });
+    const lot = await takeIn(await town.material('Steel'), 5000);
+    const sale = await sell(town, dealer, { lot, quantity: kg(2000) });
     await town.passes({ hours: 1 });
-    await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot, quantity: kg(500) }] });
+    await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot, quantity: kg(5000) }] });
     await town.refuses('CountWaits', town.kim, `POST ${sale}/cancellation`, { reason: 'No truck' });
   });
 

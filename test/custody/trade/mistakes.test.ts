@@ -281,16 +281,16 @@ describe('cancelling', () => {
     expect(await textOf(`/lots/${heap}/sale`)).toContain('Last time: R$1.50 per kg');
 
     const { html } = await kim.send('/sales/new', hiddenFields((await kim.open(sale)).html, '/sales/new'));
-    const { lot, day } = (await read(sale)).lines[0]!;
+    const { day } = (await read(sale)).lines[0]!;
     const valueOf = (name: string) => new RegExp(`name="${name}"[^>]* value="([^"]*)"`).exec(html)![1]!;
     const typed = {
       to: beech,
       currency: 'BRL',
       when: valueOf('when'),
-      ...lineFields(lot, { price: valueOf(`lines.${lot}.price`) }),
+      ...lineFields(heap, { amount: valueOf(`lines.${heap}.amount`), price: valueOf(`lines.${heap}.price`) }),
     };
     expect(await read((await kim.send('/sales', typed)).location!)).toMatchObject({
-      lines: [{ lot, day, to: beech, value: { amount: '250.00' } }],
+      lines: [{ day, to: beech, value: { amount: '250.00' } }],
     });
     expect(await textOf(sale)).not.toContain('Enter it again');
   });

@@ -83,11 +83,16 @@ export function toLineFields(
 }
 
 /** Opens the form for selling, with the lines that can still be sold. It is posted, to keep prices out of the address. */
-export function EnterAgainButton({ visit, custody, breach, lines: all }: SaleProps) {
+export function EnterAgainButton({ visit, sales, custody, breach, lines: all }: SaleProps) {
+  const isEnteredAgain = ({ day, material, sent }: SaleLine): boolean =>
+    [...sales.line.scan({ month: day.slice(0, 7) })].some(
+      (one) => one.state === 'accepted' && one.day === day && one.material === material && one.sent === sent,
+    );
   // After a count, a line is back in its heap.
   const lines = all.filter(isCancelled).flatMap((line) => {
     const own = findLotUnchecked(custody, line.lot);
     const row = own && followMerges(custody, own);
+    if (row !== own && isEnteredAgain(line)) return [];
     return row?.owner === line.owner && listBuyers(visit, row) ? { ...line, lot: row.key, isInHeap: row !== own } : [];
   });
   const amounts = [...Map.groupBy(lines, ({ lot }) => lot)].flatMap(([lot, some]) => {

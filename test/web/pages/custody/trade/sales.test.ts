@@ -271,7 +271,7 @@ test('workbooks name the difference at the buyer’s scale, and total in the pag
     );
   expect(linesOf((await download(`/lots.xlsx?material=${zinc}`))['Stock'])).toContain('Total | 7');
   expect((await kim.open(`/sales.csv?buyer=${buyer}`)).html.trim().split('\r\n')).toEqual([
-    'Date,Reference,Seller,Buyer,To a member,Material,Waste code,Lot,Sent (kg),Amount (kg),Price,The price is,Currency,Value,Came back (kg)',
+    'Date,Reference,Seller,Buyer,To a member,Material,Waste code,Lot,Sent (kg),Amount (kg),Price,The price is,Currency,Value,Came back (kg),Kept (kg),Value of what was kept',
     expect.stringContaining('Brass'),
     expect.stringContaining('Zinc'),
   ]);

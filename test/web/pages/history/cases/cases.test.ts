@@ -97,7 +97,7 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   );
   expect((await kim.open(`/lots/${named.lot}`)).text).toContain('Sale of glass: 90 kg instead of 100 kg');
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain(
-    'Accepted 90 kg Refused 0 kg Difference 10 kg',
+    'Accepted 90 kg Refused 0 kg Difference at the buyer’s scale 0 kg Keepers corrected the amount afterwards, by −10 kg',
   );
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
@@ -175,7 +175,7 @@ describe('the case file of a disputed handover', () => {
 
   test('has a correction that the stock explains as a shortfall, and as less sold', async () => {
     expect((await mara.open(`/stock/changes?material=${material}`)).text).toMatch(
-      /Changes what went to Meridian .* \+10 kg .* Difference at the buyer’s scale .* −10 kg/,
+      /Changes what went to Meridian .* \+10 kg .* Short on arrival \(correction\) .* −10 kg/,
     );
   });
 
