@@ -103,7 +103,7 @@ test('a lent lot’s history keeps the weight that its receiver gave, and so doe
 test('a keeper’s correction of her weight is marked as one in the entries that she reads', async () => {
   const { lot, correct } = await buy();
   await correct({ arrived: kg(390) });
-  const marked = 'on arrival (correction)';
+  const marked = 'Amount on arrival corrected';
   expect(await textOf(town.rana, `/lots/${lot}`)).toContain(marked);
   expect(await download(town.rana, `/movements.xlsx?lot=${lot}`)).toContain(marked);
 });

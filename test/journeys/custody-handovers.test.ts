@@ -156,29 +156,18 @@ test('sold material leaves our yard, and the stock says who has it', async () =>
   );
 });
 
-test('whoever chooses a place for an outsider’s load is told that the outsider will see it', async () => {
+test('an outsider does not learn where her load was put', async () => {
   const { kim, rana, meridian, community, place } = town;
   const theirs = () => town.lot(glass, 10, { owner: meridian, custodian: meridian });
   const back = { to: community, passes: 'ownership-and-custody' };
   const transfer = await town.makes(rana, `POST /lots/${await theirs()}/offers`, back);
-  const depot = await town.makes(rana, 'POST /places', { name: 'Depot', party: meridian });
-  const container = await town.makes(rana, 'POST /containers', { name: 'Crate', place: depot, lots: [await theirs()] });
-  await town.does(rana, `POST /containers/${container}/offers`, back);
-  for (const path of [`/transfers/${transfer}/arrival`, `/containers/${container}`, '/yard'])
-    expect(await page(kim, path)).toContain('The place is shown to Meridian.');
-
-  const dealer = await town.party('external', 'Dealer');
-  const lent = await town.lot(glass, 10, { custodian: dealer });
-  expect(await page(kim, `/lots/${lent}/return`)).toContain('The place is shown to Dealer.');
-  const ours = await offer(await town.lot(glass, 10), { to: town.loom });
-  expect(await page(kim, `/transfers/${ours.transfer}/arrival`)).not.toContain('The place is shown');
-
   await town.does(
     kim,
     `POST /lots/${String((await read(`/transfers/${transfer}`))['lot'])}/offers/${transfer}/acceptance`,
     { place },
   );
-  expect(await town.reads(rana, `/transfers/${transfer}`)).toMatchObject({ place });
+  expect(await town.reads(kim, `/transfers/${transfer}`)).toMatchObject({ place });
+  expect(await town.reads(rana, `/transfers/${transfer}`)).toMatchObject({ place: null });
 });
 
 test('a sale without a purpose is refused with advice to name one, if a clause allocates the material by purpose', async () => {

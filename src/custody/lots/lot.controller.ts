@@ -39,7 +39,7 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotById, findLots, findOurLots, listOverdueLots } from '../material-custody/lots.queries.ts';
+import { lotById, findLots, findOurLots, listOverdueLots, findLotUnchecked } from '../material-custody/lots.queries.ts';
 import { countLotsIfCheap } from '../material-custody/balances.queries.ts';
 import { findActiveHoldOnLot, holdsView } from '../holds/index.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
@@ -278,7 +278,7 @@ export class LotController {
       this.names.createNameAdder(position, viewer, NAMED),
     ]);
     const now = momentOf(at, this.log, this.clock);
-    const isOnHold = findActiveHoldOnLot(holds, row, now) !== undefined;
+    const isOnHold = findActiveHoldOnLot(holds, findLotUnchecked(tables, lot) ?? row, now) !== undefined;
     const permissions = lotPermissionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
     return timeDependentAnswer(position, { ...named(row), may: permissions });
   }

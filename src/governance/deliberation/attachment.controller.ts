@@ -1,7 +1,7 @@
 // Routes for attaching files to a proposal, and for reading them.
 import { Controller, Delete, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { communityRejections, canStripMetadata } from '#community';
+import { communityRejections } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import {
   Acting,
@@ -110,7 +110,7 @@ export class AttachmentController {
     const file = findAttachment(tables, this.readerOf(viewer), proposal, id) ?? notFound('attachment', id);
     void reply.header('biolithic-position', String(position));
     // A film was attached for all members to watch.
-    const isOriginal = viewer.roles.includes('auditor') || !canStripMetadata(file);
+    const isOriginal = viewer.roles.includes('auditor') || file.mediaType.startsWith('video/');
     return this.files.download({ ...file, key: file.hash }, isOriginal, file.name ?? undefined);
   }
 

@@ -27,13 +27,12 @@ test('a young community’s page opens on its days so far, and the API on twelve
   expect(await town.reads(town.mara, '/dashboard')).toMatchObject({ from: '2146-04-01', step: 'month' });
 });
 
-test('a small return gets no column, but its material’s row still adds up', async () => {
-  const lot = await town.lot(await town.material('Gold'), 20);
-  await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: dealer, passes: OWN });
+test('a small gift gets no column, but its material’s row still adds up', async () => {
+  const lot = await town.lot(await town.material('Gold'), 20, { owner: dealer, custodian: dealer });
   await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: town.community, passes: OWN, place: town.place });
   const { html, text } = await open('/dashboard');
   expect(html).not.toMatch(/<th class="n">Came from outsiders|<rect class="received/);
-  expect(text).toContain('Gold 20 kg and 20 kg from outsiders 20 kg 20 kg');
+  expect(text).toContain('Gold 0 and 20 kg from outsiders 0 20 kg');
 });
 
 test('the sparklines of one unit share a scale, on which a small stock can still be seen', async () => {

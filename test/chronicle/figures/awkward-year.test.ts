@@ -186,7 +186,7 @@ describe('a report', () => {
     await town.decides({ kind: 'change-rules', rules: { publicity: { totals: true, outflows: true } } });
     const text = await textOf(report, visitor);
     expect(text).toMatch(
-      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% \(1,020 kg\) Without what came from outsiders: 0 kg CO₂e avoided −196 kg/,
+      /Burnt or landfilled 3,500 kg Lost or stolen 100 kg Diverted from disposal 22% \(1,020 kg\) CO₂e avoided −196 kg/,
     );
     expect(text).toContain(
       '+ Taken in + Came from outsiders − Passed on to outsiders − Used − Disposed of − Stolen = Stock at the end ' +

@@ -75,14 +75,14 @@ describe('over HTTP', () => {
       token === undefined ? {} : { headers: { authorization: `Bearer ${token}` } },
     );
 
-  test('a file is filed under the hash of its content and comes back as it was, as a download', async () => {
+  test('a file is filed under the hash of its content and comes back to its uploader as it was', async () => {
     const bytes = content(50_000);
     const { status, body } = await file(bytes, { type: 'image/JPEG; charset=binary' });
     expect({ status, body }).toEqual({
       status: 200,
       body: { hash: sha256(bytes), size: 50_000, mediaType: 'image/jpeg', position: expect.any(Number) },
     });
-    const found = await read(body.hash, town.oren.token, `?waitFor=${body.position}`);
+    const found = await read(body.hash, mira.token, `?waitFor=${body.position}`);
     expect(Buffer.from(await found.arrayBuffer())).toEqual(bytes);
     expect(Object.fromEntries(found.headers)).toMatchObject({
       'content-type': 'image/jpeg',
@@ -210,7 +210,7 @@ describe('over HTTP', () => {
   });
 
   test('only members can read a file, from the moment it is filed', async () => {
-    const { body } = await file(content());
+    const { body } = await file(content(), { type: 'application/pdf' });
     const at = `?waitFor=${body.position}`;
     expect((await read(body.hash, town.iva.token, at)).status).toBe(200);
     for (const { token } of [apollo, agent, worksAgent]) expect((await read(body.hash, token, at)).status).toBe(404);

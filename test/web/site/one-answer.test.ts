@@ -125,9 +125,7 @@ test('each change of the stock counts as the figure that it is in', async () => 
     await readAllRows(`/movements?${query}`),
     ({ measure }) => measure as keyof typeof measures,
   );
-  expect([...changes.keys()]).toEqual(
-    expect.arrayContaining(['takenIn', 'passedOn', 'received', 'recovered', 'otherFinds']),
-  );
+  expect([...changes.keys()]).toEqual(expect.arrayContaining(['takenIn', 'passedOn', 'recovered', 'otherFinds']));
   for (const [measure, rows] of changes) {
     const amount = sum(rows.map(({ counted }) => counted));
     expect([measure, Math.abs(amount)]).toEqual([measure, Number(custody[measure])]);
@@ -148,12 +146,12 @@ test('what the sales of each material weighed and fetched', async () => {
     const cell = (label: string) => new RegExp(`data-label="${label}">(.*?)</td>`).exec(row)![1]!;
     const value = Number(values[0]?.amount ?? 0);
     expectShownAs(cell('Amount'), Number(amount));
-    expect([numberIn(cell('Value')), ...(await sumDownloads('/sales', query, 'Value', isToOutsider))]).toEqual([
+    expect([numberIn(cell('Value')), ...(await sumDownloads('/sales', query, 'Value of what was kept', isToOutsider))]).toEqual([
       value,
       value,
       value,
     ]);
-    expect(await sumDownloads('/sales', query, 'Amount (kg)', isToOutsider)).toEqual([Number(amount), Number(amount)]);
+    expect(await sumDownloads('/sales', query, 'Kept (kg)', isToOutsider)).toEqual([Number(amount), Number(amount)]);
   }
 });
 

@@ -1,5 +1,12 @@
 // The hold notice on a lot's page: who ordered the hold, and which actions are still allowed.
-import { findActiveHoldOnLot, holdsView, viewerActsFor, type LotRow } from '#custody';
+import {
+  findActiveHoldOnLot,
+  holdsView,
+  viewerActsFor,
+  type LotRow,
+  findLotUnchecked,
+  materialCustodyView,
+} from '#custody';
 import type { Link, LotParts } from '../lots/custody-pages.ts';
 import { changePath } from '../heaps/change.form.ts';
 import { possibleChanges } from '../heaps/possible-changes.ts';
@@ -9,7 +16,9 @@ import { readsCommunity } from '#kernel';
 
 /** Builds the hold notice and action links for a lot's page. Returns undefined if the lot is not on hold. */
 export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
-  const hold = findActiveHoldOnLot(await visit.read(holdsView), lot, visit.now);
+  // A hold is on a place, which an outsider's copy of the lot lacks.
+  const placed = findLotUnchecked(await visit.read(materialCustodyView), lot.key) ?? lot;
+  const hold = findActiveHoldOnLot(await visit.read(holdsView), placed, visit.now);
   if (!hold || lot.mergedInto !== null) return undefined;
   const { holds: words } = visit.words;
   const isHolder = viewerActsFor(visit, lot.custodian, 'transfers');

@@ -2,7 +2,6 @@
 import { coversMaterial } from '#community';
 import {
   partiesBarredFrom,
-  lotById,
   lotPermissionsFor,
   missingConfirmationRoles,
   listRequests,
@@ -12,6 +11,7 @@ import {
   type LotRow,
   type RequestRow,
   type TransferRow,
+  findLotUnchecked,
 } from '#custody';
 import { findActiveHoldOnLot, holdsView } from '#custody/holds';
 import type { GovernanceTables } from '#governance';
@@ -47,7 +47,7 @@ export async function loadLotActions(
   id: string,
 ): Promise<LotActionData | undefined> {
   const { viewer, people, now, isPast, query } = visit;
-  const row = lotById(tables, viewer, id);
+  const row = findLotUnchecked(tables, id);
   const isOnHold = row !== undefined && findActiveHoldOnLot(await visit.read(holdsView), row, now) !== undefined;
   const asking = { viewer, people, governance, now, isOnHold };
   const permissions = isPast || viewer.person === undefined ? undefined : lotPermissionsFor(tables, asking, id);

@@ -4,7 +4,7 @@ import { message } from '#messages';
 export const attachments = {
   title: 'Attached files',
   several: message<{ count: number }>('{count, plural, =1 {1 attached file} other {# attached files}}'),
-  original: 'Original',
+  download: 'Download',
   unnamed: 'A file',
   numbered: message<{ name: string; number: number }>('{name} ({number})'),
   attachedAt: message<{ when: string }>('attached {when}'),

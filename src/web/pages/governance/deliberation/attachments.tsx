@@ -42,7 +42,7 @@ interface ItemProps {
   readonly children?: ComponentChildren;
 }
 
-/** A photo opens without its GPS position, which fails if it is damaged. Every file can be downloaded as it came. */
+/** A photo opens and downloads without its GPS position, which fails if it is damaged. */
 export function AttachmentItem({ visit, file, files, children }: ItemProps) {
   const words = visit.words.attachments;
   const name = attachmentLabelOf(visit, file, files);
@@ -56,7 +56,7 @@ export function AttachmentItem({ visit, file, files, children }: ItemProps) {
         <>
           {' · '}
           <a href={download}>
-            {words.original}
+            {words.download}
             <span class="unseen">: {name}</span>
           </a>
         </>

@@ -94,12 +94,12 @@ test('the text form keeps a file, and the history still has it after it is remov
   );
 });
 
-test('a photo that cannot be cleaned can still be downloaded, and a voter finds several files folded', async () => {
+test('a photo that cannot be cleaned is withheld, and a voter finds several files folded', async () => {
   const { id, at, files } = await proposalWithQuote();
   await atOren.upload(files, new File(['No picture'], 'truck.jpg'));
   const original = `${files}/${attachmentIdOf(id, createHash('sha256').update('No picture').digest('hex'))}`;
-  expect((await atIva.open(at)).html).toContain(`<a href="${original}">Original`);
-  expect((await atIva.open(original)).html).toBe('No picture');
+  expect((await atIva.open(at)).html).toContain(`<a href="${original}">Download`);
+  expect((await atIva.open(original)).status).toBe(422);
   await town.does(town.zara, `POST ${at}/freeze`, { textRevision: 3 });
   await town.passes({ days: 3 });
   expect((await atIva.open(at)).html).toContain('<summary>2 attached files</summary>');
