@@ -146,11 +146,10 @@ test('what the sales of each material weighed and fetched', async () => {
     const cell = (label: string) => new RegExp(`data-label="${label}">(.*?)</td>`).exec(row)![1]!;
     const value = Number(values[0]?.amount ?? 0);
     expectShownAs(cell('Amount'), Number(amount));
-    expect([numberIn(cell('Value')), ...(await sumDownloads('/sales', query, 'Value of what was kept', isToOutsider))]).toEqual([
-      value,
-      value,
-      value,
-    ]);
+    expect([
+      numberIn(cell('Value')),
+      ...(await sumDownloads('/sales', query, 'Value of what was kept', isToOutsider)),
+    ]).toEqual([value, value, value]);
     expect(await sumDownloads('/sales', query, 'Kept (kg)', isToOutsider)).toEqual([Number(amount), Number(amount)]);
   }
 });
