@@ -11,6 +11,7 @@ import {
 } from '#governance/proposals/proposal.commands.ts';
 import { bindingsOf, Feature, valuesProvidedBy } from '#http';
 import { catalogue, features, processes, views } from '#registry.ts';
+import { FORMAT_NOTICED } from '#runtime';
 import { ServiceModule } from '#service.module.ts';
 import { openTown } from '../support/town-builders.ts';
 
@@ -30,7 +31,9 @@ describe('the registry', () => {
       ...Object.keys(process.discharges),
     ]);
     expect(followed.filter((type) => !catalogue.types().includes(type))).toEqual([]);
-    const projected = views.flatMap((view) => Object.keys(view.project)).filter((type) => type !== '*');
+    const projected = views
+      .flatMap((view) => Object.keys(view.project))
+      .filter((type) => type !== '*' && type !== FORMAT_NOTICED);
     expect(projected.filter((type) => !catalogue.types().includes(type))).toEqual([]);
   });
 
