@@ -16,7 +16,7 @@ function recordHandcarts(s: Script): void {
   s.send('kaito', 'POST /proposals', text, { save: { handcart: 'id' } });
   s.send('kaito', 'POST /proposals/{handcart}/submission');
   s.send('kaito', at, { session: '{kitchen-table}', textRevision: 1, votes }, { save: { 'handcart-record': 'id' } });
-  for (const witness of ['zara', 'iva']) s.send(witness, `${at}/confirmation`, { record: '{handcart-record}' });
+  for (const witness of ['zara', 'iva', 'oren']) s.send(witness, `${at}/confirmation`, { record: '{handcart-record}' });
 }
 
 export function planCouncil(s: Script): void {

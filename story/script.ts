@@ -117,13 +117,14 @@ export class Script {
     });
   }
 
-  /** Invites, accepts and admits. */
+  /** Invites and accepts, and two stewards admit. */
   member(name: string, fullName: string, steward: string, roles: readonly string[] = []): void {
     this.send(steward, 'POST /invitations', undefined, {
       save: { [`${name}-invitation`]: 'invitation', [`${name}-code`]: 'code' },
     });
     this.accept(name, fullName);
     this.send(steward, `POST /members/{${name}}/admission`, roles.length > 0 ? { roles } : {});
+    this.send(steward === 'zara' ? 'oren' : 'zara', `POST /members/{${name}}/admission`, {});
   }
 
   accept(name: string, fullName: string): void {

@@ -187,7 +187,7 @@ function recalled(s: Script): void {
   });
   s.send('zara', 'GET /proposals/{watch}/outlook', undefined, { expect: 'CountsNotTold' });
   s.on('2147-12-27T21:00:00Z');
-  s.send(undefined, 'GET /proposals/{watch}', undefined, {
+  s.send('zara', 'GET /proposals/{watch}', undefined, {
     answer: { state: 'failed', certificate: { yes: 24, no: 36 } },
     tell: 'The ballot is secret, as in every vote about a person: 24 to 36. He stays, and from now on two keepers share the watch.',
   });

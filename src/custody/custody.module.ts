@@ -22,10 +22,12 @@ import { RunsModule } from './runs/runs.module.ts';
 import { TicketsModule } from './tickets/tickets.module.ts';
 import { TradeModule } from './trade/trade.module.ts';
 import { TrustModule } from './trust/trust.module.ts';
+import { PaydaysModule } from './paydays/paydays.module.ts';
 
 const features = [
   BreachesModule,
   BroughtModule,
+  PaydaysModule,
   ContainersModule,
   CorrectionsModule,
   CountsModule,

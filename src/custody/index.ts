@@ -1,6 +1,7 @@
 // Custody: materials, lots, and their transfers between parties.
 export * from './breaches/index.ts';
 export * from './brought/index.ts';
+export * from './paydays/index.ts';
 export * from './containers/index.ts';
 export * from './corrections/index.ts';
 export * from './counts/index.ts';

@@ -1,4 +1,4 @@
-// Members bring what they have collected to the scale.
+// Members bring what they have collected to the scale, and are paid by weight.
 import { KEEPERS, MEMBERS } from '../cast.ts';
 import type { Script } from '../script.ts';
 import { kg } from '../stock.ts';
@@ -18,5 +18,10 @@ export function brought(s: Script): void {
       const load = { ...ours, ...where, material, quantity: kg(weight), broughtBy: COLLECTORS[n] };
       s.send(keeper, 'POST /intakes', load, { save: { [`brought-${n}`]: 'id' } });
     }
-  s.send(keeper, 'PUT /lots/{brought-2}/bringer', { member: COLLECTORS[5] });
+  s.send(keeper, 'PUT /lots/{brought-2}/bringer', { member: COLLECTORS[5] }, { save: { 'loads-named': 'position' } });
+  s.send(keeper, 'POST /paydays', {
+    until: '{loads-named}',
+    method: 'weight',
+    share: { amount: '90', currency: 'EUR' },
+  });
 }

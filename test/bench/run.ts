@@ -23,7 +23,7 @@ const BENCHES = new Map<string, () => Promise<{ bench: Bench }>>([
   ['rebuild', () => import('./rebuild.bench.ts')],
   ['record', () => import('./record.bench.ts')],
   ['sales', () => import('./sales.bench.ts')],
-  ['sharing', () => import('./sharing.bench.ts')],
+  ['payday', () => import('./payday.bench.ts')],
   ['startup', () => import('./startup.bench.ts')],
   ['tally', () => import('./tally.bench.ts')],
   ['uploads', () => import('./uploads.bench.ts')],

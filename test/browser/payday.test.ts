@@ -1,4 +1,5 @@
-// A cooperative in Recife, in Brazilian Portuguese on a small phone: from its founding to payday.
+// A cooperative in Recife, in Brazilian Portuguese on a small phone: from its founding to its third payday.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { englishCatalogue } from '#app/english-catalogue.ts';
@@ -37,6 +38,14 @@ async function printedText(page: Page): Promise<string> {
   return text.replaceAll(/\s+/g, ' ');
 }
 
+/** Without pdftotext, the page is read as it would be printed. */
+async function printedSheets(page: Page): Promise<string[]> {
+  if (spawnSync('pdftotext', ['-v']).status !== 0) return (await printedText(page)).split(/(?=Recicla Recife ·)/);
+  const input = await page.pdf({ format: 'A4', preferCSSPageSize: true });
+  const sheets = execFileSync('pdftotext', ['-layout', '-', '-'], { input, encoding: 'utf8' }).split('\f');
+  return sheets.map((sheet) => sheet.replaceAll(/[\s\p{Cf}]+/gu, ' ').trim()).filter(Boolean);
+}
+
 inBrowser('a cooperative of catadores', (browser) => {
   let here: ServiceHere;
   beforeAll(async () => {
@@ -61,7 +70,7 @@ inBrowser('a cooperative of catadores', (browser) => {
     return ana;
   }
 
-  async function weighIn(ana: Page, [member, material, kg]: (typeof LOADS)[number]): Promise<void> {
+  async function weighIn(ana: Page, [member, material, kg]: readonly [string, string, number]): Promise<void> {
     for (const tile of await ana.getByRole('link', { name: 'Dar entrada', exact: true }).all()) await tile.click();
     await ana.getByLabel(pt('The scale shows')).fill(`${String(kg).replace('.', ',')} kg`);
     const known = ana.getByRole('radio', { name: material });
@@ -102,22 +111,24 @@ inBrowser('a cooperative of catadores', (browser) => {
     await submit(ana, pt('Record the sale or gift'));
 
     await ana.goto(`${here.url}/brought`);
-    await follow(ana, pt('Share out an amount'));
+    await follow(ana, pt('Paydays'));
+    await follow(ana, pt('Next payday'));
+    await inspect(ana, 'payday-opening');
+    await follow(ana, pt('No, this is the first payday'));
     await inspect(ana, 'payday-form');
-    await submit(ana, pt('Work out the shares'));
-    await inspect(ana, 'payday-shares');
+    await submit(ana, pt('Record the payday'));
+    await inspect(ana, 'payday-recorded');
     await follow(ana, pt('Statements'));
     await inspect(ana, 'payday-statements');
-    await ana.emulateMedia({ media: 'print' });
-    for (const name of ['Ana', 'Bento', 'Cida']) {
+    const sheets = await printedSheets(ana);
+    expect(sheets).toHaveLength(3);
+    for (const [n, name] of ['Ana', 'Bento', 'Cida'].entries()) {
       const own = LOADS.filter(([member]) => member === name);
-      const sheet = ana.locator('.member-statement', { has: ana.getByRole('heading', { name }) }).locator('.own-share');
-      const text = (await sheet.innerText()).replaceAll(/\s+/g, ' ');
-      expect(text.split('Material')[0]).toContain(reais(fetchedBy(own)));
+      expect(sheets[n]!.match(/Ana|Bento|Cida/g)).toEqual([name]);
+      expect(sheets[n]).toContain(`Valor a receber ${reais(fetchedBy(own))}`);
       for (const load of own)
-        expect(text).toContain(`${load[1]} ${String(load[2]).replace('.', ',')} kg ${reais(fetchedBy([load]))}`);
+        expect(sheets[n]).toContain(`${String(load[2]).replace('.', ',')} kg ${reais(fetchedBy([load]))}`);
     }
-    await ana.emulateMedia({ media: 'screen' });
 
     await ana.goto(`${here.url}/dashboard`);
     await unfold(ana);
@@ -130,6 +141,35 @@ inBrowser('a cooperative of catadores', (browser) => {
     const file = await (await ana.request.get(here.url + href)).body();
     const [rows] = Object.values(await sheetsOf(new Response(new Uint8Array(file))));
     expect(linesOf(rows)).toContain('Latinha | 0.0125 | 0.0125 | 0');
+
+    await ana.goto(`${here.url}/yard`);
+    await weighIn(ana, ['Cida', 'Latinha', 10]);
+    await ana.goto(`${here.url}/sales/new`);
+    await ana.locator('[name=to]').selectOption({ label: 'Ferro-velho do Zé' });
+    const cans = ana.getByRole('group', { name: /^Latinha,/ });
+    await cans.getByRole('checkbox').check();
+    await cans.getByLabel('Preço', { exact: true }).fill('7,50');
+    await submit(ana, pt('Record the sale or gift'));
+    await ana.goto(`${here.url}/paydays/next`);
+    await ana.getByLabel(/^Despesas a reter/).fill('5');
+    await submit(ana, pt('Record the payday'));
+    await inspect(ana, 'payday-costs');
+    await submit(ana, pt('Record the payday'));
+    await sees(ana, /70,00 para um cooperado/);
+
+    await ana.goto(`${here.url}/yard`);
+    await weighIn(ana, ['Bento', 'Papelão', 80]);
+    await ana.goto(`${here.url}/paydays/next`);
+    await ana.getByRole('radio', { name: pt('By the kilograms that each member brought') }).check();
+    await ana.getByLabel(pt('Amount to share')).fill('40');
+    await submit(ana, pt('Work out the amounts'));
+    await inspect(ana, 'payday-by-weight');
+    await submit(ana, pt('Record the payday'));
+    await follow(ana, pt('Statements'));
+    expect(await printedSheets(ana)).toEqual([expect.stringMatching(/Bento .*pelo peso R\$ 40,00 .*Papelão 80 kg/)]);
+    await ana.goto(`${here.url}/paydays`);
+    await inspect(ana, 'payday-list');
+    expect(await ana.getByRole('link', { name: /^Pagamento de/ }).count()).toBe(3);
 
     await ana.goto(`${here.url}/proposals/new?steps=council`);
     await inspect(ana, 'payday-council');

@@ -66,12 +66,9 @@ const PRINTOUTS: readonly { readonly kind: string; readonly path: string; readon
   { kind: 'one alarm label', path: '/incidents/plans?site={place}', of: ['/incidents', { state: 'open' }] },
   { kind: 'a delivery note', path: '/sales/{sale}/note', of: ['/sales'] },
   { kind: 'what members brought', path: '/brought?from=2147-01-01&to=2147-12-31' },
-  { kind: 'the members’ shares', path: '/brought?from=2147-01-01&to=2147-12-31&share=900&currency=EUR&method=weight' },
-  {
-    kind: 'shares by what was sold',
-    path: '/brought?from=2147-01-01&to=2147-12-31&share=900&currency=EUR&method=sold',
-  },
-  { kind: 'the members’ statements', path: '/brought/statements?from=2147-12-01&to=2147-12-31' },
+  { kind: 'a payday', path: '/paydays/{key}', of: ['/paydays'] },
+  { kind: 'a payday’s statements', path: '/paydays/{key}/statements', of: ['/paydays'] },
+  { kind: 'the members’ lists of loads', path: '/brought/statements?from=2147-12-01&to=2147-12-31' },
   { kind: 'the API reference', path: '/docs' },
 ];
 

@@ -28,6 +28,7 @@ import { lots } from '../custody/lots/tour.ts';
 import { movements } from '../custody/movements/tour.ts';
 import { factors } from '../custody/factors/tour.ts';
 import { brought } from '../custody/brought/tour.ts';
+import { paydays } from '../custody/paydays/tour.ts';
 import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
 import { loans } from '../custody/loans/tour.ts';
@@ -122,6 +123,7 @@ export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
   ledger,
   names,
   brought,
+  paydays,
   factors,
   record,
   cases,

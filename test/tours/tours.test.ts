@@ -323,8 +323,6 @@ test('every property of an answer is documented, except event data and what othe
   const components = Object.entries(contract.schemas).flatMap(([name, schema]) => [...openIn(schema, name)]);
   expect([...answers, ...components].toSorted()).toEqual([
     'AcknowledgedEvent data',
-    // Its keys are the materials' codes.
-    'Brought sharing prices',
     'EpcisDocument @context',
     'EpcisDocument epcisBody',
     'ForetoldEvent data',

@@ -13,7 +13,6 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
-  LogReader,
   Paging,
   parsePeriod,
   PeriodQuery,
@@ -31,9 +30,6 @@ import { CorrectBringer } from './bringer.commands.ts';
 import { listLoads, sumBrought } from './brought.queries.ts';
 import { BROUGHT, LOAD, LOAD_PARTIES } from './brought.schemas.ts';
 import { broughtView, CALENDAR } from './brought.view.ts';
-import { shareOut } from './sharing.queries.ts';
-import { parseSharingTerms, SharingQuery } from './sharing.schemas.ts';
-import type { Books } from './sold.ts';
 
 @DocsFrom(Paging, PeriodQuery)
 class LoadListing extends IntersectionType(Paging, PeriodQuery) {
@@ -64,7 +60,6 @@ export class BroughtController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly names: Names,
-    private readonly log: LogReader,
   ) {}
 
   @Get('brought')
@@ -75,21 +70,12 @@ export class BroughtController {
       'Without `from` and `to`, they cover all time.',
   )
   @Answers('Brought', BROUGHT)
-  @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart', 'PriceNeeded')
-  async sums(@Reading() at: Reading, @Listing(SharingQuery) query: SharingQuery, @Viewing() viewer: Viewer) {
+  @Rejects('MembersOnly', 'InvalidDay', 'PeriodEndsBeforeStart')
+  async sums(@Reading() at: Reading, @Listing(PeriodQuery) query: PeriodQuery, @Viewing() viewer: Viewer) {
     const { position, tables, period } = await this.read(at, query, viewer);
-    const terms = parseSharingTerms(query);
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
     const sums = (await runInSteps(sumBrought(tables, period))).map(addNames);
-    if (!terms) return answer(position, { sums });
-    const books: Books = {
-      viewer,
-      position,
-      positionBefore: (time) => Math.min(this.log.positionAt(time - 1), position),
-      read: async (view, asOf) => (await this.views.read(view, { asOf, waitFor: asOf })).tables,
-    };
-    const sharing = await shareOut(books, period, terms);
-    return answer(position, { sums, sharing });
+    return answer(position, { sums });
   }
 
   @Get('brought/loads')

@@ -2,7 +2,6 @@ import { namesSchema } from '#community/directory/names.service.ts';
 import { listOf, objectOf, orNull, rowOf, text, textOrNull, uuid } from '#http';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import { broughtView } from './brought.view.ts';
-import { SHARING } from './sharing.schemas.ts';
 
 export const LOAD_PARTIES = ['member', 'owner', 'by'] as const;
 
@@ -22,7 +21,7 @@ const sum = objectOf({
   names: namesSchema(['member']),
 });
 
-export const BROUGHT = objectOf({ sums: listOf(sum, 'One for each group, material and unit.') }, { sharing: SHARING });
+export const BROUGHT = objectOf({ sums: listOf(sum, 'One for each group, material and unit.') });
 
 export const LOAD = rowOf(
   broughtView.tables.load,
@@ -34,6 +33,7 @@ export const LOAD = rowOf(
     day: 'The day on which it counts, in the community’s time zone.',
     owner: 'Id of its owner when it arrived.',
     by: 'Id of the person who entered it.',
+    position: 'The log position at which it was entered.',
   },
   { names: namesSchema(LOAD_PARTIES) },
 );

@@ -12,10 +12,10 @@ const shared = { group: 'text', member: 'text?', material: 'text', amount: 'text
 
 const tables = {
   /** Keyed by lot. `day` is null if an outside party owned the load, which keeps it out of all lists and sums. */
-  load: temporal({ ...shared, source: 'text', at: 'instant', day: 'text?', owner: 'text', by: 'text' }, [
-    ['day'],
-    ['day', 'group'],
-  ]),
+  load: temporal(
+    { ...shared, source: 'text', at: 'instant', day: 'text?', owner: 'text', by: 'text', position: 'integer' },
+    [['day'], ['day', 'group']],
+  ),
   /** `span` is a day or a month. `source` is the first of its spellings. */
   sum: temporal({ ...shared, source: 'text?', span: 'text', loads: 'integer' }, [['span']]),
   /** The days that have loads, keyed by month. */
@@ -75,7 +75,7 @@ export const broughtView = view<
   CharterEvent | PartyEvent | AnyLotEvent | SourceCorrected | LoadBrought | BringerCorrected
 >()({
   name: 'brought',
-  version: 1,
+  version: 2,
   tables,
   project: {
     CommunityFounded: ({ data: { timeZone } }, rows) => rows.calendar.open(CALENDAR, { timeZone }),
@@ -83,13 +83,13 @@ export const broughtView = view<
       if (kind !== 'facility') rows.outsider.open(party, {});
     },
 
-    LotRegistered({ data, time, actor: by }, rows) {
+    LotRegistered({ data, time, position, actor: by }, rows) {
       if (data.cause !== undefined) return;
       const { lot, material, quantity, owner, provenance: source, occurredAt: at = instantOf(time) } = data;
       const timeZone = rows.calendar.cell(CALENDAR, 'timeZone') ?? 'UTC';
       const day = rows.outsider.current(owner) ? null : countingDayOf(msOf(at), timeZone);
       const from = { group: groupOfSource(source), member: null, source };
-      const load = { ...from, material, ...inBaseUnit(quantity), at, day, owner, by };
+      const load = { ...from, material, ...inBaseUnit(quantity), at, day, owner, by, position };
       rows.load.open(lot, load);
       if (day === null) return;
       addToSums(rows, load, 1);

@@ -5,6 +5,5 @@ import { broughtView } from './brought.view.ts';
 export { broughtView };
 export type { LoadRow } from './brought.view.ts';
 export type { BroughtSum } from './brought.queries.ts';
-export type { SharedAmount } from './sharing.queries.ts';
 
 export const broughtRegistry: Registered = { events: [bringerEvents], views: [broughtView] };

@@ -13,7 +13,7 @@ type LineRow = Read<Tables['line']['columns']>;
 
 export interface SaleLine extends Omit<
   LineRow,
-  'since' | 'offeredAt' | 'isPrivate' | 'isEntered' | 'month' | 'isPricedOrWeighed'
+  'since' | 'offeredAt' | 'sentAt' | 'pricedAt' | 'isPrivate' | 'isEntered' | 'month' | 'isPricedOrWeighed'
 > {
   /** What was accepted, as corrected. */
   readonly amount: string;
@@ -32,10 +32,20 @@ function valueOfKept({ repriced }: SalesTables, line: LineRow, price: Price | nu
   return { ...value, amount: roundProduct([value.amount, kept], decimalsOf(value.currency), priced) };
 }
 
+export function valueLine(tables: SalesTables, row: LineRow, price: Price | null) {
+  const amount = row.state === 'cancelled' ? '0' : subtractAmounts(row.arrived ?? '0', row.refused);
+  const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
+  const kept = row.state === 'accepted' ? subtractAmounts(amount, row.returned) : '0';
+  const valueKept = row.returned === '0' ? value : valueOfKept(tables, row, price, amount, kept);
+  return { amount, price, value: value ?? null, kept, valueKept: valueKept ?? null };
+}
+
 function toSaleLine(tables: SalesTables, row: LineRow, viewer: Viewer): SaleLine {
   const {
     since: _since,
     offeredAt: _offered,
+    sentAt: _sent,
+    pricedAt: _priced,
     isPrivate: _private,
     isEntered: _entered,
     month: _month,
@@ -43,12 +53,8 @@ function toSaleLine(tables: SalesTables, row: LineRow, viewer: Viewer): SaleLine
     ...line
   } = row;
   const price = maySee(viewer, whoMaySeePrice(row)) ? row.price : null;
-  const amount = row.state === 'cancelled' ? '0' : subtractAmounts(row.arrived ?? '0', row.refused);
-  const value = row.state === 'accepted' ? valueAt(price, { amount, unit: row.unit }) : undefined;
   const broke = maySee(viewer, ['community']) ? row.broke : [];
-  const kept = row.state === 'accepted' ? subtractAmounts(amount, row.returned) : '0';
-  const valueKept = row.returned === '0' ? value : valueOfKept(tables, row, price, amount, kept);
-  return { ...line, broke, amount, price, value: value ?? null, kept, valueKept: valueKept ?? null };
+  return { ...line, broke, ...valueLine(tables, row, price) };
 }
 
 const isVisible = (viewer: Viewer, { from, owner, to }: LineRow): boolean =>

@@ -46,6 +46,9 @@ export const salesTables = {
       isPrivate: 'boolean',
       /** The log position of the offer. The delivery note has the names of that moment. */
       offeredAt: 'integer',
+      sentAt: 'instant',
+      /** The log position from which it was both accepted and had a price in money. It decides the line's payday. */
+      pricedAt: 'integer?',
       /** Set once the line counts among our sales. */
       month: 'text?',
       /** The dashboard reads only these lines. */

@@ -41,6 +41,8 @@ function projectOffer(event: Of<'CustodyOffered'>, rows: Rows): void {
   const open = {
     state: 'offered',
     offeredAt: event.position,
+    sentAt: event.data.occurredAt ?? instantOf(event.time),
+    pricedAt: null,
     enteredOn: dayAt(event.time, rows),
     broke: [],
     price: null,
@@ -59,6 +61,11 @@ function projectReturns(event: Recorded<LedgerEvent>, rows: Rows): void {
     const { unit } = inBaseUnit(rows.lot.require(event.data.lot));
     if (transfer) addToLine(rows, transfer, 'returned', { amount, unit });
   }
+}
+
+function notePriced(rows: Rows, transfer: string, position: number): void {
+  const { state, price, pricedAt } = rows.line.require(transfer);
+  if (pricedAt === null && state === 'accepted' && price?.currency) rows.line.change(transfer, { pricedAt: position });
 }
 
 function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
@@ -81,6 +88,7 @@ function projectAcceptance(event: Of<'OfferAccepted'>, rows: Rows): void {
     isEntered: isEnteredForReceiver(to, entered?.for),
     refused: arrival?.refused?.amount ?? '0',
   });
+  notePriced(rows, transfer, event.position);
   rows.entry.open(String(event.position), { transfer });
   if (month !== null && !rows.month.current(month)) rows.month.open(month, {});
 }
@@ -169,7 +177,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 8,
+  version: 9,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -210,6 +218,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       if (proposedBy) recordChange(rows, event, { transfer, proposedBy, formerPrice, price });
       if (proposedBy && !isPrivate) rows.notice.put(sale, { to: event.data.to, at: instantOf(event.time) });
       rows.line.change(transfer, { price, isPrivate, isPricedOrWeighed: true });
+      notePriced(rows, transfer, event.position);
       // What a member asks for their own lot must not become what keepers are offered as our price.
       if (price?.currency === undefined || kind === 'other') return;
       rows.settings.change(SETTINGS, { currency: price.currency });

@@ -15,6 +15,7 @@ export interface EntryGroup {
 const LESSER = [
   'MediaPlaced',
   'LoadBrought',
+  'MemberPaid',
   'LotPacked',
   'LotMoved',
   'LotSplit',

@@ -30,6 +30,7 @@ import { rations, reports } from '#web/pages/custody/limits/texts.ts';
 import { materials } from '#web/pages/custody/lots/texts.ts';
 import { lateEntries } from '#web/pages/custody/movements/texts.ts';
 import { brought } from '#web/pages/custody/brought/texts.ts';
+import { paydays } from '#web/pages/custody/paydays/texts.ts';
 import { names } from '#web/pages/custody/names/texts.ts';
 import { runs } from '#web/pages/custody/runs/texts.ts';
 import { loans } from '#web/pages/custody/loans/texts.ts';
@@ -130,6 +131,7 @@ const textsIn = translatable('', {
     ledger,
     names,
     brought,
+    paydays,
     factors,
     rations,
     reports,

@@ -27,7 +27,6 @@ export const brought: YardTour = {
     const sale = await sell(town, dealer, { lot: sold, price: brl('42', 'line') });
     await does(kim, `POST /lots/${sold}/handovers`, { to: community, passes: OWN, place, quantity: kg(1) });
     await correct(town, sale, { lot: sold, price: brl('40', 'line') });
-    await reads(mara, '/brought?share=40&currency=BRL&method=sold');
-    for (const path of ['/brought', '/brought?share=100&currency=EUR', '/brought/loads']) await reads(mara, path);
+    for (const path of ['/brought', '/brought/loads']) await reads(mara, path);
   },
 };

@@ -23,6 +23,8 @@ import { LotPages } from './lots/lot.controller.ts';
 import { RequestPages } from './lots/requests.controller.ts';
 import { StockPages } from './lots/stock.controller.ts';
 import { materialNameForm, placeNameForm, sourceForm } from './names/name.forms.ts';
+import { openingForm, strikeOutForm } from './paydays/payday.forms.tsx';
+import { PaydayPages } from './paydays/paydays.controller.ts';
 import { SalePages } from './recorded-handovers/return.controller.ts';
 import { FacilityPages } from './runs/facilities/facility.controller.ts';
 import { FacilitySupply } from './runs/facilities/supplying.ts';
@@ -41,6 +43,9 @@ export const custodyPages = {
     BreachPages,
     BroughtPages,
     bringerForm,
+    openingForm,
+    strikeOutForm,
+    PaydayPages,
     ContainerPages,
     CorrectionPages,
     StockCountPages,

@@ -91,7 +91,13 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     covers: ['stock', 'materials', 'labels', 'containers', 'open-matters', 'breaches', 'tares', 'ticket-files'],
     isFor: isKnown,
   },
-  brought: { section: 'materials', path: '/brought', isFor: isMember, content: [any(broughtView, 'bringer')] },
+  brought: {
+    section: 'materials',
+    path: '/brought',
+    covers: ['paydays'],
+    isFor: isMember,
+    content: [any(broughtView, 'bringer')],
+  },
   handovers: {
     section: 'materials',
     path: '/transfers',

@@ -149,7 +149,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       page: 'intake',
       name: 'Weighing in',
       description: 'Take in loads at the yard, one by one or from a weighbridge’s file.',
-      members: ['IntakeController', 'BroughtController', 'TicketFileController'],
+      members: ['IntakeController', 'BroughtController', 'PaydaysController', 'TicketFileController'],
     },
     {
       page: 'counts',

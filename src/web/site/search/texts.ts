@@ -35,7 +35,7 @@ const vocabulary = {
     polls: 'ask question survey',
     charter: 'quorum majority settings',
     stock: 'materials lots inventory',
-    brought: 'statements shares income',
+    brought: 'paydays pay statements shares income',
     handovers: 'sale sell offers delivery transfers',
     loans: 'lend lent borrow borrowed return overdue',
     books: 'ledger balance movements',

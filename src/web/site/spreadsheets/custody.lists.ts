@@ -25,6 +25,7 @@ import { nameByToday } from './naming.ts';
 import { sortRowsByName } from './order.ts';
 import { isOutsider } from '#web/kit/members.ts';
 import { breakDownLoad, statedAmountOf } from '#web/pages/custody/handovers/load.tsx';
+import { PAYDAY_LISTS } from './payday.lists.ts';
 
 /**
  * The columns for a lot's source and weighing ticket. A heap mixes many deliveries, so it has no single source or
@@ -375,6 +376,7 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/flows': { title: 'flows', rowsIn: toFlowRows, columns: flowColumns },
   ...BROUGHT_LISTS,
+  ...PAYDAY_LISTS,
   '/shares': { nested: (make) => [shareColumn(make)] },
   '/yields': {
     nested: (make) => [shareColumn(make), make.materials()],

@@ -8,10 +8,8 @@ import type { Visit } from '#web/visit.ts';
 import { buildHref, materialName } from '../ledger/links.tsx';
 import { materialInSentence } from '../lots/naming.ts';
 import type { LoadFilter } from '#custody/brought/brought.queries.ts';
-import type { SharingTerms } from '#custody/brought/sharing.queries.ts';
 import { sumByUnit } from '#custody/ledger/figures.queries.ts';
 import { materialKey } from '#custody/ledger/figures.ts';
-import { formatPrices } from '#custody/brought/sharing.schemas.ts';
 
 export type Amount = Quantity & { readonly material: string };
 
@@ -35,10 +33,5 @@ export const describeLoad = (visit: Visit, custody: CustodyTables, load: Amount)
 export const describeWhen = (visit: Visit, period: Period): string =>
   describePeriod(visit, period) ?? visit.words.custody.brought.ever;
 
-type Asked = LoadFilter & { readonly sharing?: SharingTerms | undefined; readonly currency?: string };
-
-export function broughtHref(visit: Visit, page: string, { period, sharing, ...filter }: Asked): string {
-  const terms = sharing && { share: sharing.amount, currency: sharing.currency, method: sharing.method };
-  const prices = (sharing?.prices && formatPrices(sharing.prices)) || undefined;
-  return buildHref(visit, `/brought${page}`, { ...filter, ...period, ...terms, prices });
-}
+export const broughtHref = (visit: Visit, page: string, { period, ...filter }: LoadFilter): string =>
+  buildHref(visit, `/brought${page}`, { ...filter, ...period });

@@ -72,16 +72,16 @@ function BroughtTable({ visit, custody, period, sums }: BroughtProps) {
   );
 }
 
-export function BroughtPage({ mayShare, ...props }: BroughtProps & { readonly mayShare: boolean }) {
+export function BroughtPage({ namesMembers, ...props }: BroughtProps & { readonly namesMembers: boolean }) {
   const { visit, period, sums } = props;
   const { brought: words } = visit.words.custody;
   const when = describeWhen(visit, period);
-  // Income is not shared by the last 30 days, so only a period that was chosen is passed on.
-  const sharingHref = broughtHref(visit, '/sharing', { period: visit.query['from'] ? period : undefined });
-  const share = mayShare && <ButtonLink href={sharingHref}>{words.sharing.open}</ButtonLink>;
+  const paydays = namesMembers && (
+    <ButtonLink href={visit.to('/paydays')}>{visit.words.custody.paydays.title}</ButtonLink>
+  );
   const actions = (
     <>
-      {share}
+      {paydays}
       {sums.some(({ member }) => member !== null) && (
         <ButtonLink variant="secondary" href={broughtHref(visit, '/statements', { period })}>
           {words.statements.title}
@@ -95,7 +95,7 @@ export function BroughtPage({ mayShare, ...props }: BroughtProps & { readonly ma
   return (
     <>
       {sums.length === 0 ? (
-        <Headline actions={share}>{words.nothing({ when })}</Headline>
+        <Headline actions={paydays}>{words.nothing({ when })}</Headline>
       ) : (
         <Headline detail={words.how} actions={actions}>
           <Phrase of={words.heading({ sum: describeTotal(visit, sums), when })} />

@@ -4,8 +4,6 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Somebody } from '../../../../support/person.ts';
 import { Browser, browserOf } from '../../../../support/plain-browser.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
-import { linesOf, sheetsOf } from '../../../../support/workbook.ts';
-import { brl, sell } from '../../../../custody/trade/selling.ts';
 
 let town: TownWithYard;
 let kim: Browser;
@@ -114,93 +112,6 @@ test('a statement sets apart what the member owns, until she gives it up', async
   expect(await textOf('/brought/statements')).toContain('Total 17 kg');
 });
 
-test('the treasurer shares out an amount by weight, and the page, the statements and the workbook agree', async () => {
-  const { mara, lee, oren, iva } = town;
-  const lot = await takeIn(20, { broughtBy: mara.id });
-  await takeIn(10, { broughtBy: lee.id });
-  await takeIn(7, { broughtBy: lee.id, owner: lee.id });
-  await takeIn(0, { broughtBy: oren.id, quantity: { amount: '6', unit: 'H87' }, method: 'counted' });
-  await takeIn(500, { provenance: 'Quay' });
-  await sell(town, await town.party('external', 'Dealer'), { lot, price: brl('5') });
-  const { html, text } = await kim.open('/brought');
-  expect(text).toContain('Share out an amount');
-  expect(html).toContain('href="/brought/sharing"');
-
-  const ask = (amount: string, more = '') => kim.open(`/brought/sharing?amount=${amount}&currency=BRL${more}`);
-  const shares = await kim.open((await ask('100.00')).location ?? '');
-  const method = 'R$100.00 is shared by weight, over 30 kg in all. That is about R$3.3333 per kg.';
-  expect(shares.text).toContain(method);
-  expect(shares.text).toMatch(
-    /Lee 10 kg R\$33.33 Mara 20 kg R\$66.67 Total 30 kg R\$100.00 .*count: 6 pieces.*themselves: 7 kg.*named: 500 kg/,
-  );
-  const linkTo = (label: string) =>
-    new RegExp(`href="([^"]+)"[^>]*>${label}<`).exec(shares.html)![1]!.replaceAll('&amp;', '&');
-  const statements = await textOf(linkTo('Statements'));
-  for (const share of ['10 kg R$33.33', '20 kg R$66.67', '0 kg R$0.00'])
-    expect(statements).toContain(`Share for ${share} ${method}`);
-  expect(await textOf(linkTo('Lee'))).toContain('Share for 10 kg R$33.33');
-  const sheets = await sheetsOf(
-    await fetch(town.url + linkTo('Download as a spreadsheet'), { headers: { cookie: kim.cookie } }),
-  );
-  expect(linesOf(sheets['Shares']).join('\n')).toContain(
-    'Lee | 10 | BRL | 33.33\nMara | 20 | BRL | 66.67\n\nTotal | 30 | BRL | 100',
-  );
-  expect(linesOf(sheets['Shares'])).toContainEqual(expect.stringContaining(method));
-  expect(sheets['Who brought what']?.slice(1, 5).map(([member, source]) => member ?? source)).toEqual([
-    'Lee',
-    'Mara',
-    'Oren',
-    'Quay',
-  ]);
-
-  await takeIn(1, { broughtBy: iva.id });
-  expect(await textOf((await ask('100', '&method=equally')).location ?? '')).toContain(
-    'Iva 1 kg R$33.33 Lee 10 kg R$33.33 Mara 20 kg R$33.34',
-  );
-  for (const typed of ['1.234,50', '1,234.50', '1 234,50'])
-    expect((await ask(typed)).location).toContain('share=1234.5&');
-  expect((await ask('1.250')).location).toContain('share=1250&');
-  for (const typed of ['1.2505', '0', '-5', ''])
-    expect(await ask(typed)).toMatchObject({ status: 400, text: expect.stringContaining('Amount to share: ') });
-});
-
-test('a member’s own load earns a share once she gives it to the community, but not if she sells it herself', async () => {
-  const { mara, rana, meridian, makes, does } = town;
-  const hers = { broughtBy: mara.id, owner: mara.id };
-  const given = await takeIn(3, hers);
-  const sold = await makes(mara, 'POST /lots', {
-    material,
-    quantity: kg(4),
-    method: 'weighed',
-    model: 'segregated',
-    owner: mara.id,
-    custodian: mara.id,
-    location: 'Home',
-    provenance: 'Home',
-  });
-  await does(town.kim, `PUT /lots/${sold}/bringer`, { member: mara.id });
-  const transfer = await makes(mara, `POST /lots/${sold}/offers`, { to: meridian, ...SALE });
-  await does(rana, `POST /lots/${sold}/offers/${transfer}/acceptance`);
-  const asked = '?share=10&currency=EUR';
-  expect(await textOf(`/brought${asked}`)).toContain('There are no shares');
-  await does(mara, `POST /lots/${given}/relinquishment`);
-  await sell(town, await town.party('external', 'Dealer'), { lot: given });
-  expect((await town.reads(mara, `/brought${asked}`))['sharing']).toMatchObject({
-    shares: [{ member: mara.id, kilograms: '3', amount: '10.00' }],
-    leftOut: { keptByMembers: [kg(4)] },
-  });
-  expect(await textOf(`/brought/statements${asked}`)).toMatch(/Total 3 kg .* Not given to the community Glass 4 kg/);
-});
-
-test('the shares say if a correction is still waiting', async () => {
-  const shares = () => textOf('/brought?share=10&currency=EUR');
-  const lot = await takeIn(30, { broughtBy: town.mara.id });
-  expect(await shares()).not.toContain('A correction is waiting');
-  const id = await town.makes(town.lee, `POST /lots/${lot}/corrections`, { quantity: kg(3) });
-  expect(await shares()).toContain('A correction is waiting');
-  await town.does(town.kim, `POST /corrections/${id}/refusal`);
-});
-
 test('of a member’s own heap, only the part that she gave to the community counts', async () => {
   const { kim, mara, rana, meridian, community, makes, does } = town;
   const hers = { broughtBy: mara.id, owner: mara.id, custodian: mara.id, occurredAt: '2146-05-05T10:00:00Z' };
@@ -214,12 +125,7 @@ test('of a member’s own heap, only the part that she gave to the community cou
     const { lot } = await town.reads(mara, `/transfers/${transfer}`);
     await does(receiver, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   }
-  expect(
-    (await town.reads(mara, '/brought?share=10&currency=EUR&from=2146-05-01&to=2146-05-31'))['sharing'],
-  ).toMatchObject({
-    shares: [{ member: mara.id, kilograms: '25' }],
-    leftOut: { keptByMembers: [kg(75)] },
-  });
+  expect(await textOf('/brought/statements?from=2146-05-01&to=2146-05-31')).toMatch(/Total 25 kg .*Total 75 kg/);
 });
 
 test('loads follow a member who has a namesake, is renamed, leaves and is erased', async () => {
@@ -308,16 +214,6 @@ test('wrong addresses are explained, and open periods work', async () => {
     '/statements?from=2147-01-01': 200,
     '/statements?to=9999-12-31': 200,
     '?asOf=1': 200,
-    '?share=1.005&currency=EUR': 400,
-    '?share=1&currency=XXX': 400,
-    '/sharing?amount=1&currency=': 400,
-    '?share=1&currency=EUR&method=sold&to=9999-12-31': 200,
-    '/sharing?from=soon': 400,
-    '/sharing?asOf=1': 200,
-    '/statements?share=1&currency=EUR&method=x': 400,
-    '?share=1&currency=EUR&from=2140-01-01&to=2140-01-02': 200,
-    '.xlsx?share=1&currency=EUR&from=2140-01-01&to=2140-01-02': 200,
-    '.xlsx?share=-1&currency=EUR': 400,
   };
   for (const [path, status] of Object.entries(statuses))
     expect([path, (await kim.open(`/brought${path}`)).status]).toEqual([path, status]);

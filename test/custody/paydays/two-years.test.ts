@@ -1,12 +1,12 @@
-// A year in a yard, with a payday every month. The test keeps its own notes, and works out each member's due from them.
+// Two years in a yard, with irregular paydays. The test keeps its own notes, and works out each member's due from them.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import type { SharedAmount } from '#custody';
-import { addDays, stepAround, type Period } from '#kernel';
+import type { NextPayday } from '#custody/paydays/next-payday.ts';
+import { addDays } from '#kernel';
 import { seeded } from '../../bench/history.ts';
 import { SEED } from '../../support/seed.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { cancel, correct, correctIntake, OWN, sell } from '../trade/selling.ts';
-import { duesByHand, type Note } from './dues-by-hand.ts';
+import { duesByHand, type Note, type PaydayNote } from './dues-by-hand.ts';
 
 const CURRENCIES = ['BRL', 'USD'];
 const random = seeded(SEED);
@@ -35,6 +35,9 @@ const codes: Record<string, string> = {};
 const notes: Note[] = [];
 const stock: Lot[] = [];
 const sales: Sale[] = [];
+let lastCount = 0;
+/** A returned sale has no money any more, but keeps its payday. */
+const wasPriced = new Set<Note>();
 
 beforeAll(async () => {
   town = await openTownWithYard({ timeZone: 'UTC' });
@@ -51,7 +54,7 @@ const quantityOf = (goods: string, amount: number) => ({ amount: String(amount),
 const drop = <T>(all: T[], one: T) => all.splice(all.indexOf(one), 1);
 
 function note(kind: Note['kind'], goods: string, amount: number, more: Partial<Note> = {}): Note {
-  notes.push({ day: today(), kind, goods, amount, ...more });
+  notes.push({ time: Date.parse(town.in({})), kind, goods, amount, ...more });
   return notes.at(-1)!;
 }
 
@@ -61,15 +64,22 @@ function takeIn(goods: string, amount: number, more: object): Promise<string> {
   return town.makes(town.kim, 'POST /intakes', { ...load, owner, custodian: owner, place, ...more });
 }
 
-async function bring(daysAgo = 0, member = pick([...members, undefined])?.id) {
-  const [goods, amount, day] = [pick(Object.keys(codes))!, between(20, 200), addDays(today(), -daysAgo)];
-  const late = daysAgo > 0 && { occurredAt: `${day}T12:00:00Z` };
-  const id = await takeIn(goods, amount, { broughtBy: member, ...late });
-  stock.push({ id, goods, amount, load: note('in', goods, amount, { member, day }) });
+async function bring(daysAgo = 0, member = pick([...members, undefined])?.id, goods = pick(Object.keys(codes))!) {
+  const [amount, day] = [between(20, 200), addDays(today(), -daysAgo)];
+  const occurredAt = `${day}T12:00:00Z`;
+  const isLate = daysAgo > 0;
+  const id = await takeIn(goods, amount, { broughtBy: member, ...(isLate && { occurredAt }) });
+  stock.push({
+    id,
+    goods,
+    amount,
+    load: note('in', goods, amount, { member, ...(isLate && { time: Date.parse(occurredAt) }) }),
+  });
 }
 
 function priceSale(sale: Pick<Sale, 'note' | 'price'>): void {
   const { note: own, price } = sale;
+  if (price) wasPriced.add(own);
   own.money = price && { currency: price.currency, amount: Math.round(own.kept! * Number(price.amount) * 100) / 100 };
 }
 
@@ -128,12 +138,15 @@ const ACTS: Record<string, () => Promise<unknown>> = {
       priceSale(sale);
     },
   ),
-  cancellation: onSale(Boolean, async (sale) => {
-    await cancel(town, sale.path);
-    stock.push({ ...sale.lot, amount: sale.note.amount });
-    drop(notes, sale.note);
-    drop(sales, sale);
-  }),
+  cancellation: onSale(
+    ({ note: sold }) => sold.time > lastCount,
+    async (sale) => {
+      await cancel(town, sale.path);
+      stock.push({ ...sale.lot, amount: sale.note.amount });
+      drop(notes, sale.note);
+      drop(sales, sale);
+    },
+  ),
   return: onSale(
     ({ lot }) => lot.amount > 10,
     async (sale) => {
@@ -156,6 +169,38 @@ const ACTS: Record<string, () => Promise<unknown>> = {
       Object.assign(lot, { amount: lot.amount - amount, load: undefined });
     },
   ),
+  theft: onLot(
+    ({ goods, amount }) => goods === 'cans' && amount > 10,
+    async (lot) => {
+      const { amount } = note('loss', lot.goods, between(1, 9));
+      await town.does(town.kim, `POST /lots/${lot.id}/write-offs`, {
+        cause: 'taken',
+        quantity: kg(amount),
+        reason: 'Gone',
+      });
+      Object.assign(lot, { amount: lot.amount - amount, load: undefined });
+    },
+  ),
+  count: onLot(
+    ({ goods, amount, load }) => load && goods === 'paper' && amount > 40,
+    async (lot) => {
+      const change = pick([-2, -1, 1])!;
+      const { time } = note(change < 0 ? 'loss' : 'find', lot.goods, Math.abs(change));
+      Object.assign(lot, { amount: lot.amount + change, load: undefined });
+      const lots = [{ lot: lot.id, quantity: kg(lot.amount) }];
+      const count = await town.makes(town.kim, 'POST /counts', { place: town.place, lots });
+      await town.tries(town.lee, `POST /counts/${count}/lots/${lot.id}/confirmation`);
+      lastCount = time;
+    },
+  ),
+  async merge() {
+    const goods = pick(['cans', 'paper']);
+    const [heap, lot] = stock.filter((one) => one.goods === goods && one.load);
+    if (!heap || !lot) return false;
+    await town.does(town.kim, `POST /lots/${heap.id}/merges`, { lots: [lot.id] });
+    Object.assign(heap, { amount: heap.amount + lot.amount, load: undefined });
+    return drop(stock, lot);
+  },
   gift: onLot(isSorted, async (lot) => {
     await sell(town, dealer, { lot: lot.id, price: { amount: '0', per: 'line' } });
     note('sale', lot.goods, lot.amount, { kept: 0 });
@@ -200,13 +245,6 @@ const ACTS: Record<string, () => Promise<unknown>> = {
   },
 };
 
-async function share({ from, to }: Period, currency: string) {
-  const asked = `/brought?from=${from}&to=${to}&share=1000&currency=${currency}&method=sold`;
-  const { sharing } = await town.reads<{ sharing: SharedAmount }>(town.kim, asked);
-  const { enteredUntil: _, ...sold } = sharing.sold!;
-  return { ...sharing, sold };
-}
-
 async function renewKimsSeat(): Promise<void> {
   const terms = { scope: ['requests', 'transfers'], until: town.in({ days: 300 }) };
   const { body } = await town.zara.posts(`/parties/${town.loom}/invitations`, terms);
@@ -216,46 +254,98 @@ async function renewKimsSeat(): Promise<void> {
 const cents = (amount: string | number) => Math.round(Number(amount) * 100);
 const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
 
-test('over a year, nothing is paid twice or never, and a closed month never changes', async () => {
+type Recorded = NextPayday & { readonly key: string };
+const standing: Recorded[] = [];
+const readPayday = (key: string) => town.reads<Recorded>(town.kim, `/paydays/${key}`);
+const incomeIn = (currency: string, some: readonly Note[]) =>
+  sum(some.map(({ money }) => (money?.currency === currency ? cents(money.amount) : 0)));
+
+/** Returns the notes that the payday covers for the first time. */
+async function recordPayday(method: 'sold' | 'weight' | 'equally'): Promise<Note[]> {
+  await bring(0, members[0]!.id, 'paper');
+  const covered = notes.filter((one) => !one.payday && (one.kind === 'in' || wasPriced.has(one)));
+  const costs = CURRENCIES.map((currency) => {
+    const sold = incomeIn(currency, covered);
+    const kept = random() < 0.5 ? 0 : Math.floor(sold * random() * 0.3);
+    return { currency, amount: (kept / 100).toFixed(2), rate: kept / (sold || 1) };
+  });
+  const share = method === 'sold' ? undefined : { method, amount: between(100, 900) };
+  const payday: PaydayNote = { share, rates: Object.fromEntries(costs.map(({ currency, rate }) => [currency, rate])) };
+  for (const one of covered) one.payday = payday;
+  const key = await town.makes(town.kim, 'POST /paydays', {
+    until: await town.head(),
+    method,
+    share: share && { amount: String(share.amount), currency: 'BRL' },
+    costs: costs.map(({ currency, amount }) => ({ currency, amount })),
+  });
+  standing.push(await readPayday(key));
+  return covered;
+}
+
+function expectBooksToAgree(everybody: readonly string[]): void {
+  const { statements } = standing.at(-1)!;
+  for (const currency of CURRENCIES) {
+    const payOf = (member: string, { statements: all }: Recorded) =>
+      all.find((one) => one.member === member)?.pay.find((one) => one.currency === currency);
+    const earned = everybody.map(
+      (member) =>
+        sum(standing.map((payday) => cents(payOf(member, payday)?.paid ?? 0))) -
+        cents(payOf(member, standing.at(-1)!)?.owes ?? 0),
+    );
+    const { dues, waiting } = duesByHand(notes, currency);
+    for (const [n, member] of everybody.entries()) {
+      // Each sale, and each correction's costs, are rounded to whole cents.
+      expect(Math.abs(earned[n]! - cents(dues.get(member) ?? 0))).toBeLessThan(25);
+      const { goods = [] } = statements.find((one) => one.member === member) ?? {};
+      for (const [name, code] of Object.entries(codes))
+        expect(Number(goods.find(({ material }) => material === code)?.waiting ?? 0)).toBeCloseTo(
+          waiting(name, member),
+          2,
+        );
+    }
+    const total = (figure: 'costs' | 'forCommunity' | 'shared' | 'income') =>
+      sum(standing.map(({ totals }) => cents(totals.find((one) => one.currency === currency)?.[figure] ?? 0)));
+    const shared = sum([...new Set(notes.map(({ payday }) => payday))].map((one) => cents(one?.share?.amount ?? 0)));
+    expect([total('income'), total('shared')]).toEqual([incomeIn(currency, notes), currency === 'BRL' ? shared : 0]);
+    expect(sum(earned) + total('costs') + total('forCommunity')).toBe(total('income') + total('shared'));
+  }
+}
+
+test('over two years, all income is paid, kept for costs or nobody’s, exactly once', async () => {
   await town.passes({ days: 30 });
   const everybody = members.map(({ id }) => id);
   const leaver = members.at(-1)!;
   const played = new Set<string>();
-  const closed: [Period, string, Awaited<ReturnType<typeof share>>][] = [];
-  const paid = new Map<string, number>();
-  const pay = (key: string, amount: string) => paid.set(key, (paid.get(key) ?? 0) + cents(amount));
-  for (let months = 0; months < 12; months += 1) {
-    const month = stepAround(today(), 'month');
-    if (months === 6) await town.does(members.pop()!, 'POST /membership/resignation');
+  const end = addDays(today(), 730);
+  for (let round = 0; today() < end; round += 1) {
+    if (round === 9) await town.does(members.pop()!, 'POST /membership/resignation');
     for (const one of [town.kim, town.zara, ...members])
       Object.assign(one, { token: (await town.does(one, 'POST /tokens')).body['token'] });
-    if (months === 6) await renewKimsSeat();
-    while (today() <= month.to) {
+    if (round % 6 === 3) await renewKimsSeat();
+    for (let days = between(2, 6); days > 0; days -= 1) {
       for (let loads = between(1, 3); loads > 0; loads -= 1) await bring();
       for (let lines = between(0, 3); lines > 0; lines -= 1) await sellLot();
       for (let acts = 3; acts > 0; acts -= 1) {
         const name = pick(Object.keys(ACTS))!;
         if ((await ACTS[name]!()) !== false) played.add(name);
       }
-      await town.passes({ days: between(3, 7) });
+      await town.passes({ days: between(3, 9) });
     }
-    for (const currency of CURRENCIES) {
-      const sharing = await share(month, currency);
-      closed.push([month, currency, sharing]);
-      const { sold, shares } = sharing;
-      for (const { member, due } of sold.members) pay(`${member} ${currency}`, due);
-      pay(`nobody ${currency}`, sold.forNobody);
-      expect(sum(shares.map(({ amount }) => cents(amount)))).toBe(Number(sold.due) > 0 ? 100_000 : 0);
-
-      const byHand = duesByHand(notes, currency);
-      const sofar = [...everybody, 'nobody'].map((who) => [who, paid.get(`${who} ${currency}`) ?? 0] as const);
-      // Each day's sales are divided in whole cents.
-      for (const [who, total] of sofar) expect(Math.abs(total - cents(byHand.get(who) ?? 0))).toBeLessThan(15);
-      const income = sum(notes.map(({ money }) => (money?.currency === currency ? cents(money.amount) : 0)));
-      expect(sum(sofar.map(([, total]) => total))).toBe(income);
-    }
+    await sell(town, dealer, { lot: await takeIn('oil', 1, {}), price: { amount: '1', currency: 'BRL', per: 'line' } });
+    note('in', 'oil', 1);
+    wasPriced.add(note('sale', 'oil', 1, { kept: 1, money: { amount: 1, currency: 'BRL' } }));
+    const covered = await recordPayday(round % 7 === 4 ? 'weight' : round % 11 === 5 ? 'equally' : 'sold');
+    expectBooksToAgree(everybody);
+    if (round % 8 !== 6) continue;
+    await town.does(town.lee, `POST /paydays/${standing.pop()!.key}/cancellation`);
+    for (const one of covered) one.payday = undefined;
   }
-  for (const [month, currency, then] of closed) expect(await share(month, currency)).toEqual(then);
+  for (const { key, statements } of standing)
+    expect((await readPayday(key)).statements).toMatchObject(
+      statements.map(({ member, goods, pay }) => ({ member, goods, pay })),
+    );
   expect([...played].toSorted()).toEqual(Object.keys(ACTS).toSorted());
-  expect(paid.get(`${leaver.id} BRL`)).toBeGreaterThan(0);
-}, 240_000);
+  const pay = standing.flatMap(({ statements }) => statements.flatMap((one) => one.pay));
+  expect(new Set(pay.flatMap(({ corrections = [] }) => corrections.map(({ cause }) => cause))).size).toBeGreaterThan(3);
+  expect(duesByHand(notes, 'BRL').dues.get(leaver.id)).toBeGreaterThan(0);
+}, 400_000);

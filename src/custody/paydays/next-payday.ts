@@ -1,0 +1,142 @@
+// Works out the next payday. The preview and the command both use it, so they agree to the cent.
+import { communityView } from '#community';
+import { countingDayOf, defined, msOf, multiplyAmounts, type Instant } from '#kernel';
+import { runInSteps, type ReaderOf, type Tables, type View } from '#runtime';
+import { broughtView } from '../brought/brought.view.ts';
+import { readTimeZone } from '../ledger/calendar.rows.ts';
+import { ledgerView } from '../ledger/ledger.view.ts';
+import { productionView } from '../runs/production.view.ts';
+import { decimalsOf, placesOf, PRICE_PLACES, type Money } from '../trade/money.ts';
+import { sumMoney } from '../trade/price.ts';
+import { salesView } from '../trade/sales.view.ts';
+import { fromCents, toCents } from './apportion.ts';
+import { Division } from './division.ts';
+import { Dues, sumCents } from './dues.ts';
+import type { Costs, MaterialPrice, PaydayTerms, SharingMethod } from './payday.events.ts';
+import { listStandingPaydays, paydaysView } from './paydays.view.ts';
+import { paydayRejections } from './rejections.ts';
+import { settle, type Settlement } from './statements.ts';
+import { readSteps } from './steps.ts';
+
+export type ReadView = <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
+
+/** What a keeper chooses. */
+export interface Choices {
+  readonly method?: SharingMethod | undefined;
+  readonly share?: Money | undefined;
+  readonly prices?: readonly MaterialPrice[] | undefined;
+  readonly costs?: readonly Money[] | undefined;
+}
+
+export interface NextPayday extends Settlement {
+  readonly terms: PaydayTerms;
+}
+
+async function divide(read: ReadView, paydays: readonly PaydayTerms[]): Promise<Division> {
+  const until = paydays.at(-1)?.until;
+  if (until === undefined) return new Division([]);
+  const steps = readSteps({
+    brought: await read(broughtView, until),
+    ledger: await read(ledgerView, until),
+    people: await read(communityView, until),
+    production: await read(productionView, until),
+    sales: await read(salesView, until),
+  });
+  return runInSteps(new Division(paydays).count(await runInSteps(steps)));
+}
+
+/** A material's average price per kilogram in this payday's sales, or else in its last sale in that currency. */
+function findUsualPrice({ sales, weighed }: Division, material: string, currency: string): string | undefined {
+  const priced = [...sales.values()].filter(
+    ({ line }) =>
+      line.material === material && line.unit === 'KGM' && line.sold > 0 && line.value?.currency === currency,
+  );
+  const recent = priced.filter(({ payday }) => payday === weighed.length - 1);
+  const lines = (recent.length > 0 ? recent : priced.slice(-1)).map(({ line }) => line);
+  const [total] = sumMoney(lines.map(({ value }) => value));
+  const kilograms = lines.reduce((sum, { sold }) => sum + sold, 0);
+  return total && multiplyAmounts((Number(total.amount) / kilograms).toFixed(PRICE_PLACES), '1');
+}
+
+/** Leaves out a material that has no price. */
+function listPrices(division: Division, stated: readonly MaterialPrice[], currency: string): MaterialPrice[] {
+  const materials = new Set([...(division.weighed.at(-1)?.values() ?? [])].flatMap((own) => [...own.keys()]));
+  return [...materials].toSorted().flatMap((material) => {
+    const amount =
+      stated.find((one) => one.material === material)?.amount ?? findUsualPrice(division, material, currency);
+    return amount === undefined ? [] : { material, amount };
+  });
+}
+
+/** @throws Rejection AmountNotPayable */
+function requirePayable({ amount, currency }: Money): Money {
+  if (placesOf(amount) > decimalsOf(currency)) throw paydayRejections.AmountNotPayable({ amount, currency });
+  return { amount: fromCents(toCents({ amount, currency }), currency), currency };
+}
+
+/** @throws Rejection AmountNotPayable, CostsExceedSales */
+function requireCosts(dues: Dues, stated: readonly Money[]): Costs[] {
+  return sumMoney(stated.map(requirePayable)).flatMap((costs) => {
+    const sales = sumCents(dues.listFetched(costs.currency).values());
+    const of = fromCents(sales, costs.currency);
+    if (toCents(costs) > sales) throw paydayRejections.CostsExceedSales({ currency: costs.currency, sales: of });
+    return toCents(costs) === 0n ? [] : { ...costs, of };
+  });
+}
+
+async function workOut(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
+  const tables = await read(paydaysView, until);
+  const recorded = listStandingPaydays(tables);
+  const earlier = recorded.map(({ terms }) => terms);
+  const { method = earlier.at(-1)?.method ?? 'sold', prices = [], costs = [] } = choices;
+  if (method === 'sold' && choices.share) throw paydayRejections.NothingToShareAmong();
+  const share = choices.share && requirePayable(choices.share);
+  const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
+  const draft = { until, day, method, ...defined({ share }), costs: [] };
+  const dues = new Dues(await divide(read, earlier), await divide(read, [...earlier, draft]));
+  await runInSteps(dues.compareSales(earlier));
+  if (share && dues.now.weighed.at(-1)?.size === 0) throw paydayRejections.NothingToShareAmong();
+  const priceList = share && method === 'value' && { prices: listPrices(dues.now, prices, share.currency) };
+  const terms = { ...draft, ...priceList, costs: requireCosts(dues, costs) };
+  dues.addTerms(earlier.length, terms);
+  const owed = recorded.slice(-1).flatMap(({ key }) => tables.owed.require(key).debts);
+  return { terms, ...(await runInSteps(settle(dues, owed))) };
+}
+
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/**
+ * One at a time, because each holds all loads in memory.
+ * @throws Rejection AmountNotPayable, CostsExceedSales, NothingToShareAmong
+ */
+export function workOutPayday(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
+  const turn = lastTurn.then(() => workOut(read, until, now, choices));
+  // The caller gets the failure. The next in line only waits, and must not keep the result in memory.
+  lastTurn = turn.then(
+    () => undefined,
+    () => undefined,
+  );
+  return turn;
+}
+
+/** The materials of the new loads that would share an amount. */
+export const listWeighedMaterials = ({ statements }: Pick<Settlement, 'statements'>): string[] => [
+  ...new Set(
+    statements.flatMap(({ goods }) => goods.flatMap((one) => (one.unit === 'KGM' && one.brought ? one.material : []))),
+  ),
+];
+
+/** Why a payday cannot be recorded as it is, if there is a reason. */
+export function findObstacle(payday: NextPayday) {
+  const { method, share, prices = [] } = payday.terms;
+  const materials = method === 'sold' ? [] : listWeighedMaterials(payday);
+  if (materials.length > 0 && !Number(share?.amount)) return paydayRejections.AmountNeeded();
+  const unpriced = materials.filter((material) => !prices.some((one) => one.material === material));
+  const isWorthless = materials.length > 0 && prices.every(({ amount }) => Number(amount) === 0);
+  if (method === 'value' && (unpriced.length > 0 || isWorthless))
+    return paydayRejections.PriceNeeded({ materials: unpriced.length > 0 ? unpriced : materials });
+  const hasNews =
+    payday.totals.some(({ sales, income, shared }) => [sales, income, shared].some(Number)) ||
+    payday.statements.some(({ pay }) => pay.some(({ corrections }) => corrections));
+  return hasNews ? undefined : paydayRejections.NothingToPay();
+}

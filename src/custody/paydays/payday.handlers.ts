@@ -1,0 +1,64 @@
+import { CommandHandler } from '@nestjs/cqrs';
+import { membership, memberStream } from '#community';
+import { DeciderHandler } from '#http';
+import { countingDayOf, msOf, type Act } from '#kernel';
+import { handles, type Load } from '#runtime';
+import { readTimeZone } from '../ledger/calendar.rows.ts';
+import { ledgerView } from '../ledger/ledger.view.ts';
+import { workOutPayday, type ReadView } from './next-payday.ts';
+import { IssueStatements, OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
+import { PAYDAYS, paydayStream } from './payday.events.ts';
+import {
+  checkRecording,
+  openingDecider,
+  paydaysFold,
+  recordingDecider,
+  statementsDecider,
+  strikingOutDecider,
+} from './payday.ts';
+
+const loadKeeperContext = (_: object, load: Load, { actor }: Act) => ({
+  membership: load(membership, memberStream(actor)),
+  paydays: load(paydaysFold, PAYDAYS),
+});
+
+const readerOf =
+  (load: Load): ReadView =>
+  (view, position) =>
+    load.closedSet(view, position, (tables) => tables);
+
+const newStream = (_: object, act: Act): string => paydayStream(act.newId());
+
+@CommandHandler(RecordPayday)
+export class RecordPaydayHandler extends DeciderHandler(recordingDecider, RecordPayday, {
+  stream: newStream,
+  async context(command, load, act) {
+    const refusal = checkRecording(command.until, load.positionAt(act.now), loadKeeperContext(command, load, act));
+    if (refusal) throw refusal;
+    return { next: await workOutPayday(readerOf(load), command.until, act.now, command) };
+  },
+}) {}
+
+@CommandHandler(OpenPaydays)
+export class OpenPaydaysHandler extends DeciderHandler(openingDecider, OpenPaydays, {
+  stream: newStream,
+  async context(command, load, act) {
+    const head = load.positionAt(act.now);
+    const today = countingDayOf(msOf(act.now), await load.closedSet(ledgerView, head, readTimeZone));
+    return { ...loadKeeperContext(command, load, act), head, today };
+  },
+}) {}
+
+@CommandHandler(StrikeOutPayday)
+export class StrikeOutPaydayHandler extends DeciderHandler(strikingOutDecider, StrikeOutPayday, {
+  stream: ({ payday }) => paydayStream(payday),
+  context: loadKeeperContext,
+}) {}
+
+export const serviceCommands = [
+  handles(statementsDecider, [IssueStatements], {
+    stream: ({ payday }) => paydayStream(payday),
+    context: async (_, load, { now }, payday) =>
+      payday ? workOutPayday(readerOf(load), payday.terms.until, now, payday.terms) : { statements: [] },
+  }),
+];

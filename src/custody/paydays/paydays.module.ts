@@ -1,0 +1,16 @@
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
+import * as handlers from './payday.handlers.ts';
+import { PaydaysController } from './paydays.controller.ts';
+import { paydaysRegistry } from './index.ts';
+
+@Module(
+  featureModule({
+    imports: [DirectoryModule],
+    registry: paydaysRegistry,
+    handlers: [handlers],
+    controllers: [PaydaysController],
+  }),
+)
+export class PaydaysModule {}

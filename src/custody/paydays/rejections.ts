@@ -1,0 +1,35 @@
+import { defineRejections } from '#kernel';
+
+export const paydayRejections = defineRejections({
+  MayNotRecordPayday: [403, 'only a keeper can record or strike out a payday', 'Ask a keeper.'],
+  PaydayOutdated: [
+    409,
+    'a payday was recorded or struck out after these amounts were worked out',
+    'Look at the list of paydays, and then check the amounts again.',
+  ],
+  PaydayNotLatest: [409, 'this is not the latest payday that stands', 'Only the latest payday can be struck out.'],
+  PaydaysHaveBegun: [
+    409,
+    'a payday has been recorded already',
+    'What was paid earlier can only be stated before the first payday.',
+  ],
+  PaidUntilFuture: [422, 'that day has not come yet', 'Enter the last day that members have been paid for.'],
+  NothingToPay: [409, 'there is nothing new to pay', 'Record a payday once there are new sales or corrections.'],
+  AmountNeeded: [422, 'this method needs an amount to share', 'Enter an amount, or pay by what was sold.'],
+  NothingToShareAmong: [
+    422,
+    'there are no new loads that could share an amount',
+    'Leave the amount out. Only new loads in kilograms share one, and not if they are paid when sold.',
+  ],
+  AmountNotPayable: [422, 'an amount has more decimals than its currency', 'Enter an amount that can be paid.'],
+  CostsExceedSales: [
+    422,
+    'the costs are more than the new sales fetched',
+    'Enter no more than that, and keep the rest for the next payday.',
+  ],
+  PriceNeeded: [
+    422,
+    'a material has no price to share by',
+    'Enter a price for each material that was brought. At least one must be above 0.',
+  ],
+});

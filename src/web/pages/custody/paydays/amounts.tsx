@@ -1,0 +1,115 @@
+// Who gets what on a payday, and how that follows from the income.
+import type { PaydayTotal } from '#custody/paydays/payday.events.ts';
+import type { NextPayday } from '#custody/paydays/next-payday.ts';
+import { sumByUnit } from '#custody/ledger/figures.queries.ts';
+import { subtractAmounts } from '#kernel';
+import { paginate } from '#web/kit/pager.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import { LedgerPager } from '../ledger/links.tsx';
+import { formatAmounts, formatMoney } from '../trade/wording.ts';
+import { formatPaid, sortByMember } from './wording.ts';
+
+export type PaydayShown = Omit<NextPayday, 'debts'>;
+
+export interface PaydayProps {
+  readonly visit: Visit;
+  readonly payday: PaydayShown;
+}
+
+export const MEMBERS_PER_PAGE = 500;
+
+export type SumLine = readonly [label: string, amount: string | undefined];
+
+export const negate = (amount = '0'): string => subtractAmounts('0', amount);
+
+interface SumProps {
+  readonly visit: Visit;
+  readonly currency: string;
+  /** Those that are 0 are left out. */
+  readonly lines: readonly SumLine[];
+  readonly total: SumLine;
+}
+
+export function MoneySum({ visit, currency, lines, total }: SumProps) {
+  return (
+    <table class="money-sum">
+      <tbody>
+        {[...lines.filter(([, amount]) => Number(amount ?? 0) !== 0), total].map((line) => (
+          <tr class={line === total ? 'total' : undefined}>
+            <th scope="row">{line[0]}</th>
+            <td class="n">{formatMoney(visit, { amount: line[1] ?? '0', currency })}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function PaidInAll({ visit, payday: { totals, statements } }: PaydayProps) {
+  const count = statements.filter(({ pay }) => pay.some(({ paid }) => Number(paid) > 0)).length;
+  return <Phrase of={visit.words.custody.paydays.paid({ total: formatPaid(visit, totals), count })} />;
+}
+
+function Total({ visit, total }: { readonly visit: Visit; readonly total: PaydayTotal }) {
+  const words = visit.words.custody.paydays.totals;
+  const lines: SumLine[] = [
+    [words.sales, total.sales],
+    [words.corrections, subtractAmounts(total.income, total.sales)],
+    [words.costs, negate(total.costs)],
+    [words.forCommunity, negate(total.forCommunity)],
+    [words.shared, total.shared],
+    [words.carried, negate(total.carried)],
+    [words.owed, total.owed],
+  ];
+  return <MoneySum visit={visit} currency={total.currency} lines={lines} total={[words.paid, total.paid]} />;
+}
+
+export function PaydayAmounts({
+  visit,
+  payday,
+  hrefOf,
+}: PaydayProps & { readonly hrefOf: (member: string) => string }) {
+  const { paydays: words, brought } = visit.words.custody;
+  const withPay = payday.statements.filter(({ pay }) => pay.length > 0);
+  const page = paginate(visit, sortByMember(visit, withPay), MEMBERS_PER_PAGE);
+  const goods = payday.statements.flatMap((statement) => statement.goods);
+  const unpriced = sumByUnit(goods.flatMap(({ unpriced: amount, unit }) => (amount ? { amount, unit } : [])));
+  return (
+    <section class="payday-amounts">
+      {page.rows.length > 0 && (
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{brought.member}</th>
+              <th scope="col" class="n">
+                {words.gets}
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {page.rows.map(({ member, name, pay }) => (
+              <tr>
+                <th scope="row">
+                  <a href={hrefOf(member)}>{name}</a>
+                </th>
+                <td class="n">
+                  {formatPaid(visit, pay)}
+                  {pay.map(
+                    ({ currency, owes }) =>
+                      owes && <small> {words.owes({ amount: formatMoney(visit, { amount: owes, currency }) })}</small>,
+                  )}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <LedgerPager visit={visit} page={page} />
+      {payday.totals.map((total) => (
+        <Total visit={visit} total={total} />
+      ))}
+      {unpriced.length > 0 && <p class="soft">{words.unpriced({ amount: formatAmounts(visit, unpriced) })}</p>}
+    </section>
+  );
+}
