@@ -37,11 +37,16 @@ export class Division {
   readonly weighed: readonly Map<string, Map<string, number>>[];
   private readonly queues = new Map<string, Goods & { readonly queue: Queue }>();
   private readonly paydays: readonly PaydayTerms[];
+  private readonly draft: PaydayTerms | undefined;
 
-  /** @param paydays Oldest first. */
-  constructor(paydays: readonly PaydayTerms[]) {
-    this.paydays = paydays;
-    this.weighed = paydays.map(() => new Map());
+  /**
+   * @param recorded Oldest first.
+   * @param draft The next payday, whose amount and prices may still be missing.
+   */
+  constructor(recorded: readonly PaydayTerms[], draft?: PaydayTerms) {
+    this.draft = draft;
+    this.paydays = draft ? [...recorded, draft] : recorded;
+    this.weighed = this.paydays.map(() => new Map());
   }
 
   /** Run it with `runInSteps`. */
@@ -85,7 +90,7 @@ export class Division {
     const isNew = payday === this.paydays.length - 1;
     account[isNew ? 'brought' : 'earlier'] += amount;
     if (isNew && day < (this.paydays.at(-2)?.day ?? day)) account.late += amount;
-    const isWeighed = member !== NOBODY && unit === 'KGM' && this.paydays[payday]?.method !== 'sold';
+    const isWeighed = member !== NOBODY && unit === 'KGM' && this.paysAtOnce(this.paydays[payday], material);
     const weighed = isWeighed && this.weighed[payday];
     if (weighed)
       addTo(
@@ -94,6 +99,13 @@ export class Division {
         amount,
       );
     this.queueOf(load).add([{ day, member: weighed ? NOBODY : member, amount }]);
+  }
+
+  /** A load that gets its member's name later is paid when sold, if its payday had no amount or no price for it. */
+  private paysAtOnce(terms: PaydayTerms | undefined, material: string): boolean {
+    if (!terms || terms.method === 'sold') return false;
+    if (terms === this.draft || terms.paidUntil) return true;
+    return terms.share !== undefined && (terms.prices?.some((one) => one.material === material) ?? true);
   }
 
   private lose(goods: Goods, amount: number): void {

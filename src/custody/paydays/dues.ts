@@ -128,11 +128,13 @@ export class Dues {
     return Number(((this.now.accounts.get(member)?.get(goods)?.earlier ?? 0) - brought - earlier).toFixed(6));
   }
 
-  /** Why a member's pay changed although the sales did not. */
-  private findLoadChange(member: string): CorrectionCause {
+  /** Why a member's pay changed although the sales did not. For a run's product, any of her loads may be the cause. */
+  private findLoadChange(member: string, material?: string): CorrectionCause {
     const accounts = [this.before, this.now].flatMap((one) => [...(one.accounts.get(member) ?? [])]);
-    const isLate = [...(this.now.accounts.get(member)?.values() ?? [])].some(({ late }) => late > 0);
-    return isLate || accounts.some(([goods]) => this.correctedLoads(member, goods)) ? 'load-changed' : 'other-entry';
+    const direct = accounts.filter(([, one]) => one.material === material && one.brought + one.earlier > 0);
+    const hasChanged = ([goods]: readonly [string, unknown]) =>
+      this.correctedLoads(member, goods) !== 0 || Boolean(this.now.accounts.get(member)?.get(goods)?.late);
+    return (direct.length > 0 ? direct : accounts).some(hasChanged) ? 'load-changed' : 'other-entry';
   }
 
   private addSale(sale: Sale): void {
@@ -160,7 +162,7 @@ export class Dues {
         const costs = costsOn(sign * cents, value.currency, paidBy);
         due.corrected.income += sign * cents;
         due.corrected.costs += costs;
-        addCorrection(due, { cause: change ?? this.causeFor(member), material, cents: sign * cents - costs });
+        addCorrection(due, { cause: change ?? this.causeFor(member, material), material, cents: sign * cents - costs });
       }
     }
   }
@@ -174,8 +176,8 @@ export class Dues {
     }
   }
 
-  private causeFor(member: string): CorrectionCause {
-    return getOrAdd(this.causes, member, () => this.findLoadChange(member));
+  private causeFor(member: string, material?: string): CorrectionCause {
+    return getOrAdd(this.causes, `${member} ${material}`, () => this.findLoadChange(member, material));
   }
 }
 

@@ -32,8 +32,8 @@ export interface NextPayday extends Settlement {
   readonly terms: PaydayTerms;
 }
 
-async function divide(read: ReadView, paydays: readonly PaydayTerms[]): Promise<Division> {
-  const until = paydays.at(-1)?.until;
+async function divide(read: ReadView, recorded: readonly PaydayTerms[], draft?: PaydayTerms): Promise<Division> {
+  const until = (draft ?? recorded.at(-1))?.until;
   if (until === undefined) return new Division([]);
   const steps = readSteps({
     brought: await read(broughtView, until),
@@ -42,7 +42,7 @@ async function divide(read: ReadView, paydays: readonly PaydayTerms[]): Promise<
     production: await read(productionView, until),
     sales: await read(salesView, until),
   });
-  return runInSteps(new Division(paydays).count(await runInSteps(steps)));
+  return runInSteps(new Division(recorded, draft).count(await runInSteps(steps)));
 }
 
 /** A material's average price per kilogram in this payday's sales, or else in its last sale in that currency. */
@@ -93,7 +93,7 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   const share = choices.share && requirePayable(choices.share);
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
   const draft = { until, day, method, ...defined({ share }), costs: [] };
-  const dues = new Dues(await divide(read, earlier), await divide(read, [...earlier, draft]));
+  const dues = new Dues(await divide(read, earlier), await divide(read, earlier, draft));
   await runInSteps(dues.compareSales(earlier));
   if (share && dues.now.weighed.at(-1)?.size === 0) throw paydayRejections.NothingToShareAmong();
   const priceList = share && method === 'value' && { prices: listPrices(dues.now, prices, share.currency) };

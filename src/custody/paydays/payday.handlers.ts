@@ -1,7 +1,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
-import { countingDayOf, msOf, type Act } from '#kernel';
+import { countingDayOf, msOf, type Act, boundsOfDay, instantOf } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
@@ -16,6 +16,7 @@ import {
   statementsDecider,
   strikingOutDecider,
 } from './payday.ts';
+import { salesView } from '../trade/sales.view.ts';
 
 const loadKeeperContext = (_: object, load: Load, { actor }: Act) => ({
   membership: load(membership, memberStream(actor)),
@@ -44,8 +45,14 @@ export class OpenPaydaysHandler extends DeciderHandler(openingDecider, OpenPayda
   stream: newStream,
   async context(command, load, act) {
     const head = load.positionAt(act.now);
-    const today = countingDayOf(msOf(act.now), await load.closedSet(ledgerView, head, readTimeZone));
-    return { ...loadKeeperContext(command, load, act), head, today };
+    const timeZone = await load.closedSet(ledgerView, head, readTimeZone);
+    const today = countingDayOf(msOf(act.now), timeZone);
+    const isPast = command.paidUntil < today;
+    const then = isPast ? load.positionAt(instantOf(boundsOfDay(command.paidUntil, timeZone).end - 1)) : head;
+    // Sales were paid as they stood on that day. A community that had none then has typed them in afterwards.
+    const hadSales = await load.closedSet(salesView, then, ({ month }) => month.list({ limit: 1 }).rows.length > 0);
+    const until = command.method === 'sold' && hadSales ? then : head;
+    return { ...loadKeeperContext(command, load, act), until, today };
   },
 }) {}
 

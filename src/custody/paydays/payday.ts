@@ -86,11 +86,11 @@ export const statementsDecider = decider<PaydayEvent, Payday>()({
 export const openingDecider = decider<PaydayEvent, Payday>()({
   ...paydayFold,
   decide: {
-    OpenPaydays({ paidUntil, method }: OpenPaydays, _state, context: KeeperContext & { head: number; today: Day }) {
+    OpenPaydays({ paidUntil, method }: OpenPaydays, _state, context: KeeperContext & { until: number; today: Day }) {
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.MayNotRecordPayday());
       if (context.paydays.standing.length > 0) return refuse(rejections.PaydaysHaveBegun());
       if (paidUntil > context.today) return refuse(rejections.PaidUntilFuture());
-      const terms = { until: context.head, day: paidUntil, paidUntil, method, costs: [] };
+      const terms = { until: context.until, day: paidUntil, paidUntil, method, costs: [] };
       const data = { payday: context.newId(), terms, totals: [], debts: [], statements: 0 };
       return accept<PaydayEvent>({ type: 'PaydayRecorded', data });
     },

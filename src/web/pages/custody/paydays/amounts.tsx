@@ -8,7 +8,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager } from '../ledger/links.tsx';
 import { formatAmounts, formatMoney } from '../trade/wording.ts';
-import { formatPaid, sortByMember } from './wording.ts';
+import { formatPaid, sortByMember, describeDebts } from './wording.ts';
 
 export type PaydayShown = Omit<NextPayday, 'debts'>;
 
@@ -51,12 +51,15 @@ export function PaidInAll({ visit, payday: { totals, statements } }: PaydayProps
   return <Phrase of={visit.words.custody.paydays.paid({ total: formatPaid(visit, totals), count })} />;
 }
 
-function Total({ visit, total }: { readonly visit: Visit; readonly total: PaydayTotal }) {
+/** Corrections are shown after the costs that their sales bore, as on the statements. */
+function Total({ visit, payday, total }: PaydayProps & { readonly total: PaydayTotal }) {
   const words = visit.words.custody.paydays.totals;
+  const costs = payday.terms.costs.find(({ currency }) => currency === total.currency)?.amount ?? '0';
+  const corrections = subtractAmounts(subtractAmounts(total.income, total.sales), subtractAmounts(total.costs, costs));
   const lines: SumLine[] = [
     [words.sales, total.sales],
-    [words.corrections, subtractAmounts(total.income, total.sales)],
-    [words.costs, negate(total.costs)],
+    [words.corrections, corrections],
+    [words.costs, negate(costs)],
     [words.forCommunity, negate(total.forCommunity)],
     [words.shared, total.shared],
     [words.carried, negate(total.carried)],
@@ -95,10 +98,7 @@ export function PaydayAmounts({
                 </th>
                 <td class="n">
                   {formatPaid(visit, pay)}
-                  {pay.map(
-                    ({ currency, owes }) =>
-                      owes && <small> {words.owes({ amount: formatMoney(visit, { amount: owes, currency }) })}</small>,
-                  )}
+                  <small> {describeDebts(visit, pay)}</small>
                 </td>
               </tr>
             ))}
@@ -107,7 +107,7 @@ export function PaydayAmounts({
       )}
       <LedgerPager visit={visit} page={page} />
       {payday.totals.map((total) => (
-        <Total visit={visit} total={total} />
+        <Total visit={visit} payday={payday} total={total} />
       ))}
       {unpriced.length > 0 && <p class="soft">{words.unpriced({ amount: formatAmounts(visit, unpriced) })}</p>}
     </section>

@@ -33,7 +33,7 @@ export const paydays = {
     forCommunity: 'Stays with the community',
     shared: 'Amount shared',
     carried: 'Owed from before',
-    owed: 'Still owed by members',
+    owed: 'Advanced, and still owed by members',
     paid: 'Members get',
   },
   unpriced: message<{ amount: string }>('Sold without a price so far: {amount}.'),
@@ -48,7 +48,8 @@ export const paydays = {
     costsHint: 'Optional. All new sales bear them in proportion.',
     method: 'How are the new loads paid?',
     amount: 'Amount to share',
-    amountHint: 'These loads are then paid for. What they fetch stays with the community.',
+    amountHint:
+      'It pays the new loads, whose sales then stay with the community. What older loads have fetched is paid on top.',
     price: message<{ material: string; currency: string }>('{material}, in {currency} per kg'),
     preview: 'Work out the amounts',
     submit: 'Record the payday',
@@ -78,7 +79,7 @@ export const paydays = {
     fetched: 'Your loads fetched',
     costs: 'Your part of the costs',
     share: {
-      value: message<{ total: string }>('Your share of {total}, by the price list'),
+      value: message<{ total: string }>('Your share of {total}, in proportion to your loads’ worth at these prices'),
       weight: message<{ total: string }>('Your share of {total}, by weight'),
       equally: message<{ total: string }>('Your equal share of {total}'),
     },

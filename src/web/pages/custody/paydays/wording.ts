@@ -20,5 +20,11 @@ export function formatPaid(visit: Visit, pay: readonly Pick<StatementPay, 'curre
   return formatMoney(visit, ...(paid.length > 0 ? paid : sums.slice(0, 1))) || '–';
 }
 
+/** Empty if the member owes nothing. */
+export function describeDebts(visit: Visit, pay: readonly StatementPay[]): string {
+  const debts = pay.flatMap(({ currency, owes }) => (owes ? { amount: owes, currency } : []));
+  return debts.length > 0 ? visit.words.custody.paydays.owes({ amount: formatMoney(visit, ...debts) }) : '';
+}
+
 export const sortByMember = <S extends { readonly member: string }>(visit: Visit, statements: readonly S[]) =>
   sortByName(statements.map((statement) => ({ ...statement, name: nameBringer(visit, statement.member) })));

@@ -168,7 +168,7 @@ test('costs neither shrink nor swell a correction, and the debt is carried', asy
   await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: town.lee.id });
   await sellAt(await bring(paper, 100, town.zara), '0.50');
   const { page } = await payday({ 'costs.BRL': '25' });
-  expect(page).toMatch(/Lee R\$342.00 Mara R\$0.00 owes R\$342.00 Zara R\$25.00 .*Still owed by members R\$342.00/);
+  expect(page).toMatch(/Lee R\$342.00 Mara R\$0.00 owes R\$342.00 Zara R\$25.00 .*still owed by members R\$342.00/);
   await town.passes({ days: 1 });
   await sellAt(await bring(copper, 10, town.mara), '40');
   expect((await payday()).statements).toContain('R$400.00 Paid too much earlier -R$342.00 You get R$58.00');
@@ -202,6 +202,28 @@ test('a town that has had sales is asked once what it has paid, and how', async 
     /Lee R\$5.00 New sales R\$385.00 Stays with the community -R\$380.00/,
   );
   await town.refuses('PaydaysHaveBegun', town.kim, 'POST /paydays/opening', { paidUntil, method: 'sold' });
+});
+
+test('what has changed since the day up to which sales were paid is settled', async () => {
+  const [hers, his] = [await bring(copper, 10, town.mara), await bring(paper, 10, town.lee)];
+  const unpriced = await sell(town, dealer, { lot: hers });
+  await sellAt(his, '5');
+  const paidUntil = town.in({}).slice(0, 10);
+  await town.passes({ days: 3 });
+  await correct(town, unpriced, { lot: hers, price: brl('38') });
+  await takeBack(his);
+  await sellAt(his, '5');
+  await town.does(town.kim, 'POST /paydays/opening', { paidUntil, method: 'sold' });
+  expect((await openNext()).text).toContain('Lee R$0.00 Mara R$380.00');
+});
+
+test('a load that gets its name after a payday without a price for it is paid when it is sold', async () => {
+  const lot = await bring(copper, 10);
+  await sellAt(await bring(paper, 10, town.lee), '1');
+  await payday({ method: 'value', amount: '10', currency: 'BRL' });
+  await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: town.mara.id });
+  await sellAt(lot, '38');
+  expect((await payday()).page).toContain('Mara R$380.00');
 });
 
 test('only the latest payday can be struck out, and what it covered is due again', async () => {
