@@ -170,7 +170,9 @@ export class Formats {
 
   /** `a, b and c`. */
   list(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
-    return new Intl.ListFormat(this.locale, { type }).format(items.map(isolate));
+    const isolated = items.map(isolate);
+    // Creating a formatter is slow, and in a table most lists have one item.
+    return isolated.length > 1 ? new Intl.ListFormat(this.locale, { type }).format(isolated) : isolated.join('');
   }
 
   private format(at: Instant | number, style: keyof typeof STYLES, locale = this.locale): string {

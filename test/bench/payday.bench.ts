@@ -96,12 +96,17 @@ export const bench: Bench = {
   async run({ quick }, emit) {
     const store = await storeWithLoads({ members: 500, loads: sized(100_000, 500), materials: 10 });
     const strain = new Strain('payday', quick, emit);
+    // The first start builds the views, whose memory is not the payday's.
+    await (await startProduct(store.data)).stop();
     const service = await startProduct(store.data);
     const began = performance.now();
     const { answers: payday, peak, wait } = await watch(service, () => recordPayday(service.port, store.voters));
     emit(stated('payday/recording/took', 's', (performance.now() - began) / 1000, 1));
-    emit(stated('payday/recording/peak', 'MB', peak, 1, PEAK_MEMORY));
-    emit(stated('payday/recording/longest-wait', 'ms', wait, 1, ['at most', 500]));
+    emit(stated('payday/recording/peak', 'MB', peak, 1, PEAK_MEMORY), 'Peak memory while it is recorded');
+    emit(
+      stated('payday/recording/longest-wait', 'ms', wait, 1, ['at most', 500]),
+      'The longest wait while it is recorded',
+    );
     await service.stop();
     // After a payday, the books are divided twice: as they stand, and as they stood.
     await strain.measure('next', store, { path: '/paydays/next', headers: AS_PAGE });

@@ -184,7 +184,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
 
   test('prints one page for each member', async () => {
     const page = await phoneOf('Zara', '/brought');
-    await follow(page, 'Statements');
+    await follow(page, 'Lists of loads');
     await sees(page, '110 kg and 6 pieces');
     await inspect(page, 'trade-statements');
     expect(await countPrintedPages(page, 'statements')).toBe(25);

@@ -101,7 +101,7 @@ export class PaydayPages {
     const words = visit.words.custody.paydays;
     const payday = await workOut(visit, readAskedChoices(visit));
     const backHref = buildHref(visit, '/paydays/next', formatChoices(payday.terms));
-    const main = StatementsPage({ visit, payday, backHref, notice: NotRecorded({ visit }) });
+    const main = await StatementsPage({ visit, payday, backHref, notice: NotRecorded({ visit }) });
     return this.pages.show(visit, { title: words.statement.title, main });
   }
 
@@ -119,7 +119,7 @@ export class PaydayPages {
   async statements(@Visiting() visit: Visit): Promise<Html> {
     const payday = await loadPayday(visit);
     const notice = PaydayNotice({ visit, payday });
-    const main = StatementsPage({ visit, payday, backHref: visit.to(`/paydays/${payday.key}`), notice });
+    const main = await StatementsPage({ visit, payday, backHref: visit.to(`/paydays/${payday.key}`), notice });
     return this.pages.show(visit, { title: visit.words.custody.paydays.statement.title, main });
   }
 }

@@ -1,11 +1,13 @@
 // A payday's statements, each on a printed page of its own. A statement has nothing about other members.
 import type { VNode } from 'preact';
 import type { PaydayTerms, Statement, StatementGoods, StatementPay } from '#custody/paydays/payday.events.ts';
+import { runInSteps } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { paginate } from '#web/kit/pager.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
+import { renderEach } from '#web/kit/render-each.ts';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager } from '../ledger/links.tsx';
 import { formatMoney, materialNameOf, sortByMaterial } from '../trade/wording.ts';
@@ -66,11 +68,26 @@ interface PageProps extends PaydayProps {
   readonly notice: VNode | null;
 }
 
-export function StatementsPage({ visit, payday: { terms, statements }, backHref, notice }: PageProps) {
+export async function StatementsPage({ visit, payday: { terms, statements }, backHref, notice }: PageProps) {
   const { paydays, brought } = visit.words.custody;
   const { statement: words } = paydays;
   const asked = statements.filter(({ member }) => (visit.query['member'] || member) === member);
   const page = paginate(visit, sortByMember(visit, asked), MEMBERS_PER_PAGE);
+  const renderSheet = ({ member, pay, goods }: Statement) => (
+    <section class="member-statement">
+      <p class="soft">
+        {visit.community?.name} · {words.one} · {namePayday(visit, terms)}
+      </p>
+      <h2>{visit.capitalisedName(member)}</h2>
+      {notice}
+      {pay.length === 0 && <p>{words.nothing}</p>}
+      {pay.map((one) => (
+        <Pay visit={visit} terms={terms} pay={one} />
+      ))}
+      {goods.length > 0 && <GoodsTable visit={visit} terms={terms} goods={goods} />}
+    </section>
+  );
+  const sheets = await runInSteps(renderEach(page.rows, renderSheet));
   return (
     <>
       <div class="no-print">
@@ -82,20 +99,7 @@ export function StatementsPage({ visit, payday: { terms, statements }, backHref,
         </Headline>
         <LedgerPager visit={visit} page={page} />
       </div>
-      {page.rows.map(({ member, pay, goods }) => (
-        <section class="member-statement">
-          <p class="soft">
-            {visit.community?.name} · {words.one} · {namePayday(visit, terms)}
-          </p>
-          <h2>{visit.capitalisedName(member)}</h2>
-          {notice}
-          {pay.length === 0 && <p>{words.nothing}</p>}
-          {pay.map((one) => (
-            <Pay visit={visit} terms={terms} pay={one} />
-          ))}
-          {goods.length > 0 && <GoodsTable visit={visit} terms={terms} goods={goods} />}
-        </section>
-      ))}
+      <div dangerouslySetInnerHTML={sheets} />
     </>
   );
 }
