@@ -85,7 +85,7 @@ export interface StatementGoods {
   readonly waiting?: string;
 }
 
-export interface StatementCorrection {
+interface StatementCorrection {
   /** `other-entry` means that another entry changed which loads were sold first, or how an amount is divided. */
   readonly cause: CorrectionCause;
   /** Left out for a share of an amount. */
@@ -126,7 +126,7 @@ export interface Debt extends Money {
 }
 
 /** A keeper recorded what members are paid, or up to which day they had been paid before the first payday. */
-export type PaydayRecorded = Event<
+type PaydayRecorded = Event<
   'PaydayRecorded',
   {
     readonly payday: string;
@@ -152,7 +152,7 @@ export type MemberPaid = Event<
 >;
 
 /** A keeper struck out the latest payday. What it covered is due again. */
-export type PaydayStruckOut = Event<'PaydayStruckOut', { readonly payday: string }>;
+type PaydayStruckOut = Event<'PaydayStruckOut', { readonly payday: string }>;
 
 export type PaydayEvent = PaydayRecorded | MemberPaid | PaydayStruckOut;
 

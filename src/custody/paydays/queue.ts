@@ -13,7 +13,7 @@ export interface Portion {
 }
 
 /** Less than this is a rounding error. */
-export const DUST = 1e-7;
+const DUST = 1e-7;
 
 export const totalOf = (portions: readonly Portion[]): number => portions.reduce((sum, { amount }) => sum + amount, 0);
 

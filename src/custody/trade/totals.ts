@@ -70,7 +70,7 @@ function toProceeds(total: Money, lines: readonly SaleLine[]): Proceeds {
   return { ...total, priced, average };
 }
 
-export const sumByMaterial = (all: readonly SaleLine[]): MaterialTotal[] =>
+const sumByMaterial = (all: readonly SaleLine[]): MaterialTotal[] =>
   [...Map.groupBy(all, ({ material }) => material)].flatMap(([material, ofMaterial]) =>
     [...Map.groupBy(ofMaterial, baseUnitOf)].map(([unit, lines]) => ({
       material,

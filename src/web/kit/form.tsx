@@ -42,7 +42,7 @@ const isTypedNegative = ({ refused }: Visit, property: string): boolean =>
     /^\s*[-−–]\s*[\d.,]+\s*$/.test(refused?.typed.get(property + suffix) ?? ''),
   );
 
-export function describeProblem(
+function describeProblem(
   visit: Visit,
   { code = 'other', property, foreign, question, [CONSTRAINT]: constraint }: FieldProblem,
 ): string {
