@@ -5,7 +5,7 @@ import { msOf } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import { alertingProcess, alertsView, type AlertOwed } from '#personal/alerts';
 import { isPublicHttps } from '#outbound';
-import { combineRunners, type SendingParts, type TimedRunner } from './mail-runner.ts';
+import { combineRunners, type SendingParts, type TimedRunner, type MailRunner } from './mail-runner.ts';
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner, unlessLagging, type Process, type ReadOpenObligations } from '#runtime';
 
@@ -38,7 +38,7 @@ const TAIL_EVENTS = 2_000;
  * Alarms have a runner to themselves, which reads them from the log's tail. So they wait neither for the obligations
  * view, nor behind an alert whose view is being built. The other runner takes the rest, and any alarm before that tail.
  */
-export function createAlertRunner(parts: SendingParts): AlertRunner {
+export function createAlertRunner(parts: SendingParts & Pick<MailRunner, 'checkMail'>): AlertRunner {
   const { config, log, views, clock, clockWatch, logger } = parts;
   // Log only the error's name, because its message may contain an endpoint URL.
   const logFailure = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');

@@ -4,7 +4,7 @@ import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
 import { errorMessageOf, type Instant } from '#kernel';
 import { alertsView } from '#personal/alerts';
-import { NoticeMailer, noticesProcess } from '#personal/notices';
+import { NoticeMailer, noticesProcess, type PendingNotice } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import {
   ObligationsRunner,
@@ -20,6 +20,8 @@ import type { Stores } from './stores.ts';
 export type TimedRunner = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
 export interface MailRunner extends TimedRunner, Post {
+  /** Whether an email would reach anybody now. */
+  readonly checkMail: () => Promise<boolean>;
   start(): Promise<void>;
   /** Records what has been sent so far, then stops. */
   stop(): Promise<void>;
@@ -81,6 +83,7 @@ export function createMailRunner({
     clock,
     clockWatch,
     executor: postman,
+    goesFirst: ({ data }) => (data as PendingNotice).kind === 'alarm',
     owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: {
       refused({ openedAt }, { name, message }) {
@@ -92,6 +95,7 @@ export function createMailRunner({
   return {
     means: mail.kind,
     isDown: () => postman.outage.cause !== undefined,
+    checkMail: async () => mail.kind !== 'file' && !postman.outage.cause && mail.works(),
     async send(letter) {
       try {
         const delivery = await mail.send(letter);

@@ -243,7 +243,7 @@ function createRuntime(root: Type, config: Config, logger: Logger, metrics: Metr
   const sending = { ...stores, config, executor, clockWatch, logger, site, run: randomUUID() };
   const obligations = createMainRunner(sending);
   const post = createMailRunner({ ...sending, written: (outcome) => metrics.countLetter(outcome) });
-  const alerts = createAlertRunner(sending);
+  const alerts = createAlertRunner({ ...sending, checkMail: post.checkMail });
   const readTimeZone = () => readCommunityTimeZone(executor);
   // A replica compares its clock with the cluster's instead.
   const hasOwnClock = clock.kind === 'system' && config.eventLog === 'sqlite';

@@ -98,6 +98,8 @@ describe('a server’s reply', () => {
       '550 5.7.26 who sends is not known': 'deferred',
       '550 5.1.8 bad system': 'deferred',
       '550 5.1.0 address rejected': 'deferred',
+      '550 5.1.90 daily limit for message recipients': 'deferred',
+      '550 5.1.10 recipient not found': 'refused',
       '550 5.1.1 <sender@quay.example>: Recipient address rejected': 'refused',
       '552 5.2.2 over quota': 'deferred',
       '554 no': 'deferred',

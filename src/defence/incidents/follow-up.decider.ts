@@ -7,6 +7,7 @@ import type {
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
+  WithdrawIncidentNote,
 } from './incident.commands.ts';
 import { sceneOf, type ClosingNote, type IncidentEvent, type IncidentEnding } from './incident.events.ts';
 import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
@@ -29,6 +30,23 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
       if (text === undefined && evidence.length === 0) return refuse(incidentRejections.EmptyNote());
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       return accept({ type: 'IncidentNoteAdded', data: { incident, by: actor, ...defined({ text }), evidence } });
+    },
+  },
+});
+
+/** Its state has the author of each note whose words stand, by the note's log position. */
+export const noteWithdrawalDecider = decider<IncidentEvent, Readonly<Record<string, string | undefined>>>()({
+  name: 'incident-notes',
+  initial: {},
+  evolve(authors, { type, data, position }) {
+    if (type === 'IncidentNoteAdded' && data.text !== undefined) return { ...authors, [position]: data.by };
+    return type === 'IncidentNoteWithdrawn' ? { ...authors, [data.note]: undefined } : authors;
+  },
+  decide: {
+    WithdrawIncidentNote({ incident, note }: WithdrawIncidentNote, authors, { membership, actor: by }: MemberContext) {
+      if (!isMember(membership)) return refuse(incidentRejections.NoSuchIncident());
+      if (authors[note] !== by) return refuse(incidentRejections.NotYourNote());
+      return accept({ type: 'IncidentNoteWithdrawn', data: { incident, note: Number(note), by } });
     },
   },
 });
@@ -77,15 +95,22 @@ function decideCorrection(
   );
 }
 
+const toClosing = ({ cause, lost, change, isAccident }: CloseIncident): ClosingDetails => ({
+  outcome: 'closed',
+  cause,
+  ...defined({ lost, change }),
+  ...(isAccident && { isAccident }),
+});
+
 export const closeIncidentDecider = decider<IncidentEvent, Incident>()({
   ...incidentFold,
   decide: {
-    CloseIncident: ({ cause, lost, change }: CloseIncident, state: Incident, act: ClosingContext) =>
-      decideClosing(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
+    CloseIncident: (command: CloseIncident, state: Incident, act: ClosingContext) =>
+      decideClosing(state, act, toClosing(command)),
     CloseFalseAlarm: ({ reason }: CloseFalseAlarm, state: Incident, act: ClosingContext) =>
       decideClosing(state, act, { outcome: 'false-alarm', cause: reason }),
-    CorrectClosingNote: ({ cause, lost, change }: CorrectClosingNote, state: Incident, act: ClosingContext) =>
-      decideCorrection(state, act, { outcome: 'closed', cause, ...defined({ lost, change }) }),
+    CorrectClosingNote: (command: CorrectClosingNote, state: Incident, act: ClosingContext) =>
+      decideCorrection(state, act, toClosing(command)),
     CorrectFalseAlarmReason: ({ reason }: CorrectFalseAlarmReason, state: Incident, act: ClosingContext) =>
       decideCorrection(state, act, { outcome: 'false-alarm', cause: reason }),
   },

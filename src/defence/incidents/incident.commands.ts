@@ -1,6 +1,6 @@
 // Commands for alarms and incidents. Notes and phone numbers are personal data, so they are encrypted before they reach
 // the decider.
-import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateBy } from 'class-validator';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateBy, IsBoolean, Matches } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsSha256, IsText, Optional, PublicText } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
@@ -74,6 +74,12 @@ export class AddIncidentNote extends OnIncident {
   readonly evidence?: readonly string[];
 }
 
+export class WithdrawIncidentNote extends OnIncident {
+  @Doc('The note’s `key`.')
+  @Matches(/^[1-9][0-9]{0,14}$/, { message: 'note must be the key of a note' })
+  readonly note!: string;
+}
+
 export class CloseIncident extends OnIncident {
   @Doc('What caused the incident.')
   @IsText(5_000)
@@ -88,6 +94,11 @@ export class CloseIncident extends OnIncident {
   @Optional()
   @IsText(5_000)
   readonly change?: string;
+
+  @Doc('Whether nobody did it on purpose. Suspected sabotage is then called an accident.')
+  @Optional()
+  @IsBoolean()
+  readonly isAccident?: boolean;
 }
 
 export class CloseFalseAlarm extends OnIncident {

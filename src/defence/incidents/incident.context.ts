@@ -11,8 +11,8 @@ import {
   type LoadNow,
 } from '#community';
 import { facilityFold, facilityStream, placeFold, placeStream, type PlaceEvent } from '#custody';
-import { isSameName } from '#engine/kernel/names';
-import { after, defined, Rejection, type Act } from '#kernel';
+import { isSameName, nameKeyOf } from '#engine/kernel/names';
+import { after, defined, Rejection, type Act, derivedId } from '#kernel';
 import type { Load } from '#runtime';
 import { planFold, planStream, type AlarmPlan } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
@@ -105,15 +105,15 @@ export async function loadChosenScene(
   const known = newPlace === undefined ? site : await findSiteOfOpenIncident(newPlace, load, act);
   if (known !== undefined || newPlace === undefined)
     return { ...loadSceneAt(known === undefined ? undefined : loadSite(known, load)), registration: [] };
-  const place = act.newId('place');
   const name = newPlace.trim();
   const founded = load(charter, CHARTER_STREAM);
-  load(placeFold, placeStream(place));
-  return {
-    ...loadSceneAt({ place, location: name }),
-    registration:
-      founded.status === 'absent' ? [] : [{ type: 'PlaceRegistered', data: { place, name, party: founded.community } }],
-  };
+  if (founded.status === 'absent') return { ...loadSceneAt(undefined), registration: [] };
+  // Reports that race with one name load the same stream, so only the first adds the place.
+  const place = derivedId(founded.community, `place ${nameKeyOf(name)}`);
+  const added = loadSite(place, load);
+  if (added) return { ...loadSceneAt(added), registration: [] };
+  const registered = { type: 'PlaceRegistered', data: { place, name, party: founded.community } } as const;
+  return { ...loadSceneAt({ place, location: name }), registration: [registered] };
 }
 
 /** The scene of an incident that is named outright, however old it is. */

@@ -62,6 +62,8 @@ export interface ClosingNote {
   readonly cause: string;
   readonly lost?: string;
   readonly change?: string;
+  /** Set if nobody did it on purpose. */
+  readonly isAccident?: true;
 }
 
 export type IncidentEvent =
@@ -69,8 +71,9 @@ export type IncidentEvent =
   /**
    * `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again.
    * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
+   * `correctsPlace` is set if it had another place before, which ends the answers so far.
    */
-  | Event<'AlarmJoined', Alarm & { readonly repeats: boolean; readonly passedOn?: true }>
+  | Event<'AlarmJoined', Alarm & { readonly repeats: boolean; readonly passedOn?: true; readonly correctsPlace?: true }>
   /** The incident got a place, or another one. If an incident is open there already, it becomes part of that one. */
   | Event<
       'IncidentLocated',
@@ -93,6 +96,8 @@ export type IncidentEvent =
         readonly evidence: readonly string[];
       }
     >
+  /** Its author takes back the words of a note, which `note` names by its log position. Its photos stay. */
+  | Event<'IncidentNoteWithdrawn', { readonly incident: string; readonly note: number; readonly by: string }>
   | Event<
       'IncidentClosed',
       ClosingNote & {
@@ -130,6 +135,7 @@ export const incidentEvents = describeEvents<IncidentEvent>({
     touches: ({ incident }) => [incidentStream(incident)],
   },
   IncidentNoteAdded: { wire: 'incidents.incident-note-added.v1', visibility: 'community' },
+  IncidentNoteWithdrawn: { wire: 'incidents.incident-note-withdrawn.v1', visibility: 'community' },
   IncidentClosed: {
     wire: 'incidents.incident-closed.v1',
     visibility: 'community',

@@ -6,7 +6,7 @@ import { DeciderHandler } from '#http';
 import { alarmPlanDecider, emergencyNumberDecider } from './alarm-plan.decider.ts';
 import { EMERGENCY_NUMBER_STREAM, planStream } from './alarm-plan.ts';
 import { alarmDecider } from './alarm.decider.ts';
-import { closeIncidentDecider, incidentNoteDecider } from './follow-up.decider.ts';
+import { closeIncidentDecider, incidentNoteDecider, noteWithdrawalDecider } from './follow-up.decider.ts';
 import {
   AddIncidentNote,
   CloseFalseAlarm,
@@ -20,6 +20,7 @@ import {
   SaveAlarmPlan,
   SetEmergencyNumber,
   UnlinkTheft,
+  WithdrawIncidentNote,
 } from './incident.commands.ts';
 import {
   loadChosenScene,
@@ -73,6 +74,12 @@ export class AddIncidentNoteHandler extends DeciderHandler(incidentNoteDecider, 
     ...loadMembership(load, act),
     missing: (command.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status !== 'filed'),
   }),
+}) {}
+
+@CommandHandler(WithdrawIncidentNote)
+export class WithdrawIncidentNoteHandler extends DeciderHandler(noteWithdrawalDecider, WithdrawIncidentNote, {
+  stream: incidentStreamForCommand,
+  context: (_, load, act) => loadMembership(load, act),
 }) {}
 
 @CommandHandler(CloseIncident)

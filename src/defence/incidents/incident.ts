@@ -1,6 +1,6 @@
 // The state of an incident, folded from its events, and who is alerted by its alarms.
 import { listActiveHolders, type CommunityTables, type Correctable } from '#community';
-import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
+import { defined, ignoreUnknown, instantOf, type Fold, type Instant, type Recorded, after } from '#kernel';
 import {
   INCIDENT_ENDINGS,
   sceneOf,
@@ -38,10 +38,12 @@ export interface KnownIncident extends Site {
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
-  /** The alarms that go further if nobody answers: of each kind, the latest with each reach. */
+  /** The alarms that go further if nobody answers: of each kind, the latest and those of the hour before it. */
   readonly escalating: readonly EscalatingAlarm[];
   /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
   readonly isPlaceConfirmed: boolean;
+  /** Each correction of its place. */
+  readonly moves: readonly { readonly at: Instant; readonly position: number }[];
   /** Who last said where it is, if anybody did after the alarm. */
   readonly locatedBy?: string;
   /** The incident that was already open where this one was located. The two are shown and closed together. */
@@ -62,12 +64,12 @@ function addEscalating(before: readonly EscalatingAlarm[], alarm: Alarm, time: n
   const { kind, by, lockedPhoneOf, escalatesTo, tappedAt } = alarm;
   if (!escalatesTo) return before;
   const at = instantOf(time);
-  const others = before.filter((one) => one.kind !== kind || one.escalatesTo !== escalatesTo);
+  const others = before.filter((one) => one.kind !== kind || at < after(one.at, ESCALATION_LIMIT));
   return [...others, { kind, by: lockedPhoneOf ?? by, escalatesTo, at, raisedAt: tappedAt ?? at }];
 }
 
-function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number): KnownIncident {
-  const { by, kind, contacts, location, sabotage, repeats, passedOn } = alarm;
+function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number, position: number): KnownIncident {
+  const { by, kind, contacts, location, sabotage, repeats, passedOn, correctsPlace } = alarm;
   const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
   return {
     ...state,
@@ -77,6 +79,7 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
     escalating: addEscalating(state.escalating, alarm, time),
+    moves: correctsPlace ? [...state.moves, { at: instantOf(time), position }] : state.moves,
     isPlaceConfirmed: state.isPlaceConfirmed || confirmsPlace,
   };
 }
@@ -89,13 +92,24 @@ function relocate(
   return { ...rest, ...defined({ place, facility, location }), partOf, locatedBy: by };
 }
 
-function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>): Incident {
+function evolve(state: Incident, { type, data, time, position }: Recorded<IncidentEvent>): Incident {
   if (type === 'IncidentOpened') {
     const { incident, kind, by, contacts, place, facility, location, sabotage } = data;
     const site = { ...defined({ place, facility, location }), isPlaceConfirmed: sabotage !== undefined };
     const alarms = { kinds: [kind], lastAlarmAt: instantOf(time), alertedAt: { [kind]: instantOf(time) } };
     const escalating = addEscalating([], data, time);
-    return { status: 'open', incident, kind, ...site, ...alarms, escalating, raisers: [by], contacts, joinedBy: [] };
+    return {
+      status: 'open',
+      incident,
+      kind,
+      ...site,
+      ...alarms,
+      escalating,
+      raisers: [by],
+      contacts,
+      joinedBy: [],
+      moves: [],
+    };
   }
   if (state.status === 'absent') return state;
   // The stream also has events about the incidents that are part of this one. Their alarms go out again as they join.
@@ -105,7 +119,7 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
   }
   switch (type) {
     case 'AlarmJoined':
-      return addAlarm(state, data, time);
+      return addAlarm(state, data, time, position);
     case 'IncidentLocated':
       return relocate(state, data);
     case 'IncidentReportAdded': {
@@ -119,6 +133,7 @@ function evolve(state: Incident, { type, data, time }: Recorded<IncidentEvent>):
       return closing ? { ...state, closing: { ...closing, corrections: closing.corrections + 1 } } : state;
     }
     case 'IncidentNoteAdded':
+    case 'IncidentNoteWithdrawn':
       return state;
     default:
       return ignoreUnknown(state, type);
@@ -153,6 +168,7 @@ export const sceneFold: Fold<IncidentEvent, OpenAtScene> = {
       case 'AlarmJoined':
       case 'IncidentReportAdded':
       case 'IncidentNoteAdded':
+      case 'IncidentNoteWithdrawn':
       case 'ClosingNoteCorrected':
         return state;
       default:

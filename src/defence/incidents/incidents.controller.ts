@@ -36,6 +36,7 @@ import {
   SaveAlarmPlan,
   SetEmergencyNumber,
   UnlinkTheft,
+  WithdrawIncidentNote,
 } from './incident.commands.ts';
 import { INCIDENT_STATES, type IncidentState } from './incident.ts';
 import {
@@ -110,6 +111,14 @@ export class IncidentsController {
   )
   @Rejects('NoSuchIncident', 'EmptyNote', 'EvidenceNotFiled')
   note(@Command(AddIncidentNote) command: AddIncidentNote, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Delete(':incident/notes/:note/text')
+  @ForLinkedPersons()
+  @Describes('Withdraw the words of a note', 'For its author. Its `text` becomes null, and its photos stay.')
+  @Rejects('NoSuchIncident', 'NotYourNote')
+  withdrawNote(@Command(WithdrawIncidentNote) command: WithdrawIncidentNote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
 

@@ -83,7 +83,7 @@ export function listIncidentEntries(tables: IncidentTables, row: IncidentRow, op
   const all = [row, ...listIncidentParts(tables, row)];
   return {
     alarms: all.flatMap((one) => listIncidentAlarms(tables, one)).toSorted((a, b) => a.since - b.since),
-    notes: all.flatMap((one) => listIncidentNotes(tables, one, open)).toSorted((a, b) => a.since - b.since),
+    notes: all.flatMap((one) => listIncidentNotes(tables, one, open)).toSorted((a, b) => Number(a.key) - Number(b.key)),
   };
 }
 

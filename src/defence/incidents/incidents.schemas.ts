@@ -29,6 +29,8 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
   partOf:
     'Id of the incident that this one joined, because it was already open at the same place; otherwise null. ' +
     'They close together.',
+  isAccident: 'Whether it was closed as an accident.',
+  movedAt: 'The log position at which its place was last corrected, if it was. Earlier answers no longer count.',
 });
 
 const alarmRow = rowOf(incidentsView.tables.alarm, {
@@ -51,7 +53,8 @@ const noteRow = rowOf(incidentsView.tables.note, {
   key: 'A unique key for this row.',
   incident: 'The incident’s id.',
   by: 'Id of its author.',
-  text: 'The text; null if there is none, or if its author was erased.',
+  text: 'The text; null if there is none, or if it was withdrawn or erased.',
+  isWithdrawn: 'Whether its author has withdrawn the text.',
   evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
   at: 'When it was added.',
 });

@@ -26,6 +26,8 @@ const tables = {
       lost: 'text?',
       change: 'text?',
       partOf: 'text?',
+      isAccident: 'boolean',
+      movedAt: 'integer?',
     },
     [['state'], ['scene'], ['partOf']],
     { text: ['kind', 'location', 'cause', 'lost', 'change'], code: 'kind' },
@@ -49,9 +51,17 @@ const tables = {
     [['incident'], ['sabotage']],
   ),
   /** Members' notes on incidents, keyed by log position. The text is encrypted. */
-  note: temporal({ incident: 'text', by: 'text', text: 'text?', evidence: json<readonly string[]>(), at: 'instant' }, [
-    ['incident'],
-  ]),
+  note: temporal(
+    {
+      incident: 'text',
+      by: 'text',
+      text: 'text?',
+      evidence: json<readonly string[]>(),
+      at: 'instant',
+      isWithdrawn: 'boolean',
+    },
+    [['incident']],
+  ),
   /** The thefts that belong to incidents, keyed by the log position of their booking. */
   theft: temporal({ incident: 'text', lot: 'text' }, [['incident']]),
   /** Every wording of each incident's closing note. */
@@ -86,26 +96,35 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
 type NoteEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentClosed' | 'ClosingNoteCorrected' }>>;
 
 function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>): void {
-  const { incident, by, cause, lost = null, change = null } = data;
-  rows.incident.change(incident, { cause, lost, change });
+  const { incident, by, cause, lost = null, change = null, isAccident = false } = data;
+  rows.incident.change(incident, { cause, lost, change, isAccident });
   rows.wording.add({ ...wordingColumns(incident, by, time), cause, lost, change });
 }
 
 export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()({
   name: 'incidents',
-  version: 6,
+  version: 7,
   tables,
   project: {
     IncidentOpened(event, rows) {
       const { incident, kind, by, place = null, facility = null, location = null } = event.data;
-      const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null };
-      const open = { state: 'open', closedAt: null, closedBy: null, cause: null, lost: null, change: null } as const;
+      const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null, movedAt: null };
+      const open = {
+        state: 'open',
+        closedAt: null,
+        closedBy: null,
+        cause: null,
+        lost: null,
+        change: null,
+        isAccident: false,
+      } as const;
       rows.incident.open(incident, { kind, kinds: [kind], by, openedAt: instantOf(event.time), ...site, ...open });
       addAlarm(event, rows);
     },
     AlarmJoined(event, rows) {
       const { incident, kind } = event.data;
       rows.incident.change(incident, { kinds: union(rows.incident.require(incident).kinds, [kind]) });
+      if (event.data.correctsPlace) rows.incident.change(incident, { movedAt: event.position });
       addAlarm(event, rows);
     },
     IncidentReportAdded({ data, position, time }, rows) {
@@ -123,7 +142,8 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
       rows,
     ) => rows.incident.change(incident, { scene, place, facility, location, partOf }),
     IncidentNoteAdded: ({ data: { incident, by, text = null, evidence }, position, time }, rows) =>
-      rows.note.open(String(position), { incident, by, text, evidence, at: instantOf(time) }),
+      rows.note.open(String(position), { incident, by, text, evidence, at: instantOf(time), isWithdrawn: false }),
+    IncidentNoteWithdrawn: ({ data }, rows) => rows.note.change(String(data.note), { text: null, isWithdrawn: true }),
     IncidentClosed(event, rows) {
       const { incident, by, outcome } = event.data;
       rows.incident.change(incident, { state: outcome, closedAt: instantOf(event.time), closedBy: by });

@@ -44,9 +44,18 @@ export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Inciden
       const located = { incident: state.incident, by: actor, ...site };
       const partOf = open.status === 'open' ? open.incident : undefined;
       const contacts = scene.contacts.filter((person) => person !== actor);
+      // Whoever is on the way to the wrong place must hear of it, even if this place's people have just been alerted.
+      const isMove = state.location !== undefined;
       const alarms = INCIDENT_KINDS.filter((kind) => kind in state.alertedAt).map((kind): IncidentEvent => ({
         type: 'AlarmJoined',
-        data: { ...located, kind, contacts, repeats: isRepeat(open, kind, now), passedOn: true },
+        data: {
+          ...located,
+          kind,
+          contacts,
+          repeats: !isMove && isRepeat(open, kind, now),
+          passedOn: true,
+          ...(isMove && { correctsPlace: true }),
+        },
       }));
       return accept<IncidentEvent | PlaceEvent>(
         ...registration,

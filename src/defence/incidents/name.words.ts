@@ -13,6 +13,7 @@ export const incidentNamesIn = translatable('incidentNames', {
     // Witnesses confirm the damage, not its cause, which may turn out to be an accident.
     sabotage: 'suspected sabotage',
   },
+  accident: 'accident',
   named: message<{ what: string; place?: string | undefined }>(
     '<capital>{what}</capital>{hasPlace, select, true { at {place}} other {}}',
   ),
@@ -27,12 +28,14 @@ export const sortByUrgency = (kinds: readonly IncidentKind[]): IncidentKind[] =>
 export interface NamedIncident {
   readonly kinds: readonly IncidentKind[];
   readonly location?: string | null | undefined;
+  readonly isAccident?: boolean | undefined;
 }
 
 /** For example `Injury and break-in at East yard`. An alarm of no particular kind is named only if there is no other. */
-export function nameIncident(language: Language, { kinds, location }: NamedIncident): string {
+export function nameIncident(language: Language, { kinds, location, isAccident }: NamedIncident): string {
   const words = incidentNamesIn(language);
   const telling = sortByUrgency(kinds).filter((kind) => kind !== 'other');
-  const listed = telling.length > 0 ? telling.map((kind) => words.kinds[kind]) : [words.kinds.other];
+  const nameKind = (kind: IncidentKind) => (kind === 'sabotage' && isAccident ? words.accident : words.kinds[kind]);
+  const listed = telling.length > 0 ? telling.map(nameKind) : [words.kinds.other];
   return words.named({ what: new Intl.ListFormat(LOCALES[language]).format(listed), place: location ?? undefined });
 }

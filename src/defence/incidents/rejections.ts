@@ -23,6 +23,7 @@ export const incidentRejections = defineRejections({
   NoSuchIncident: [404, 'this incident could not be found', 'Check the link, or look for it in the list of incidents.'],
   IncidentOver: [409, 'this incident has been closed', 'If something is wrong again, raise a new alarm.'],
   EmptyNote: [422, 'the note is empty', 'Write something or add a photo.'],
+  NotYourNote: [403, 'this note has no words of yours that still stand', 'Only its author can withdraw them, once.'],
   MayNotCloseIncident: [
     403,
     'only keepers, stewards, guardians and the place’s contacts can close an incident',

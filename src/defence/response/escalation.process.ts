@@ -30,11 +30,13 @@ export const escalationProcess = process<
   version: 1,
   opens: {
     IncidentOpened: awaitAnswer,
-    AlarmJoined: awaitAnswer,
+    AlarmJoined: (event) =>
+      event.data.correctsPlace ? setTimer(event.data.incident, event, WAIT_BEFORE.officers) : awaitAnswer(event),
     AlarmEscalated: (event) =>
       event.data.to === event.data.escalatesTo ? undefined : setTimer(event.data.incident, event, WAIT_BEFORE.members),
     ResponderTurnedBack: awaitAnother,
     IncidentTaskGivenBack: awaitAnother,
+    IncidentTaskOverdue: awaitAnother,
   },
   discharges: { UndertakingSettled: undertakingKeyOf },
   run: ({ key, data }) => commandToRun<EscalateAlarms>('EscalateAlarms', { ...data, timer: key }),

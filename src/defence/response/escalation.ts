@@ -10,6 +10,8 @@ import {
   type EscalatingAlarm,
   type EscalationStep,
   type KnownIncident,
+  INCIDENT_KINDS,
+  type IncidentKind,
 } from '../incidents/index.ts';
 import type { EscalateAlarms } from './response.commands.ts';
 import { responseStream, type AlarmEscalated, type ResponseEvent } from './response.events.ts';
@@ -17,32 +19,38 @@ import { responseStream, type AlarmEscalated, type ResponseEvent } from './respo
 /** Each wait starts at the step before, so that an outage never sends two steps at once. */
 export const WAIT_BEFORE = { officers: { minutes: 5 }, members: { minutes: 10 } } as const;
 
-/** An answer covers the alarms of this long after it. So does a step, or a sensor would repeat it every ten minutes. */
+/** An answer covers repeats for this long after it. So does a step, or a sensor would repeat it every ten minutes. */
 const COVER = { hours: 1 };
 
 type Step = Pick<AlarmEscalated['data'], 'kind' | 'to' | 'escalatesTo'> & { readonly at: Instant };
 
-interface Answers {
-  /** When each answer that still stands was given, by the person who set out, or the task that was taken. */
-  readonly answeredAt: Readonly<Record<string, Instant>>;
-  /** When an answer was last taken back, by the incident whose five minutes then started again. */
-  readonly resumedAt: Readonly<Record<string, Instant>>;
+interface Answer {
+  /** The person who set out, or the task that was taken. */
+  readonly key: string;
+  readonly kinds: readonly IncidentKind[] | undefined;
+  readonly at: Instant;
+  readonly position: number;
+  /** When it was taken back, its task became overdue, or its incident moved. */
+  readonly endedAt?: Instant | undefined;
+}
+
+interface Responses {
+  readonly answers: readonly Answer[];
   readonly steps: readonly Step[];
 }
 
 const answerKeyOf = ({ by, task = by }: { readonly by: string; readonly task?: string }): string => task;
 
-const answersFold: Fold<ResponseEvent, Answers> = {
+const answersFold: Fold<ResponseEvent, Responses> = {
   name: 'answers',
-  initial: { answeredAt: {}, resumedAt: {}, steps: [] },
-  evolve(state, { type, data, time }) {
+  initial: { answers: [], steps: [] },
+  evolve(state, { type, data, time, position }) {
     const at = instantOf(time);
     if (type === 'ResponderSetOut' || type === 'IncidentTaskTaken')
-      return { ...state, answeredAt: { ...state.answeredAt, [answerKeyOf(data)]: at } };
-    if (type === 'ResponderTurnedBack' || type === 'IncidentTaskGivenBack') {
-      const { [answerKeyOf(data)]: _gone, ...answeredAt } = state.answeredAt;
-      const resumed = Object.fromEntries((data.resumes ?? []).map((incident) => [incident, at]));
-      return { ...state, answeredAt, resumedAt: { ...state.resumedAt, ...resumed } };
+      return { ...state, answers: [...state.answers, { key: answerKeyOf(data), kinds: data.kinds, at, position }] };
+    if (type === 'ResponderTurnedBack' || type === 'IncidentTaskGivenBack' || type === 'IncidentTaskOverdue') {
+      const end = (one: Answer) => (one.key === answerKeyOf(data) ? { endedAt: at, ...one } : one);
+      return { ...state, answers: state.answers.map(end) };
     }
     if (type === 'AlarmEscalated') {
       const { kind, to, escalatesTo } = data;
@@ -53,26 +61,53 @@ const answersFold: Fold<ResponseEvent, Answers> = {
 };
 
 /** An open incident and all that are joined with it. They share their answers and their steps. */
-export interface Escalation {
+export interface Escalation extends Responses {
   readonly incidents: readonly KnownIncident[];
-  readonly answers: readonly Answers[];
 }
 
 export function loadEscalation(id: string, load: LoadNow): Escalation {
   const own = load(incidentFold, incidentStream(id));
   const whole = own.status === 'open' && own.partOf ? load(incidentFold, incidentStream(own.partOf)) : own;
   const incidents = whole.status === 'open' ? [whole, ...loadIncidentParts(whole, load)] : [];
-  return { incidents, answers: incidents.map(({ incident }) => load(answersFold, responseStream(incident))) };
+  const all = incidents.map(({ incident, moves }) => {
+    const { answers, steps } = load(answersFold, responseStream(incident));
+    return { answers: answers.map((answer) => endAtMove(answer, moves)), steps };
+  });
+  return { incidents, answers: all.flatMap(({ answers }) => answers), steps: all.flatMap(({ steps }) => steps) };
 }
 
-const covers = (at: Instant, alarm: EscalatingAlarm): boolean => alarm.at < after(at, COVER);
+/** An answer was for the place that the incident had then. */
+function endAtMove(answer: Answer, moves: KnownIncident['moves']): Answer {
+  const move = moves.find(({ position }) => position > answer.position);
+  return move ? { ...answer, endedAt: [answer.endedAt ?? move.at, move.at].toSorted()[0] } : answer;
+}
 
-const isAnswered = ({ answers }: Escalation, alarm: EscalatingAlarm): boolean =>
-  answers.some(({ answeredAt }) => Object.values(answeredAt).some((at) => covers(at, alarm)));
+type Raised = Pick<EscalatingAlarm, 'kind' | 'at'>;
 
-/** If so, even somebody who set out earlier may answer again. */
+const covers = (at: Instant, alarm: Raised): boolean => alarm.at < after(at, COVER);
+
+const listAnswersTo = ({ answers }: Escalation, alarm: Raised): Answer[] =>
+  answers.filter(({ kinds, at }) => (kinds?.includes(alarm.kind) ?? true) && covers(at, alarm));
+
+export const isAnswered = (escalation: Escalation, alarm: Raised): boolean =>
+  listAnswersTo(escalation, alarm).some(({ endedAt }) => !endedAt);
+
+/** Somebody who is on the way answers again only if another alarm has nobody on it. */
+export const hasAnsweredAll = (escalation: Escalation, person: string): boolean =>
+  escalation.answers.some(({ key, endedAt }) => key === person && !endedAt) && !hasUnansweredAlarm(escalation);
+
 export const hasUnansweredAlarm = (escalation: Escalation): boolean =>
   escalation.incidents.some(({ escalating }) => escalating.some((alarm) => !isAnswered(escalation, alarm)));
+
+/** What an answer is about now. It leaves out the morning's fire, if that was answered then. */
+export function listKindsToAnswer(escalation: Escalation, now: Instant): IncidentKind[] {
+  const alarms = escalation.incidents.flatMap(({ escalating, alertedAt }): Raised[] => [
+    ...escalating,
+    ...INCIDENT_KINDS.flatMap((kind) => (alertedAt[kind] ? { kind, at: alertedAt[kind] } : [])),
+  ]);
+  const current = alarms.filter((alarm) => now < after(alarm.at, COVER) || !isAnswered(escalation, alarm));
+  return [...new Set(current.map(({ kind }) => kind))];
+}
 
 /** The incidents that have an alarm which is recent enough to go further. */
 export const listStillEscalating = ({ incidents }: Escalation, now: Instant): string[] =>
@@ -87,8 +122,9 @@ export interface NextStep {
   readonly due: Instant;
 }
 
-function findNextStep({ answers }: Escalation, incident: string, alarm: EscalatingAlarm) {
-  const steps = answers.flatMap((one) => one.steps);
+/** For an alarm that has nobody on it. Its five minutes start again when it loses its last answer. */
+function findNextStep(escalation: Escalation, alarm: EscalatingAlarm) {
+  const { steps } = escalation;
   const isLastStep = alarm.escalatesTo === 'officers' || steps.some(({ to }) => to === 'members');
   // All members are woken only for an alarm that the officers' step could still have been about.
   const leadsOn = ({ escalatesTo, at }: Step) =>
@@ -100,9 +136,9 @@ function findNextStep({ answers }: Escalation, incident: string, alarm: Escalati
   if (taken && isLastStep) return undefined;
   const to: EscalationStep = taken ? 'members' : 'officers';
   const usual = after(taken?.at ?? alarm.at, WAIT_BEFORE[to]);
-  const resumed = answers
-    .flatMap(({ resumedAt }) => resumedAt[incident] ?? [])
-    .map((at) => after(at, WAIT_BEFORE.officers));
+  const resumed = listAnswersTo(escalation, alarm).flatMap(({ endedAt }) =>
+    endedAt ? after(endedAt, WAIT_BEFORE.officers) : [],
+  );
   return { to, due: resumed.reduce((latest, one) => (one > latest ? one : latest), usual) };
 }
 
@@ -111,7 +147,7 @@ export const listNextSteps = (escalation: Escalation, now: Instant): NextStep[] 
   escalation.incidents
     .flatMap((incident) =>
       incident.escalating.flatMap((alarm) => {
-        const next = isAnswered(escalation, alarm) ? undefined : findNextStep(escalation, incident.incident, alarm);
+        const next = isAnswered(escalation, alarm) ? undefined : findNextStep(escalation, alarm);
         const tooLate = after(alarm.raisedAt, ESCALATION_LIMIT);
         return next && next.due < tooLate && now < tooLate ? { incident, alarm, ...next } : [];
       }),

@@ -5,7 +5,7 @@ import { responseEvents } from './response.events.ts';
 import { reopenTasksProcess } from './response.process.ts';
 import { responseView } from './response.view.ts';
 
-export { hasUnansweredAlarm, listNextSteps, loadEscalation, type Escalation } from './escalation.ts';
+export { hasUnansweredAlarm, isAnswered, listNextSteps, loadEscalation, type Escalation } from './escalation.ts';
 export { responseRejections } from './rejections.ts';
 export * from './response.events.ts';
 export * from './response.queries.ts';

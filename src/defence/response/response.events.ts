@@ -25,6 +25,11 @@ export interface OfTask {
   readonly nextDue?: Instant;
 }
 
+interface Answer {
+  /** The kinds of alarm that it answers. Before format 9, an answer covered every kind. */
+  readonly kinds?: readonly IncidentKind[];
+}
+
 interface AnswerWithdrawn {
   /** The incidents, this one and any joined to it, whose alarms go further again unless somebody else answers. */
   readonly resumes?: readonly string[];
@@ -34,11 +39,11 @@ interface AnswerWithdrawn {
 
 export type TaskEvent =
   | Event<'IncidentTaskAdded', OfTask>
-  | Event<'IncidentTaskTaken', OfTask & { readonly reportBy: Instant }>
+  | Event<'IncidentTaskTaken', OfTask & Answer & { readonly reportBy: Instant }>
   | Event<'IncidentTaskReported', OfTask & { readonly report: Encrypted; readonly reportBy: Instant }>
   | Event<'IncidentTaskFinished', OfTask & { readonly report?: Encrypted }>
   | Event<'IncidentTaskGivenBack', OfTask & AnswerWithdrawn>
-  | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
+  | Event<'IncidentTaskOverdue', OfTask & Pick<AnswerWithdrawn, 'resumes'> & { readonly reportBy: Instant }>;
 
 /** Not a `TaskEvent`, because it leaves the task's state and deadline as they are. */
 type TaskCorrected = Event<'IncidentTaskCorrected', Omit<OfTask, 'nextDue'>>;
@@ -51,7 +56,7 @@ type CountdownEvent =
   | Event<'CountdownStopped', { readonly incident: string; readonly by: string }>;
 
 type ResponderEvent =
-  | Event<'ResponderSetOut', { readonly incident: string; readonly by: string }>
+  | Event<'ResponderSetOut', { readonly incident: string; readonly by: string } & Answer>
   | Event<'ResponderTurnedBack', { readonly incident: string; readonly by: string } & AnswerWithdrawn>;
 
 /** Nobody answered an alarm, so more people are alerted. */

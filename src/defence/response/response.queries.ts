@@ -9,9 +9,14 @@ type RowIn<T extends keyof ResponseTables> = NonNullable<ReturnType<ResponseTabl
 export type CountdownRow = RowIn<'countdown'>;
 export type TaskRow = RowIn<'task'>;
 
-/** Who has said that they are on their way, earliest first. */
-export const listResponders = (tables: ResponseTables, { key }: IncidentRow): RowIn<'responder'>[] => [
-  ...tables.responder.scan({ incident: key }),
+/** Who has said that they are on their way to the incident's present place, earliest first. */
+export const listResponders = (tables: ResponseTables, { key, movedAt }: IncidentRow): RowIn<'responder'>[] =>
+  [...tables.responder.scan({ incident: key })].filter(({ since }) => since > (movedAt ?? 0));
+
+/** Who has set out for any of its places, or has one of its tasks. */
+export const listHelpers = ({ responder, task }: ResponseTables, incident: string): string[] => [
+  ...Array.from(responder.scan({ incident }), ({ by }) => by),
+  ...[...task.scan({ incident })].flatMap(({ state, by }) => (state === 'taken' && by ? by : [])),
 ];
 
 /** An incident's tasks, oldest first. */

@@ -18,7 +18,7 @@ import {
   SYSTEM_ACTOR,
 } from '#kernel';
 import { incidentRejections, type Incident, type KnownIncident } from '../incidents/index.ts';
-import { hasUnansweredAlarm, listStillEscalating, type Escalation } from './escalation.ts';
+import { listStillEscalating, type Escalation, hasAnsweredAll, listKindsToAnswer } from './escalation.ts';
 import { responseRejections as rejections } from './rejections.ts';
 import type {
   AddIncidentTask,
@@ -98,6 +98,8 @@ export interface ResponseContext extends Act {
   readonly membership: Membership;
 }
 
+const findAnswered = ({ escalation, now }: ResponseContext) => ({ kinds: listKindsToAnswer(escalation, now) });
+
 function findResumed({ escalation, now }: ResponseContext) {
   const resumes = listStillEscalating(escalation, now);
   return resumes.length > 0 ? { resumes } : {};
@@ -149,10 +151,10 @@ const acceptWithNextDue = (state: Response, ...events: readonly TaskEvent[]) => 
 export const responseDecider = decider<ResponseEvent, Response>()({
   ...responseFold,
   decide: {
-    SetOutForIncident(_: SetOutForIncident, { coming }, context: ResponseContext) {
+    SetOutForIncident(_: SetOutForIncident, _state, context: ResponseContext) {
       const data = requireResponder(context);
-      if (coming.includes(data.by) && !hasUnansweredAlarm(context.escalation)) throw rejections.OnYourWayAlready();
-      return accept({ type: 'ResponderSetOut', data });
+      if (hasAnsweredAll(context.escalation, data.by)) throw rejections.OnYourWayAlready();
+      return accept({ type: 'ResponderSetOut', data: { ...data, ...findAnswered(context) } });
     },
 
     TurnBackFromIncident(_: TurnBackFromIncident, { coming }, context: ResponseContext) {
@@ -196,7 +198,10 @@ export const responseDecider = decider<ResponseEvent, Response>()({
       const { task, data } = requireUnfinishedTask(id, state, context);
       if (task.state === 'taken') throw rejections.TaskTaken({ by: task.by });
       const reportBy = after(context.now, { minutes });
-      return acceptWithNextDue(state, { type: 'IncidentTaskTaken', data: { ...data, reportBy } });
+      return acceptWithNextDue(state, {
+        type: 'IncidentTaskTaken',
+        data: { ...data, reportBy, ...findAnswered(context) },
+      });
     },
 
     ReportOnIncidentTask({ task, report, minutes }: ReportOnIncidentTask, state, context: ResponseContext) {
@@ -238,7 +243,9 @@ export const responseDecider = decider<ResponseEvent, Response>()({
       const overdue = Object.entries(state.tasks).flatMap(([id, task]): TaskEvent[] => {
         if (task.state !== 'taken' || context.now < task.reportBy) return [];
         const { title, by, reportBy } = task;
-        return [{ type: 'IncidentTaskOverdue', data: { incident, task: id, title, by, reportBy } }];
+        return [
+          { type: 'IncidentTaskOverdue', data: { incident, task: id, title, by, reportBy, ...findResumed(context) } },
+        ];
       });
       if (context.actor !== SYSTEM_ACTOR || overdue.length === 0) return refuse(rejections.NoTaskOverdue());
       return acceptWithNextDue(state, ...overdue);

@@ -89,7 +89,7 @@ export class SabotageController {
   @ForLinkedPersons()
   @Describes(
     'Withdraw the words of a sabotage report',
-    'For its author. Its `statement` becomes null, and the rest stays. A correction gives it words again.',
+    'For its author and its witnesses. Your own `statement` becomes null, and the rest stays. A correction gives the report words again.',
   )
   @Rejects('MayNotReport', 'NoSuchReport', 'NotTheReporter', 'StatementWithdrawnAlready')
   withdraw(@Command(WithdrawSabotageStatement) command: WithdrawSabotageStatement, @Acting() acting: Acting) {

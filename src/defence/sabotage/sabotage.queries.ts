@@ -81,11 +81,12 @@ export function findSabotageReport(
   const all = listWordings((reader.present ?? tables).reportWording, id);
   const changedAt = all.at(-1)?.since ?? 0;
   const corroborations = tables.corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
-  const corroborators = mapPage(corroborations, (one) => ({
-    ...one,
-    statement: decrypt(reader, one.statement),
-    isOfEarlierWording: one.since < changedAt,
-  }));
+  const corroborators = mapPage(corroborations, (one) => {
+    const { statement, isWithdrawn } = reader.present?.corroboration.get(one.key) ?? one;
+    // A withdrawal gives the row a new position, but not a new time.
+    const isOfEarlierWording = one.isWithdrawn ? one.at < (row.correctedAt ?? '') : one.since < changedAt;
+    return { ...one, statement: decrypt(reader, statement), isWithdrawn, isOfEarlierWording };
+  });
   const wordings = reader.present ? [] : all.map((one) => ({ ...one, text: decrypt(reader, one.text) }));
   return { ...withStatement(row, reader), corroborators, wordings };
 }

@@ -27,6 +27,7 @@ const REPORT_FIELDS = {
   awaitsWitnesses: 'Whether members are asked to corroborate it: until it is confirmed or its incident is closed.',
   correctedAt: 'When its author last corrected it or withdrew their words; null if they never did.',
   isWithdrawn: 'Whether its author has withdrawn their words.',
+  isAccident: 'Whether its incident was closed as an accident.',
 };
 const DECRYPTED_STATEMENT = {
   statement: {
@@ -44,6 +45,7 @@ export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
         {
           by: 'Id of the member who corroborated it.',
           at: 'When they corroborated it.',
+          isWithdrawn: 'Whether they have withdrawn their words. Their corroboration stays.',
           key: '`<report id>/<person id>`.',
         },
         {

@@ -97,6 +97,11 @@ export type SabotageEvent =
       'SabotageStatementWithdrawn',
       { readonly sabotage: SabotageId; readonly facility?: string; readonly by: string }
     >
+  /** A witness takes back their words. Their confirmation stays. */
+  | Event<
+      'WitnessStatementWithdrawn',
+      { readonly sabotage: SabotageId; readonly facility?: string; readonly by: string }
+    >
   /** The member saw nothing, and is not asked again. It does not count against the report. */
   | Event<'CorroborationDeclined', { readonly sabotage: SabotageId; readonly by: string }>;
 
@@ -111,6 +116,7 @@ export const sabotageEvents = describeEvents<SabotageEvent>({
   SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: sabotageVisibility },
   SabotageReportCorrected: { wire: 'defence.sabotage-report-corrected.v1', visibility: sabotageVisibility },
   SabotageStatementWithdrawn: { wire: 'defence.sabotage-statement-withdrawn.v1', visibility: sabotageVisibility },
+  WitnessStatementWithdrawn: { wire: 'defence.witness-statement-withdrawn.v1', visibility: sabotageVisibility },
   CorroborationDeclined: { wire: 'defence.corroboration-declined.v1', visibility: ({ by }) => [{ person: by }] },
 });
 
@@ -158,6 +164,8 @@ export type Sabotage =
       readonly needed: number;
       /** The ids of the members who corroborated the report, in order. */
       readonly corroborators: readonly string[];
+      /** Those of them whose words stand. */
+      readonly quoted: readonly string[];
       /** The ids of the members who said that they saw nothing. */
       readonly declined: readonly string[];
       readonly evidence: readonly EvidenceHash[];
@@ -187,12 +195,27 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   if (event.type === 'SabotageReported') {
     const { facility, reporter, needed, evidence, occurredAt } = event.data;
     const wording = { reportedAt: instantOf(event.time), occurredAt, corrections: 0, isWithdrawn: false };
-    return { status: 'reported', facility, reporter, needed, evidence, corroborators: [], declined: [], ...wording };
+    return {
+      status: 'reported',
+      facility,
+      reporter,
+      needed,
+      evidence,
+      corroborators: [],
+      quoted: [],
+      declined: [],
+      ...wording,
+    };
   }
   if (state.status === 'absent') return state;
   switch (event.type) {
-    case 'SabotageCorroborated':
-      return { ...state, corroborators: [...state.corroborators, event.data.by] };
+    case 'SabotageCorroborated': {
+      const { by, statement } = event.data;
+      const quoted = statement === undefined ? state.quoted : [...state.quoted, by];
+      return { ...state, corroborators: [...state.corroborators, by], quoted };
+    }
+    case 'WitnessStatementWithdrawn':
+      return { ...state, quoted: state.quoted.filter((person) => person !== event.data.by) };
     case 'CorroborationDeclined':
       return { ...state, declined: [...state.declined, event.data.by] };
     case 'SabotageEvidenceAdded':

@@ -53,7 +53,9 @@ export class MailUnavailable extends Error {
 export class SenderRefused extends MailUnavailable {}
 
 /**
- * Whether an enhanced status code (RFC 3463) proves that the recipient's mailbox does not exist. 5.1.7 and 5.1.8 do
- * not, because they are about the sender's address, and 5.1.0 can be about either.
+ * The enhanced status codes (RFC 3463, 7505) that prove a mailbox gone: no such mailbox or domain, an invalid address, and
+ * a mailbox that has moved or is disabled. Providers use others in 5.1 for the sender's own trouble.
  */
-export const provesNoMailbox = (status: string): boolean => /^5\.(1\.(?![078]$)\d+|2\.1)$/.test(status);
+const MAILBOX_GONE: readonly string[] = ['5.1.1', '5.1.2', '5.1.3', '5.1.6', '5.1.10', '5.2.1'];
+
+export const provesNoMailbox = (status: string): boolean => MAILBOX_GONE.includes(status);

@@ -55,6 +55,8 @@ export interface ObligationsParts {
   readonly owed: ReadOpenObligations;
   /** Which obligations this runner takes, if it shares a process with another runner. Default: all. */
   readonly takes?: (obligation: Pick<OpenObligation, 'data'>) => boolean;
+  /** These run before all others and in the order of the log, even while they wait for a retry. */
+  readonly goesFirst?: (obligation: Pick<OpenObligation, 'data'>) => boolean;
   /** The command executor, or a wrapper that does some work first, such as sending a letter. */
   readonly executor: Pick<CommandExecutor, 'commandNamed'> & {
     execute(submission: Submission): Promise<Pick<Acknowledgement, 'position'>>;
@@ -289,8 +291,18 @@ export class ObligationsRunner {
         this.becomeReady();
         return;
       }
-      await this.runObligation(todo);
+      for (const first of this.listGoingBefore(todo)) if (first.open && !this.stopped) await this.runObligation(first);
+      if (todo.open && !this.stopped) await this.runObligation(todo);
     }
+  }
+
+  private listGoingBefore(todo: ToDo): ToDo[] {
+    const { goesFirst, clock } = this.parts;
+    if (!goesFirst) return [];
+    const isAhead = (one: ToDo) => goesFirst(one) && (!goesFirst(todo) || one.openedAt < todo.openedAt);
+    return [...this.list.all()]
+      .filter((one) => one.aside !== 'acknowledged' && one.dueMs <= clock.now() && isAhead(one))
+      .toSorted((a, b) => a.openedAt - b.openedAt);
   }
 
   private async runObligation(todo: ToDo): Promise<void> {

@@ -27,6 +27,7 @@ export interface Facts {
     | 'repeatsMembers'
     | 'comesSecond'
     | 'unanswered'
+    | 'placeCorrected'
     | undefined;
   /** How the recipient is recorded in a vote at the council's table. */
   readonly mark?: TableMark;

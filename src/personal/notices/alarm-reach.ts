@@ -8,6 +8,8 @@ interface Subscriber {
 
 export interface ReachTables {
   readonly notices: NoticesTables;
+  /** False if emails are only written to files, or the mail server is out. */
+  readonly mailWorks: boolean;
   /** The part of the alerts view that has each person's devices. */
   readonly alerts: { readonly subscriber: { getAt(person: string, position: number): Subscriber | undefined } };
 }
@@ -17,7 +19,7 @@ export interface ReachTables {
  * @param position asks how it was at an earlier log position
  */
 export function canReachByAlarm(
-  { notices, alerts }: ReachTables,
+  { notices, alerts, mailWorks }: ReachTables,
   person: string,
   raisedAt: Instant,
   position = Infinity,
@@ -25,5 +27,5 @@ export function canReachByAlarm(
   const contact = notices.contact.getAt(person, position);
   const mailedSince = contact?.state === 'in-use' && !contact.off.includes('alarm') ? contact.confirmedAt : null;
   const devices = alerts.subscriber.getAt(person, position)?.devices ?? [];
-  return (mailedSince !== null && mailedSince <= raisedAt) || devices.some(({ at }) => at <= raisedAt);
+  return (mailWorks && mailedSince !== null && mailedSince <= raisedAt) || devices.some(({ at }) => at <= raisedAt);
 }

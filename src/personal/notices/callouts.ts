@@ -1,5 +1,5 @@
 // Addresses the notices that ask people to come, and the endings that tell the same people that it is over.
-import type { CommunityTables } from '#community';
+import { type CommunityTables, type LoadNow } from '#community';
 import { callById, findExpectedHelp, listCallsCutShort, type CallTables } from '#defence/calls-for-help';
 import type { gatheringsView } from '#defence/gatherings';
 import {
@@ -17,14 +17,24 @@ import {
   type IncidentTables,
   type NamedIncident,
 } from '#defence/incidents';
-import { listIncidentTasks, listResponders, type ResponseTables } from '#defence/response';
+import { isAnswered, listHelpers, loadEscalation, type ResponseTables } from '#defence/response';
 import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
 import { canReachByAlarm, type ReachTables } from './alarm-reach.ts';
 import type { PendingNotice } from './notice.ts';
 
+/** The part of the alerts view that records whom an incident's alarms went to. */
+interface AlertRecord {
+  readonly delivery: {
+    scan(where: { subject: string; isDelivered: true }): Iterable<{ kind: string; person: string | null }>;
+  };
+  readonly mailing: { scan(where: { subject: string }): Iterable<{ emailed: readonly string[] | null }> };
+}
+
 export interface CalloutTables extends ReachTables {
+  readonly alerts: ReachTables['alerts'] & AlertRecord;
+  readonly load: LoadNow;
   readonly community: CommunityTables;
   readonly incidents: IncidentTables;
   readonly responses: ResponseTables;
@@ -38,7 +48,7 @@ const ENDING_LIFETIME = { days: 1 };
 /** With more addresses, all members are alerted only by push. Mail servers refuse so many emails in a few minutes. */
 const MAX_EMAILS_TO_MEMBERS = 250;
 
-const hasTooManyAddresses = ({ notices }: ReachTables): boolean =>
+const hasTooManyAddresses = ({ notices }: CalloutTables): boolean =>
   notices.contact.count({ state: 'in-use' }) > MAX_EMAILS_TO_MEMBERS;
 
 export const isEscalated = ({ facts }: PendingNotice): boolean => facts?.['escalatedTo'] !== undefined;
@@ -52,8 +62,9 @@ export function describeAlarm(
   incident: NamedIncident,
   movedTo: string | undefined,
 ): Facts {
-  const { title = '', alarm, at = since, escalatedTo } = facts;
+  const { title = '', alarm, at = since, escalatedTo, correctsPlace } = facts;
   return {
+    ...(correctsPlace && { note: 'placeCorrected' }),
     ...(escalatedTo && { note: 'unanswered' }),
     title: movedTo ?? title,
     incident,
@@ -64,10 +75,10 @@ export function describeAlarm(
 }
 
 export function findAlarmRecipients(
-  { since, facts = {} }: PendingNotice,
-  tables: ReachTables & Pick<CalloutTables, 'community'>,
+  { subject, since, facts = {} }: PendingNotice,
+  tables: ReachTables & Pick<CalloutTables, 'community' | 'responses'>,
 ): Omit<AddressedNotice, 'facts'> {
-  const { by = '', contacts = '', escalatedTo } = facts;
+  const { by = '', contacts = '', escalatedTo, passedOn } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   const concerns = (person: string) => isMember(tables, person);
   // They are listed, so that the record has those whom nothing reached.
@@ -75,31 +86,25 @@ export function findAlarmRecipients(
     return { persons: Array.from(tables.community.member.scan(), ({ key }) => key), concerns };
   // The raiser hears of it too, and so notices if the tap was a slip.
   if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), by]), concerns };
-  return {
-    persons: peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since)),
-    concerns,
-  };
+  const alerted = peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since));
+  const helpers = passedOn ? listHelpers(tables.responses, subject).filter((person) => person !== by) : [];
+  return { persons: union(alerted, helpers), concerns };
 }
 
-/** Once somebody has answered, or the alarm is too old, a step that is still unsent wakes nobody. */
-function isOvertaken(
-  { since, facts }: PendingNotice,
-  whole: IncidentRow,
-  tables: CalloutTables,
-  now: Instant,
-): boolean {
-  const all = [whole, ...listIncidentParts(tables.incidents, whole)];
-  const setOut = all.flatMap((one) => listResponders(tables.responses, one)).map(({ at }) => at);
-  const taken = all.flatMap((one) => listIncidentTasks(tables.responses, one)).filter(({ state }) => state !== 'open');
-  const isAnswered = [...setOut, ...taken.map(({ changedAt }) => changedAt)].some((at) => at >= since);
-  return isAnswered || now >= after(facts?.['at'] ?? since, ESCALATION_LIMIT);
+/** An unsent step wakes nobody once it is answered or too old. The alarm itself is dropped only if it is both. */
+function isOvertaken(owed: PendingNotice, { load }: CalloutTables, now: Instant): boolean {
+  const { subject, since, facts = {} } = owed;
+  const kind = INCIDENT_KINDS.find((one) => one === facts['alarm']);
+  const hasAnswer = kind !== undefined && isAnswered(loadEscalation(subject, load), { kind, at: since });
+  if (isEscalated(owed)) return hasAnswer || now >= after(facts['at'] ?? since, ESCALATION_LIMIT);
+  return hasAnswer && now >= after(since, ESCALATION_LIMIT);
 }
 
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
   const incident = tables.incidents.incident.get(owed.subject);
   if (incident?.state !== 'open') return undefined;
   const whole = wholeIncidentOf(tables.incidents, incident);
-  if (isEscalated(owed) && isOvertaken(owed, whole, tables, now)) return undefined;
+  if (isOvertaken(owed, tables, now)) return undefined;
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
     ...findAlarmRecipients(owed, tables),
@@ -151,24 +156,23 @@ export function addressGatheringMove(
   };
 }
 
-/** Concerns everybody who was alerted to an incident, or said that they were on their way. */
+/** Concerns everybody who is on record as alerted to an incident, its contacts, and whoever came to help. */
 function listIncidentCallouts(incident: IncidentRow, tables: CalloutTables): Callout[] {
-  const steps = [...tables.responses.escalation.scan({ incident: incident.key })];
-  const alarms = listIncidentAlarms(tables.incidents, incident).filter(({ repeats }) => !repeats);
-  const people = new Set([
-    ...alarms.flatMap((alarm) =>
-      peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, alarm.at)),
-    ),
-    ...listResponders(tables.responses, incident).map(({ by }) => by),
-    ...(steps.length > 0
-      ? [...listOfficers(tables.community), ...alarms.flatMap(({ by, contacts }) => [by, ...contacts])]
-      : []),
+  const { key: subject } = incident;
+  const { mailing, delivery } = tables.alerts;
+  const told = new Set([
+    ...[...mailing.scan({ subject })].flatMap(({ emailed }) => emailed ?? []),
+    ...listIncidentAlarms(tables.incidents, incident).flatMap(({ contacts, repeats }) => (repeats ? [] : contacts)),
+    ...listHelpers(tables.responses, subject),
   ]);
-  const callout = { kind: 'alarm', path: `/incidents/${incident.key}` } as const;
-  const toMembers = { ...callout, concerns: (person: string) => isMember(tables, person) };
+  const pushes = [...delivery.scan({ subject, isDelivered: true })].filter(({ kind }) => kind === 'alarm');
+  const pushed = new Set(pushes.map(({ person }) => person));
+  const callout = { kind: 'alarm', path: `/incidents/${subject}` } as const;
+  const isAmong = (people: ReadonlySet<string | null>) => (person: string) =>
+    people.has(person) && isMember(tables, person);
   return [
-    { ...callout, concerns: (person) => people.has(person) && isMember(tables, person) },
-    ...(steps.some(({ to }) => to === 'members') ? [{ ...toMembers, isPushOnly: hasTooManyAddresses(tables) }] : []),
+    { ...callout, concerns: isAmong(told) },
+    { ...callout, concerns: isAmong(pushed), isPushOnly: hasTooManyAddresses(tables) },
   ];
 }
 

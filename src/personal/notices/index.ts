@@ -13,6 +13,7 @@ export {
   describeAlarm,
   findAlarmRecipients,
   isEscalated,
+  type CalloutTables,
 } from './callouts.ts';
 export * from './letters.ts';
 export { addressLoanReminder, remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';

@@ -22,7 +22,6 @@ import {
 } from '#runtime';
 import type { AddressedNotice } from './addressed-notice.ts';
 import { addressNotice, type NoticeTables } from './addressing.ts';
-import type { ReachTables } from './alarm-reach.ts';
 import { composeNoticeEmail, type SiteInfo } from './letters.ts';
 import { MailOutage, type Attempt } from './mail-outage.ts';
 import type { HoldPost, RecordNotice } from './notice.commands.ts';
@@ -40,10 +39,10 @@ import { batchRecipients, countUnreachable, recipientAddressOf } from './recipie
 import { unsubscribeTokenOf } from './unsubscribing.ts';
 
 export interface NoticeMailerParts {
-  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
+  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed' | 'folds'>;
   readonly views: Views;
   /** Reads who has alerts at a log position. It is passed in because alerts are built on notices. */
-  readonly readAlerts: (position: number) => Promise<ReachTables['alerts']>;
+  readonly readAlerts: (position: number) => Promise<NoticeTables['alerts']>;
   readonly log: { head(): { readonly position: number } };
   readonly secrets: Pick<Secrets, 'open' | 'key'>;
   readonly mail: Mail;
@@ -170,7 +169,7 @@ export class NoticeMailer {
   }
 
   private async readTables(): Promise<NoticeTables> {
-    const { views, log } = this.parts;
+    const { views, log, mail, executor } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
     const [
@@ -221,6 +220,8 @@ export class NoticeMailer {
       notices: notices.tables,
       alerts: await this.parts.readAlerts(position),
       sessions: sessions.tables,
+      mailWorks: mail.kind !== 'file' && !this.outage.cause,
+      load: (fold, stream) => executor.folds.load(fold, stream, true).state,
     };
   }
 

@@ -63,7 +63,10 @@ const scheduleVoteNotices = (event: OfVote) => [
  * own too, or finishing the first notice would discharge it unsent.
  */
 export function scheduleAlarmNotice(
-  event: Happened & { readonly position: number; readonly data: Alarm & { readonly passedOn?: true } },
+  event: Happened & {
+    readonly position: number;
+    readonly data: Alarm & { readonly passedOn?: true; readonly correctsPlace?: true };
+  },
 ): Scheduled<'alarm'> {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
   const facts = {
@@ -73,6 +76,7 @@ export function scheduleAlarmNotice(
     contacts: contacts.join(),
     at: tappedAt,
     ...(passedOn && { passedOn: 'yes' }),
+    ...(event.data.correctsPlace && { correctsPlace: 'yes' }),
   };
   const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };

@@ -59,7 +59,12 @@ type TextFor<V> = [V] extends [readonly (infer Item)[]]
     : FieldText;
 
 /** Lists a field's options with their names. `searchMembers` is an example. */
-type Picker<S> = (visit: Visit, search: string | undefined, subject: S) => readonly Named[] | Promise<readonly Named[]>;
+type Picker<S> = (
+  visit: Visit,
+  search: string | undefined,
+  subject: S,
+  providers: ModuleRef,
+) => readonly Named[] | Promise<readonly Named[]>;
 
 interface FormSpec<C, P extends string, S, H> {
   /** The route. Its parameters become properties of the command. */
@@ -113,9 +118,10 @@ async function loadPickerOptions<S>(
   pickers: Readonly<Record<string, Picker<S>>>,
   visit: Visit,
   subject: S,
+  providers: ModuleRef,
 ): Promise<Record<string, readonly Named[]>> {
   const lists = Object.entries(pickers).map(
-    async ([name, picker]) => [name, await picker(visit, searchTermOf(visit, name), subject)] as const,
+    async ([name, picker]) => [name, await picker(visit, searchTermOf(visit, name), subject, providers)] as const,
   );
   return Object.fromEntries(await Promise.all(lists));
 }
@@ -174,7 +180,7 @@ export function commandForm<
       const text = spec.text(visit.words, subject) as FormText;
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
-      const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject);
+      const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject, this.providers);
       const preview = isPreviewing(visit)
         ? await spec.preview?.(await readCommand(visit, visit.refused.typed, hidden), subject, visit, this.providers)
         : undefined;

@@ -19,6 +19,8 @@ export interface KnownName extends Named {
 export interface KnownNames {
   readonly kind: 'party' | 'material' | 'place';
   readonly entries: readonly KnownName[];
+  /** Set to ask about places that are spelled alike, although Bay A and Bay B usually are two. */
+  readonly asksAboutPlaces?: true;
 }
 
 /** The details of `NameInDoubt`. */
@@ -56,9 +58,9 @@ export function findByName({ entries }: KnownNames, typed: string): KnownName | 
 }
 
 /** "Green glass" is not "Glass", but a firm goes by its name with or without "Ltd". Places have no near names. */
-function listNearNames({ kind, entries }: KnownNames, typed: string): KnownName[] {
+function listNearNames({ kind, entries, asksAboutPlaces }: KnownNames, typed: string): KnownName[] {
   const isNear = (name: string): boolean =>
-    kind === 'place'
+    kind === 'place' && !asksAboutPlaces
       ? isSameName(name, typed)
       : isSpelledAlike(name, typed) || (kind === 'party' && isLongerOrShorterForm(name, typed));
   return entries.filter(({ name, formerNames }) => [name, ...formerNames].some(isNear));

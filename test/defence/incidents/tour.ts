@@ -8,6 +8,7 @@ export const incidents: YardTour = {
     AlarmJoined: MEMBERS,
     IncidentLocated: MEMBERS,
     IncidentNoteAdded: MEMBERS,
+    IncidentNoteWithdrawn: MEMBERS,
     IncidentReportAdded: MEMBERS,
     TheftLinked: MEMBERS,
     TheftUnlinked: MEMBERS,
@@ -27,11 +28,14 @@ export const incidents: YardTour = {
 
     const mistake = await makes(zara, 'POST /incidents', { kind: 'leak' });
     await does(zara, `POST /incidents/${mistake}/location`, { site });
+    await does(zara, `POST /incidents/${mistake}/location`, { newPlace: 'Coal cellar' });
     await does(zara, `POST /incidents/${mistake}/false-alarm`, { reason: 'Tapped by mistake.' });
     await does(zara, `PUT /incidents/${mistake}/false-alarm`, { reason: 'It was a drill.' });
     const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, `POST /incidents/${incident}/notes`, { text: 'The valve is stuck.' });
+    const { body } = await does(kim, `POST /incidents/${incident}/notes`, { text: 'Tom was there.' });
+    await does(kim, `DELETE /incidents/${incident}/notes/${body['position']}/text`);
     await does(zara, 'POST /sabotage', { incident, statement: 'Somebody bent the valve.' });
     const lot = await town.lot(await town.material('Pellets'), 75);
     await does(kim, `POST /lots/${lot}/write-offs`, { cause: 'taken', reason: 'The sacks are gone.' });
@@ -39,7 +43,11 @@ export const incidents: YardTour = {
     await does(zara, `DELETE /incidents/${incident}/thefts/${lot}`);
     await does(kim, `POST /incidents/${incident}/thefts`, { lot });
     await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it monthly.' });
-    await does(zara, `PUT /incidents/${incident}/closure`, { cause: 'A stuck valve.', change: 'Oil it weekly.' });
+    await does(zara, `PUT /incidents/${incident}/closure`, {
+      cause: 'A stuck valve.',
+      change: 'Oil it weekly.',
+      isAccident: true,
+    });
     await reads(zara, `/incidents/${incident}`);
     await reads(zara, '/incidents?state=closed');
   },

@@ -1,4 +1,6 @@
-// Alarms, answers, turning back, closing, joining and restarts in any order. The laws are checked against the log alone.
+// Alarms of several kinds, answers, turning back, overdue tasks, corrected places, closing, joining and restarts in any
+// order. The laws are checked against the log alone.
+import { randomUUID } from 'node:crypto';
 import { afterAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { after, msOf, SimulatedClock } from '#kernel';
@@ -28,11 +30,13 @@ const acts = fc.array(
       'turn back',
       'turn back',
       'task',
+      'task',
+      'move',
       'join',
       'close',
     ),
   }),
-  { minLength: 260, maxLength: 260 },
+  { minLength: 420, maxLength: 420 },
 );
 
 const data = temporaryDirectory();
@@ -49,14 +53,17 @@ async function play() {
   for (let n = 0; n < SITES; n += 1)
     sites.push(await town.makes(town.zara, 'POST /places', { name: `Site ${n}`, party: town.community }));
   const latest: string[] = [];
+  const misplaced: { id: string; minute: number }[] = [];
   const [script = []] = fc.sample(acts, { seed: SEED, numRuns: 1, unbiased: true });
-  for (let minute = 0; minute <= LAST_MINUTE + 20; minute += 1) {
+  for (let minute = 0; minute <= LAST_MINUTE + 35; minute += 1) {
     await service.passTime(after(start, { minutes: minute }));
     if (minute % 47 === 46) {
       await service.close();
       service = await open();
       town = town.at(service.url);
     }
+    for (const { id } of misplaced.filter((one) => one.minute === minute))
+      await town.does(town.zara, `POST /incidents/${id}/location`, { newPlace: `Beside ${id}` });
     for (const { site, who, kind, act } of script.filter((one) => one.minute === minute)) {
       const person = town.founders[who]!;
       const incident = `POST /incidents/${latest[site]}`;
@@ -67,13 +74,19 @@ async function play() {
       if (act === 'alarm' || latest[site] === undefined) latest[site] = await raise({ site: sites[site] });
       else if (act === 'join')
         await town.tries(person, `POST /incidents/${await raise({})}/location`, { site: sites[site] });
-      else if (act === 'answer') await town.tries(person, `${incident}/responders`);
+      else if (act === 'move') {
+        // Nobody else has confirmed the place of this one, so it can be corrected.
+        const name = `Yard ${randomUUID()}`;
+        const id = await raise({ site: await town.makes(town.zara, 'POST /places', { name, party: town.community }) });
+        await town.does(person, `POST /incidents/${id}/responders`);
+        misplaced.push({ id, minute: minute + 1 + site });
+      } else if (act === 'answer') await town.tries(person, `${incident}/responders`);
       else if (act === 'close') await town.tries(person, `${incident}/closure`, { cause: 'Over.' });
       else if (act === 'turn back')
         for (const one of town.founders) await town.tries(one, `${incident}/responders/withdrawal`);
       else {
         const { body } = await town.tries(person, `${incident}/tasks`, { title: 'Look' });
-        await town.tries(person, `${incident}/tasks/${String(body['id'])}/taking`, { minutes: 240 });
+        await town.tries(person, `${incident}/tasks/${String(body['id'])}/taking`, { minutes: who === 0 ? 240 : 7 });
       }
     }
   }
@@ -89,7 +102,8 @@ async function play() {
       partOf?: string;
       repeats?: boolean;
       passedOn?: true;
-      resumes?: string[];
+      correctsPlace?: true;
+      task?: string;
     }),
     type: type.split('.')[1],
     time,
@@ -97,30 +111,38 @@ async function play() {
   }));
 }
 
-test('no step is taken twice or while an answer covers it, and an unanswered alarm takes every step', async () => {
+test('no step is taken twice or while an answer covers it, and an alarm with nobody on it goes further', async () => {
   const events = await play();
-  const wholeOf = (incident: string) =>
-    events.find((one) => one.type === 'incident-located' && one.incident === incident)?.partOf ?? incident;
+  type Happened = (typeof events)[number];
+  const joiningOf = (incident: string) => events.find((one) => one.partOf && one.incident === incident);
+  const wholeOf = (incident: string) => joiningOf(incident)?.partOf ?? incident;
   const find = (incident: string, ...types: string[]) =>
     events.filter((one) => types.includes(one.type!) && wholeOf(one.incident) === wholeOf(incident));
+  const endOf = ({ type, incident, by, task, position }: Happened) =>
+    events.find((one) => {
+      if (one.incident !== incident || one.position < position) return false;
+      const isTakenBack =
+        type === 'task-taken'
+          ? one.type === 'task-overdue' && one.task === task
+          : one.type === 'responder-turned-back' && one.by === by;
+      return isTakenBack || one.correctsPlace;
+    });
+  const answersTo = ({ incident }: Happened) => find(incident, 'responder-set-out', 'task-taken');
   const steps = events.filter(({ type }) => type === 'alarm-escalated');
 
   const names = steps.map(({ incident, kind, raisedAt, to }) => [incident, kind, raisedAt, to].join());
   expect(new Set(names).size).toBe(steps.length);
   for (const step of steps) {
     const before = (...types: string[]) => find(step.incident, ...types).filter((one) => one.position < step.position);
-    const turnedBack = before('responder-turned-back');
-    const standing = before('responder-set-out', 'task-taken').filter(
-      ({ type, by, position }) =>
-        type === 'task-taken' || !turnedBack.some((one) => one.by === by && one.position > position),
+    const since = answersTo(step).filter(
+      ({ time, position }) => time > msOf(step.raisedAt) && position < step.position,
     );
-    expect([step, standing.filter(({ time }) => msOf(step.raisedAt) < time + HOUR)]).toEqual([step, []]);
+    const lastEnd = Math.max(0, ...since.map((answer) => endOf(answer)?.time ?? Infinity));
     expect([step, before('incident-closed')]).toEqual([step, []]);
     expect(step.time - msOf(step.raisedAt)).toBeLessThan(HOUR);
-    const resumed = turnedBack.filter(({ resumes }) => resumes?.includes(step.incident)).map(({ time }) => time);
     const first = before('alarm-escalated').findLast(({ kind, to }) => kind === step.kind && to === 'officers');
     const waitsFrom = step.to === 'members' ? (first?.time ?? Infinity) + 5 * MINUTE : msOf(step.raisedAt);
-    expect(step.time).toBeGreaterThanOrEqual(Math.max(waitsFrom, ...resumed) + 5 * MINUTE);
+    expect([step, step.time >= Math.max(waitsFrom, lastEnd) + 5 * MINUTE]).toEqual([step, true]);
     // A step stands for the alarms that follow it closely, as a sensor's do.
     if (first && step.to === 'officers') expect(msOf(step.raisedAt) - first.time).toBeGreaterThan(10 * MINUTE);
     if (step.to === 'members') {
@@ -130,34 +152,38 @@ test('no step is taken twice or while an answer covers it, and an unanswered ala
   }
 
   const alarms = events.filter(({ type, repeats, passedOn }) => /opened|joined/.test(type!) && !repeats && !passedOn);
-  const owed = { officers: 0, members: 0, resumed: 0 };
+  const seen = { officers: 0, members: 0, otherKind: 0, turnedBack: 0, overdue: 0, moved: 0 };
   for (const alarm of alarms) {
     const taken = find(alarm.incident, 'alarm-escalated');
-    const answers = find(alarm.incident, 'responder-set-out', 'task-taken', 'responder-turned-back', 'incident-closed');
-    const isLeftAlone = (from: number, to: number) => !answers.some(({ time }) => from < time && time <= to);
-    const hasFirstStep = (by: number) =>
-      taken.some(
-        ({ kind, to, time }) => kind === alarm.kind && to === 'officers' && time > alarm.time - HOUR && time <= by,
-      );
-    if (isLeftAlone(alarm.time - HOUR, alarm.time + 5 * MINUTE)) {
-      owed.officers += 1;
-      expect([alarm, hasFirstStep(alarm.time + 5 * MINUTE)]).toEqual([alarm, true]);
-    }
-    if (alarm.kind !== 'damage' && isLeftAlone(alarm.time - HOUR, alarm.time + 15 * MINUTE)) {
-      owed.members += 1;
-      const woken = taken.some(({ to, time }) => to === 'members' && time <= alarm.time + 15 * MINUTE);
-      expect([alarm, woken]).toEqual([alarm, true]);
-    }
-    // Everybody turns back together, so the last to do so leaves no answer but a task.
-    for (const { type, time, position } of answers) {
-      const due = time + 5 * MINUTE;
-      const isLast = !answers.some((one) => one.position > position && one.time <= due);
-      const isRecent = alarm.time <= time && due < alarm.time + HOUR;
-      if (type !== 'responder-turned-back' || !isLast || !isRecent || answers.some((one) => one.type === 'task-taken'))
-        continue;
-      owed.resumed += 1;
-      expect([alarm, hasFirstStep(due)]).toEqual([alarm, true]);
+    const closedAt = find(alarm.incident, 'incident-closed')[0]?.time ?? Infinity;
+    const sameKind = find(alarm.incident, 'incident-opened', 'alarm-joined').filter(({ kind }) => kind === alarm.kind);
+    const recent = answersTo(alarm).filter(({ time }) => time > alarm.time - HOUR);
+    const covering = recent.filter(({ position }) => sameKind.some((one) => one.position < position));
+    if (recent.some((one) => !covering.includes(one) && !endOf(one))) seen.otherKind += 1;
+    const ends = covering.flatMap((answer) => endOf(answer) ?? []).filter(({ time }) => time >= alarm.time);
+    for (const from of [alarm, ...ends]) {
+      const isLeftAlone = (until: number) =>
+        until < Math.min(closedAt, alarm.time + HOUR) &&
+        covering.every((answer) => answer.time > until || (endOf(answer)?.time ?? Infinity) <= from.time);
+      const [first, second] = [from.time + 5 * MINUTE, from.time + 15 * MINUTE];
+      if (!isLeftAlone(first)) continue;
+      const why = from.correctsPlace ? 'moved' : from.type === 'task-overdue' ? 'overdue' : 'turnedBack';
+      seen[from === alarm ? 'officers' : why] += 1;
+      const ofKind = taken.filter(({ kind, to }) => kind === alarm.kind && to === 'officers');
+      expect([alarm, from, ofKind.some(({ time }) => time > alarm.time - HOUR && time <= first)]).toEqual([
+        alarm,
+        from,
+        true,
+      ]);
+      if (alarm.kind === 'damage' || !isLeftAlone(second)) continue;
+      seen.members += 1;
+      expect([alarm, from, taken.some(({ to, time }) => to === 'members' && time <= second)]).toEqual([
+        alarm,
+        from,
+        true,
+      ]);
     }
   }
-  expect(Math.min(...Object.values(owed), events.filter(({ partOf }) => partOf).length)).toBeGreaterThan(0);
+  expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([]);
+  expect(events.some(({ partOf }) => partOf)).toBe(true);
 }, 300_000);

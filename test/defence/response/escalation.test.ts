@@ -100,6 +100,65 @@ test('so does giving back a task', async () => {
   expect(stepsOf(id)).toEqual(['officers', 'members']);
 });
 
+test('an overdue task is no answer any more', async () => {
+  const { id, path } = await raiseAt('Culvert');
+  const task = await town.makes(town.kim, `POST ${path}/tasks`, { title: 'Shut it' });
+  await town.does(town.kim, `POST ${path}/tasks/${task}/taking`, { minutes: 10 });
+  await town.passes({ minutes: 14 });
+  expect(stepsOf(id)).toEqual([]);
+  await town.passes({ minutes: 1 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+test('an answer about damage is none about a later fire', async () => {
+  const { site, path } = await raiseAt('Press', 'damage');
+  await town.does(town.mara, `POST ${path}/responders`);
+  await town.passes({ minutes: 20 });
+  await town.does(town.oren, 'POST /incidents', { kind: 'heat', site });
+  await town.passes({ minutes: 5 });
+  await until(() => listEmailed(mail, 'Alarm: Fire.*Press').includes('zara'));
+  expect(await textOf(path)).toContain('all members are alerted at');
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A spark.' });
+});
+
+test('whoever ran to the wrong place is told the right one, and must answer again', async () => {
+  const { id, path } = await raiseAt('Kiln');
+  const site = await town.makes(town.kim, 'POST /places', { name: 'Boathouse', party: town.community });
+  await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.lee.id] });
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ minutes: 2 });
+  await town.does(town.mara, `POST ${path}/location`, { site });
+  await expectEmails('Alarm: .*Boathouse', ['kim', 'lee']);
+  expect(mail.taken.at(-1)?.message).toContain('The place was wrong');
+  expect(await textOf(path, town.kim)).toMatch(/^(?!.*One person is coming).*I’m on my way/);
+  await town.passes({ minutes: 5 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.refuses('OnYourWayAlready', town.kim, `POST ${path}/responders`);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A pipe.' });
+});
+
+test('after an outage of mail, alarms go first and to the officers too, unless they are old and answered', async () => {
+  const site = await town.makes(town.kim, 'POST /places', { name: 'Loft', party: town.community });
+  await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: [town.kim.id] });
+  const sent = mail.taken.length;
+  mail.busy = true;
+  await town.does(town.zara, 'POST /sessions', { title: 'Spring', place: 'Hall', beginsAt: town.in({ days: 20 }) });
+  const answered = await town.makes(town.mara, 'POST /incidents', { kind: 'other' });
+  await town.does(town.kim, `POST /incidents/${answered}/responders`);
+  const id = await town.makes(town.mara, 'POST /incidents', { kind: 'leak', site });
+  await town.passes({ hours: 2 });
+  mail.busy = false;
+  await town.passes({ minutes: 1 });
+  await until(() => listEmailed(mail, '.*Spring').length > 0);
+  const subjects = mail.taken.slice(sent).map(({ message }) => /^Subject: (.*)/m.exec(message)![1]!);
+  expect(subjects.filter((subject) => subject.startsWith('Alarm'))).toEqual(subjects.slice(0, OFFICERS.length));
+  expect(listEmailed(mail, 'Alarm: .*Loft')).toEqual(OFFICERS);
+  for (const one of [id, answered]) await town.does(town.kim, `POST /incidents/${one}/closure`, { cause: 'Over.' });
+  await expectEmails('All clear: .*Loft', ['iva', 'lee', 'oren', 'zara']);
+});
+
 test('a fresh alarm goes further although it repeats a tap that came an hour late', async () => {
   const { id, site } = await raiseAt('Mill', 'hurt', { tappedAt: town.ago(3_600_000) });
   await town.passes({ minutes: 3 });

@@ -58,7 +58,12 @@ describe('with several tasks', () => {
   const ice = taken('ice', 10);
   const door = taken('door', 60);
   const overdue: TaskEvent = { type: 'IncidentTaskOverdue', data: { ...ice.data, nextDue: door.data.reportBy } };
-  const reopen = ['ReopenOverdueTasks', { incident }, { actor: SYSTEM_ACTOR, now: ice.data.reportBy }] as const;
+  const escalation = { incidents: [], answers: [], steps: [] };
+  const reopen = [
+    'ReopenOverdueTasks',
+    { incident },
+    { actor: SYSTEM_ACTOR, now: ice.data.reportBy, escalation },
+  ] as const;
 
   test('only the overdue one opens again, and the next report is still awaited', () => {
     given(responseDecider, ice, door, openAt(SHED))

@@ -11,6 +11,7 @@ export const sabotage: CastTour = {
     SabotageConfirmed: { ...MEMBERS, parties: ['facility'] },
     SabotageReportCorrected: { ...MEMBERS, parties: ['facility'] },
     SabotageStatementWithdrawn: { ...MEMBERS, parties: ['facility'] },
+    WitnessStatementWithdrawn: { ...MEMBERS, parties: ['facility'] },
     CorroborationDeclined: { ...AUDITORS, persons: ['by'] },
   },
 
@@ -47,7 +48,8 @@ export const sabotage: CastTour = {
     await does(oren, `POST ${path}/corroborations`, { statement: personal('I heard the saw from the weir.') });
     await refuses('CorroboratedAlready', oren, `POST ${path}/corroborations`, {});
     await does(zara, `POST ${path}/saw-nothing`);
-    await refuses('NotTheReporter', oren, `DELETE ${path}/statement`);
+    await refuses('NotTheReporter', zara, `DELETE ${path}/statement`);
+    await does(oren, `DELETE ${path}/statement`);
     await does(mira, `DELETE ${path}/statement`);
     await does(mira, `PUT ${path}/statement`, { statement, occurredAt: town.in({ days: -2 }) });
     await does(goro, `POST ${path}/corroborations`, {});

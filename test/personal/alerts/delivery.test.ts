@@ -516,6 +516,7 @@ describe('an ending', () => {
     const dispatcher = new Dispatcher({
       ...parts,
       webhooks: [],
+      checkMail: async () => true,
       run: 'upgraded',
       failed: (error) => written.push({ error }),
     });

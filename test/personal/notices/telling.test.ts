@@ -62,6 +62,7 @@ import {
 } from '../../governance/village.ts';
 import { at, COMMAND, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
+import { alertsView } from '#personal/alerts';
 
 const CONTACT = derivedId(COMMAND);
 const KEY = new Uint8Array(32).fill(3);
@@ -499,7 +500,7 @@ describe('when nobody has an address', () => {
         Promise.resolve({ position: 0, tables: tablesAfter(of, recorded(past)) }),
     };
     const postman = new NoticeMailer({
-      readAlerts: async () => ({ subscriber: { getAt: () => undefined } }),
+      readAlerts: async () => tablesAfter(alertsView, []),
       executor: {
         commandNamed: (_name: string, body: object) => body,
         execute: ({ command }: { readonly command: object }) =>

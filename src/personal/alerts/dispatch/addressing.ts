@@ -19,6 +19,7 @@ import {
   isEscalated,
   noticesView,
   type AddressedNotice,
+  type CalloutTables,
 } from '../../notices/index.ts';
 import { alertExpiryOf, type AlertOwed } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
@@ -53,7 +54,7 @@ function describeOpenAlarm(owed: AlertOwed, load: LoadNow): AddressedNotice | un
   return { persons: [], facts: describeAlarm(owed, { kinds, location: whole.location }, movedTo) };
 }
 
-async function readCalloutTables(read: ReadView) {
+async function readCalloutTables(read: ReadView, load: LoadNow): Promise<CalloutTables> {
   const [community, incidents, responses, calls, gatherings, notices, alerts] = await Promise.all([
     read(communityView),
     read(incidentsView),
@@ -63,7 +64,8 @@ async function readCalloutTables(read: ReadView) {
     read(noticesView),
     read(alertsView),
   ]);
-  return { community, incidents, responses, calls, gatherings, notices, alerts };
+  // Only an alarm's first recipients depend on the mail, and the round looks those up by itself.
+  return { community, incidents, responses, calls, gatherings, notices, alerts, load, mailWorks: true };
 }
 
 async function readLoanTables(read: ReadView) {
@@ -86,9 +88,11 @@ export async function addressAlert(
   const isStale = msOf(now) >= alertExpiryOf(owed);
   switch (owed.kind) {
     case 'alarm':
-      return isEscalated(owed) ? addressAlarm(owed, await readCalloutTables(read), now) : describeOpenAlarm(owed, load);
+      return isEscalated(owed)
+        ? addressAlarm(owed, await readCalloutTables(read, load), now)
+        : describeOpenAlarm(owed, load);
     case 'call-for-help':
-      return addressCallForHelp(owed, await readCalloutTables(read), now);
+      return addressCallForHelp(owed, await readCalloutTables(read, load), now);
     case 'vote-closes':
       return addressVote(
         owed,
@@ -100,7 +104,7 @@ export async function addressAlert(
     case 'incident-closed':
     case 'gathering-cancelled':
     case 'call-ended':
-      return isStale ? undefined : addressEnding(owed, await readCalloutTables(read), now);
+      return isStale ? undefined : addressEnding(owed, await readCalloutTables(read, load), now);
     case 'emergency':
     case 'session-off':
       return isStale ? undefined : addressEmergency(owed, read, now);

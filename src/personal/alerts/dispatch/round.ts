@@ -12,6 +12,7 @@ import { findWaitingPeople, findWaitingWebhooks, type Receiver, type WaitingPers
 import type { WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { sendWebhook } from './webhook.ts';
+import { responseView } from '#defence/response';
 
 export interface RoundParts {
   readonly executor: Pick<CommandExecutor, 'folds'>;
@@ -21,6 +22,8 @@ export interface RoundParts {
   readonly clock: Clock;
   readonly site: { readonly url: string };
   readonly webhooks: readonly WebhookTarget[];
+  /** Asks the mail server, which can take a while. */
+  readonly checkMail: () => Promise<boolean>;
 }
 
 export interface PendingSend {
@@ -85,8 +88,17 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   if (owed.kind !== 'alarm')
     return { title, retries, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
   const findLate = async () => {
-    const [community, notices, alerts] = await Promise.all([read(communityView), read(noticesView), read(alertsView)]);
-    const recipients = findAlarmRecipients(owed, { community, notices, alerts });
+    const [community, notices, alerts, responses] = await Promise.all([
+      read(communityView),
+      read(noticesView),
+      read(alertsView),
+      read(responseView),
+    ]);
+    const findRecipients = (mailWorks: boolean) =>
+      findAlarmRecipients(owed, { community, notices, alerts, responses, mailWorks });
+    const [withMail, withoutMail] = [findRecipients(true), findRecipients(false)];
+    const dependsOnMail = withMail.persons?.length !== withoutMail.persons?.length;
+    const recipients = dependsOnMail && !(await parts.checkMail()) ? withoutMail : withMail;
     // The incident may have been closed or located during the wait.
     const current = await address();
     return current ? toPeople({ ...current, ...recipients }) : [];

@@ -13,6 +13,7 @@ import {
   closureForm,
   falseAlarmForm,
   correctionForms,
+  noteWithdrawalForm,
   planForm,
   emergencyNumberForm,
 } from './incidents/incident.forms.ts';
@@ -45,6 +46,7 @@ export const defencePages = {
     closureForm,
     falseAlarmForm,
     ...correctionForms,
+    noteWithdrawalForm,
     planForm,
     emergencyNumberForm,
     NetworkPages,

@@ -52,14 +52,20 @@ function rulingColumn(make: Columns): Column {
   return optional({ ...column, heading: custody.trade.columns.dispute });
 }
 
+function endingColumn(make: Columns, property: 'state' | 'outcome'): Column {
+  const { states } = make.visit.words.incidents;
+  const plain = make.choice(property, states);
+  return { ...plain, of: (row) => (row['isAccident'] ? states.accident : plain.of(row)) };
+}
+
 function incidentColumns(make: Columns): Column[] {
-  const { kinds, states, close } = make.visit.words.incidents;
+  const { kinds, close } = make.visit.words.incidents;
   return [
     make.date('at', ({ openedAt }) => openedAt),
     make.joined<IncidentKind>('kind', (kind) => kinds[kind], 'kinds'),
     make.text('location'),
     make.name('reporter', 'by'),
-    make.choice('state', states),
+    endingColumn(make, 'state'),
     make.date('closedAt'),
     ...(['cause', 'lost', 'change'] as const).map((name) => ({
       ...make.column('text', name),
@@ -111,14 +117,14 @@ export const DEFENCE_LISTS: ListSheets = {
     columns: (make) => [
       make.date('reportedAt'),
       make.name('facility'),
-      make.text('statement'),
+      make.text('statement', (row) => (row['isAccident'] || row['outcome'] === 'false-alarm' ? '' : row['statement'])),
       make.date('occurredAt'),
       make.name('reporter'),
       make.choice('state', make.visit.words.spreadsheets.sabotage),
       make.number('corroborations'),
       make.date('confirmedAt'),
       make.text('location'),
-      make.choice('outcome', make.visit.words.incidents.states),
+      endingColumn(make, 'outcome'),
     ],
   },
   '/reported-attempts': { title: 'reported' },

@@ -53,19 +53,18 @@ export interface ThreatProps extends ChartProps {
 function Sabotage({ reports: { count, latest }, ...props }: ThreatProps & { readonly reports: SabotageShown }) {
   const { visit, dashboard, describeReport } = props;
   const { defence } = visit.words.dashboards;
+  const reports = latest.map((report) => ({ ...report, ...describeReport(report.sabotage) }));
+  const incidents = [...new Map(reports.map((report) => [report.incident, report])).values()];
   return (
     <Section title={defence.sabotage}>
       <List>
-        {latest.map(({ sabotage, at }) => {
-          const { title, state } = describeReport(sabotage);
-          return (
-            <ListItem title={title} href={linkEntries(props, `/sabotage/${sabotage}`)} detail={visit.say.day(at)}>
-              <IncidentBadge visit={visit} state={state} />
-            </ListItem>
-          );
-        })}
+        {incidents.map(({ sabotage, at, title, state }) => (
+          <ListItem title={title} href={linkEntries(props, `/sabotage/${sabotage}`)} detail={visit.say.day(at)}>
+            <IncidentBadge visit={visit} state={state} />
+          </ListItem>
+        ))}
       </List>
-      {count > latest.length && (
+      {count > incidents.length && (
         <p class="aside">
           <Linked to={linkEntries(props, entryLinks.sabotageReports(dashboard))}>
             {defence.allReports({ count, formatted: visit.say.number(count) })}

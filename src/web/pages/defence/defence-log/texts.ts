@@ -33,6 +33,8 @@ export const defence = {
       'The report stays, with its witnesses and photos, and says that you withdrew your words. Members can still look them up, but printouts and outsiders do not get them. You can write new words later.',
     submit: 'Withdraw my words',
   },
+  withdrawAsWitness:
+    'Your confirmation of the damage stays. The report says that you withdrew your words, and printouts and outsiders do not get them.',
   sabotage: 'Reports of sabotage',
   sabotageList: {
     about: 'Each report is dated by the day on which it happened. False alarms are listed too.',
@@ -133,6 +135,7 @@ export const defence = {
   },
   witnessed: { reported: 'Unconfirmed', confirmed: 'Damage confirmed' },
   withdrawn: 'Words withdrawn',
+  severalReports: message<{ count: number }>('{count} reports'),
 
   refusedTitle: 'A siphon attempt',
   asked: 'Asked',
@@ -182,7 +185,7 @@ export const defence = {
   didYouSee: 'Did you see it too?',
   whatYouKnow: 'What do you know about it?',
   whatYouKnowHint:
-    'You can leave this empty. It is sent only if you confirm the damage. Members see your name and what you write.',
+    'You can leave this empty. It is sent only if you confirm the damage. Members see your name and what you write. Do not name a suspect.',
   corroborate: 'I can confirm the damage',
   sawNothing: 'I saw nothing',
   addNoteInstead: 'Add a note without confirming',

@@ -7,7 +7,7 @@ import type { EvidenceRow, SabotageReport } from '#defence/defence-log';
 import { describeReportStatus, Witnesses } from '../sabotage/report.page.tsx';
 import { LossesSection } from './losses.tsx';
 import { ClosingNote } from './outcome.tsx';
-import { incidentTitle } from './subject.ts';
+import { incidentTitle, endingOf } from './subject.ts';
 import { listTimeline, type TimelineSources } from './timeline.ts';
 
 interface Props extends TimelineSources {
@@ -22,7 +22,7 @@ function Facts({ visit, row, alarms }: Props) {
   const facts = [
     [words.place, row.location ?? words.noPlace],
     [words.opened, say.moment(first)],
-    [words.state, row.closedAt === null ? words.stillOpen : `${states[row.state]}: ${say.moment(row.closedAt)}`],
+    [words.state, row.closedAt === null ? words.stillOpen : `${states[endingOf(row)]}: ${say.moment(row.closedAt)}`],
     [words.asOf, `${say.moment(visit.now)} (${say.timeZone})`],
   ];
   return (

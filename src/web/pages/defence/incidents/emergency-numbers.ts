@@ -5,11 +5,11 @@ import type { Visit } from '#web/visit.ts';
 /**
  * Countries, their number for an ambulance, and that for a fire if it differs. From the Android Open Source Project's
  * list of emergency numbers: packages/services/Telephony, ecc/input/eccdata.txt, revision 3. The countries where it
- * gives 112 for both are from revision 2.
+ * gives 112 for both are from revision 2. Its bare 112 for Lebanon is the police, so countries with that entry are left out.
  */
 const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: string])[] = [
   ['AT BE BG CH CY CZ DE DK EE ES FI FO FR GL GR HR HU IE IS IT LI LT LU LV MC MT NL PL PT RO SE SI SK', '112'],
-  ['AZ BI GE IN IO JM KP KW LB RU TZ ZA', '112'],
+  ['AZ GE IN IO KW RU ZA', '112'],
   ['AR CA CR DO EC MX PH PY US UY VE', '911'],
   ['BD GB MY UG', '999'],
   ['AO', '112', '115'],

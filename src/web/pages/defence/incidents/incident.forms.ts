@@ -1,6 +1,6 @@
 // Forms for closing an incident and correcting its note, and for editing alarm plans and the emergency number.
 import { assertMembersOnly, hasLeft } from '#community';
-import { notFound } from '#http';
+import { notFound, Post } from '#http';
 import { loadReachTest } from '#web/pages/personal/alerts/reached.tsx';
 import {
   CloseFalseAlarm,
@@ -9,8 +9,9 @@ import {
   CorrectFalseAlarmReason,
   SaveAlarmPlan,
   SetEmergencyNumber,
+  WithdrawIncidentNote,
 } from '#defence/incidents/incident.commands.ts';
-import { findEmergencyNumber, incidentsView } from '#defence/incidents';
+import { findEmergencyNumber, incidentsView, type IncidentRow } from '#defence/incidents';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn } from '#web/kit/members.ts';
@@ -19,16 +20,23 @@ import { findEmergencyNumbers } from './emergency-numbers.ts';
 import { loadLosses, LossesBeforeClosing } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
+import { offeredCheckboxKind } from '#web/command-form/fields.tsx';
 
 async function requireIncidentWithLosses(visit: Visit) {
   const incident = await requireIncident(visit);
   return { ...incident, details: LossesBeforeClosing(await loadLosses(visit, incident.row)) };
 }
 
+/** The question matters only if somebody suspected sabotage. */
+const offerAccident = ({ row: { kinds, isAccident } }: { readonly row: IncidentRow }) =>
+  isAccident || kinds.includes('sabotage') ? { isAccident } : {};
+
 export const closureForm = commandForm(CloseIncident, {
   path: 'incidents/:incident/closure',
   subject: requireIncidentWithLosses,
   text: (words) => words.incidents.close,
+  lists: { isAccident: offeredCheckboxKind },
+  initial: offerAccident,
   sample: () => ({ cause: '?' }),
 });
 
@@ -44,8 +52,11 @@ export const correctionForms = [
     path: 'incidents/:incident/closure/correction',
     subject: requireIncidentWithLosses,
     text: ({ incidents: { correct, close } }) => ({ ...correct, fields: close.fields }),
-    saved: ({ row: { cause, lost, change } }) =>
-      defined({ cause: cause ?? undefined, lost: lost ?? undefined, change: change ?? undefined }),
+    lists: { isAccident: offeredCheckboxKind },
+    saved: ({ row }) => ({
+      ...defined({ cause: row.cause ?? undefined, lost: row.lost ?? undefined, change: row.change ?? undefined }),
+      ...offerAccident({ row }),
+    }),
     skipsUnchanged: true,
     sample: () => ({ cause: '?' }),
   }),
@@ -59,6 +70,12 @@ export const correctionForms = [
   }),
 ];
 
+export const noteWithdrawalForm = commandForm(WithdrawIncidentNote, {
+  path: 'incidents/:incident/notes/:note/withdrawal',
+  subject: requireIncident,
+  text: (words) => words.incidents.withdrawNote,
+});
+
 export const planForm = commandForm(SaveAlarmPlan, {
   path: 'incidents/plans/:site',
   async subject(visit) {
@@ -69,8 +86,8 @@ export const planForm = commandForm(SaveAlarmPlan, {
   },
   text: (words) => words.incidents.plan,
   pickers: {
-    async contacts(visit, search) {
-      const canBeReached = await loadReachTest(visit);
+    async contacts(visit, search, _, providers) {
+      const canBeReached = await loadReachTest(visit, providers.get(Post, { strict: false }));
       const { unreachable } = visit.words.incidents.plans;
       const members = await searchMembersWithSignIn(visit, search);
       return members.map(({ id, name }) => ({ id, name: canBeReached(id) ? name : unreachable({ name }) }));

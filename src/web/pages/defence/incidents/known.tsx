@@ -1,5 +1,5 @@
 // What is known about an incident: its alarms and notes, who was alerted, and the form for adding a note.
-import type { Instant } from '#kernel';
+import { type Instant, after } from '#kernel';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { EvidenceUploadField } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
@@ -41,15 +41,44 @@ export function describeAlarm(
   return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
 }
 
-function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmRow }) {
+/** An alarm with its repeats, if it has any. */
+type AlarmSeries = AlarmRow & { readonly count: number; readonly last: AlarmRow };
+
+/** After a longer pause, the same alarm is news again. */
+const SERIES_PAUSE = { hours: 1 };
+
+/** A sensor's repeats are one entry. */
+export function joinRepeats(alarms: readonly AlarmRow[]): AlarmSeries[] {
+  const all: (AlarmRow & { count: number; last: AlarmRow })[] = [];
+  const running = new Map<string, (typeof all)[number]>();
+  for (const alarm of alarms) {
+    const { key, incident, by, kind, location, sabotage, passedOn, tappedAt } = alarm;
+    const same = (sabotage ?? tappedAt ?? passedOn) ? key : [incident, by, kind, location].join();
+    const series = running.get(same);
+    if (series && alarm.at < after(series.last.at, SERIES_PAUSE))
+      Object.assign(series, { count: series.count + 1, last: alarm });
+    else {
+      const begun = { ...alarm, count: 1, last: alarm };
+      running.set(same, begun);
+      all.push(begun);
+    }
+  }
+  return all;
+}
+
+export const describeRepeats = ({ words, say }: Visit, { count, last }: AlarmSeries): string =>
+  count > 1 ? ` ${words.incidents.known.again({ count, when: say.dayAndTime(last.at) })}` : '';
+
+function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmSeries }) {
   const { known: words, location: place } = visit.words.incidents;
   const { at, tappedAt, incident } = alarm;
-  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm;
+  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm.last;
   return (
     <li>
       <b>{describeAlarm(visit, alarm)}</b>
       <span>
-        {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
+        {visit.say.dayAndTime(at)}.{describeRepeats(visit, alarm)}{' '}
+        {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
         {alarm.repeats && `${alarm.sabotage === null ? words.repeats : words.silent} `}
         {isJoining && row.state === 'open' && !visit.isPast && (
           <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
@@ -60,11 +89,11 @@ function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm
 }
 
 function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: KnownProps & { readonly note: NoteRow }) {
-  const { key, by, at, text, evidence } = note;
+  const { key, incident, by, at, text, evidence, isWithdrawn } = note;
   const { known: words } = visit.words.incidents;
   const isOutdated = outdatedNotes.includes(key);
   const files = evidence.flatMap((hash) => (filesInReports.includes(hash) ? [] : (fileOf(hash) ?? [])));
-  if (text === null && evidence.length > 0 && files.length === 0) return null;
+  if (text === null && !isWithdrawn && evidence.length > 0 && files.length === 0) return null;
   return (
     <li>
       {isOutdated ? (
@@ -75,10 +104,14 @@ function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: Known
       ) : (
         text !== null && <UserText>{text}</UserText>
       )}
-      {text === null && evidence.length === 0 && <p class="soft">{words.erased}</p>}
+      {isWithdrawn && <p class="soft">{visit.words.defence.withdrawn}</p>}
+      {text === null && !isWithdrawn && evidence.length === 0 && <p class="soft">{words.erased}</p>}
       {files.length > 0 && <EvidenceList visit={visit} files={files} isCredited />}
       <span>
-        {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}
+        {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}{' '}
+        {text !== null && by === visit.viewer.person && !visit.isPast && (
+          <a href={`/incidents/${incident}/notes/${key}/withdrawal`}>{visit.words.incidents.withdrawNote.title}</a>
+        )}
       </span>
     </li>
   );
@@ -105,7 +138,7 @@ const CalloutFold = ({ visit, callout }: KnownProps) =>
  */
 export function KnownFold(props: KnownProps) {
   const { visit, row, alarms, notes } = props;
-  const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
+  const entries = [...joinRepeats(alarms), ...notes].toSorted((a, b) => Number(a.key) - Number(b.key));
   return (
     <>
       <details class={notes.length > 0 ? 'with-notes' : 'alarms-only'} open={notes.length > 0 && row.state === 'open'}>

@@ -12,7 +12,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { IncidentRow } from '#defence/incidents';
 import { IncidentBanners, type OpenIncidents } from './open-incidents.tsx';
-import { incidentTitle } from './subject.ts';
+import { incidentTitle, endingOf } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -33,7 +33,7 @@ function ClosedIncidents({ visit, all }: Props) {
             href={visit.to(`/incidents/${row.key}`)}
             detail={`${visit.say.day(row.openedAt)}: ${shortenToExcerpt(row.cause ?? '', 100)}`}
           >
-            {row.state === 'false-alarm' && <Badge>{states[row.state]}</Badge>}
+            {endingOf(row) !== 'closed' && <Badge>{states[endingOf(row)]}</Badge>}
           </ListItem>
         ))}
       </List>

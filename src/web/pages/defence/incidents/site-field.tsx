@@ -2,9 +2,11 @@
 import { requireName, type ChosenPlace } from '#web/pages/custody/lots/inline-registration.ts';
 import { PlaceField } from '#web/pages/custody/lots/place-field.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';
-import { findByName } from '#web/kit/typed-name.ts';
+import { findByName, resolveName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { readSites, type AlarmSite } from './sites.ts';
+import { NameQuestion } from '#web/kit/name-question.tsx';
+import { incidentsView } from '#defence/incidents';
 
 interface Props {
   readonly visit: Visit;
@@ -15,7 +17,10 @@ interface Props {
 export function SiteField({ visit, label, sites }: Props) {
   const options = sites.map(({ key, name }) => [key, name] as const);
   return (
-    <PlaceField visit={visit} label={label} options={[['', visit.words.incidents.alarm.choosePlace], ...options]} />
+    <>
+      <NameQuestion visit={visit} />
+      <PlaceField visit={visit} label={label} options={[['', visit.words.incidents.alarm.choosePlace], ...options]} />
+    </>
   );
 }
 
@@ -27,6 +32,13 @@ export async function readChosenSite(
   if (place !== NEW_OPTION) return { site: place };
   const name = requireName('newPlace', newPlace);
   const entries = (await readSites(visit)).all().map((site) => ({ ...site, id: site.key }));
-  const known = findByName({ kind: 'place', entries }, name);
+  // Only a place with an open incident is asked about. Its alarm is out already, so none waits for the answer.
+  const open = [...(await visit.read(incidentsView)).incident.scan({ state: 'open' })];
+  const alarmed = entries.filter(({ ids }) =>
+    open.some(({ place: at, facility }) => ids.includes(facility ?? at ?? '')),
+  );
+  const known =
+    findByName({ kind: 'place', entries }, name) ??
+    resolveName(visit, { kind: 'place', entries: alarmed, asksAboutPlaces: true }, name);
   return known ? { site: known.id } : { newPlace: name };
 }

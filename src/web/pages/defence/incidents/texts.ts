@@ -17,7 +17,7 @@ export const incidents = {
     other: 'Something else',
     sabotage: 'Sabotage',
   },
-  states: { open: 'Open', closed: 'Closed', 'false-alarm': 'False alarm' },
+  states: { open: 'Open', closed: 'Closed', 'false-alarm': 'False alarm', accident: 'Accident' },
   raise: 'Raise the alarm',
   raiseHere: 'Raise the alarm here',
   help: 'Help',
@@ -77,7 +77,7 @@ export const incidents = {
     wrong: 'Wrong place?',
     correct: 'Correct the place',
     consequence:
-      'The alarm goes out again for the place that you choose, and joins any incident that is open there. Call anybody who is on their way to the wrong place.',
+      'The alarm goes out again for the place that you choose, and joins any incident that is open there. Anybody who is on their way is told.',
   },
   known: {
     title: 'What we know',
@@ -90,6 +90,7 @@ export const incidents = {
     outdated: 'Its author has replaced this note with their report.',
     repeats: 'The same alarm had just gone out.',
     erased: 'This text has been erased.',
+    again: message<{ count: number; when: string }>('Raised {count} times, last on {when}.'),
     addNote: 'Add a note or a photo',
     text: 'What do you see?',
     noSuspect: 'This stays on record, and is printed in the account. Do not name a suspect.',
@@ -105,9 +106,16 @@ export const incidents = {
         hint: 'What you write here does not change the stock.',
       },
       change: { label: 'What should change?' },
+      isAccident: { label: 'It was an accident: nobody did it on purpose' },
     },
     consequence: `All members can read this, and it stays on record. ${afterClosing}`,
     submit: 'Close the incident',
+  },
+  withdrawNote: {
+    title: 'Withdraw my words',
+    fields: {},
+    consequence: 'The note then says that you withdrew your words, and printouts leave them out. Its photos stay.',
+    submit: 'Withdraw my words',
   },
   falseAlarm: {
     title: 'It was a false alarm',

@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import type { SabotageRow } from '#defence/defence-log';
 import { listIncidentTasks, type ResponseTables } from '#defence/response';
 import type { IncidentEntries, IncidentRow } from '#defence/incidents';
-import { describeAlarm, type Moment } from './known.tsx';
+import { describeAlarm, type Moment, describeRepeats, joinRepeats } from './known.tsx';
 import { describeGoods, type Losses } from './losses.tsx';
 
 export interface TimelineSources extends IncidentEntries, Losses {
@@ -45,9 +45,13 @@ function listSightings({ visit, alarms, notes, reports, outdatedNotes }: Timelin
     ...reports.flatMap(({ occurredAt: at, reporter }) =>
       at ? { at, what: words.happened({ name: visit.name(reporter) }) } : [],
     ),
-    ...alarms.map((alarm) => ({ at: alarm.tappedAt ?? alarm.at, what: `${describeAlarm(visit, alarm)}.` })),
-    ...notes.map(({ key, at, by, text, evidence }) => {
+    ...joinRepeats(alarms).map((alarm) => ({
+      at: alarm.tappedAt ?? alarm.at,
+      what: `${describeAlarm(visit, alarm)}.${describeRepeats(visit, alarm)}`,
+    })),
+    ...notes.map(({ key, at, by, text, evidence, isWithdrawn }) => {
       const what = words[evidence.length > 0 ? 'photo' : 'note']({ name: visit.capitalisedName(by) });
+      if (isWithdrawn) return { at, what: `${what} ${visit.words.defence.withdrawn}.` };
       return outdatedNotes.includes(key) ? { at, what: `${what} ${known.outdated}` } : { at, what, said: text };
     }),
   ];

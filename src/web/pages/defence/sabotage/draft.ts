@@ -8,7 +8,7 @@ import { requireIncident } from '../incidents/subject.ts';
 /** The notes that a member wrote between their last report and a log position. */
 function listNotesBefore({ alarms, notes }: IncidentEntries, author: string | undefined, position: number): NoteRow[] {
   const last = alarms.findLast(({ by, sabotage, since }) => by === author && sabotage !== null && since < position);
-  return notes.filter(({ by, since }) => by === author && since > (last?.since ?? 0) && since < position);
+  return notes.filter(({ by, key }) => by === author && Number(key) > (last?.since ?? 0) && Number(key) < position);
 }
 
 const squeeze = (text: string | null): string => text?.replaceAll(/\s+/g, ' ').trim() ?? '';

@@ -22,17 +22,30 @@ interface Props {
   readonly page: Page<SabotageRow>;
 }
 
-export const IncidentBadge = ({ visit, state }: { readonly visit: Visit; readonly state: IncidentState | undefined }) =>
+export const IncidentBadge = ({
+  visit,
+  state,
+}: {
+  readonly visit: Visit;
+  readonly state: IncidentState | 'accident' | undefined;
+}) =>
   state ? <Badge tone={state === 'open' ? 'alarm' : undefined}>{visit.words.incidents.states[state]}</Badge> : null;
 
-/** @param isBrief quotes a report only until its incident is closed */
+/**
+ * One item for each incident. It quotes no suspicion that has turned out wrong.
+ * @param isBrief quotes a report only until its incident is closed
+ */
 export function SabotageList({ visit, incidentTables, page, isBrief }: Props & { readonly isBrief?: boolean }) {
   const { defence, people } = visit.words;
+  const described = page.rows.map((report) => ({ report, ...describeIncidentOfReport(visit, incidentTables, report) }));
   return (
     <List>
-      {page.rows.map((report) => {
-        const { title, state } = describeIncidentOfReport(visit, incidentTables, report);
-        const isQuoted = !isBrief || state !== 'closed';
+      {[...Map.groupBy(described, ({ incident }) => incident).values()].map((reports) => {
+        const { report, title, state } = reports.reduce((shown, one) =>
+          shown.report.state === 'confirmed' ? shown : one,
+        );
+        const isQuoted = state !== 'accident' && state !== 'false-alarm' && (!isBrief || state !== 'closed');
+        const several = reports.length > 1 && defence.severalReports({ count: reports.length });
         const said = isQuoted && report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
         const day = visit.say.day(report.occurredAt ?? report.reportedAt);
         const witnessed = state !== 'false-alarm' && defence.witnessed[report.state];
@@ -41,7 +54,7 @@ export function SabotageList({ visit, incidentTables, page, isBrief }: Props & {
           <ListItem
             title={title}
             href={visit.to(`/sabotage/${report.key}`)}
-            detail={[day, witnessed, words].filter(Boolean).join(' · ')}
+            detail={[day, several, witnessed, words].filter(Boolean).join(' · ')}
           >
             <IncidentBadge visit={visit} state={state} />
           </ListItem>

@@ -11,6 +11,8 @@ import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '
 import { Statements } from '#defence/sabotage/statements.service.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
 import { findIncidentOfReport, reportSectionPath, requireReport, sabotageSiteName, type ReportSeen } from './report.ts';
+import { AddIncidentNote } from '#defence/incidents/incident.commands.ts';
+import { derivedId, Rejection } from '#kernel';
 
 @Controller('sabotage/:sabotage')
 export class SabotageReportPages {
@@ -53,7 +55,18 @@ export class SabotageReportPages {
     @Command(CorroborateSabotage) command: CorroborateSabotage,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, await reportSectionPath(visit, command.sabotage));
+    const { sabotage, statement: text } = command;
+    try {
+      return await this.forms.carryOut(command, acting, await reportSectionPath(visit, sabotage));
+    } catch (error) {
+      // If others were faster, the witness's words are kept as a note.
+      const isTooLate = error instanceof Rejection && error.name === 'SabotageConfirmedAlready';
+      const incident = isTooLate && text !== undefined && (await findIncidentOfReport(visit, sabotage));
+      if (!incident) throw error;
+      const note = Object.assign(new AddIncidentNote(), { incident: incident.key, text });
+      const commandId = derivedId(acting.commandId, 'note');
+      return this.forms.carryOut(note, { ...acting, commandId }, `/incidents/${incident.key}#known`);
+    }
   }
 
   @Form('saw-nothing', 'report')

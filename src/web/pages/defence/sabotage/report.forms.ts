@@ -9,7 +9,12 @@ import { describeIncidentOfReport, reportSectionPath, requireReport } from './re
 async function loadSubject(visit: Visit) {
   const { report } = await requireReport(visit, visit);
   const { title } = describeIncidentOfReport(visit, await visit.read(incidentsView), report);
-  return { title, href: await reportSectionPath(visit, report.key), report };
+  return {
+    title,
+    href: await reportSectionPath(visit, report.key),
+    report,
+    isAuthor: report.reporter === visit.viewer.person,
+  };
 }
 
 export const reportForms = [
@@ -28,6 +33,7 @@ export const reportForms = [
   commandForm(WithdrawSabotageStatement, {
     path: 'sabotage/:sabotage/withdrawal',
     subject: loadSubject,
-    text: (words) => words.defence.withdraw,
+    text: ({ defence }, subject) =>
+      subject?.isAuthor === false ? { ...defence.withdraw, consequence: defence.withdrawAsWitness } : defence.withdraw,
   }),
 ];

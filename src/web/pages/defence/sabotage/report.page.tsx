@@ -33,8 +33,9 @@ export function Witnesses({ visit, report }: Pick<Props, 'visit' | 'report'>) {
         {statement !== null && <UserText>{people.said({ text: statement })}</UserText>}
         <span class="soft small">{facts.filter(Boolean).join(' ')}</span>
       </li>
-      {corroborators.rows.map(({ by, at, statement: text, isOfEarlierWording }) => (
+      {corroborators.rows.map(({ by, at, statement: text, isOfEarlierWording, isWithdrawn: isTakenBack }) => (
         <li>
+          {isTakenBack && <p>{defence.withdrawn}</p>}
           {text !== null && <UserText>{people.said({ text })}</UserText>}
           <span class="soft small">
             {defence.confirmedBy(signed(by, at))} {isOfEarlierWording && defence.ofEarlierWording}
@@ -65,14 +66,15 @@ function EarlierWordings({ visit, report: { key, wordings } }: Props) {
   );
 }
 
-function WitnessLinks({ visit, report: { key, reporter, isWithdrawn } }: Props) {
+function WitnessLinks({ visit, report: { key, reporter, isWithdrawn, corroborators } }: Props) {
   const { adding, correct, withdraw } = visit.words.defence;
   const isAuthor = reporter === visit.viewer.person;
+  const isQuoted = corroborators.rows.some(({ by, statement }) => by === visit.viewer.person && statement !== null);
   return (
     <p class="acts">
       <a href={`/sabotage/${key}/evidence`}>{adding.title}</a>
       {isAuthor && <a href={`/sabotage/${key}/correction`}>{correct.title}</a>}
-      {isAuthor && !isWithdrawn && <a href={`/sabotage/${key}/withdrawal`}>{withdraw.title}</a>}
+      {(isAuthor ? !isWithdrawn : isQuoted) && <a href={`/sabotage/${key}/withdrawal`}>{withdraw.title}</a>}
     </p>
   );
 }
@@ -141,7 +143,7 @@ export function ReportSections({ visit, reports, isAlone }: SectionsProps) {
 /** Once sabotage is confirmed, links to a barrier and to an emergency meeting, for a `More`. */
 export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSeen[]): (VNode | false)[] {
   const { viewer, community, words } = visit;
-  const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed');
+  const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed' && !report.isAccident);
   if (!isConfirmed || !community || !mayPropose(visit)) return [];
   return [
     visit.actsAs('guardian') && <a href="/barriers/new">{words.guardians.order.title}</a>,

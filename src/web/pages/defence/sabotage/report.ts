@@ -18,7 +18,7 @@ import {
   type IncidentRow,
   type IncidentTables,
 } from '#defence/incidents';
-import { incidentTitle } from '../incidents/subject.ts';
+import { incidentTitle, endingOf } from '../incidents/subject.ts';
 import type { Visit } from '#web/visit.ts';
 import { corroborationKey } from '#defence/sabotage/sabotage.rows.ts';
 
@@ -97,10 +97,15 @@ export const findIncidentOfReport = async (visit: Visit, sabotage: string): Prom
 /** In a list, a report has its incident's name and state. Those who may not see incidents learn only the state. */
 export function describeIncidentOfReport(visit: Visit, tables: IncidentTables, report: SabotageRow) {
   const incident = lookUpIncident(tables, report.key);
-  const own = { kinds: ['sabotage'], location: sabotageSiteName(visit, report) } as const;
+  const own = {
+    kinds: ['sabotage'],
+    location: sabotageSiteName(visit, report),
+    isAccident: report.isAccident,
+  } as const;
   return {
     title: incidentTitle(visit, incident && maySeeIncidents(visit.viewer) ? incident : own),
-    state: incident?.state,
+    state: incident && endingOf(incident),
+    incident: incident?.key ?? report.key,
   };
 }
 

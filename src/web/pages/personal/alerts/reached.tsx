@@ -4,6 +4,7 @@ import { canReachByAlarm, noticesView } from '#personal/notices';
 import { listAlertings } from '#personal/alerts/alarm-record.ts';
 import { alertsView, listUndeliveredAlerts, type AlertTables } from '#personal/alerts';
 import type { Visit } from '#web/visit.ts';
+import type { Post } from '#http';
 
 /** More people than this are counted instead of named. */
 const MAX_NAMES = 20;
@@ -57,7 +58,8 @@ export async function loadAlertings(visit: Visit, subjects: readonly string[]) {
 }
 
 /** Returns a test of whether an alarm can reach a person now. */
-export async function loadReachTest(visit: Visit) {
-  const tables = { notices: await visit.read(noticesView), alerts: await visit.read(alertsView) };
+export async function loadReachTest(visit: Visit, post: Post) {
+  const mailWorks = post.means !== 'file' && !post.isDown();
+  const tables = { mailWorks, notices: await visit.read(noticesView), alerts: await visit.read(alertsView) };
   return (person: string): boolean => canReachByAlarm(tables, person, visit.now, visit.position);
 }

@@ -155,9 +155,63 @@ test('a member can decline or add a note before the field, whose words are sent 
   expect((await kim.open(incident)).text).toContain('Did you see it too? What do you know');
 });
 
-test('an incident that turns out to be an accident was only ever suspected sabotage', async () => {
+test('an accident is called one in every list, which has it once and quotes no suspicion', async () => {
   const { incident } = await report({ newPlace: 'Ramp' });
-  await town.does(town.kim, `POST ${incident}/closure`, { cause: 'A lorry backed into it.' });
-  expect(await printoutOf(incident)).toContain('<h2>Suspected sabotage at Ramp</h2>');
-  expect((await kim.open('/dashboard')).text).toMatch(/Reports of sabotage Suspected sabotage at Ramp/);
+  await report({ newPlace: 'Ramp' });
+  await kim.send(`${incident}/closure`, { cause: 'A lorry backed into it.', isAccident: 'on' });
+  expect(await printoutOf(incident)).toContain('<h2>Accident at Ramp</h2>');
+  for (const path of ['/dashboard', '/defence', '/sabotage', '/incidents']) {
+    const { text } = await kim.open(path);
+    expect([path, text.match(/\w+ at Ramp/g), /at Ramp(?:(?! at ).)*Ugo/.test(text)]).toEqual([
+      path,
+      ['Accident at Ramp'],
+      false,
+    ]);
+  }
+});
+
+test('a witness, and the author of a note, can take their words back', async () => {
+  const { path, incident } = await report();
+  await kim.send(`${path}/corroborations`, { statement: 'Tom was running away.' });
+  await kim.send(`${incident}/notes`, { text: 'Tom has a saw.' });
+  const before = await town.head();
+  const links = [...(await kim.open(incident)).html.matchAll(/href="([^"]+\/withdrawal)"/g)].map(([, href]) => href!);
+  expect(links).toHaveLength(2);
+  for (const link of links) {
+    expect((await mara.send(link.replace(path, '/sabotage/x'))).status).toBeGreaterThan(399);
+    expect((await kim.send(link)).status).toBe(303);
+  }
+  expect((await kim.open(incident)).html).not.toContain('Tom');
+  expect(await town.reads(town.kim, path)).toMatchObject({ corroborations: 1, statement: ACCUSATION });
+  expect((await agent.open(`${path}?asOf=${before}`)).html).not.toContain('Tom');
+  expect(await refusalOf(town.kim, `DELETE ${path}/statement`)).toBe('StatementWithdrawnAlready');
+});
+
+test('the words of a witness who comes too late are kept as a note', async () => {
+  const { path, incident } = await report({ newPlace: 'Quarry' });
+  for (const who of [town.lee, town.zara]) await town.does(who, `POST ${path}/corroborations`, {});
+  expect((await kim.send(`${path}/corroborations`, { statement: 'It was cut twice.' })).location).toBe(
+    `${incident}#known`,
+  );
+  expect(await town.reads(town.kim, incident)).toMatchObject({ notes: [{ text: 'It was cut twice.' }] });
+});
+
+test('reports that name one new place at the same moment are one incident, and a like name is asked about', async () => {
+  const where = { newPlace: 'Greenhouse' };
+  const reports = await Promise.all(Array.from({ length: 6 }, () => report(where)));
+  expect(new Set(reports.map(({ incident }) => incident)).size).toBe(1);
+  const { rows } = await town.reads<{ rows: { name: string }[] }>(town.kim, '/places');
+  expect(rows.filter(({ name }) => name === 'Greenhouse')).toHaveLength(1);
+  const asked = await kim.send('/sabotage', { place: ':new', newPlace: 'Green house', statement: 'A pane is out.' });
+  expect([asked.status, asked.html]).toEqual([409, expect.stringMatching(/name-question.*Greenhouse.*A pane is out/s)]);
+});
+
+test('a sensor’s repeats are one line, on the page and in the account', async () => {
+  const site = await town.makes(town.kim, 'POST /places', { name: 'Oven', party: town.community });
+  const id = await town.makes(town.mara, 'POST /incidents', { kind: 'heat', site });
+  for (let n = 1; n < 30; n += 1) await town.does(town.mara, 'POST /incidents', { kind: 'heat', site });
+  const { text } = await kim.open(`/incidents/${id}`);
+  expect([text.match(/Mara raised the alarm: /g)?.length, text.match(/Raised 30 times, last on/g)?.length]).toEqual([
+    2, 2,
+  ]);
 });
