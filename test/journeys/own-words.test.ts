@@ -51,6 +51,7 @@ test.each([
   ['America/Chicago', 'en', null, 'USD', '911', '911'],
   ['Europe/Berlin', 'de', null, 'EUR', '112', '112'],
   ['America/Toronto', 'en', null, 'CAD', '911', '911'],
+  ['Asia/Beirut', 'en', null, 'LBP', undefined, undefined],
   ['Asia/Tokyo', 'en', null, 'JPY', undefined, undefined],
   ['Asia/Tokyo', 'en', '119', 'JPY', '119', '119'],
   ['UTC', 'en', null, undefined, undefined, undefined],

@@ -1,4 +1,6 @@
 // What an incident's page, its printed account and its replay say about who was alerted and who answered.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { Recorded } from '#kernel';
 import { alertsView } from '#personal/alerts';
@@ -7,6 +9,7 @@ import { tablesAfter } from '../../../../support/memory-tables.ts';
 import { browserOf } from '../../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../../support/smtp-server.ts';
 import { openTownWithYard, type TownWithYard } from '../../../../support/town-builders.ts';
+import { until } from '../../../../support/until.ts';
 
 describe('given two contacts, of whom only Kim has an email address', () => {
   let server: SmtpServer;
@@ -86,6 +89,27 @@ describe('given two contacts, of whom only Kim has an email address', () => {
   test('the list of undelivered alerts says that it leaves out email', async () => {
     expect(await textOf(`/alerts?subject=${await raises('leak')}`)).toContain('This list leaves out email.');
   });
+});
+
+test('where mail is only written to files, an address reaches nobody, so the officers are alerted at once', async () => {
+  const town = await openTownWithYard();
+  try {
+    const directory = join(town.service.data, 'mail');
+    const readMail = () =>
+      existsSync(directory) ? readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8')) : [];
+    const findCode = () => /^Subject:.*\b([0-9a-f]{12})\b/m.exec(readMail().join())?.[1];
+    await town.does(town.lee, 'PUT /my-page/contact', { address: 'lee@quay.example' });
+    await until(() => findCode() !== undefined);
+    await town.does(town.lee, 'POST /my-page/contact/confirmation', { code: findCode() });
+    await town.does(town.kim, `POST /incidents/plans/${town.place}`, { contacts: [town.lee.id] });
+    const browser = await browserOf(town.service, town.kim.id);
+    expect((await browser.open(`/incidents/plans/${town.place}`)).html).toMatch(/Lee[^<]*cannot be reached/);
+    const incident = await town.makes(town.mara, 'POST /incidents', { kind: 'heat', site: town.place });
+    await town.passes({ minutes: 1 });
+    expect((await browser.open(`/incidents/${incident}`)).text).toMatch(/or email: Iva, Kim, Lee, Oren and Zara/);
+  } finally {
+    await town.close();
+  }
 });
 
 describe('given that no push message reached Kim', () => {
