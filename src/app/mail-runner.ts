@@ -1,8 +1,9 @@
 // Sends notices by mail. It has its own obligations runner, separate from the one that closes votes.
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Config } from './config.ts';
 import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
-import { errorMessageOf, type Instant } from '#kernel';
+import { errorMessageOf, type Instant, patience } from '#kernel';
 import { alertsView } from '#personal/alerts';
 import { NoticeMailer, noticesProcess, type PendingNotice } from '#personal/notices';
 import { catalogue } from '#registry.ts';
@@ -17,6 +18,9 @@ import {
 import type { Stores } from './stores.ts';
 
 /** A runner that a simulated clock can drive. */
+/** An alarm waits this long to learn whether mail works. A slower server counts as out. */
+const CHECK_MS = 2_000;
+
 export type TimedRunner = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
 export interface MailRunner extends TimedRunner, Post {
@@ -95,7 +99,10 @@ export function createMailRunner({
   return {
     means: mail.kind,
     isDown: () => postman.outage.cause !== undefined,
-    checkMail: async () => mail.kind !== 'file' && !postman.outage.cause && mail.works(),
+    checkMail: async () =>
+      mail.kind !== 'file' &&
+      !postman.outage.cause &&
+      Promise.race([mail.works(), sleep(patience(CHECK_MS), false, { ref: false })]),
     async send(letter) {
       try {
         const delivery = await mail.send(letter);

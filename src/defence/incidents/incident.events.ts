@@ -71,9 +71,18 @@ export type IncidentEvent =
   /**
    * `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again.
    * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
-   * `correctsPlace` is set if it had another place before, which ends the answers so far.
+   * `correctsPlace` is set if it had another place before, which ends the answers so far. `wasPartOf` is the incident
+   * of that place, where those answers were given.
    */
-  | Event<'AlarmJoined', Alarm & { readonly repeats: boolean; readonly passedOn?: true; readonly correctsPlace?: true }>
+  | Event<
+      'AlarmJoined',
+      Alarm & {
+        readonly repeats: boolean;
+        readonly passedOn?: true;
+        readonly correctsPlace?: true;
+        readonly wasPartOf?: string;
+      }
+    >
   /** The incident got a place, or another one. If an incident is open there already, it becomes part of that one. */
   | Event<
       'IncidentLocated',

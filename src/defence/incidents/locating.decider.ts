@@ -54,7 +54,7 @@ export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Inciden
           contacts,
           repeats: !isMove && isRepeat(open, kind, now),
           passedOn: true,
-          ...(isMove && { correctsPlace: true }),
+          ...(isMove && { correctsPlace: true, ...defined({ wasPartOf: state.partOf }) }),
         },
       }));
       return accept<IncidentEvent | PlaceEvent>(

@@ -52,6 +52,11 @@ const answersFold: Fold<ResponseEvent, Responses> = {
       const end = (one: Answer) => (one.key === answerKeyOf(data) ? { endedAt: at, ...one } : one);
       return { ...state, answers: state.answers.map(end) };
     }
+    // A task that is done late was an answer after all.
+    if (type === 'IncidentTaskFinished') {
+      const last = state.answers.findLast(({ key }) => key === data.task);
+      return { ...state, answers: state.answers.map((one) => (one === last ? { ...one, endedAt: undefined } : one)) };
+    }
     if (type === 'AlarmEscalated') {
       const { kind, to, escalatesTo } = data;
       return { ...state, steps: [...state.steps, { kind, to, escalatesTo, at }] };

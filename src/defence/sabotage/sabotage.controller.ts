@@ -149,7 +149,7 @@ export class SabotageController {
   @Describes(
     'List sabotage reports',
     'Newest first. For members and the facility’s representatives. With `from` or `to`, reports are selected and ' +
-      'ordered by the day on which the sabotage happened.',
+      'ordered by the day on which the sabotage happened. After an accident or a false alarm, `statement` is null here.',
   )
   @Answers('SabotageReport', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')

@@ -40,7 +40,10 @@ const selectSabotage = (viewer: Viewer, { period, facility }: SabotageFilter): S
   includes: ({ party }) => fits(facility, party) && maySee(viewer, sabotageVisibility({ facility: party ?? null })),
 });
 
-/** Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened. */
+/**
+ * Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened. A
+ * suspicion that has turned out wrong is not quoted.
+ */
 export function listSabotageReports(
   tables: DefenceTables,
   viewer: Viewer,
@@ -56,7 +59,10 @@ export function listSabotageReports(
     : readVisiblePage<SabotageRow>(viewer, sabotageVisibility, (later) =>
         tables.sabotage.list({ where: defined({ facility, state }), order: 'newest', ...toPageOptions(asked, later) }),
       );
-  return mapPage(visible, (row) => withStatement(row, reader));
+  return mapPage(visible, (row) => ({
+    ...withStatement(row, reader),
+    ...((row.isAccident || row.outcome === 'false-alarm') && { statement: null }),
+  }));
 }
 
 export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>

@@ -291,8 +291,12 @@ export class ObligationsRunner {
         this.becomeReady();
         return;
       }
-      for (const first of this.listGoingBefore(todo)) if (first.open && !this.stopped) await this.runObligation(first);
-      if (todo.open && !this.stopped) await this.runObligation(todo);
+      for (const first of this.listGoingBefore(todo)) {
+        if (first.open && !this.stopped) await this.runObligation(first);
+        // While the first fails, each of the others would only wait for the same failure.
+        if (first.aside === 'refused' && first.open) break;
+      }
+      if (todo.open && !this.stopped && !this.paused) await this.runObligation(todo);
     }
   }
 

@@ -78,7 +78,7 @@ export function findAlarmRecipients(
   { subject, since, facts = {} }: PendingNotice,
   tables: ReachTables & Pick<CalloutTables, 'community' | 'responses'>,
 ): Omit<AddressedNotice, 'facts'> {
-  const { by = '', contacts = '', escalatedTo, passedOn } = facts;
+  const { by = '', contacts = '', escalatedTo, passedOn, wasPartOf } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   const concerns = (person: string) => isMember(tables, person);
   // They are listed, so that the record has those whom nothing reached.
@@ -87,7 +87,8 @@ export function findAlarmRecipients(
   // The raiser hears of it too, and so notices if the tap was a slip.
   if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), by]), concerns };
   const alerted = peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since));
-  const helpers = passedOn ? listHelpers(tables.responses, subject).filter((person) => person !== by) : [];
+  const answered = passedOn ? [subject, wasPartOf ?? []].flat() : [];
+  const helpers = answered.flatMap((one) => listHelpers(tables.responses, one)).filter((person) => person !== by);
   return { persons: union(alerted, helpers), concerns };
 }
 

@@ -65,7 +65,7 @@ const scheduleVoteNotices = (event: OfVote) => [
 export function scheduleAlarmNotice(
   event: Happened & {
     readonly position: number;
-    readonly data: Alarm & { readonly passedOn?: true; readonly correctsPlace?: true };
+    readonly data: Alarm & { readonly passedOn?: true; readonly correctsPlace?: true; readonly wasPartOf?: string };
   },
 ): Scheduled<'alarm'> {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
@@ -77,6 +77,7 @@ export function scheduleAlarmNotice(
     at: tappedAt,
     ...(passedOn && { passedOn: 'yes' }),
     ...(event.data.correctsPlace && { correctsPlace: 'yes' }),
+    ...(event.data.wasPartOf && { wasPartOf: event.data.wasPartOf }),
   };
   const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };

@@ -100,13 +100,16 @@ test('so does giving back a task', async () => {
   expect(stepsOf(id)).toEqual(['officers', 'members']);
 });
 
-test('an overdue task is no answer any more', async () => {
+test('an overdue task is no answer any more, until it is done', async () => {
   const { id, path } = await raiseAt('Culvert');
   const task = await town.makes(town.kim, `POST ${path}/tasks`, { title: 'Shut it' });
   await town.does(town.kim, `POST ${path}/tasks/${task}/taking`, { minutes: 10 });
   await town.passes({ minutes: 14 });
   expect(stepsOf(id)).toEqual([]);
   await town.passes({ minutes: 1 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.does(town.kim, `POST ${path}/tasks/${task}/completion`, {});
+  await town.passes({ minutes: 15 });
   expect(stepsOf(id)).toEqual(['officers']);
   await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
 });
@@ -137,6 +140,18 @@ test('whoever ran to the wrong place is told the right one, and must answer agai
   await town.does(town.kim, `POST ${path}/responders`);
   await town.refuses('OnYourWayAlready', town.kim, `POST ${path}/responders`);
   await town.does(town.kim, `POST ${path}/closure`, { cause: 'A pipe.' });
+});
+
+test('so is whoever answered it as part of the wrong place’s own incident', async () => {
+  const { site, path } = await raiseAt('Lock', 'damage');
+  const fire = await town.makes(town.mara, 'POST /incidents', { kind: 'heat' });
+  await town.does(town.mara, `POST /incidents/${fire}/location`, { site });
+  await town.does(town.oren, `POST ${path}/responders`);
+  const right = await town.makes(town.kim, 'POST /places', { name: 'Granary', party: town.community });
+  await town.does(town.kim, `POST /incidents/plans/${right}`, { contacts: [town.lee.id] });
+  await town.does(town.mara, `POST /incidents/${fire}/location`, { site: right });
+  await expectEmails('Alarm: .*Granary', ['lee', 'oren']);
+  for (const one of [path, `/incidents/${fire}`]) await town.does(town.kim, `POST ${one}/closure`, { cause: 'Over.' });
 });
 
 test('after an outage of mail, alarms go first and to the officers too, unless they are old and answered', async () => {

@@ -117,7 +117,7 @@ export const DEFENCE_LISTS: ListSheets = {
     columns: (make) => [
       make.date('reportedAt'),
       make.name('facility'),
-      make.text('statement', (row) => (row['isAccident'] || row['outcome'] === 'false-alarm' ? '' : row['statement'])),
+      make.text('statement'),
       make.date('occurredAt'),
       make.name('reporter'),
       make.choice('state', make.visit.words.spreadsheets.sabotage),

@@ -158,7 +158,6 @@ export const defence = {
   seen: 'Members can see that you asked.',
   allOf: message<{ party: string }>('All siphon attempts by {party}'),
 
-  sabotageAt: message<{ facility: string }>('Suspected sabotage at {facility}'),
   endings: {
     confirmed: 'Witnesses have confirmed the damage',
     unconfirmed: 'Not enough witnesses confirmed the damage',
@@ -185,7 +184,7 @@ export const defence = {
   didYouSee: 'Did you see it too?',
   whatYouKnow: 'What do you know about it?',
   whatYouKnowHint:
-    'You can leave this empty. It is sent only if you confirm the damage. Members see your name and what you write. Do not name a suspect.',
+    'You can leave this empty. It is sent only if you confirm the damage, and becomes a note if others were faster. Members see your name and what you write. Do not name a suspect.',
   corroborate: 'I can confirm the damage',
   sawNothing: 'I saw nothing',
   addNoteInstead: 'Add a note without confirming',

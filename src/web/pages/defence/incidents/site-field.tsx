@@ -6,7 +6,8 @@ import { findByName, resolveName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { readSites, type AlarmSite } from './sites.ts';
 import { NameQuestion } from '#web/kit/name-question.tsx';
-import { incidentsView } from '#defence/incidents';
+import { incidentsView, ESCALATION_LIMIT } from '#defence/incidents';
+import { after, msOf } from '#kernel';
 
 interface Props {
   readonly visit: Visit;
@@ -32,8 +33,10 @@ export async function readChosenSite(
   if (place !== NEW_OPTION) return { site: place };
   const name = requireName('newPlace', newPlace);
   const entries = (await readSites(visit)).all().map((site) => ({ ...site, id: site.key }));
-  // Only a place with an open incident is asked about. Its alarm is out already, so none waits for the answer.
-  const open = [...(await visit.read(incidentsView)).incident.scan({ state: 'open' })];
+  // The answer holds up the alarm, so only a place that people have just been called to is asked about.
+  const open = [...(await visit.read(incidentsView)).incident.scan({ state: 'open' })].filter(
+    ({ openedAt }) => visit.say.now < msOf(after(openedAt, ESCALATION_LIMIT)),
+  );
   const alarmed = entries.filter(({ ids }) =>
     open.some(({ place: at, facility }) => ids.includes(facility ?? at ?? '')),
   );

@@ -114,7 +114,8 @@ export const incidents = {
   withdrawNote: {
     title: 'Withdraw my words',
     fields: {},
-    consequence: 'The note then says that you withdrew your words, and printouts leave them out. Its photos stay.',
+    consequence:
+      'The note then says that you withdrew your words, and printouts leave them out. Its photos stay. If your report repeats them, withdraw them there too.',
     submit: 'Withdraw my words',
   },
   falseAlarm: {

@@ -10,7 +10,7 @@ import { IncidentScreen } from '../incidents/incident-screen.ts';
 import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
 import { Statements } from '#defence/sabotage/statements.service.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
-import { findIncidentOfReport, reportSectionPath, requireReport, sabotageSiteName, type ReportSeen } from './report.ts';
+import { findIncidentOfReport, reportSectionPath, requireReport, type ReportSeen, reportTitle } from './report.ts';
 import { AddIncidentNote } from '#defence/incidents/incident.commands.ts';
 import { derivedId, Rejection } from '#kernel';
 
@@ -33,7 +33,7 @@ export class SabotageReportPages {
     if (incident && visit.refused) return this.incidents.show(visit, incident);
     if (incident) return new SeeOther(`${visit.to(`/incidents/${incident.key}`)}#report-${key}`);
     return this.pages.show(visit, {
-      title: visit.words.defence.sabotageAt({ facility: sabotageSiteName(visit, seen.report) }),
+      title: reportTitle(visit, seen.report),
       replay: await this.histories.loadReplayControls(visit, key),
       main: SabotageReportPage({ visit, ...seen }),
     });

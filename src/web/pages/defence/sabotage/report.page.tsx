@@ -12,7 +12,7 @@ import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findReportEnding, sabotageSiteName, type ReportSeen } from './report.ts';
+import { findReportEnding, type ReportSeen, reportTitle } from './report.ts';
 
 type Props = ReportSeen & { readonly visit: Visit };
 
@@ -160,7 +160,7 @@ export function SabotageReportPage({ visit, ...seen }: Props) {
   return (
     <div class="slim">
       <Headline actions={<More visit={visit}>{listLinksAfterSabotage(visit, [seen])}</More>}>
-        <b>{defence.sabotageAt({ facility: sabotageSiteName(visit, seen.report) })}</b>
+        <b>{reportTitle(visit, seen.report)}</b>
       </Headline>
       <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow }} />
       <ReportSections visit={visit} reports={[seen]} isAlone />
@@ -169,11 +169,11 @@ export function SabotageReportPage({ visit, ...seen }: Props) {
 }
 
 export function AddEvidencePage({ visit, report, back }: Props & { readonly back: string }) {
-  const { adding, sabotageAt } = visit.words.defence;
+  const { adding } = visit.words.defence;
   return (
     <div class="slim">
       <p class="when">
-        <a href={back}>{sabotageAt({ facility: sabotageSiteName(visit, report) })}</a>
+        <a href={back}>{reportTitle(visit, report)}</a>
       </p>
       <h1>
         <b>{adding.title}</b>

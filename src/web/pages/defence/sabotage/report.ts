@@ -94,16 +94,21 @@ function lookUpIncident(tables: IncidentTables, sabotage: string): IncidentRow |
 export const findIncidentOfReport = async (visit: Visit, sabotage: string): Promise<IncidentRow | undefined> =>
   maySeeIncidents(visit.viewer) ? lookUpIncident(await visit.read(incidentsView), sabotage) : undefined;
 
-/** In a list, a report has its incident's name and state. Those who may not see incidents learn only the state. */
-export function describeIncidentOfReport(visit: Visit, tables: IncidentTables, report: SabotageRow) {
-  const incident = lookUpIncident(tables, report.key);
-  const own = {
+export const reportTitle = (
+  visit: Visit,
+  report: Pick<SabotageRow, 'facility' | 'location'> & { readonly isAccident?: boolean },
+): string =>
+  incidentTitle(visit, {
     kinds: ['sabotage'],
     location: sabotageSiteName(visit, report),
     isAccident: report.isAccident,
-  } as const;
+  });
+
+/** In a list, a report has its incident's name and state. Those who may not see incidents learn only the state. */
+export function describeIncidentOfReport(visit: Visit, tables: IncidentTables, report: SabotageRow) {
+  const incident = lookUpIncident(tables, report.key);
   return {
-    title: incidentTitle(visit, incident && maySeeIncidents(visit.viewer) ? incident : own),
+    title: incident && maySeeIncidents(visit.viewer) ? incidentTitle(visit, incident) : reportTitle(visit, report),
     state: incident && endingOf(incident),
     incident: incident?.key ?? report.key,
   };

@@ -9,7 +9,6 @@ export const record = {
   somebody: 'Somebody',
   unnamed: '(name not shown)',
   steps: message<{ count: number }>('{count} steps'),
-  sabotageAt: message<{ site: string }>('Suspected sabotage at {site}'),
   disputed: message<{ material: string; lot: string | null }>(
     '{material}{hasLot, select, true { (lot {lot})} other {}}',
   ),

@@ -11,6 +11,7 @@ import { mandatesView, pollsView, sessionsView } from '#governance';
 import { maySee } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
+import { reportTitle } from '#web/pages/defence/sabotage/report.ts';
 
 export interface Thing {
   readonly name: string;
@@ -27,7 +28,7 @@ const thingAt = (path: string, name: string | undefined | false): Thing | undefi
 
 /** Each key is the property under which events carry the thing's id. */
 export async function loadThings(visit: Visit) {
-  const { viewer, words } = visit;
+  const { viewer } = visit;
   const [calls, containers, custody, defence, documentaries, gatherings, incidents, mandates, sessions, stories] =
     await Promise.all([
       visit.read(callsView),
@@ -72,8 +73,7 @@ export async function loadThings(visit: Visit) {
     },
     sabotage(id) {
       const row = findSabotageReport(defence, viewer, visit, id, { limit: 1 });
-      const site = row && (row.location ?? visit.name(row.facility ?? ''));
-      return thingAt(`/sabotage/${id}`, site && words.record.sabotageAt({ site }));
+      return thingAt(`/sabotage/${id}`, row && reportTitle(visit, row));
     },
     story(id) {
       const published = publishedStories.get(id);

@@ -160,6 +160,7 @@ test('an accident is called one in every list, which has it once and quotes no s
   await report({ newPlace: 'Ramp' });
   await kim.send(`${incident}/closure`, { cause: 'A lorry backed into it.', isAccident: 'on' });
   expect(await printoutOf(incident)).toContain('<h2>Accident at Ramp</h2>');
+  expect((await town.reads<{ rows: object[] }>(town.kim, '/sabotage')).rows[0]).toMatchObject({ statement: null });
   for (const path of ['/dashboard', '/defence', '/sabotage', '/incidents']) {
     const { text } = await kim.open(path);
     expect([path, text.match(/\w+ at Ramp/g), /at Ramp(?:(?! at ).)*Ugo/.test(text)]).toEqual([
