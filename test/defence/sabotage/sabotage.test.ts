@@ -99,10 +99,10 @@ describe('a report', () => {
       expect(open()).toHaveLength(1);
     });
 
-    test('adds the place again once that incident is closed', async () => {
+    test('does not add the place again once that incident is closed', async () => {
       const first = row(await reportAt('North gate'));
       await town.does('oren', CloseFalseAlarm, { incident: open()[0]?.key ?? '', reason: 'It was the wind.' });
-      expect(row(await reportAt('North gate'))?.place).not.toBe(first?.place);
+      expect(row(await reportAt('North gate'))?.place).toBe(first?.place);
     });
 
     test('is joined by an alarm that is located under the same name', async () => {

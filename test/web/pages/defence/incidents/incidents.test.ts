@@ -162,8 +162,9 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   await untilEmailed(there, /email: [^.]*Lee/);
   const { text, html } = await kim.open(there);
   expect(text).toMatch(/Call 112 now.*Injury and leak or gas at East yard.*Close the <red> valve/);
+  // Kim set out for the injury, which is no answer to the leak.
   expect(text).toMatch(
-    /One person is coming Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*email: [^.]*Lee/,
+    /Nobody has answered the latest alarm Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*email: [^.]*Lee/,
   );
   expect(html).toContain(`href="${path}/place"`);
   expect((await kim.open('/defence')).text).toContain('One incident is open');
