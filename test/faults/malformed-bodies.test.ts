@@ -22,6 +22,7 @@ const NAMED: Readonly<Record<string, string>> = {
   attachment: 'a1'.repeat(32),
   number: '1',
   key: '1',
+  note: '1',
 };
 
 const AT_ONCE = 8;
