@@ -1,4 +1,5 @@
 import { communityView } from '#community';
+import { responseView } from '#defence/response';
 import type { Registered } from '#runtime';
 import { noticesView } from '../notices/index.ts';
 import { alertEvents } from './alert.ts';
@@ -17,4 +18,4 @@ export const alertsRegistry: Registered = {
 };
 
 /** The views that it takes to send an alarm to phones. */
-export const ALARM_VIEWS = [communityView, noticesView, alertsView];
+export const ALARM_VIEWS = [communityView, noticesView, alertsView, responseView];

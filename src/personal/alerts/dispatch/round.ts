@@ -1,5 +1,6 @@
 // Prepares one round of an alert: what to send, and to whom.
 import { charter, CHARTER_STREAM, communityView, pickNoticeLanguage, type LoadNow } from '#community';
+import { responseView } from '#defence/response';
 import { instantOf, type Clock } from '#kernel';
 import { findAlarmRecipients, noticesView, type AddressedNotice } from '../../notices/index.ts';
 import { runInSteps, type CommandExecutor, type Secrets, type Views } from '#runtime';
@@ -12,7 +13,6 @@ import { findWaitingPeople, findWaitingWebhooks, type Receiver, type WaitingPers
 import type { WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { sendWebhook } from './webhook.ts';
-import { responseView } from '#defence/response';
 
 export interface RoundParts {
   readonly executor: Pick<CommandExecutor, 'folds'>;
