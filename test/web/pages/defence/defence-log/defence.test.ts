@@ -167,7 +167,8 @@ describe('a report of sabotage', () => {
     expect(html).toContain('href="/sabotage"');
     const all = await as('oren').open('/sabotage');
     expect(all.html).toContain(`href="${report}"`);
-    expect(all.text).toMatch(/There are 4 reports of sabotage\..*“Somebody cut the lock.” False alarm/);
+    expect(all.text).toMatch(/There are 4 reports of sabotage\..*The press 21 March False alarm/);
+    expect(all.text).not.toContain('Somebody cut the lock');
   });
 
   test('is hidden from outsiders', async () => {
