@@ -8,7 +8,7 @@ import { areBackupsGone } from './backups/last-backup.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { addLaterKeys } from './early-keys.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
-import { errorCodeOf, patience, SimulatedClock, systemClock, type Clock } from '#kernel';
+import { errorCodeOf, patience, SimulatedClock, systemClock, type Clock, moduleUrlOf } from '#kernel';
 import * as registry from '#registry.ts';
 import {
   Inquiries,
@@ -53,7 +53,7 @@ export interface StoresObserver {
 /** How long to wait for the first events of a cluster's log, in ms. */
 const CATCHING_UP = 10_000;
 /** The URL of the registry module, so that worker threads can import it. */
-const REGISTRY = new URL(import.meta.url.endsWith('.ts') ? '../registry.ts' : '../registry.js', import.meta.url).href;
+const REGISTRY = moduleUrlOf('../registry', import.meta.url).href;
 /** The simulated clock's start time. A story moves the clock forward to its own start date. */
 const SIMULATED_START = '2000-01-01T00:00:00.000Z';
 

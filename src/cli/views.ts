@@ -1,4 +1,5 @@
 // Manages a data directory's views: through the service if it is running, otherwise directly in their files.
+import { moduleUrlOf } from '#kernel';
 import { listOwnOfflineParts } from '#engine/runtime/views';
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -165,12 +166,11 @@ async function inEachDirectory<T>(
 }
 
 function listOfflineParts(config: Config): OfflineParts[] {
-  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const builtIn = {
     logFile: logFileIn(config.data),
     directory: config.data,
     registry: { catalogue, views: declared, processes },
-    registryUrl: new URL(`../registry.${extension}`, import.meta.url).href,
+    registryUrl: moduleUrlOf('../registry', import.meta.url).href,
   };
   return [builtIn, ...listOwnOfflineParts(builtIn)];
 }

@@ -1,4 +1,5 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
+import { LRUCache } from 'lru-cache';
 import { dayEndedBy, msOf, msOfLocalTime, offsetIfAmbiguous, type Instant, type Day } from '#kernel';
 import { LOCALES, message, translatable, type Language, isolate } from '#messages';
 
@@ -30,12 +31,11 @@ const datesIn = translatable('dates', {
 });
 
 // Cached because creating a formatter is much slower than using one.
-const dateFormatCache = new Map<string, Intl.DateTimeFormat>();
+const dateFormatCache = new LRUCache<string, Intl.DateTimeFormat>({ max: 500 });
 
 function dateFormatOf(locale: string, timeZone: string, style: keyof typeof STYLES): Intl.DateTimeFormat {
   const key = `${locale} ${timeZone} ${style}`;
   const format = dateFormatCache.get(key) ?? new Intl.DateTimeFormat(locale, { ...STYLES[style], timeZone });
-  if (dateFormatCache.size > 500) dateFormatCache.clear();
   dateFormatCache.set(key, format);
   return format;
 }

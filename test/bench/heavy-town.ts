@@ -37,7 +37,7 @@ export async function prepareHeavyTown(): Promise<HeavyTown> {
     return (JSON.parse(String(body)) as { hash: string }).hash;
   }
   const caseFile = await download(`/case-files/lot/${files.LONG_LOT}`);
-  const phonePhoto = files.phonePhoto();
+  const phonePhoto = await files.phonePhoto();
   const photo = await file(phonePhoto, 'image/jpeg');
 
   await line.expect(200, [

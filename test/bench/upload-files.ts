@@ -1,6 +1,6 @@
 // Files at the limits of the routes that take them.
 import { randomBytes, randomUUID } from 'node:crypto';
-import { Transformer } from '@napi-rs/image';
+import sharp from 'sharp';
 import { createSigner, formatPublicKey, signNote } from '#history/proofs';
 import { lotStream, type LotEvent } from '#custody';
 import { sha256 } from '#kernel';
@@ -33,14 +33,11 @@ export const registerRows = (count: number): Row[] => [
 ];
 
 /** A 50-megapixel JPEG of 22 MB. */
-export function phonePhoto(): Buffer {
-  const noise = new Transformer(newPicture(816, 612));
-  return noise.fastResize({ width: 8160, height: 6120 }).jpegSync(90);
-}
-
-/** A picture of one colour, whose file is tiny. */
-export const plainPicture = (side: number): Transformer =>
-  Transformer.fromRgbaPixels(Buffer.alloc(side * side * 4, 200), side, side);
+export const phonePhoto = async (): Promise<Buffer> =>
+  sharp(await newPicture(816, 612))
+    .resize(8160, 6120)
+    .jpeg({ quality: 97 })
+    .toBuffer();
 
 export const sound = (bytes: number): Buffer => Buffer.concat([Buffer.from('OggS'), randomBytes(bytes - 4)]);
 

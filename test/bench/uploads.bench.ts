@@ -2,8 +2,10 @@
 // memory of the service and its child processes, and the longest that another request waits meanwhile.
 import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import type { Sharp } from 'sharp';
 import { MAX_PERSONS } from '#community/register/register-file.ts';
 import { MAX_LINES } from '#custody/tickets/rejections.ts';
+import { plainPicture } from '../chronicle/media/pictures.ts';
 import { workbook } from '../support/workbook.ts';
 import type { Bench } from './harness.ts';
 import { prepareHeavyTown, STATION, type HeavyTown } from './heavy-town.ts';
@@ -35,6 +37,9 @@ function asForm(path: string, fields: Readonly<Record<string, string>>, file?: B
 const toVerify = (file: Buffer, key = ''): Sending => ({ ...asForm('/verify', { key }, file), from: 'visitors' });
 const kept = (file: Buffer): string => gzipSync(file).toString('base64');
 
+const largestPicture = () => plainPicture(6_000);
+const toPublish = async (picture: Sharp): Promise<Sending> => asBody('/media', await picture.toBuffer());
+
 type Scenario = readonly [expected: number, make: (town: HeavyTown) => Sending | Promise<Sending>];
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -43,9 +48,10 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'verify-unsigned': [422, () => toVerify(Buffer.alloc(32 * MIB, '<!-- biolithic-case-file-1 '))],
   'verify-nested': [422, () => toVerify(files.signedByStranger('['.repeat(31 * MIB)), files.STRANGERS_KEY)],
   'verify-wide': [413, () => toVerify(files.signedByStranger(`[${'{},'.repeat(10 * MIB)}0]`), files.STRANGERS_KEY)],
-  'media-photo': [200, () => asBody('/media', files.phonePhoto())],
-  'media-png': [200, () => asBody('/media', files.plainPicture(6_399).pngSync())],
-  'media-webp': [200, () => asBody('/media', files.plainPicture(5_200).webpLosslessSync())],
+  'media-photo': [200, async () => asBody('/media', await files.phonePhoto())],
+  'media-progressive': [200, () => toPublish(largestPicture().jpeg({ progressive: true, chromaSubsampling: '4:4:4' }))],
+  'media-png': [200, () => toPublish(largestPicture().png({ progressive: true }))],
+  'media-webp': [200, () => toPublish(largestPicture().webp({ lossless: true }))],
   'media-sound': [200, () => asBody('/media', files.sound(EVIDENCE))],
   evidence: [200, () => asBody('/evidence', files.sound(EVIDENCE))],
   'evidence-for-case': [200, () => asBody('/cases/evidence', files.sound(EVIDENCE))],

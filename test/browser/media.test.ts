@@ -25,7 +25,7 @@ inBrowser('a chronicler on a phone', (browser) => {
     await page.getByText('HEIC pictures cannot be published').waitFor();
     expect(await description.isVisible()).toBe(false);
 
-    await choose('gate.jpg', newPicture());
+    await choose('gate.jpg', await newPicture());
     await description.fill('Ada at the gate.');
     await page.getByLabel('Yes, I told them, and they all agreed').check();
     expect(await barriers(page)).toEqual([]);

@@ -47,6 +47,9 @@ inBrowser('a town’s register', (browser) => {
         ),
       );
     await desk.getByRole('button', { name: 'Preview the changes' }).press('Enter');
+    await desk.getByLabel('On Windows in English').check();
+    expect(await barriers(desk)).toEqual([]);
+    await desk.getByRole('button', { name: 'Continue' }).press('Enter');
     await heading(desk, 'Are these the same people?');
     expect(await barriers(desk)).toEqual([]);
     await desk.getByLabel('This is Zara, who is a member already').press('Space');

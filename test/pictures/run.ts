@@ -1,8 +1,8 @@
 // `npm run pictures`: takes the manual's pictures in a new example town, and writes them to docs/pictures.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { losslessCompressPng, pngQuantize } from '@napi-rs/image';
 import type { Browser, Locator } from 'playwright-core';
+import sharp from 'sharp';
 import { findChromium, startChromium } from '../support/chromium.ts';
 import { becomeInExample, startExample } from '../support/example.ts';
 import { PATIENCE } from '../support/patience.ts';
@@ -49,7 +49,7 @@ async function take(browser: Browser, example: Example, picture: Picture): Promi
     if (edges.top < top || edges.bottom > bottom) throw new Error(`“${words}” is outside the picture`);
   }
   const png = await page.screenshot({ clip: { x: 0, y: top, width: screen.width, height: bottom - top } });
-  return losslessCompressPng(await pngQuantize(png, { colors: COLOURS }));
+  return sharp(png).png({ colours: COLOURS, dither: 0, compressionLevel: 9 }).toBuffer();
 }
 
 const chromium = findChromium();

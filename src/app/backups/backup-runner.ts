@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { CHARTER_STREAM } from '#community';
 import type { Backups, BackupStatus } from '#http';
-import { after, dayOf, errorMessageOf, instantOf, msOf, msOfDuration, type Instant } from '#kernel';
+import { after, dayOf, errorMessageOf, instantOf, msOf, msOfDuration, type Instant, moduleUrlOf } from '#kernel';
 import { erasuresView } from '#personal/erasure';
 import { nightlyTargetOf } from '../config.ts';
 import type { SendingParts } from '../mail-runner.ts';
@@ -18,9 +18,7 @@ import {
 } from './last-backup.ts';
 import type { NightlyJob } from './nightly-backup.ts';
 
-const WORKER = fileURLToPath(
-  new URL(`./backup-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url),
-);
+const WORKER = fileURLToPath(moduleUrlOf('./backup-worker', import.meta.url));
 const LOOK_EVERY_MS = 60_000;
 const AFTER_MIDNIGHT_MS = msOfDuration({ hours: 3 });
 const RETRY_AFTER_MS = msOfDuration({ hours: 1 });

@@ -31,7 +31,7 @@ export const mediaRejections = defineRejections({
   PictureTooLarge: [
     422,
     'this picture has too many pixels',
-    'Save a smaller copy first. Up to 20 megapixels always works.',
+    'Save a smaller copy first. Up to 36 megapixels always works.',
   ],
   NoSuchMedium: [404, 'this picture or recording could not be found', 'Check the link, or add the file again.'],
   MediumNotDescribed: [

@@ -1,5 +1,5 @@
 // The bulletin of news that communities share with their neighbours, and a strict parser for a neighbour's bulletin.
-import { INSTANT, instantOf, readInstant, type Instant } from '#kernel';
+import { INSTANT, instantOf, type Instant } from '#kernel';
 import { outboundRejections } from '#outbound';
 
 /** The maximum number of items in each of a bulletin's lists. */
@@ -50,7 +50,7 @@ function parseText(value: unknown): string {
 }
 
 function parseInstant(value: unknown): Instant {
-  const ms = typeof value === 'string' && INSTANT.test(value) ? readInstant(value) : Number.NaN;
+  const ms = typeof value === 'string' && INSTANT.test(value) ? Date.parse(value) : Number.NaN;
   return ms >= 0 && INSTANT.test(instantOf(ms)) ? instantOf(ms) : throwNotUnderstood();
 }
 

@@ -3,6 +3,7 @@
 // It holds every name that anybody ever had, so that it can also answer for a past log position. A search returns an
 // entry only if it matches the person's decrypted name at the position being read.
 import { Logger } from '@nestjs/common';
+import pLimit from 'p-limit';
 import { compareNames, nameKeyOf, tellApart } from '#engine/kernel/names';
 import { toSearchable, createSearchMatcher, type Searchable } from '#engine/kernel/search';
 import { runInSteps, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
@@ -92,7 +93,7 @@ export class NameIndex {
   /** The key of the last `naming` row that was indexed. Indexing resumes after it. */
   private last: string | undefined;
   private position = 0;
-  private reading: Promise<unknown> = Promise.resolve();
+  private readonly oneAtATime = pLimit(1);
   private isClosed = false;
 
   constructor(open: DecryptText) {
@@ -107,9 +108,7 @@ export class NameIndex {
   /** Decrypts and indexes new names. Only one caller does so at a time; the others wait. */
   async catchUp(community: Community): Promise<void> {
     if (community.position <= this.position) return;
-    const read = this.reading.then(() => runInSteps(this.indexNewNames(community)));
-    this.reading = read.catch(() => undefined);
-    await read;
+    await this.oneAtATime(() => runInSteps(this.indexNewNames(community)));
   }
 
   /** Like `catchUp`, but does not wait for a long job, as after a start or an import. No page should. */

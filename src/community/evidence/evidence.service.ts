@@ -1,5 +1,6 @@
 // Stores uploads, records them as evidence, and serves them for download.
 import { Injectable, StreamableFile } from '@nestjs/common';
+import pLimit from 'p-limit';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
 import { Rejection, type Viewer, defined } from '#kernel';
 import { freeBuffer } from '#runtime';
@@ -22,7 +23,7 @@ type FileOnRecord = Pick<Filing, 'size' | 'mediaType'> & { readonly key: string 
 @Injectable()
 export class EvidenceFiles {
   /** Photos are cleaned one at a time, because each is read into memory and a page may show many. */
-  private cleaning: Promise<unknown> = Promise.resolve();
+  private readonly oneAtATime = pLimit(1);
 
   constructor(
     private readonly commands: Commands,
@@ -88,14 +89,12 @@ export class EvidenceFiles {
    * @throws Rejection EvidenceStoreUnavailable, or Error if the file is damaged
    */
   readCleaned(hash: string): Promise<Picture | Buffer> {
-    const cleaned = this.cleaning.then(async () => {
+    return this.oneAtATime(async () => {
       const original = await this.readWhole(hash);
       const picture = stripPictureMetadata(original);
       if (picture) freeBuffer(original);
       return picture ?? original;
     });
-    this.cleaning = Promise.allSettled([cleaned]).then(() => undefined);
-    return cleaned;
   }
 
   private async readWhole(hash: string): Promise<Buffer> {

@@ -3,6 +3,6 @@ import { evidenceEvents } from './evidence.ts';
 
 export * from './evidence-types.ts';
 export * from './evidence.ts';
-export { orientationOf, stripPictureMetadata, type Picture } from './picture.ts';
+export { stripPictureMetadata, type Picture } from './picture.ts';
 
 export const evidenceRegistry: Registered = { events: [evidenceEvents] };

@@ -35,12 +35,6 @@ const BEFORE_ORIENTATION = Buffer.from('4d4d002a00000008 0001 011200030000000100
 const exifWithOrientationOnly = (exif: Buffer): Buffer =>
   Buffer.concat([BEFORE_ORIENTATION, Buffer.of(readOrientation(exif) ?? 1), Buffer.alloc(6)]);
 
-/** The Exif orientation, from 1 to 8, of a picture that `stripPictureMetadata` returned. */
-export function orientationOf({ bytes }: Picture): number {
-  const at = bytes.indexOf(BEFORE_ORIENTATION);
-  return (at < 0 ? undefined : readOrientation(bytes.subarray(at, at + BEFORE_ORIENTATION.length + 7))) ?? 1;
-}
-
 const MARKER = { fill: 0xff, scan: 0xda, end: 0xd9, app0: 0xe0, app1: 0xe1, app2: 0xe2, app14: 0xee, comment: 0xfe };
 
 function buildJpegSegment(marker: number, content: Buffer): Buffer {

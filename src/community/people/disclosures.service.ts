@@ -1,6 +1,7 @@
 // Records that somebody is reading confidential information, before it is shown to them.
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
 import { edgeRejections, ServiceClock, type LogDisclosures } from '#http';
 import { instantOf, Rejection, SYSTEM_ACTOR, type Viewer } from '#kernel';
 import { CommandExecutor } from '#runtime';
@@ -14,7 +15,7 @@ const MAX_CACHED_DISCLOSURES = 10_000;
 
 @Injectable()
 export class Disclosures implements LogDisclosures {
-  private readonly remembered = new Set<string>();
+  private readonly remembered = new LRUCache<string, true>({ max: MAX_CACHED_DISCLOSURES });
 
   constructor(
     private readonly executor: CommandExecutor,
@@ -46,7 +47,6 @@ export class Disclosures implements LogDisclosures {
       // `NothingToDo` means that it was already recorded, before a restart or by another replica.
       if (error.name !== 'NothingToDo') throw edgeRejections.Unavailable({ why: 'log' });
     }
-    if (this.remembered.size >= MAX_CACHED_DISCLOSURES) this.remembered.clear();
-    for (const person of entries) this.remembered.add(cacheKeyFor(person));
+    for (const person of entries) this.remembered.set(cacheKeyFor(person), true);
   }
 }

@@ -3,7 +3,14 @@
 import { isUuid } from '#kernel';
 import { wordsOf } from '#runtime';
 import { NOT_A_NAMESAKE } from '../directory/membership.ts';
-import { FILTER, buildWarningWordsPattern, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
+import {
+  FILTER,
+  buildWarningWordsPattern,
+  type Guess,
+  type SurveyedColumn,
+  type TableKind,
+  listDaysIn,
+} from '../sheets/index.ts';
 import { columnForHeading, matchColumns, findMissingColumns, REGISTER_MEANINGS, type Column } from './columns.ts';
 
 /** Words in a cell, such as "deceased", that suggest that the person on that line should not get a vote. */
@@ -41,7 +48,6 @@ const ABOUT_STANDING =
 const ANY_NUMBER = /^(no|nr|nummer|numero)$/;
 const STREET = /street|stra(ss|ß)e|\b(str|rua)\b/;
 const IN_GOOD_STANDING = /^(a[ck]?tiv[eoa]?|current|member|mitglied|ok|paid)$/i;
-const DATE = /\d[./-]\d+[./-]\d/;
 const SAYS_NO = /^(0|n|no|nein|não|false)$/i;
 
 const splitHeadingWords = (heading: string): string =>
@@ -53,10 +59,11 @@ function hintForHeading(heading: string): Hint | undefined {
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
 
+const isDate = (cell: string): boolean => listDaysIn(cell).length > 0;
 const holdsNames = (column: SurveyedColumn): boolean => column.mostSamplesMatch((cell) => /^\p{L}[^\d@]+$/u.test(cell));
 const holdsNumbers = (column: SurveyedColumn): boolean =>
   column.isDistinct &&
-  column.mostSamplesMatch((cell) => /\d/.test(cell) && !DATE.test(cell) && !/@|\p{Ll}{3}/u.test(cell));
+  column.mostSamplesMatch((cell) => /\d/.test(cell) && !isDate(cell) && !/@|\p{Ll}{3}/u.test(cell));
 
 function mayBeFilterColumn(column: SurveyedColumn): boolean {
   const { heading, samples, varies, hasWarnings } = column;
@@ -64,7 +71,7 @@ function mayBeFilterColumn(column: SurveyedColumn): boolean {
     samples.every((cell) => SAYS_NO.test(cell)) && /deceas|dead|verstorb|falec|archiv|delet|suspend/i.test(heading);
   if (samples.length === 0 || saysNobodyLeft) return false;
   // A date that only some people have is often the day they left.
-  const marksSome = column.holdsFlags || (column.hasGaps && column.mostSamplesMatch((cell) => DATE.test(cell)));
+  const marksSome = column.holdsFlags || (column.hasGaps && column.mostSamplesMatch(isDate));
   if (marksSome && hintForHeading(heading) !== 'other' && !samples.every((cell) => /^[mfw]$/i.test(cell))) return true;
   const mayMatter = hintForHeading(heading) === 'filter' || columnForHeading(heading) === 'member';
   return hasWarnings || (mayMatter && (varies || !samples.every((cell) => IN_GOOD_STANDING.test(cell))));

@@ -1,6 +1,7 @@
 // Finds people with the same name, so that nobody gets a second vote. A register does not show who has already joined
 // by invitation or under another number. So when two names match, a steward must say whether they are the same person.
 // This is asked when a register is imported and when an applicant is admitted.
+import pLimit from 'p-limit';
 import { hmacOf, isUuid } from '#kernel';
 import { runInSteps, type Snapshot } from '#runtime';
 import type { CommunityRow, CommunityTables, DecryptText } from '../directory/community.queries.ts';
@@ -79,7 +80,8 @@ export class Namesakes {
   private expectsRenaming = false;
   /** How many name corrections the index has seen. */
   private corrections = 0;
-  private reading: Promise<void> = Promise.resolve();
+  /** Runs index updates one at a time, so that no name is indexed twice. */
+  private readonly runExclusively = pLimit(1);
 
   /** `key` returns the service's register key. `staged` reads one part of an import. */
   constructor(
@@ -239,13 +241,6 @@ export class Namesakes {
         break;
     }
     return found;
-  }
-
-  /** Runs index updates one at a time, so that no name is indexed twice. */
-  private runExclusively(read: () => Promise<void>): Promise<void> {
-    const reading = this.reading.then(read);
-    this.reading = reading.catch(() => undefined);
-    return reading;
   }
 
   private clearIndex(): void {

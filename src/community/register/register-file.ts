@@ -16,6 +16,7 @@ import { registerRejections } from './rejections.ts';
  * - not-utf-8: the file's encoding has garbled some letters
  * - malformed: an unclosed quote, or more fields than the header row has
  * - not-csv: the file is neither CSV nor .xlsx
+ * - unclear-charset: the file is not in UTF-8, or not in the charset that was named
  * - hidden-sheet: only hidden sheets have data
  * - hidden-rows: the steward must say whether the sheet's hidden rows count
  * - no-such-column, unclear-column: a problem with the header row
@@ -32,6 +33,7 @@ const ROW_FAULTS = [
   'malformed',
   'not-csv',
   'too-large',
+  'unclear-charset',
   'unclear-sheet',
   'hidden-sheet',
   'hidden-rows',

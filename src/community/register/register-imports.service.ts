@@ -23,6 +23,7 @@ import { communityView, SELF } from '../directory/community.view.ts';
 import { communityRejections } from '../directory/rejections.ts';
 import { cleanCellText } from './card-number.ts';
 import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
+import type { SheetAnswers } from '../sheets/index.ts';
 import { registerLayoutsView } from './layouts.view.ts';
 import { openRegister, type RegisterTable } from './register-table.ts';
 import { retryWhileLagging } from '../sheets/index.ts';
@@ -85,7 +86,7 @@ export class RegisterImports {
   ) {}
 
   /** Finds the table in the file and identifies its columns. @throws Rejection InvalidRegister, EmptyRegister */
-  async openFile(bytes: Buffer, answers: TableAnswers): Promise<RegisterTable> {
+  async openFile(bytes: Buffer, answers: TableAnswers & SheetAnswers): Promise<RegisterTable> {
     const { tables } = await this.views.read(registerLayoutsView, { waitFor: this.log.head().position });
     const layouts = {
       hashKey: this.secrets.key(REGISTER_KEY),
@@ -155,7 +156,7 @@ export class RegisterImports {
     const begun = await this.commands.run(
       Object.assign(new BeginImport(), {
         digest: isWhole ? `${digest} whole` : digest,
-        ...defined({ layout: table.step.layout, skipped: skipped || undefined }),
+        ...defined({ layout: table.step.layout, charset: table.charset, skipped: skipped || undefined }),
       }),
       acting,
     );

@@ -5,6 +5,7 @@ import { CsvError, parse, type InfoRecord, type Parser } from 'csv-parse';
 import {
   resolveColumns,
   MAX_COLUMNS,
+  NAME_THE_CHARSET,
   openTable,
   readSheetText,
   SurveyedColumn,
@@ -39,6 +40,8 @@ export const REGISTER_SHEET: SheetLimit = {
 
 export interface RegisterTable {
   readonly csv: Buffer;
+  /** The file's charset, unless it is UTF-8. */
+  readonly charset?: string | undefined;
   /** The number of columns. */
   readonly width: number;
   readonly step: ColumnStep<Column>;
@@ -166,6 +169,11 @@ export async function openRegister(
 ): Promise<RegisterTable> {
   const table = await openTable(bytes, answers, REGISTER_SHEET);
   if ('fault' in table) throw unreadableRegisterRejection(table.fault);
+  if ('notIn' in table)
+    throw invalidRegisterRejection(
+      { line: 1, fault: 'unclear-charset' },
+      { why: `It is not in ${table.notIn}. ${NAME_THE_CHARSET}` },
+    );
   if ('sheets' in table) throw invalidRegisterRejection({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
   if ('hiddenRows' in table)
     throw invalidRegisterRejection({ line: table.hiddenRows.lines[0] ?? 1, fault: 'hidden-rows' }, table);
@@ -182,5 +190,5 @@ export async function openRegister(
   if (!columns) throw registerRejections.EmptyRegister();
   const step = resolveColumns(columns, describeRegisterTable(columns), answers, layouts);
   if (!step.isClear) throw unclearColumnsRejection(walked, step, step.layout !== undefined);
-  return { csv: table.csv, width: columns.length, step, hidden: table.skippedRows.length };
+  return { csv: table.csv, charset: table.charset, width: columns.length, step, hidden: table.skippedRows.length };
 }

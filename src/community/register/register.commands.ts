@@ -9,6 +9,7 @@ import type { NamedPerson, StagedRow } from './register.ts';
 export class BeginImport {
   readonly digest!: string;
   readonly layout?: ColumnLayout;
+  readonly charset?: string;
   readonly skipped?: number;
 }
 

@@ -86,7 +86,7 @@ export class RegisterController {
     'Stewards only. Send a CSV or .xlsx file with one person per line and the columns `number` and `name` (common alternative headings work ' +
       'too), plus `member` for existing members. A file with errors is refused as a whole, with the errors listed by line. ' +
       'If the sheet or the columns are unclear, the refusal has `sheets` or a `question`: answer with `sheet`, `column` and `lines`. ' +
-      'If it has `hiddenRows`, answer with `hidden`. ' +
+      'If it has `hiddenRows`, answer with `hidden`. CSV is read as UTF-8, unless `Content-Type` names a `charset`. ' +
       `The meanings for \`column\` are ${REGISTER_MEANINGS.join(', ')}. ` +
       'A dry run shows who is new, renamed or missing, and records nothing. Resend with the same key to resume an interrupted import.',
   )
@@ -109,7 +109,10 @@ export class RegisterController {
     @Listing(Bringing) { missing, ...answers }: Bringing,
   ): Promise<ImportResult> {
     assertSteward(viewer);
-    const table = await this.imports.openFile(await readUploadBytes(file.content, REGISTER_UPLOAD), answers);
+    const table = await this.imports.openFile(await readUploadBytes(file.content, REGISTER_UPLOAD), {
+      ...answers,
+      charset: file.charset,
+    });
     const brought = { table, isWhole: missing === 'strike-off' };
     return acting.dryRun ? this.imports.dryRun(brought, viewer) : this.imports.stageAndPropose(brought, acting, viewer);
   }

@@ -103,6 +103,8 @@ export type ImportEvent =
         readonly by: PersonId;
         readonly digest: string;
         readonly layout?: ColumnLayout;
+        /** Unless it was UTF-8. */
+        readonly charset?: string;
         readonly skipped?: number;
       }
     >
@@ -195,7 +197,7 @@ export const importStagingDecider = decider<ImportEvent, Staged>()({
   ...importStagingFold,
   decide: {
     BeginImport(
-      { digest, layout, skipped }: BeginImport,
+      { digest, layout, charset, skipped }: BeginImport,
       _,
       context: ImporterContext & { readonly register: Register } & Act,
     ): Decision<ImportEvent> {
@@ -204,7 +206,7 @@ export const importStagingDecider = decider<ImportEvent, Staged>()({
         ? refuse(barred)
         : accept({
             type: 'ImportBegun',
-            data: { import: context.newId(), by: context.actor, digest, ...defined({ layout, skipped }) },
+            data: { import: context.newId(), by: context.actor, digest, ...defined({ layout, charset, skipped }) },
           });
     },
 

@@ -1,5 +1,4 @@
-// Detects an uploaded table's encoding, header row and delimiter.
-import { isUtf8 } from 'node:buffer';
+// Finds the header row and the delimiter of an uploaded table in UTF-8.
 
 /** Returns what a heading means, or undefined if the heading is unknown. */
 type ColumnOf = (heading: string) => string | undefined;
@@ -12,23 +11,10 @@ const MAX_HEAD_LENGTH = 100_000;
 /** The CSV delimiters to try. Spreadsheets use different ones in different countries. */
 const DELIMITERS = [',', ';', '\t', '|'];
 const LINE = /\r\n|\n|\r/;
-const UTF16 = [
-  [0xff, 0xfe, 'utf-16le'],
-  [0xfe, 0xff, 'utf-16be'],
-] as const;
-
-/**
- * Detects a file's encoding: UTF-16 if it has a byte order mark, else UTF-8 if it is valid, else Windows-1252, which
- * many spreadsheets use.
- */
-export function detectEncoding(bytes: Buffer): string {
-  const marked = UTF16.find(([first, second]) => bytes[0] === first && bytes[1] === second);
-  return marked?.[2] ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
-}
 
 /** Leaves out the first `skipped` characters. */
-function* decodeInChunks(bytes: Buffer, encoding: string, skipped = 0): Generator<string> {
-  const decoder = new TextDecoder(encoding);
+function* decodeInChunks(bytes: Buffer, skipped = 0): Generator<string> {
+  const decoder = new TextDecoder();
   for (let from = 0, passed = 0; from < bytes.length; from += PIECE) {
     const piece = decoder.decode(bytes.subarray(from, from + PIECE), { stream: from + PIECE < bytes.length });
     if (passed + piece.length > skipped) yield piece.slice(Math.max(0, skipped - passed));
@@ -111,9 +97,8 @@ function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
 }
 
 export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
-  const encoding = detectEncoding(bytes);
   let beginning = '';
-  for (const piece of decodeInChunks(bytes, encoding)) if ((beginning += piece).length >= MAX_HEAD_LENGTH) break;
+  for (const piece of decodeInChunks(bytes)) if ((beginning += piece).length >= MAX_HEAD_LENGTH) break;
   const lines = beginning.slice(0, MAX_HEAD_LENGTH).split(LINE);
   const { line, delimiter, hasHeadings } = findHeaderRow(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
@@ -125,6 +110,6 @@ export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
     title: titles.findLast(({ length }) => length > 0) ?? [],
     hasHeadings,
     hasLines: lines.length > 1,
-    text: decodeInChunks(bytes, encoding, from),
+    text: decodeInChunks(bytes, from),
   };
 }

@@ -16,7 +16,22 @@ export type TableFault = 'not-csv' | 'too-large' | 'hidden-sheet';
 
 export const HIDDEN_ANSWERS = ['take', 'skip'] as const;
 
+/** What spreadsheets save a CSV file in, apart from UTF-8. The pages offer these. A program can name any. */
+export const CHARSETS = [
+  'windows-1252',
+  'windows-1250',
+  'windows-1251',
+  'windows-1254',
+  'macintosh',
+  'utf-16le',
+] as const;
+
+/** The key of the row in which a view keeps the last one that was named. */
+export const LAST_CHARSET = 'last';
+export const NAME_THE_CHARSET = 'Name its charset in Content-Type, as in text/csv; charset=windows-1252.';
+
 export interface SheetAnswers {
+  readonly charset?: string | undefined;
   readonly sheet?: string | undefined;
   readonly hidden?: (typeof HIDDEN_ANSWERS)[number] | undefined;
 }
@@ -28,8 +43,13 @@ export interface HiddenRows {
 }
 
 export type OpenedTable =
-  /** `skippedRows` are the hidden rows that the user chose to skip. Their lines are empty. */
-  | { readonly csv: Buffer; readonly skippedRows: readonly number[] }
+  /**
+   * `csv` is in UTF-8, and `charset` is the file's own if it was another. `skippedRows` are the hidden rows that the
+   * user chose to skip. Their lines are empty.
+   */
+  | { readonly csv: Buffer; readonly charset?: string; readonly skippedRows: readonly number[] }
+  /** The file is not in this charset, and the user must name the right one. */
+  | { readonly notIn: string }
   /** The workbook has several sheets, and the user must choose one. */
   | { readonly sheets: readonly string[] }
   /** The sheet has hidden rows, and the user must say whether they count. */
@@ -50,15 +70,27 @@ const ZIP = 'PK\x03\x04';
  */
 const OTHER_FORMAT = /^(\xD0\xCF.\xE0|%PDF|(\xEF\xBB\xBF)?\s*<(\?xml|!doctype|html|table))/i;
 
+/** Nothing is guessed, because a Windows charset decodes any bytes. */
+function openText(bytes: Buffer, charset: string): OpenedTable {
+  try {
+    const decoder = new TextDecoder(charset, { fatal: true });
+    const text = decoder.decode(bytes);
+    if (decoder.encoding === 'utf-8') return { csv: bytes, skippedRows: [] };
+    return { csv: Buffer.from(text), charset: decoder.encoding, skippedRows: [] };
+  } catch {
+    return { notIn: charset };
+  }
+}
+
 /** Opens a CSV or .xlsx file as CSV. @throws Rejection from `limit`, before the rest of the sheet is read */
 export async function openTable(
   bytes: Buffer,
-  { sheet, hidden }: SheetAnswers,
+  { charset = 'utf-8', sheet, hidden }: SheetAnswers,
   { tooLong, ...limit }: SheetLimit,
 ): Promise<OpenedTable> {
   const start = bytes.toString('latin1', 0, 100);
   if (OTHER_FORMAT.test(start)) return { fault: 'not-csv' };
-  if (!start.startsWith(ZIP)) return { csv: bytes, skippedRows: [] };
+  if (!start.startsWith(ZIP)) return openText(bytes, charset);
   const skipsHidden = hidden === 'skip';
   const read = await readWorkbook({ bytes, sheet, skipsHidden, limit: { ...limit, columns: MAX_COLUMNS } });
   if ('sheets' in read) return read;

@@ -1,4 +1,5 @@
 // Works out the next payday. The preview and the command both use it, so they agree to the cent.
+import pLimit from 'p-limit';
 import { communityView } from '#community';
 import { countingDayOf, defined, msOf, multiplyAmounts, type Instant } from '#kernel';
 import { runInSteps, type ReaderOf, type Tables, type View } from '#runtime';
@@ -103,20 +104,14 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   return { terms, ...(await runInSteps(settle(dues, owed))) };
 }
 
-let lastTurn: Promise<unknown> = Promise.resolve();
+const oneAtATime = pLimit(1);
 
 /**
  * One at a time, because each holds all loads in memory.
  * @throws Rejection AmountNotPayable, CostsExceedSales, NothingToShareAmong
  */
 export function workOutPayday(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
-  const turn = lastTurn.then(() => workOut(read, until, now, choices));
-  // The caller gets the failure. The next in line only waits, and must not keep the result in memory.
-  lastTurn = turn.then(
-    () => undefined,
-    () => undefined,
-  );
-  return turn;
+  return oneAtATime(workOut, read, until, now, choices);
 }
 
 /** The materials of the new loads that would share an amount. */

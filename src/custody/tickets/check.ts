@@ -7,7 +7,7 @@ import type { YardTables } from '../intake/yard.view.ts';
 import type { CustodyTables } from '../material-custody/material-custody.queries.ts';
 import { assignHeaps } from './heaps.ts';
 import { LEFT_OUT, Matching, materialAndCodeText, splitAnswer } from './matching.ts';
-import { localTimeConverter } from './reading/dates.ts';
+import { localTimeConverter } from './local-time.ts';
 import { Findings, type Question } from './reading/findings.ts';
 import { readTickets, type Ticket } from './reading/read-tickets.ts';
 import type { Knowledge } from './reading/rows.ts';
@@ -168,6 +168,7 @@ function* readTicketsFromTable(
   { files, findings, matching }: CheckContext,
 ): Generator<void, Ticket[]> {
   if ('fault' in table) findings.addFault(table.fault, 1);
+  if ('notIn' in table) findings.ask({ about: 'charset', line: 1, text: table.notIn });
   if ('sheets' in table) findings.ask({ about: 'sheet', line: 1, text: '', sheets: table.sheets });
   if ('hiddenRows' in table)
     findings.ask({ about: 'hidden', line: table.hiddenRows.lines[0] ?? 1, text: '', ...table });

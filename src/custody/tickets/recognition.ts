@@ -2,7 +2,7 @@
 // issue the same one.
 import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '#kernel';
 import { materialAndCodeText, type Matching } from './matching.ts';
-import type { localTimeConverter } from './reading/dates.ts';
+import type { localTimeConverter } from './local-time.ts';
 import type { LoadFacts } from './reading/findings.ts';
 import type { Ticket } from './reading/read-tickets.ts';
 import { normaliseName } from './reading/vocabulary.ts';

@@ -42,7 +42,7 @@ export class TicketFileController {
     'Import a file of weighbridge tickets',
     'Keepers only. Send a CSV or .xlsx file from a weighbridge or a spreadsheet. Each new ticket becomes a lot, which can go into a `heap`. ' +
       'Nothing is recorded while the file has `faults` or leaves `questions` open: the refusal lists them by line, and each question ' +
-      'names the parameter that answers it. A dry run lists the intakes and columns. Once recording has begun, it finishes even after a crash. ' +
+      'names the parameter that answers it. CSV is read as UTF-8, unless `Content-Type` names a `charset`. A dry run lists the intakes and columns. Once recording has begun, it finishes even after a crash. ' +
       `The meanings for \`column\` are ${TICKET_MEANINGS.join(', ')}; perMaterial is the amount of the material that the heading names, and piece is the material of lines that are one piece each.`,
   )
   @Answers('UploadedTicketFile', UPLOAD_ANSWER)
@@ -66,13 +66,13 @@ export class TicketFileController {
   )
   @Rejects('FacilityNotInUse', 'FacilityDoesNotTake', 'NoSuchLot', 'LotsDoNotMix')
   async takeIn(
-    @FileContent() { content }: FileContent,
+    @FileContent() { content, charset }: FileContent,
     @Listing(TicketFileOptions) options: TicketFileOptions,
     @Acting() acting: Acting,
     @Viewing() viewer: Viewer,
   ): Promise<UploadAnswer> {
     assertKeeper(viewer);
-    const upload = { bytes: await readUploadBytes(content, TICKET_UPLOAD), options };
+    const upload = { bytes: await readUploadBytes(content, TICKET_UPLOAD), options: { ...options, charset } };
     const outcome = await (acting.dryRun ? this.uploads.check(upload, acting) : this.uploads.takeIn(upload, acting));
     if ('file' in outcome) return outcome;
     const {

@@ -49,6 +49,8 @@ export interface AcceptedFile extends Destination {
   /** The name matches to remember for later files. */
   readonly matches: readonly NameMatch[];
   readonly layout?: ColumnLayout;
+  /** Unless it was UTF-8. */
+  readonly charset?: string;
   readonly wrongSums?: readonly WrongSum[];
 }
 

@@ -1,5 +1,5 @@
 // The view of imported files, their tickets, and the remembered name matches and layouts.
-import type { ColumnLayout } from '#community';
+import { LAST_CHARSET, type ColumnLayout } from '#community';
 import { instantOf, type Unit } from '#kernel';
 import { json, oneOf, temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent, Method } from '../lot-state/lot.events.ts';
@@ -40,6 +40,7 @@ const tables = {
   match: temporal({ means: 'text' }),
   /** The remembered column meanings for each set of headings. */
   layout: temporal({ layout: json<ColumnLayout>() }),
+  charset: temporal({ name: 'text' }),
 } as const;
 
 export type TicketTables = ReaderOf<typeof tables>;
@@ -51,15 +52,16 @@ export const handEnteredTicketKey = ({ ticket = '', material }: Pick<TicketIntak
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
   name: 'ticket-files',
-  version: 4,
+  version: 5,
   tables,
   project: {
     TicketFileAccepted(
-      { data: { file, keeper, place, digest, tickets, parts, skipped, matches, layout }, time },
+      { data: { file, keeper, place, digest, tickets, parts, skipped, matches, layout, charset }, time },
       rows,
     ) {
       const progress = { recorded: 0, keptApart: 0, partsLeft: parts.length, skipped };
       rows.file.open(file, { keeper, acceptedAt: instantOf(time), place, digest, tickets, ...progress });
+      if (charset) rows.charset.put(LAST_CHARSET, { name: charset });
       if (layout) rows.layout.put(layout.key, { layout });
       for (const { kind, written, means } of matches) {
         rows.match.put(matchKey(kind, written), { means });

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { communityRejections, communityView, openTable, readCommunity } from '#community';
+import { communityRejections, communityView, openTable, readCommunity, type SheetAnswers } from '#community';
 import { Commands, runInSteps, LogReader, ServiceClock, Views, type Acting } from '#http';
 import { defined, derivedId, Rejection, type Viewer } from '#kernel';
 import { CommandExecutor, runtimeRejections } from '#runtime';
@@ -23,10 +23,14 @@ import { ticketFilesView } from './ticket-files.view.ts';
 
 export interface Upload {
   readonly bytes: Buffer;
-  readonly options: TicketFileOptions;
+  readonly options: TicketFileOptions & Pick<SheetAnswers, 'charset'>;
 }
 
-export type CheckedUpload = CheckedTicketFile & { readonly to: Destination; readonly position: number };
+export type CheckedUpload = CheckedTicketFile & {
+  readonly to: Destination;
+  readonly position: number;
+  readonly charset: string | undefined;
+};
 
 export type TakenIn = Omit<Progress, 'digest' | 'tickets'> & { readonly file: string };
 
@@ -48,14 +52,18 @@ const actingForStep = ({ ifPosition: _precondition, ...acting }: Acting, step: s
 
 function buildAcceptCommand(
   upload: Upload,
-  { intakes, findings, matching, to }: CheckedUpload,
+  { intakes, findings, matching, to, charset }: CheckedUpload,
   parts: readonly string[],
 ): AcceptTicketFile {
   const summary = {
     tickets: intakes.length,
     skipped: groupByReason(findings.skipped),
     matches: matching.learned,
-    ...defined({ layout: findings.layout, wrongSums: findings.wrongSums.length > 0 ? findings.wrongSums : undefined }),
+    ...defined({
+      charset,
+      layout: findings.layout,
+      wrongSums: findings.wrongSums.length > 0 ? findings.wrongSums : undefined,
+    }),
   };
   const samples = [...Map.groupBy(intakes, ({ material }) => material).values()].flatMap((alike) => alike.slice(0, 1));
   return Object.assign(new AcceptTicketFile(), {
@@ -87,7 +95,8 @@ export class TicketUploads {
       owner: options.owner ?? books.community,
     };
     const table = await openTable(bytes, options, TICKET_SHEET);
-    const checked = { ...(await runInSteps(checkTicketFile(table, options, books))), to, position };
+    const charset = 'csv' in table ? table.charset : undefined;
+    const checked = { ...(await runInSteps(checkTicketFile(table, options, books))), to, position, charset };
     if (!checked.findings.isClear) return checked;
     const executor = this.modules.get(CommandExecutor, { strict: false });
     const { rejection } = await executor.rehearse({

@@ -12,7 +12,7 @@ import { serveAssets } from './responses/assets.ts';
 import { installBodyParsers } from './requests/body.ts';
 import { CALLER } from './auth/caller.ts';
 import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
-import { compressPages } from './responses/compression.ts';
+import { compressResponses } from './responses/compression.ts';
 import { allowCrossOriginReads } from './responses/cross-origin.ts';
 import { Downloads } from './responses/downloads.ts';
 import { installEmbeds } from './responses/embeds.ts';
@@ -127,11 +127,11 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   warnOfUntrustedProxy(server);
   setTimeline(server, timeline);
   if (settings.docs) serveDocsPages(server, settings.docs);
+  installEmbeds(server);
+  await compressResponses(server);
   serveAssets(server);
-  compressPages(server);
   installResponseCache(server);
   lineUpPages(server);
-  installEmbeds(server);
   const routes = collectRoutes(server);
   const app = await NestFactory.create<NestFastifyApplication>(root, adapter, {
     bodyParser: false,

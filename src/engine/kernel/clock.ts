@@ -72,51 +72,11 @@ export class RunningClock extends SimulatedClock {
   }
 }
 
-const MINUTE = 60_000;
-const YEAR_10000 = 253_402_300_800_000;
-const ENDINGS = Array.from({ length: 1_000 }, (_, ms) => `${String(ms).padStart(3, '0')}Z`);
-const SECONDS = Array.from({ length: 60 }, (_, s) => `${String(s).padStart(2, '0')}.`);
-
-// Caches the last formatted minute. Events arrive in time order, so most timestamps share their minute with the
-// previous one.
-let minute = 0;
-let ofMinute = '1970-01-01T00:00:';
-
-export function instantOf(ms: number): Instant {
-  if (!(Number.isInteger(ms) && ms >= 0 && ms < YEAR_10000)) return new Date(ms).toISOString();
-  const at = Math.floor(ms / MINUTE);
-  if (at !== minute) {
-    ofMinute = new Date(ms).toISOString().slice(0, 17);
-    minute = at;
-  }
-  const rest = ms - at * MINUTE;
-  return ofMinute + (SECONDS[Math.floor(rest / 1_000)] as string) + (ENDINGS[rest % 1_000] as string);
-}
-
-const LAST_INSTANT = 8_640_000_000_000_000;
-
-/** Parses a timestamp to ms. Returns NaN if the text is not one. */
-export function readInstant(text: string): number {
-  if (text.length === 24 && text.startsWith(ofMinute)) {
-    const tens = text.charCodeAt(17) - 48;
-    const ones = text.charCodeAt(18) - 48;
-    const hundreds = text.charCodeAt(20) - 48;
-    const tenths = text.charCodeAt(21) - 48;
-    const last = text.charCodeAt(22) - 48;
-    const isDigits = tens >= 0 && tens < 6 && isDigit(ones) && isDigit(hundreds) && isDigit(tenths) && isDigit(last);
-    if (isDigits && text[19] === '.' && text[23] === 'Z') {
-      return minute * MINUTE + (tens * 10 + ones) * 1_000 + hundreds * 100 + tenths * 10 + last;
-    }
-  }
-  const ms = Date.parse(text);
-  return Math.abs(ms) <= LAST_INSTANT ? ms : Number.NaN;
-}
-
-const isDigit = (n: number): boolean => n >= 0 && n <= 9;
+export const instantOf = (ms: number): Instant => new Date(ms).toISOString();
 
 /** Parses a timestamp to ms. @throws RangeError if the text is not one */
 export function msOf(instant: Instant): number {
-  const ms = readInstant(instant);
+  const ms = Date.parse(instant);
   if (Number.isNaN(ms)) throw new RangeError(`not an instant: ${instant}`);
   return ms;
 }

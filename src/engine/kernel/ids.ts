@@ -1,5 +1,5 @@
 // Opaque ids. They are derived instead of random wherever possible, so that a resent command gets the same ids again.
-import { hash } from 'node:crypto';
+import { v5 } from 'uuid';
 
 /** The actor of commands that the service sends itself. */
 export const SYSTEM_ACTOR = 'system';
@@ -8,24 +8,8 @@ const HTTP_COMMANDS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b01';
 const OBLIGATIONS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b02';
 const PERSONS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b03';
 
-const VARIANT = '89ab';
-
-/** UUID version 5 of a name in a namespace (RFC 9562): the same as the uuid package's, at a third of its cost. */
-function uuidV5(name: string, namespace: string): string {
-  const bytes = Buffer.allocUnsafe(16 + Buffer.byteLength(name));
-  if (bytes.write(namespace.replaceAll('-', ''), 0, 16, 'hex') < 16) throw new TypeError(`not a UUID: ${namespace}`);
-  bytes.write(name, 16, 'utf8');
-  const hex = hash('sha1', bytes);
-  const variant = VARIANT[Number.parseInt(hex[16] as string, 16) & 3];
-  // Joined, the id is one flat string. Built with `+`, it would keep its pieces and take several times the memory.
-  return [
-    hex.slice(0, 8),
-    hex.slice(8, 12),
-    `5${hex.slice(13, 16)}`,
-    variant + hex.slice(17, 20),
-    hex.slice(20, 32),
-  ].join('-');
-}
+/** The name goes as bytes, because the library refuses a text with a lone surrogate. */
+const uuidV5 = (name: string, namespace: string): string => v5(Buffer.from(name), namespace);
 
 const SEPARATOR = '\u001f';
 

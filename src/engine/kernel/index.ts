@@ -11,6 +11,7 @@ export * from './file-name.ts';
 export * from './ids.ts';
 export * from './local-time.ts';
 export * from './merkle.ts';
+export * from './module-url.ts';
 export { patience } from './patience/index.ts';
 export * from './period.ts';
 export * from './quantity.ts';

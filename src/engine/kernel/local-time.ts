@@ -1,18 +1,17 @@
 // Formats times in a local time zone and language.
+import { LRUCache } from 'lru-cache';
 import { msOf, type Instant } from './clock.ts';
 
 /** Formats a date and time for an IANA zone and a BCP 47 language. Falls back to English if the language is invalid. */
 export function formatLocalTime(at: Instant, timeZone: string, language: string): string {
   const key = `${timeZone} ${language}`;
   const format = formats.get(key) ?? createFormatter(timeZone, language);
-  if (formats.size >= MAX_CACHED_FORMATS) formats.clear();
   formats.set(key, format);
   return format.format(msOf(at));
 }
 
 /** Formatters are cached because they are slow to create, and announcing a vote formats a time for every voter. */
-const formats = new Map<string, Intl.DateTimeFormat>();
-const MAX_CACHED_FORMATS = 100;
+const formats = new LRUCache<string, Intl.DateTimeFormat>({ max: 100 });
 
 function createFormatter(timeZone: string, language: string): Intl.DateTimeFormat {
   const options = { timeZone, dateStyle: 'full', timeStyle: 'short' } as const;

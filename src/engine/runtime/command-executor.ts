@@ -9,6 +9,7 @@ import {
   type Clock,
   type EventCatalogue,
   type NamedCommand,
+  instantOf,
 } from '#kernel';
 import type { Acknowledgement } from './acknowledgement.ts';
 import { ClockWatch } from './clock-watch.ts';
@@ -16,7 +17,6 @@ import { DecisionLoop, type Execution } from './decision-loop.ts';
 import type { ExecutionOutcome, ExecutorObserver } from './executor-observer.ts';
 import type { CommandBinding } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
-import { createTimestampFormatter } from './timestamp-formatter.ts';
 import { keyHolderOf, personalFieldsOf, mapPersonalFields } from './personal.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { runtimeRejections } from './rejections.ts';
@@ -78,7 +78,6 @@ export class CommandExecutor {
   private readonly byName = new Map<string, BoundCommand>();
   private bodyKey: Uint8Array | undefined;
   private closing = false;
-  private readonly nowText = createTimestampFormatter();
 
   /** @throws Error when two command classes share a name, or a decider has no decision for a command bound to it. */
   constructor(parts: CommandExecutorParts) {
@@ -204,7 +203,7 @@ export class CommandExecutor {
   }
 
   private buildAct({ actor, onBehalfOf, commandId }: Submission): Act {
-    const now = this.nowText(this.clock.now());
+    const now = instantOf(this.clock.now());
     const newId = (label?: string): string => derivedId(commandId, label);
     return onBehalfOf === undefined ? { actor, commandId, now, newId } : { actor, onBehalfOf, commandId, now, newId };
   }

@@ -21,6 +21,7 @@ import {
   type Event,
   type EventCatalogue,
   type NamedCommand,
+  instantOf,
 } from '#kernel';
 import { replayAcknowledgement, priorOutcomeOf, type Acknowledgement, type PriorOutcome } from './acknowledgement.ts';
 import { appendWithRetry, pause, pollUntil } from './append-with-retry.ts';
@@ -28,7 +29,6 @@ import type { ExecutorObserver } from './executor-observer.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { CommandBinding } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
-import { createTimestampFormatter } from './timestamp-formatter.ts';
 import { DecisionBasis, StreamMoved } from './decision-basis.ts';
 import { runtimeRejections } from './rejections.ts';
 import type { Secrets } from './secrets.ts';
@@ -78,7 +78,6 @@ export class DecisionLoop {
   private readonly catalogue: EventCatalogue;
   private readonly means: DecisionLoopParts;
   private readonly observer: ExecutorObserver;
-  private readonly timeText = createTimestampFormatter();
 
   constructor(means: DecisionLoopParts) {
     this.means = means;
@@ -270,7 +269,7 @@ export class DecisionLoop {
       stream,
       revision,
       position: lastPosition,
-      time: this.timeText(time),
+      time: instantOf(time),
       events: accepted.map(({ type, data }, index) => ({ type, data, position: firstPosition + index })),
     };
   }

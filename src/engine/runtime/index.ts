@@ -17,7 +17,6 @@ export * from './paging.ts';
 export * from './personal.ts';
 export * from './process.ts';
 export * from './published-files.ts';
-export * from './recently-used.ts';
 export * from './current-audience.ts';
 export * from './recorded.ts';
 export type { Rehearsal } from './rehearsal.ts';

@@ -1,7 +1,7 @@
 // Caches the folded state of streams, up to a size limit. A cached state is updated by reading only the new events.
+import { LRUCache } from 'lru-cache';
 import { readStreamHistory, type EventLog } from '#event-log';
 import type { Event, EventCatalogue, Fold } from '#kernel';
-import { RecentlyUsed, type Sized } from './recently-used.ts';
 import { toRecordedEvent } from './recorded.ts';
 
 /** A stream as folded up to a revision. */
@@ -19,16 +19,12 @@ export interface Folded<S> {
 
 interface CachedFold {
   readonly fold: Fold<Event, unknown>;
-  folded: Folded<unknown>;
+  readonly folded: Folded<unknown>;
   /** Whether the stream may have new events, which the next load must read. */
   stale: boolean;
   /** The state's size in bytes when it was last measured. `since` adds up the sizes of the events folded after that. */
   measured: number;
   since: number;
-}
-
-interface Entry extends Sized {
-  readonly held: CachedFold[];
 }
 
 /** An entry's overhead in addition to its states: map slots, strings and objects. */
@@ -39,15 +35,16 @@ const MEASURE_AFTER = 4096;
 export class StreamCache {
   private readonly log: Pick<EventLog, 'readStream'>;
   private readonly catalogue: EventCatalogue;
-  private readonly limit: number;
-  private entries: RecentlyUsed<Entry>;
+  private readonly entries: LRUCache<string, readonly CachedFold[]>;
 
   /** `limit` is the cache's estimated maximum size, in bytes. */
   constructor(log: Pick<EventLog, 'readStream' | 'onChange'>, catalogue: EventCatalogue, limit: number) {
     this.log = log;
     this.catalogue = catalogue;
-    this.limit = limit;
-    this.entries = new RecentlyUsed(limit);
+    this.entries = new LRUCache({
+      maxSize: limit,
+      sizeCalculation: (folds) => folds.reduce((sum, { measured, since }) => sum + measured + since, ENTRY_BYTES),
+    });
     log.onChange((stream) => this.invalidate(stream));
   }
 
@@ -63,8 +60,7 @@ export class StreamCache {
     fresh = false,
     ifEmpty: 'keep' | 'forget' = 'forget',
   ): Folded<S> {
-    const entry = this.entries.get(stream);
-    const held = entry?.held.find((one) => one.fold.name === fold.name);
+    const held = this.entries.get(stream)?.find((one) => one.fold.name === fold.name);
     if (held && held.fold !== (fold as Fold<Event, unknown>) && held.fold.evolve !== (fold.evolve as unknown)) {
       throw new Error(`two folds are named ${fold.name}`);
     }
@@ -78,13 +74,13 @@ export class StreamCache {
 
   /** The cache's estimated size, in bytes. */
   get size(): number {
-    return this.entries.bytes;
+    return this.entries.calculatedSize;
   }
 
   /** Marks a stream as stale. Without an argument, clears the whole cache. */
   invalidate(stream?: string): void {
-    if (stream === undefined) this.entries = new RecentlyUsed(this.limit);
-    else for (const held of this.entries.get(stream)?.held ?? []) held.stale = true;
+    if (stream === undefined) this.entries.clear();
+    else for (const held of this.entries.peek(stream) ?? []) held.stale = true;
   }
 
   private foldNewEvents<E extends Event, S>(
@@ -122,27 +118,14 @@ export class StreamCache {
   }
 
   private store(stream: string, fold: Fold<Event, unknown>, folded: Folded<unknown>, bytes: number): void {
-    let entry = this.entries.get(stream);
-    if (!entry) {
-      entry = { held: [], bytes: ENTRY_BYTES };
-      this.entries.put(stream, entry);
-    }
-    let held = entry.held.find((one) => one.fold.name === fold.name);
-    if (held) {
-      held.folded = folded;
-      held.stale = false;
-    } else {
-      held = { fold, folded, stale: false, measured: 0, since: 0 };
-      entry.held.push(held);
-    }
-    const before = held.measured + held.since;
-    held.since += bytes;
+    const folds = this.entries.peek(stream) ?? [];
+    const before = folds.find((one) => one.fold.name === fold.name);
+    const held = { fold, folded, stale: false, measured: before?.measured ?? 0, since: (before?.since ?? 0) + bytes };
     if (held.since > Math.max(MEASURE_AFTER, held.measured)) {
       held.measured = estimateBytes(folded.state);
       held.since = 0;
     }
-    const grown = held.measured + held.since - before;
-    if (grown !== 0) this.entries.resize(stream, entry, entry.bytes + grown);
+    this.entries.set(stream, [held, ...folds.filter((one) => one !== before)]);
   }
 }
 

@@ -1,6 +1,7 @@
 // Proves a voter's entry on a sealed roll. Each roll is hashed once, in a worker thread, and cached for other voters.
+import { LRUCache } from 'lru-cache';
 import { defineRejections } from '#kernel';
-import { RecentlyUsed, type InquiryRequest, type Inquiry } from '#runtime';
+import { type InquiryRequest, type Inquiry } from '#runtime';
 import { ballotRejections } from './rejections.ts';
 import { voteKey } from './vote-key.ts';
 import { proveRollEntry, readRoll, buildRollTree, type RollEntry, type RollTree } from './roll.ts';
@@ -40,7 +41,7 @@ interface Inquires {
 export class RollEntries {
   private readonly inquiries: Inquires;
   /** Cached trees, keyed by sealed root. */
-  private readonly kept = new RecentlyUsed<{ readonly tree: RollTree; bytes: number }>(CACHE_BYTES);
+  private readonly kept = new LRUCache<string, RollTree>({ maxSize: CACHE_BYTES });
 
   constructor(inquiries: Inquires) {
     this.inquiries = inquiries;
@@ -60,11 +61,9 @@ export class RollEntries {
 
   private async loadTree({ proposal, frozenAt, root }: SealedRoll, key: Uint8Array, by: string): Promise<RollTree> {
     const kept = this.kept.get(root);
-    if (kept) return kept.tree;
+    if (kept) return kept;
     const tree = await this.inquiries.answer(rollTreeInquiry, { proposal, key }, { by, asOf: frozenAt });
-    // Another request waiting for the same tree may have cached it already.
-    if (!this.kept.get(root))
-      this.kept.put(root, { tree, bytes: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length) });
+    this.kept.set(root, tree, { size: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length) });
     return tree;
   }
 }

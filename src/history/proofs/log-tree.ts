@@ -1,7 +1,7 @@
 // The Merkle tree over the log. It stores one root per block of rows, and recomputes the lower levels from the log.
+import { LRUCache } from 'lru-cache';
 import { LogUnavailable, type Checkpoint, type StoredRow } from '#event-log';
 import { HASH_BYTES, leafHash, levelAbove, nodeHash } from '#kernel';
-import { RecentlyUsed } from '#runtime';
 import { leafOfRow } from './entry.ts';
 import { splitPointOf, type Span } from './tree.ts';
 
@@ -10,8 +10,8 @@ import { splitPointOf, type Span } from './tree.ts';
  * use more memory.
  */
 export const ROWS_PER_BLOCK = 16;
-/** The cache size for the inner hashes of recently used blocks. Each block takes 1 kB. */
-const RECENT_BYTES = 4 * 1024 * 1024;
+/** How many recently used blocks keep their inner hashes. Each takes 1 kB. */
+const RECENT_BLOCKS = 4_096;
 
 export interface Rows {
   readRows(after: number, limit: number): readonly StoredRow[];
@@ -28,8 +28,7 @@ export interface BlockRoots extends Checkpoint {
 
 interface Block {
   /** One buffer of concatenated hashes per level, from the leaves up. */
-  levels: readonly Buffer[];
-  bytes: number;
+  readonly levels: readonly Buffer[];
 }
 
 const hashAt = (level: Buffer, index: number): Buffer => level.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
@@ -45,7 +44,7 @@ export class LogTree {
   /** The position and chain hash of the last row that has been hashed. */
   private seen: Checkpoint;
   private readonly above = new Map<string, Buffer>();
-  private readonly recent = new RecentlyUsed<Block>(RECENT_BYTES);
+  private readonly recent = new LRUCache<number, Block>({ max: RECENT_BLOCKS });
 
   constructor({ roots, ...seen }: BlockRoots = { position: 0, chain: '', roots: [] }) {
     this.roots = [...roots];
@@ -98,8 +97,7 @@ export class LogTree {
 
   /** Returns a block with at least `size` rows hashed, reading only the rows that are not cached yet. */
   private loadBlock(log: Rows, number: number, size: number): Block {
-    const key = String(number);
-    const known = this.recent.get(key);
+    const known = this.recent.get(number);
     const had = known ? countHashedRows(known) : 0;
     if (known && had >= size) return known;
 
@@ -112,10 +110,8 @@ export class LogTree {
     if (last.position > this.seen.position)
       this.seen = { position: last.position, chain: Buffer.from(last.chain).toString('hex') };
 
-    if (known) return Object.assign(known, { levels });
-    const block = { levels, bytes: 2 * ROWS_PER_BLOCK * HASH_BYTES };
-    this.recent.put(key, block);
-    return block;
+    this.recent.set(number, { levels });
+    return { levels };
   }
 }
 

@@ -1,5 +1,6 @@
 // Sends requests to the Merkle tree's worker thread, which starts on first use. Startup and commands never wait for it.
 import { Worker } from 'node:worker_threads';
+import { moduleUrlOf } from '#kernel';
 import { LogUnavailable, type LogLocation } from '#event-log';
 import { runtimeRejections } from '#runtime';
 import type { FromTree, TreeAnswer, TreeQuestion } from './tree-worker.ts';
@@ -37,8 +38,7 @@ export class TreeThread {
   }
 
   private startWorker(): Worker {
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    const worker = new Worker(new URL(`./tree-worker.${extension}`, import.meta.url), { workerData: this.log });
+    const worker = new Worker(moduleUrlOf('./tree-worker', import.meta.url), { workerData: this.log });
     let failure: unknown;
     worker.on('message', (message: FromTree) => {
       const answer = this.waiting.shift();

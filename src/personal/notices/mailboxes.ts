@@ -1,5 +1,6 @@
 // Finds the people who use an email address, so that they can be sent a sign-in link. Stored addresses are encrypted,
 // so each is decrypted once and then cached as a keyed hash.
+import pLimit from 'p-limit';
 import { hmacOf } from '#kernel';
 import { runInSteps, type ReaderOf } from '#runtime';
 import type { noticesView } from './notices.view.ts';
@@ -17,7 +18,7 @@ export class Mailboxes {
   private readonly key: () => Uint8Array;
   /** Cached hashes, keyed by contact id. An address gets a new id whenever it is entered, so entries never go stale. */
   private readonly known = new Map<string, string>();
-  private reading: Promise<unknown> = Promise.resolve();
+  private readonly oneAtATime = pLimit(1);
 
   /** `key` returns the service's `CONTACT_KEY`. */
   constructor(open: (sealed: string) => string | undefined, key: () => Uint8Array) {
@@ -34,9 +35,7 @@ export class Mailboxes {
    * time.
    */
   findAddressOwners(address: string, tables: Contacts): Promise<readonly string[]> {
-    const found = this.reading.then(() => runInSteps(this.scanForOwners(this.hashAddress(address), tables)));
-    this.reading = found.catch(() => undefined);
-    return found;
+    return this.oneAtATime(() => runInSteps(this.scanForOwners(this.hashAddress(address), tables)));
   }
 
   private *scanForOwners(mark: string, { contact }: Contacts): Generator<undefined, readonly string[]> {

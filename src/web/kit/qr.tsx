@@ -1,6 +1,6 @@
 // Renders QR codes on the server, so that a phone can open a link from a screen or from paper.
 import qrcode from 'qrcode-generator';
-import { Remembered } from '../remembered.ts';
+import { LRUCache } from 'lru-cache';
 
 /** The white margin, in QR modules. Cameras need this much to detect the code. */
 const QUIET_ZONE = 4;
@@ -23,7 +23,7 @@ function buildQrPath(text: string): { readonly size: number; readonly path: stri
 }
 
 /** Cached because building a code takes several milliseconds. */
-const pathCache = new Remembered<ReturnType<typeof buildQrPath>>(500);
+const pathCache = new LRUCache<string, ReturnType<typeof buildQrPath>>({ max: 500, memoMethod: buildQrPath });
 
 /**
  * @param label describes the link's target for screen readers
@@ -38,7 +38,7 @@ export function QrCode({
   readonly label: string;
   readonly isLasting?: boolean;
 }) {
-  const { size, path } = isLasting ? pathCache.get(text, () => buildQrPath(text)) : buildQrPath(text);
+  const { size, path } = isLasting ? pathCache.memo(text) : buildQrPath(text);
   return (
     <svg
       class="qr"

@@ -1,17 +1,16 @@
 // What becomes of a file before it is published.
 import { crc32, deflateSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
-import { Transformer } from '@napi-rs/image';
+import sharp from 'sharp';
 import { parseRange } from '#chronicle/media/byte-range.ts';
 import { preparePicture } from '#chronicle/media/picture.ts';
 import { prepareRecording } from '#chronicle/media/recording.ts';
 import { stripPictureMetadata } from '#community';
 import { EXIF, jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
-import { box, newFilm, newPicture } from './pictures.ts';
+import { box, newFilm, newPicture, plainPicture } from './pictures.ts';
 
 const refusal = (name: string) => expect.objectContaining({ name });
-const blank = (width: number, height: number) =>
-  Transformer.fromRgbaPixels(Buffer.alloc(width * height * 4), width, height);
+const pixelsOf = ({ bytes }: { readonly bytes: Buffer }) => sharp(bytes).raw().toBuffer();
 
 function publish(file: Buffer) {
   const clean = stripPictureMetadata(file);
@@ -39,22 +38,11 @@ function png(width: number, height: number, depth: number, colourType: number, r
   ]);
 }
 
-/** A small JPEG whose frame header has this marker and claims 50 megapixels. */
-function jpegOf50Megapixels(marker: number): Buffer {
-  const jpeg = newPicture();
-  jpeg.set([marker, 0, 17, 8, 6120 >> 8, 6120 & 255, 8160 >> 8, 8160 & 255], jpeg.indexOf('ffc0', 0, 'hex') + 1);
-  return jpeg;
-}
-
-function riffChunk(name: string, ...content: readonly Buffer[]): Buffer {
-  const chunk = Buffer.concat([Buffer.from(name), Buffer.alloc(4), ...content]);
-  chunk.writeUInt32LE(chunk.length - 8, 4);
-  return chunk;
-}
+const jpegOf50Megapixels = (progressive: boolean) => plainPicture(8160, 6120).jpeg({ progressive }).toBuffer();
 
 describe('a picture', () => {
   test('is scaled for phones, and loses its GPS position', async () => {
-    const picture = await publish(withPosition(blank(2000, 100).jpegSync()));
+    const picture = await publish(withPosition(await newPicture(2000, 100)));
     expect(picture).toMatchObject({ kind: 'picture', mediaType: 'image/jpeg', width: 80, height: 1600 });
     expect([POSITION, 'Exif'].filter((text) => picture.bytes.includes(text))).toEqual([]);
   });
@@ -72,36 +60,35 @@ describe('a picture', () => {
   ] as const)('with orientation %i is turned upright', async (orientation, [right, bottom]) => {
     const pixels = Buffer.alloc(32 * 16 * 4);
     for (let row = 0; row < 8; row += 1) pixels.fill(255, row * 32 * 4, (row * 32 + 8) * 4);
-    const stored = Transformer.fromRgbaPixels(pixels, 32, 16).jpegSync(90);
+    const stored = await sharp(pixels, { raw: { width: 32, height: 16, channels: 4 } })
+      .jpeg()
+      .toBuffer();
     const exif = jpegSegment(0xe1, 'Exif\0\0', Buffer.from(EXIF).fill(orientation, 18, 19));
     const picture = await publish(Buffer.concat([stored.subarray(0, 2), exif, stored.subarray(2)]));
     const [width, height] = orientation > 4 ? [16, 32] : [32, 16];
     expect(picture).toMatchObject({ width, height });
-    const shown = new Transformer(picture.bytes).rawPixelsSync();
+    const shown = await pixelsOf(picture);
     expect(shown[(bottom * (height - 1) * width + right * (width - 1)) * 3]).toBeGreaterThan(200);
   });
 
   test.each([
-    ['a PNG', () => blank(30, 20).pngSync()],
-    ['a grey PNG', () => new Transformer(newPicture(30, 20)).grayscale().pngSync()],
-    ['a WebP', () => new Transformer(newPicture(30, 20)).webpSync()],
-    ['a lossless WebP', () => blank(30, 20).webpLosslessSync()],
+    ['a PNG', plainPicture(30, 20).png()],
+    ['a grey PNG', plainPicture(30, 20).toColourspace('b-w').png()],
+    ['a WebP', plainPicture(30, 20).webp()],
+    ['a lossless WebP', plainPicture(30, 20).webp({ lossless: true })],
   ])('that is %s becomes a WebP, and is not enlarged', async (_, file) => {
-    expect(await publish(file())).toMatchObject({ mediaType: 'image/webp', width: 30, height: 20 });
+    expect(await publish(await file.toBuffer())).toMatchObject({ mediaType: 'image/webp', width: 30, height: 20 });
   });
 
-  test.each([
-    ['PNG', (file = blank(32, 16).pngSync()) => [file.subarray(0, 33), pngChunk('eXIf', EXIF), file.subarray(33)]],
-    [
-      'WebP',
-      () => {
-        const canvas = riffChunk('VP8X', Buffer.from('080000001f00000f0000', 'hex'));
-        const pixels = blank(32, 16).webpLosslessSync().subarray(12);
-        return [riffChunk('RIFF', Buffer.from('WEBP'), canvas, pixels, riffChunk('EXIF', EXIF))];
-      },
-    ],
-  ])('in %s is turned upright too', async (_, parts) => {
-    expect(await publish(Buffer.concat(parts()))).toMatchObject({ width: 16, height: 32 });
+  test.each(['png', 'webp'] as const)('in %s is turned upright too', async (format) => {
+    const file = await plainPicture(32, 16).withMetadata({ orientation: 6 }).toFormat(format).toBuffer();
+    expect(await publish(file)).toMatchObject({ width: 16, height: 32 });
+  });
+
+  test.each(['jpeg', 'png', 'webp'] as const)('in %s from a phone’s wider colours keeps its red', async (format) => {
+    const file = await plainPicture(16, 16, '#c93c28').withIccProfile('p3').toFormat(format).toBuffer();
+    const [red, green, blue] = await pixelsOf(await publish(file));
+    expect([red, green, blue]).toEqual([201, 60, 40].map((value) => expect.closeTo(value, -1)));
   });
 
   test.each([
@@ -113,28 +100,28 @@ describe('a picture', () => {
     const picture = await publish(
       png(3201, 1, depth, colourType, Buffer.alloc(3201 * stored.length, Buffer.from(stored))),
     );
-    const pixels = new Transformer(picture.bytes).rawPixelsSync();
+    const pixels = await pixelsOf(picture);
     expect(picture.width).toBe(1600);
     expect([...pixels.subarray(-shown.length)]).toEqual(shown.map((value) => expect.closeTo(value, -1)));
   });
 
   test.each([
     ['too many pixels', () => png(30_000, 30_000, 8, 2)],
-    ['fewer pixels, but deep colours', () => png(5_000, 5_000, 16, 6)],
+    ['more pixels than can be held whole', () => png(6_001, 6_000, 8, 2)],
     ['one endless row', () => png(20_000_000, 1, 8, 2)],
-    ['50 megapixels in several passes', () => jpegOf50Megapixels(0xc2)],
+    ['50 megapixels in several passes', () => jpegOf50Megapixels(true)],
   ])('with %s is refused before it is decoded', async (_, file) => {
-    await expect(publish(file())).rejects.toEqual(refusal('PictureTooLarge'));
+    await expect(publish(await file())).rejects.toEqual(refusal('PictureTooLarge'));
   });
 
   test('from a 50-megapixel phone is published', async () => {
-    expect(await publish(jpegOf50Megapixels(0xc0))).toMatchObject({ width: 1600, height: 1200 });
+    expect(await publish(await jpegOf50Megapixels(false))).toMatchObject({ width: 1600, height: 1200 });
   });
 
   test('that is cut short or damaged is not published', async () => {
-    expect(stripPictureMetadata(newPicture().subarray(0, -20))).toBeUndefined();
+    expect(stripPictureMetadata((await newPicture()).subarray(0, -20))).toBeUndefined();
     await expect(publish(Buffer.from('ffd8ffd9', 'hex'))).rejects.toEqual(refusal('MediumNotSupported'));
-    const damaged = blank(30, 20).pngSync().fill(7, 41, 50);
+    const damaged = png(30, 1, 8, 2, Buffer.alloc(90)).fill(7, 41, 50);
     await expect(publish(damaged)).rejects.toEqual(refusal('MediumNotSupported'));
   });
 
@@ -151,6 +138,38 @@ describe('a recording', () => {
     expect([original.includes(POSITION), film?.bytes.includes(POSITION)]).toEqual([true, false]);
     const frames = original.indexOf('mdat');
     expect(film?.bytes.subarray(frames)).toEqual(original.subarray(frames));
+  });
+
+  const numbers = (...values: readonly number[]) => Buffer.from(Uint32Array.from(values).buffer).swap32();
+
+  /** Three positions in two chunks, with a frame before, between and after them. The chunks start at 25 and 50. */
+  function filmWithRoute(tables: readonly Buffer[], ...more: readonly Buffer[]): Buffer {
+    const track = (handler: string, ...rest: readonly Buffer[]) =>
+      box('trak', box('mdia', box('hdlr', Buffer.alloc(8), handler), ...rest));
+    const runs = box('stsc', numbers(0, 2, 1, 2, 1, 2, 1, 1));
+    return Buffer.concat([
+      box('ftyp', 'mp42'),
+      box('mdat', 'frame', '52.5,13.40', '52.5,13.41', 'frame', '52.5,13.42', 'frame'),
+      box('moov', track('vide'), track('meta', box('minf', box('stbl', runs, ...tables)))),
+      ...more,
+    ]);
+  }
+  const [SIZES, OFFSETS] = [box('stsz', numbers(0, 0, 3, 12, 8, 10)), box('stco', numbers(0, 2, 25, 50))];
+
+  test.each([
+    ['of several sizes', [SIZES, OFFSETS]],
+    ['of one size, in a large file', [box('stsz', numbers(0, 10, 3)), box('co64', numbers(0, 2, 0, 25, 0, 50))]],
+  ])('from a drone loses its route, in samples %s, and keeps its frames', (_, tables) => {
+    const samples = prepareRecording(filmWithRoute(tables))?.bytes.toString('latin1', 20, 65);
+    expect(samples).toBe(`frame${'\0'.repeat(20)}frame${'\0'.repeat(10)}frame`);
+  });
+
+  test.each([
+    ['in fragments', filmWithRoute([SIZES, OFFSETS], box('moof'))],
+    ['outside the file', filmWithRoute([SIZES, box('stco', numbers(0, 2, 25, 5_000))])],
+    ['in a table that is cut short', filmWithRoute([box('stsz', numbers(0, 0, 3, 12)), OFFSETS])],
+  ])('whose route lies %s is refused', (_, film) => {
+    expect(() => prepareRecording(film)).toThrow(refusal('MediumNotSupported'));
   });
 
   test('that is cut short is refused', () => {

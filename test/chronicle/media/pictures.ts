@@ -1,14 +1,19 @@
 // Files to publish, and a way to add them over HTTP.
 import { randomBytes, randomUUID } from 'node:crypto';
-import { Transformer } from '@napi-rs/image';
+import sharp from 'sharp';
 import { POSITION } from '../../support/photo.ts';
 import type { Reply } from '../../support/requests.ts';
 
 export const EVERYTHING_PUBLIC = { totals: true, names: true, pictures: true };
 
 /** A JPEG of noise, so that no two are the same medium. */
-export const newPicture = (width = 16, height = 12): Buffer =>
-  Transformer.fromRgbaPixels(randomBytes(width * height * 4), width, height).jpegSync(90);
+export const newPicture = (width = 16, height = 12): Promise<Buffer> =>
+  sharp(randomBytes(width * height * 3), { raw: { width, height, channels: 3 } })
+    .jpeg({ quality: 90 })
+    .toBuffer();
+
+export const plainPicture = (width: number, height = width, background = 'grey') =>
+  sharp({ create: { width, height, background, channels: 4 } });
 
 /** A box of an MP4 file. */
 export function box(name: string, ...content: readonly (string | Buffer)[]): Buffer {
@@ -49,9 +54,9 @@ export async function addPicture(
   url: string,
   author: Author,
   description = 'Two people carry a bale.',
-  file = newPicture(),
+  file?: Buffer,
 ): Promise<string> {
-  const added = await upload(url, author, file);
+  const added = await upload(url, author, file ?? (await newPicture()));
   if (added.status !== 200) throw new Error(JSON.stringify(added.body));
   const medium = added.body['hash'] as string;
   const body = JSON.stringify({ description, consent: 'agreed' });

@@ -433,15 +433,18 @@ describe('the file', () => {
     expect(await names(csv)).toEqual(['Pia Lind', 'Nils Berg']);
   });
 
-  test('is read in any encoding, but refused if letters were lost', async () => {
-    expect(await names(Buffer.from('Nr.;Name\n1;Zoë Müller\n', 'latin1'))).toEqual(['Zoë Müller']);
-    expect(await names(Buffer.from('\uFEFFnumber\tname\n1\tZoë Müller\n', 'utf16le'))).toEqual(['Zoë Müller']);
-    // One line was added in another encoding; all were saved twice; DOS.
-    expect(
-      await faults(Buffer.concat([Buffer.from('number,name\n1,Zoë\n'), Buffer.from('2,Noël\n', 'latin1')])),
-    ).toEqual([{ line: 2, fault: 'not-utf-8' }]);
+  test.each([
+    ['windows-1250', Buffer.from('\xa3ukasz D\xb9bek', 'latin1'), 'Łukasz Dąbek'],
+    ['windows-1252', Buffer.from('Zo\xeb \x8aimek', 'latin1'), 'Zoë Šimek'],
+  ])('in %s is read only once its charset is named', async (charset, written, name) => {
+    const csv = Buffer.concat([Buffer.from('Nr.;Name\n1;'), written]);
+    expect(await faults(csv)).toEqual([{ line: 1, fault: 'unclear-charset' }]);
+    expect((await readRegister(await openRegister(csv, { charset }), KEY)).rows).toMatchObject([{ name }]);
+    await expect(openRegister(csv, { charset: 'klingon' })).rejects.toMatchObject({ name: 'InvalidRegister' });
+  });
+
+  test('is refused if letters were lost when it was saved', async () => {
     expect(await faults('number,name\n1,MÃ¼ller\n2,K\uFFFDnig\n')).toMatchObject([{ line: 2 }, { line: 3 }]);
-    expect(await faults(Buffer.from('number,name\n1,K\x94nig\n', 'latin1'))).toEqual([{ line: 2, fault: 'not-utf-8' }]);
   });
 
   test('may list each person only once, however the number is written', async () => {

@@ -5,6 +5,7 @@ import { openRegister } from '#community/register/register-table.ts';
 import type { ColumnAnswers, ColumnReport } from '#community/sheets';
 import type { Rejection } from '#kernel';
 import { workbook } from '../../support/workbook.ts';
+import { classifyDate } from '#community/sheets';
 
 describe('the columns of a register', () => {
   const names = async (file: string | Buffer, answers?: ColumnAnswers): Promise<string[]> =>
@@ -55,6 +56,20 @@ describe('the columns of a register', () => {
     await expect(open(...answers)).rejects.toMatchObject({ name: 'InvalidRegister' });
     const { rows, skipped } = await readRegister(await open(...answers, '3=03/08/2024=take'), Buffer.alloc(32));
     expect([rows.map(({ line }) => line), skipped]).toEqual([[4, 5, 6, 7, 8], 2]);
+  });
+
+  test.each(['14 Aug 2024', '14. 8. 2024', 'Aug 14, 2024', '14-08-24', 'left 14.8.1988'])(
+    'are asked about if only somebody has the date %s',
+    async (date) => {
+      const csv = Buffer.from(`Number;Name;Until\n1;Pia Lind;\n2;Teo Berg;${date}\n3;Uma Roth;`);
+      const open = (...lines: string[]) => openRegister(csv, { lines }, { today: '2025-06-10' });
+      await expect(open()).rejects.toMatchObject({ name: 'InvalidRegister' });
+      expect((await readRegister(await open('3=(past)=skip', '3==take'), Buffer.alloc(32))).skipped).toBe(1);
+    },
+  );
+
+  test.each(['45123', '20240814', '45123.5'])('do not take the bare number %s for a date', (cell) => {
+    expect(classifyDate(cell, '2025-06-10')).toBeUndefined();
   });
 
   test('are remembered without storing any text from the file', async () => {

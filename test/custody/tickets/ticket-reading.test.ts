@@ -1,13 +1,13 @@
 // Reading files of tickets as weighbridges and spreadsheets write them.
 import { expect, test } from '@jest/globals';
-import { localTimeConverter } from '#custody/tickets/reading/dates.ts';
+import { localTimeConverter } from '#custody/tickets/local-time.ts';
 import { groupByReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
 import { readTickets } from '#custody/tickets/reading/read-tickets.ts';
 import { runInSteps } from '#runtime';
 
-async function read(lines: readonly string[], notation: Notation = {}, encoding: BufferEncoding = 'utf8') {
+async function read(lines: readonly string[], notation: Notation = {}) {
   const findings = new Findings();
-  const all = await runInSteps(readTickets(Buffer.from(lines.join('\r\n'), encoding), notation, findings));
+  const all = await runInSteps(readTickets(Buffer.from(lines.join('\r\n')), notation, findings));
   const tickets = all.filter(({ state }) => state === 'incoming');
   return {
     tickets,
@@ -90,7 +90,7 @@ test('titles, sums, and outgoing, open and repeated tickets are listed by line',
     glass,
     ';;;;27000;14000;',
   ];
-  expect(await read(lines, { numbers: 'tickets' }, 'latin1')).toMatchObject({
+  expect(await read(lines, { numbers: 'tickets' })).toMatchObject({
     tickets: [{ source: 'Total Süd', quantity: { amount: '2000' } }],
     skipped: { title: [1, 5, 6], outgoing: [7], open: [8], repeated: [9], sum: [10] },
   });

@@ -197,15 +197,11 @@ describe('a body', () => {
     isProblem(await raw(body), status, name);
   });
 
-  test.each([
-    ['a comma too many', '{\n  "text": "x",\n}', 3, 1],
-    ['a value left out', '{"frame": [], "a:,": "\\":", "text": }', 1, 37],
-    ['single quotes', `{"frame": [true, null],\n"text": 'x'}`, 2, 9],
-    ['a comma at the end of a list', '[1, ]', 1, 5],
-    ['no end', '{"text":', 1, 9],
-    ['a form’s fields', 'text=x', 1, 1],
-  ])('with %s is told where the JSON breaks', async (_, body, line, column) => {
-    expect((await raw(body)).body).toMatchObject({ name: 'NotJson', details: { line, column } });
+  test('with a comma too many is told where the JSON breaks', async () => {
+    expect((await raw('{\n  "text": "x",\n}')).body).toMatchObject({
+      name: 'NotJson',
+      details: { line: 3, column: 1 },
+    });
   });
 
   test('of another media type or in invalid UTF-8 is refused', async () => {

@@ -1,12 +1,10 @@
 // Streams a zip that ends with its files' checksums and a signature over them.
 import { createHash } from 'node:crypto';
-import { streamZip, type ZippedFile } from '#runtime';
+import type { Readable } from 'node:stream';
+import { streamZip } from '#runtime';
 import { SIGNATURE, signedTextFor, SUMS, formatChecksums, type BundledFile } from './format.ts';
 
-export function streamSignedZip(
-  files: readonly BundledFile[],
-  signedNote: (text: string) => string,
-): AsyncGenerator<Uint8Array> {
+export function streamSignedZip(files: readonly BundledFile[], signedNote: (text: string) => string): Readable {
   const sums = new Map<string, string>();
 
   async function* readAndHash({ path, content }: BundledFile): AsyncGenerator<Uint8Array> {
@@ -18,12 +16,13 @@ export function streamSignedZip(
     sums.set(path, sum.digest('hex'));
   }
 
-  function* listFiles(): Generator<ZippedFile> {
-    for (const file of files) yield { path: file.path, content: readAndHash(file) };
-    const listed = formatChecksums(sums);
-    yield { path: SUMS, content: [listed] };
-    yield { path: SIGNATURE, content: [signedNote(signedTextFor(listed))] };
+  function* writeFromSums(write: (listed: string) => string): Generator<string> {
+    yield write(formatChecksums(sums));
   }
 
-  return streamZip(listFiles());
+  return streamZip([
+    ...files.map((file) => ({ path: file.path, content: readAndHash(file) })),
+    { path: SUMS, content: writeFromSums((listed) => listed) },
+    { path: SIGNATURE, content: writeFromSums((listed) => signedNote(signedTextFor(listed))) },
+  ]);
 }

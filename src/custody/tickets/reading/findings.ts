@@ -1,5 +1,5 @@
 // The findings from checking a ticket file: lines to skip, lines to correct, and questions for the keeper.
-import type { ColumnReport, HiddenRows, ColumnLayout } from '#community';
+import { NAME_THE_CHARSET, type ColumnReport, type HiddenRows, type ColumnLayout } from '#community';
 import { UNITS, type Instant, type Quantity } from '#kernel';
 
 export const SKIP_REASONS = [
@@ -92,6 +92,7 @@ export interface Notation {
 
 /** Keyed by the parameter that answers each question. */
 const QUESTIONS = {
+  charset: `The file is not in this charset. ${NAME_THE_CHARSET}`,
   sheet: 'Which of the workbook’s sheets has the tickets? Answer with sheet=NAME.',
   hidden: 'The sheet has hidden rows. Do they count? Answer with hidden=take or hidden=skip.',
   column:

@@ -1,8 +1,15 @@
 // Guesses the meaning of each column in a ticket file. A known heading is trusted, and the keeper is asked to confirm
 // any other guess.
-import { FILTER, type Guess, type Meaning, type SurveyedColumn, type TableKind } from '#community';
+import {
+  FILTER,
+  type Guess,
+  type Meaning,
+  type SurveyedColumn,
+  type TableKind,
+  isTimeOfDay,
+  parseDateCells,
+} from '#community';
 import { parseAmountCell } from './amounts.ts';
-import { isTimeOfDay, parseDateCells } from './dates.ts';
 import { shouldImportLine } from './line-states.ts';
 import { SUBHEADINGS } from './tables.ts';
 import {

@@ -1,7 +1,15 @@
 // Turns a file's tables into rows with named cells, separating out titles and totals.
-import { resolveColumns, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community';
+import {
+  resolveColumns,
+  SurveyedColumn,
+  type ColumnAnswers,
+  type ColumnStep,
+  type LayoutMemory,
+  namesPeriod,
+  parseDateCells,
+  type WrittenDate,
+} from '#community';
 import { parseAmountCell } from './amounts.ts';
-import { namesPeriod, parseDateCells, type WrittenDate } from './dates.ts';
 import type { Findings } from './findings.ts';
 import { guessTicketTable, type Clues, type TicketMeaning } from './guesses.ts';
 import { lineStateFromCell } from './line-states.ts';

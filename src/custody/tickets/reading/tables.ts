@@ -1,10 +1,9 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse, type Options } from 'csv-parse/sync';
-import { MAX_COLUMNS, readSheetText } from '#community';
+import { MAX_COLUMNS, readSheetText, namesPeriod, parseDateCells } from '#community';
 import { isBlank } from '#kernel';
 import { MAX_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
-import { namesPeriod, parseDateCells } from './dates.ts';
 import type { Findings } from './findings.ts';
 import { recogniseHeading, saysSum, parseUnitWord, WARNING_WORDS } from './vocabulary.ts';
 

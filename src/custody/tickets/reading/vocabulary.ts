@@ -1,14 +1,6 @@
 // The words that ticket files use for columns, units and states, in English, German, Portuguese and French.
-import { buildWarningWordsPattern } from '#community';
+import { buildWarningWordsPattern, toNormalisedWords } from '#community';
 import type { FileUnit } from './amounts.ts';
-
-const toNormalisedWords = (text: string): string[] =>
-  text
-    .normalize('NFKD')
-    .toLowerCase()
-    .replace(/[\u0300-\u036f]/g, '')
-    .replaceAll('ß', 'ss')
-    .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
 /**
  * Normalises a name for comparison, ignoring case, accents and punctuation. Keeps the asterisk of a hazardous waste

@@ -3,6 +3,7 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { moduleUrlOf } from '#kernel';
 import { LogUnavailable, RestoreUnfinished } from '../errors.ts';
 import type { KnowsType } from '../event-format.ts';
 import type { LogStatus } from '../event-log.ts';
@@ -144,8 +145,7 @@ export class LogFile {
   }
 
   private startBackgroundCheck(onChecked?: () => void): Worker {
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    const checker = new Worker(new URL(`./check-worker.${extension}`, import.meta.url), {
+    const checker = new Worker(moduleUrlOf('./check-worker', import.meta.url), {
       workerData: { file: this.file },
       resourceLimits: CHECK_LIMITS,
     });

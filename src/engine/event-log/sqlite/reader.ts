@@ -1,5 +1,6 @@
 // Reads a log file synchronously, in pages. No statement stays open between calls, so readers never block a checkpoint.
 import type { DatabaseSync } from 'node:sqlite';
+import { LRUCache } from 'lru-cache';
 import { LogFileRejected } from '../errors.ts';
 import { prepareArrays } from './array-statement.ts';
 import { assertChained, genesisHashOf, type StoredRow } from './chain.ts';
@@ -29,7 +30,7 @@ export class SqliteLogReader implements LogReader {
   private readonly db: DatabaseSync;
   private readonly touches: Touches;
   private readonly genesis: string;
-  private readonly streamIds = new Map<string, number>();
+  private readonly streamIds = new LRUCache<string, number>({ max: CACHED_STREAMS });
   private readonly types = new Map<number, string>();
   private readonly statements: ReturnType<typeof prepareReads>;
 
@@ -247,7 +248,6 @@ export class SqliteLogReader implements LogReader {
     if (known !== undefined) return known;
     const row = this.statements.streamId.all(hashOfName(name), name)[0];
     if (!row) return undefined;
-    if (this.streamIds.size >= CACHED_STREAMS) this.streamIds.clear();
     this.streamIds.set(name, row[0]);
     return row[0];
   }

@@ -1,5 +1,6 @@
 // Writes rows with their positions and chain hashes, and tracks each stream's head. The caller must hold a transaction.
 import type { DatabaseSync } from 'node:sqlite';
+import { LRUCache } from 'lru-cache';
 import { prepareArrays } from './array-statement.ts';
 import { computeChainHash, genesisHashOf } from './chain.ts';
 import { hashOfCommand, hashOfName, type CopySetting } from './schema.ts';
@@ -55,7 +56,7 @@ export class LogRows {
   end: LogEnd;
   private readonly statements: ReturnType<typeof prepareWrites>;
   private readonly touches: Touches;
-  private readonly heads = new Map<string, StreamHead>();
+  private readonly heads = new LRUCache<string, StreamHead>({ max: CACHED_STREAMS });
   private readonly types = new Map<string, number>();
   private readonly genesis: Uint8Array;
 
@@ -172,7 +173,6 @@ export class LogRows {
   }
 
   private cacheHead(name: string, head: StreamHead): StreamHead {
-    if (this.heads.size >= CACHED_STREAMS) this.heads.clear();
     this.heads.set(name, head);
     return head;
   }

@@ -1,5 +1,6 @@
 // The main thread's handle on the writer thread. It sends operations once per tick, and gets replies once per commit.
 import { Worker } from 'node:worker_threads';
+import { moduleUrlOf } from '#kernel';
 import { LogUnavailable } from '../errors.ts';
 import { readReplies, type FromWriter, type Reply, type ToWriter } from './protocol.ts';
 
@@ -38,8 +39,7 @@ export class WriterThread {
 
   constructor(file: string, namespace: string, observer: WriterObserver) {
     this.observer = observer;
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    this.worker = new Worker(new URL(`./writer-worker.${extension}`, import.meta.url), {
+    this.worker = new Worker(moduleUrlOf('./writer-worker', import.meta.url), {
       workerData: { file, namespace },
       resourceLimits: LIMITS,
     });

@@ -1,9 +1,10 @@
 // Rate limit: a token bucket per person or address, in memory, without timers.
+import { LRUCache } from 'lru-cache';
 
 /** A burst may use this many seconds' worth of requests at once. */
 const BURST_SECONDS = 10;
 
-/** The most buckets kept. Beyond that, the oldest is dropped, which resets its limit. */
+/** The most buckets kept. Beyond that, the one idle for longest is dropped, which resets its limit. */
 const MAX_BUCKETS = 65_536;
 
 interface Bucket {
@@ -13,7 +14,8 @@ interface Bucket {
 }
 
 export class RateLimit {
-  private readonly buckets = new Map<string, Bucket>();
+  /** With `max`, every limit would reserve the room for all its buckets at once. */
+  private readonly buckets = new LRUCache<string, Bucket>({ maxSize: MAX_BUCKETS, sizeCalculation: () => 1 });
   private readonly perMs: number;
   private readonly most: number;
 
@@ -32,7 +34,6 @@ export class RateLimit {
     if (this.isOff) return true;
     const bucket = this.buckets.get(who);
     if (bucket === undefined) {
-      if (this.buckets.size >= MAX_BUCKETS) this.buckets.delete(this.buckets.keys().next().value as string);
       this.buckets.set(who, { left: this.most - 1, at: now });
       return true;
     }

@@ -9,6 +9,7 @@ import {
   type JWTVerifyGetKey,
   type JWTVerifyOptions,
 } from 'jose';
+import { LRUCache } from 'lru-cache';
 import { isUuid, OPERATOR, personIdOf, Rejection, type Clock } from '#kernel';
 import type { Identity } from './caller.ts';
 import type { SigningIssuer } from './local-issuer.ts';
@@ -40,7 +41,7 @@ const EXTERNAL_ALGORITHMS = [
 type Verify = (token: string, now: Date) => Promise<Identity>;
 
 export class TokenVerifier {
-  private readonly verified = new Map<string, Identity>();
+  private readonly verified = new LRUCache<string, Identity>({ max: MAX_CACHED_TOKENS });
   private readonly verify: Verify;
   private readonly clock: Clock;
 
@@ -113,7 +114,6 @@ export class TokenVerifier {
     const identity = await this.verify(token, new Date(this.clock.now())).catch((error: unknown) => {
       throw toTokenRejection(error);
     });
-    if (this.verified.size >= MAX_CACHED_TOKENS) this.verified.delete(this.verified.keys().next().value as string);
     this.verified.set(key, identity);
     return identity;
   }

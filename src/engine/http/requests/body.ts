@@ -1,8 +1,6 @@
 // Parses request bodies. JSON is checked so that it is safe to process, and files are passed on unread.
-import { isUtf8 } from 'node:buffer';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { FILE } from './file-content.ts';
-import { locateSyntaxError } from './json-syntax.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /** The maximum nesting depth of objects and arrays. */
@@ -43,19 +41,21 @@ function assertSafeJson(value: unknown, depth: number): void {
   }
 }
 
+const UTF_8 = new TextDecoder('utf-8', { fatal: true });
+
 /** Returns undefined for an empty body. @throws Rejection NotJson, NestedTooDeeply */
 export function parseJsonBody(bytes: Buffer): unknown {
   if (bytes.length === 0) return undefined;
-  if (!isUtf8(bytes)) throw edgeRejections.NotJson({ why: 'not UTF-8' });
-  const text = bytes.toString('utf8');
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = JSON.parse(UTF_8.decode(bytes));
   } catch (error) {
-    // The parser's message is left out because it quotes the body.
+    if (!(error instanceof SyntaxError)) throw edgeRejections.NotJson({ why: 'not UTF-8' });
+    // The rest of the parser's message is left out because it quotes the body.
+    const [, line, column] = /\(line (\d+) column (\d+)\)$/.exec(error.message) ?? [];
     throw edgeRejections.NotJson({
       why: 'a syntax error, such as a missing quote or a comma too many',
-      ...locateSyntaxError(text, error as SyntaxError),
+      ...(line && { line: Number(line), column: Number(column) }),
     });
   }
   assertSafeJson(value, 1);

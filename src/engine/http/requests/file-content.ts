@@ -10,6 +10,8 @@ import { UploadGate } from './upload-gate.ts';
 export interface FileContent {
   /** The Content-Type in lower case, without parameters. */
   readonly mediaType: string;
+  /** The Content-Type's parameter. A form gives none. */
+  readonly charset?: string | undefined;
   /** The file's name on the sender's device. Only a form gives one. */
   readonly name?: string;
   /** The unread stream. The reader must enforce a size limit: `blobs.put(content, limit)`. */
@@ -48,6 +50,8 @@ export const TriesFile = (): MethodDecorator => (target, name) => describeRoute(
 
 export const FileContent = createParamDecorator((_: unknown, context: ExecutionContext): FileContent => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
-  const [mediaType = 'application/octet-stream'] = request.headers['content-type']?.split(';', 1) ?? [];
-  return fileIn((request.body as Readable | undefined) ?? request.raw, mediaType.trim().toLowerCase());
+  const [mediaType = '', ...parameters] = (request.headers['content-type'] ?? 'application/octet-stream').split(';');
+  const payload = (request.body as Readable | undefined) ?? request.raw;
+  const charset = /\bcharset="?([^\s";]+)/i.exec(parameters.join(';'))?.[1];
+  return { ...fileIn(payload, mediaType.trim().toLowerCase()), charset };
 });

@@ -1,17 +1,8 @@
-// Compresses pages and text files, because on a slow phone connection the download takes longer than the server does.
+// Compresses pages, data and text files, because on a slow phone connection the download takes longer than the server does.
 import { pipeline, type Readable } from 'node:stream';
-import { promisify } from 'node:util';
-import {
-  brotliCompress,
-  brotliCompressSync,
-  brotliDecompressSync,
-  constants,
-  createBrotliCompress,
-  createBrotliDecompress,
-} from 'node:zlib';
+import { brotliDecompressSync, constants, createBrotliCompress, createBrotliDecompress } from 'node:zlib';
+import compress from '@fastify/compress';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-
-const compress = promisify(brotliCompress);
 
 /** A shorter response fits in one packet anyway. */
 const MIN_LENGTH = 1_200;
@@ -22,29 +13,21 @@ const QUALITY = 4;
  * work to a thread would, and uses half the CPU.
  */
 const MAX_SYNC_LENGTH = 16_384;
-const TYPES = /^text\/html/;
 /** How much is compressed or decompressed at a time, in bytes. */
 const PIECE = 256 * 1024;
 /** A window of 512 KiB. Every reader who cannot take Brotli needs one in memory. */
 const WINDOW_BITS = 19;
 
-export const acceptsBrotli = ({ headers }: FastifyRequest): boolean =>
-  /\bbr\b/.test(String(headers['accept-encoding']));
+const acceptsBrotli = ({ headers }: FastifyRequest): boolean => /\bbr\b/.test(String(headers['accept-encoding']));
 
-export function compressPages(server: FastifyInstance): void {
-  server.addHook('onSend', (request, reply, payload, done) => {
-    const worth =
-      typeof payload === 'string' && payload.length > MIN_LENGTH && TYPES.test(String(reply.getHeader('content-type')));
-    if (!worth || !acceptsBrotli(request)) return done(null, payload);
-    const options = {
-      params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY, [constants.BROTLI_PARAM_SIZE_HINT]: payload.length },
-    };
-    const sendCompressed = (bytes: Buffer): void => {
-      void reply.header('content-encoding', 'br').removeHeader('content-length');
-      done(null, bytes);
-    };
-    if (payload.length <= MAX_SYNC_LENGTH) return sendCompressed(brotliCompressSync(payload, options));
-    compress(payload, options).then(sendCompressed, done);
+/** Browsers ask for Brotli only over HTTPS, so phones on a hall's own network need gzip. */
+export async function compressResponses(server: FastifyInstance): Promise<void> {
+  await server.register(compress, {
+    encodings: ['br', 'gzip'],
+    threshold: MIN_LENGTH,
+    syncThreshold: MAX_SYNC_LENGTH,
+    globalDecompression: false,
+    detectAlreadyCompressed: false,
   });
 }
 

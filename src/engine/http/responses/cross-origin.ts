@@ -36,7 +36,7 @@ export function allowCrossOriginReads(server: FastifyInstance, origins: readonly
   // Routes set their own Vary header, so this adds to it afterwards.
   server.addHook('onSend', (_request, reply, payload, done) => {
     const vary = reply.getHeader('vary')?.toString();
-    if (!vary?.endsWith('origin')) void reply.header('vary', vary ? `${vary}, origin` : 'origin');
+    if (!vary?.includes('origin')) void reply.header('vary', vary ? `${vary}, origin` : 'origin');
     done(null, payload);
   });
 }

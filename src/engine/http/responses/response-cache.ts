@@ -1,11 +1,13 @@
 // Caches the responses of routes that thousands of visitors read at once. Each response is computed at most once a
 // second, and cache hits bypass Nest.
 import { hash } from 'node:crypto';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { LRUCache } from 'lru-cache';
 import { isCrowdRequest } from '../auth/crowd.ts';
 import { asksForPage } from '../requests/representation.ts';
-import { acceptsBrotli } from './compression.ts';
 import { ALLOWED_ORIGIN } from './cross-origin.ts';
 import { matchesIfNoneMatch } from './responses.ts';
 import { requestedSheetFormat } from './sheets.ts';
@@ -45,7 +47,7 @@ function sendCached({ tag, headers, body }: CachedResponse, request: FastifyRequ
 }
 
 class ResponseCache {
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new LRUCache<string, Entry>({ max: MAX_COPIES });
   private readonly makers = new WeakMap<FastifyRequest, (copy: CachedResponse | undefined) => void>();
   private readonly variant: Variant;
 
@@ -60,15 +62,18 @@ class ResponseCache {
     const untracked = TRACKING.exec(request.url)?.[1];
     if (untracked !== undefined && asksForPage(request)) return void reply.redirect(untracked);
     if (!isCrowdRequest(request)) return goOn();
-    const kind = [asksForPage(request), requestedSheetFormat(request), acceptsBrotli(request), this.variant(request)];
+    const kind = [
+      asksForPage(request),
+      requestedSheetFormat(request),
+      request.headers['accept-encoding'],
+      this.variant(request),
+    ];
     // A copy keeps its headers, which name the origin that may read it.
     const key = `${request.url} ${kind.join()} ${String(reply.getHeader(ALLOWED_ORIGIN))}`;
     const entry = this.entries.get(key);
     if (entry && performance.now() - entry.begunAt < LIFETIME)
       return void entry.copy.then((copy) => (copy ? sendCached(copy, request, reply) : goOn()));
     const { promise: copy, resolve } = Promise.withResolvers<CachedResponse | undefined>();
-    this.entries.delete(key);
-    if (this.entries.size >= MAX_COPIES) this.entries.delete(this.entries.keys().next().value as string);
     this.entries.set(key, { begunAt: performance.now(), copy });
     this.makers.set(request, resolve);
     reply.raw.once('close', () => resolve(undefined));
@@ -79,9 +84,11 @@ class ResponseCache {
    * Caches the response if this request is the one that others are waiting for.
    * @returns the payload to send
    */
-  storeResponse(request: FastifyRequest, reply: FastifyReply, payload: unknown): unknown {
+  async storeResponse(request: FastifyRequest, reply: FastifyReply, sent: unknown): Promise<unknown> {
     const made = this.makers.get(request);
-    if (!made) return payload;
+    if (!made) return sent;
+    // A long response is compressed as a stream.
+    const payload = sent instanceof Readable && reply.hasHeader('content-encoding') ? await buffer(sent) : sent;
     if (reply.statusCode !== 200 || !(typeof payload === 'string' || Buffer.isBuffer(payload))) {
       made(undefined);
       return payload;
@@ -97,13 +104,20 @@ class ResponseCache {
   }
 }
 
-/** Installs the cache. A route's own hooks run last, so responses are cached after compression. */
+/** Installs the cache. Its hooks come after those of compression, so it holds the compressed copy. */
 export function installResponseCache(server: FastifyInstance): void {
   server.addHook('onRoute', (route) => {
     const variant = (route.config as { readonly [SHARED]?: Variant } | undefined)?.[SHARED];
     if (!variant || route.method !== 'GET') return;
     const copies = new ResponseCache(variant);
-    route.onRequest = (request, reply, done) => copies.serve(request, reply, done);
-    route.onSend = (request, reply, payload, done) => done(null, copies.storeResponse(request, reply, payload));
+    route.onRequest = [route.onRequest ?? []]
+      .flat()
+      .concat((request, reply, done) => copies.serve(request, reply, done));
+    route.onSend = [route.onSend ?? []]
+      .flat()
+      .concat(
+        (request, reply, payload, done) =>
+          void copies.storeResponse(request, reply, payload).then((sent) => done(null, sent), done),
+      );
   });
 }

@@ -1,4 +1,5 @@
 // Runs inquiries in worker threads, a few at a time, so that they neither block requests nor overload the machine.
+import { LRUCache } from 'lru-cache';
 import { runtimeRejections } from '../rejections.ts';
 import type { Inquiry } from './inquiry.ts';
 import type { InquiryWorkerData } from './inquiry-worker.ts';
@@ -28,7 +29,7 @@ export class Inquiries {
    * log position always gives the same answer.
    */
   private readonly underWay = new Map<string, Promise<unknown>>();
-  private readonly ownAnswers = new Map<string, Promise<unknown>>();
+  private readonly ownAnswers = new LRUCache<string, Promise<unknown>>({ max: MAX_CACHED });
   private atWork = 0;
   private closed = false;
 
@@ -61,8 +62,6 @@ export class Inquiries {
     const question = JSON.stringify([inquiry.name, asked, asOf]);
     const answer = this.ownAnswers.get(question) ?? this.runOrJoin(inquiry, asked, asOf, true);
     this.ownAnswers.set(question, answer);
-    const [oldest] = this.ownAnswers.keys();
-    if (this.ownAnswers.size > MAX_CACHED && oldest !== undefined) this.ownAnswers.delete(oldest);
     try {
       return (await answer) as Awaited<R>;
     } catch (error) {

@@ -1,7 +1,7 @@
 // The thread pool for inquiries. Threads start on demand, are reused, and stop after being idle for a while.
 import { Worker } from 'node:worker_threads';
 import { LogUnavailable } from '#event-log';
-import { Rejection } from '#kernel';
+import { Rejection, moduleUrlOf } from '#kernel';
 import { runtimeRejections } from '../rejections.ts';
 import type { Confinement } from './inquiry.ts';
 import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.ts';
@@ -81,8 +81,7 @@ export class InquiryThreads {
   }
 
   private startThread(confined?: Confinement): Thread {
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    const worker = new Worker(new URL(`./inquiry-worker.${extension}`, import.meta.url), {
+    const worker = new Worker(moduleUrlOf('./inquiry-worker', import.meta.url), {
       workerData: this.log,
       resourceLimits: confined ? { maxOldGenerationSizeMb: confined.heapMb } : LIMITS,
     });

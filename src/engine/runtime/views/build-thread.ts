@@ -1,6 +1,7 @@
 // Builds views in worker threads, using two threads if there are enough cores.
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
+import { moduleUrlOf } from '#kernel';
 import { LogError, type LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import { MEMORY, type BuildProgress } from './build.ts';
@@ -100,8 +101,7 @@ export function assignViewsToThreads(
 }
 
 function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress | 'done') => void): RunningBuild {
-  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const worker = new Worker(new URL(`./build-worker.${extension}`, import.meta.url), {
+  const worker = new Worker(moduleUrlOf('./build-worker', import.meta.url), {
     workerData: data,
     resourceLimits: data.own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
   });

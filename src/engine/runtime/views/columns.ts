@@ -1,5 +1,5 @@
 // Converts column values between their form in rows and their form in SQLite, and checks their types on writing.
-import { instantOf, readInstant } from '#kernel';
+import { instantOf } from '#kernel';
 import type { Columns } from '../view.ts';
 
 export type SqlValue = string | number | null;
@@ -22,7 +22,7 @@ const ENCODE: Record<string, Encode> = {
   integer: (value) => (Number.isSafeInteger(value) ? (value as number) + 0 : undefined),
   boolean: (value) => (typeof value === 'boolean' ? Number(value) : undefined),
   instant: (value) => {
-    const ms = typeof value === 'string' ? readInstant(value) : Number.NaN;
+    const ms = typeof value === 'string' ? Date.parse(value) : Number.NaN;
     return Number.isNaN(ms) ? undefined : ms;
   },
   json: (value) => JSON.stringify(value)?.toWellFormed(),

@@ -1,6 +1,6 @@
 // Full-text search: finds the ids of the rows that contained certain words at a position.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
-import { RecentlyUsed } from '../recently-used.ts';
+import { LRUCache } from 'lru-cache';
 import { quoteIdentifier, type TextLayout } from './layout.ts';
 import { buildMatchQuery } from './tokens.ts';
 
@@ -11,7 +11,7 @@ const ENTRY_BYTES = 300;
 export class TextReader {
   private readonly all: StatementSync;
   /** Results are cached because FTS5 computes every match on each query, which paging would otherwise repeat. */
-  private readonly remembered = new RecentlyUsed<{ readonly ids: Uint32Array; bytes: number }>(REMEMBERED_BYTES);
+  private readonly remembered = new LRUCache<string, Uint32Array>({ maxSize: REMEMBERED_BYTES });
 
   constructor(db: DatabaseSync, { at }: TextLayout) {
     this.all = db.prepare(
@@ -37,10 +37,10 @@ export class TextReader {
   private findMatches(match: string, position: number): Uint32Array {
     const key = `${position} ${match}`;
     const known = this.remembered.get(key);
-    if (known) return known.ids;
+    if (known) return known;
     const found = this.all.get(match, position, position) as { ids: string };
     const ids = Uint32Array.from(JSON.parse(found.ids) as number[]).toSorted();
-    this.remembered.put(key, { ids, bytes: ids.byteLength + 2 * key.length + ENTRY_BYTES });
+    this.remembered.set(key, ids, { size: ids.byteLength + 2 * key.length + ENTRY_BYTES });
     return ids;
   }
 }

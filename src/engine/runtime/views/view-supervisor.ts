@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { followWithRetry, type EventLog, type Following } from '#event-log';
-import { errorMessageOf } from '#kernel';
+import { errorMessageOf, moduleUrlOf } from '#kernel';
 import type { BuildProgress } from './build.ts';
 import { startBuild, type FailedBuild, type RunningBuild } from './build-thread.ts';
 import { OWN_HEAP, type OwnFile } from './own/file.ts';
@@ -172,10 +172,9 @@ export class ViewSupervisor {
 
   private startWorker(): Worker {
     const { log, registryUrl, own } = this.parts;
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const shared = this.positions.buffer;
     const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, own, shared };
-    const worker = new Worker(new URL(`./projection-worker.${extension}`, import.meta.url), {
+    const worker = new Worker(moduleUrlOf('./projection-worker', import.meta.url), {
       workerData,
       resourceLimits: own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
     });
@@ -258,8 +257,10 @@ export class ViewSupervisor {
     if (this.closing) return chosen.map(({ view }) => ({ view: view.name, reason: CLOSING }));
     const requests = chosen.map((serving) => ({ view: serving.view.name, path: this.nextBuildPath(serving) }));
     const { log, registry, registryUrl, own } = this.parts;
+    // While a view cannot be read at all, building it matters more than a core for requests.
+    const coresLeft = chosen.every(({ servesCurrentVersion }) => servesCurrentVersion) ? 1 : 0;
     this.building = startBuild(
-      { log, logFile: log.location.file, registry, registryUrl, own, coresLeft: 1, requests },
+      { log, logFile: log.location.file, registry, registryUrl, own, coresLeft, requests },
       (progress) => {
         for (const serving of chosen) serving.progress = progress;
         onProgress?.(progress);

@@ -2,7 +2,8 @@
 // memory, which is given back when its thread ends.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { errorCodeOf } from '#kernel';
+import pLimit from 'p-limit';
+import { errorCodeOf, moduleUrlOf } from '#kernel';
 
 export interface SheetRequest {
   readonly bytes: Uint8Array;
@@ -36,7 +37,7 @@ async function readInThread(request: SheetRequest): Promise<ReadSheet> {
   // Any other memory would be copied twice on its way to the thread.
   const bytes = new Uint8Array(new SharedArrayBuffer(request.bytes.length));
   bytes.set(request.bytes);
-  const file = new URL(`./read-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
+  const file = moduleUrlOf('./read-worker', import.meta.url);
   const worker = new Worker(file, { workerData: { ...request, bytes }, resourceLimits: LIMITS });
   try {
     const [sheet] = await once(worker, 'message');
@@ -49,11 +50,6 @@ async function readInThread(request: SheetRequest): Promise<ReadSheet> {
   }
 }
 
-let previous: Promise<unknown> = Promise.resolve();
+const oneAtATime = pLimit(1);
 
-export function readWorkbook(request: SheetRequest): Promise<ReadSheet> {
-  const sheet = previous.then(() => readInThread(request));
-  // The next workbook waits for this one, but must not fail if this one does.
-  previous = Promise.allSettled([sheet]).then(() => undefined);
-  return sheet;
-}
+export const readWorkbook = (request: SheetRequest): Promise<ReadSheet> => oneAtATime(readInThread, request);

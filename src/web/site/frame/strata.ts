@@ -1,6 +1,7 @@
 // The log as layers of sediment: how much was recorded in each span of time, and of what. Sampled, so that it costs the same however long the log is;
 // spans that have passed are looked at once.
 import { Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
 import { LogReader, createPositionTimeLookup } from '#http';
 
 export const KINDS = ['community', 'governance', 'custody', 'defence'] as const;
@@ -57,7 +58,7 @@ const kindOf = (type: string): Kind => KINDS.find((kind) => type.startsWith(`${k
 
 @Injectable()
 export class Core {
-  private readonly kept = new Map<string, Span>();
+  private readonly kept = new LRUCache<string, Span>({ max: MAX_KEPT });
   /** Until something is recorded. */
   private last: Strata | undefined;
 
@@ -97,7 +98,6 @@ export class Core {
       if (before?.kind === kind) layers[layers.length - 1] = { ...before, to: end };
       else layers.push({ kind, from: start, to: end });
     }
-    if (this.kept.size >= MAX_KEPT) this.kept.clear();
     const span = { begins, ends, from, to, layers };
     this.kept.set(key, span);
     return span;

@@ -12,7 +12,6 @@ import type { CountedMinutes, GovernanceTables, PollTables, SessionTables } from
 import type { Row } from '#http';
 import { dimensionOf, inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#web/pages/custody/lots/naming.ts';
-import { Remembered } from '#web/remembered.ts';
 import type { Visit, Words } from '#web/visit.ts';
 
 export type { Row };
@@ -84,7 +83,7 @@ export class Columns {
   readonly samples: readonly Row[];
   /** The texts in the language of the headings. */
   readonly words: Words;
-  private readonly catalogue = new Remembered<MaterialRow | undefined>(Infinity);
+  private readonly catalogue = new Map<string, MaterialRow | undefined>();
 
   /** @param words The language of the headings. Cells are always in the viewer's language. */
   constructor(visit: Visit, lookups: Lookups, samples: readonly Row[], words: Words) {
@@ -132,7 +131,8 @@ export class Columns {
   }
 
   private findMaterial(code: string): MaterialRow | undefined {
-    return this.catalogue.get(code, () => this.lookups.custody.material.get(code));
+    if (!this.catalogue.has(code)) this.catalogue.set(code, this.lookups.custody.material.get(code));
+    return this.catalogue.get(code);
   }
 
   materialName = (code: unknown): string => this.findMaterial(toCellText(code))?.name ?? toCellText(code);

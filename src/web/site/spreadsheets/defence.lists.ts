@@ -1,9 +1,9 @@
 // Spreadsheet columns for the lists of refusals, incidents, barriers and calls for help.
+import { LRUCache } from 'lru-cache';
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import type { Tally } from '#defence/calls-for-help';
 import type { IncidentKind } from '#defence/incidents';
 import { createRuleLinker } from '#web/kit/rules.ts';
-import { Remembered } from '#web/remembered.ts';
 import { type Column, type Columns, optional, type Row } from './columns.ts';
 import type { ListSheet, ListSheets } from './list.ts';
 
@@ -18,9 +18,9 @@ const joinRules = (describe: (rule: ReturnType<typeof refusingRulesOf>[number]) 
 
 /** Each rule has the title that it had when it refused. */
 function ruleTitleColumn({ text, lookups }: Columns): Column {
-  const linkers = new Remembered<ReturnType<typeof createRuleLinker>>(Infinity);
-  const titleAt = (code: string, position: number): string =>
-    linkers.get(code, () => createRuleLinker(lookups.governance, code))(position)?.title ?? code;
+  const memoMethod = (code: string) => createRuleLinker(lookups.governance, code);
+  const linkers = new LRUCache({ max: 100, memoMethod });
+  const titleAt = (code: string, position: number): string => linkers.memo(code)(position)?.title ?? code;
   return text('rule', (row) => joinRules(({ code }) => titleAt(code, Number(row['since'])))(row));
 }
 

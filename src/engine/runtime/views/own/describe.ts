@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { errorCodeOf, type EventCatalogue, VERSION } from '#kernel';
+import { errorCodeOf, type EventCatalogue, VERSION, moduleUrlOf } from '#kernel';
 import { layoutOf } from '../layout.ts';
 import type { FromDescribing } from './describe-worker.ts';
 import { describeFault, isAlwaysConfidential, OWN_HEAP, type OwnCode, type OwnFile, toOwnView } from './file.ts';
@@ -26,7 +26,7 @@ export function assertUnedited({ path, version }: OwnFile): void {
 }
 
 async function loadInThread(file: OwnCode): Promise<FromDescribing> {
-  const url = new URL(`./describe-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
+  const url = moduleUrlOf('./describe-worker', import.meta.url);
   const worker = new Worker(url, { workerData: file, resourceLimits: OWN_HEAP });
   const { promise, resolve } = Promise.withResolvers<FromDescribing>();
   const fail = (why: unknown): void => resolve({ fault: describeFault(file, why) });

@@ -2,7 +2,7 @@
 import type { UploadLimit } from '#runtime';
 import { StatedProtocolFile } from '#chronicle/adoption/adoption.commands.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '#chronicle/adoption';
-import { detectEncoding, materialsNamedIn, partiesNamedIn } from '#community';
+import { materialsNamedIn, partiesNamedIn } from '#community';
 import { parseJsonBody, rejectionOf, toValidatedCommand, type FileContent } from '#http';
 import { outboundRejections, parseWebAddress, type Outbound } from '#outbound';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
@@ -21,11 +21,10 @@ const hasProtocolFormatTag = (json: unknown): boolean => {
   return typeof format === 'string' && format.startsWith('biolithic-protocol/');
 };
 
-/** Detects the encoding first, since an editor or mail program may have re-saved the file. */
 async function parseProtocolFile(bytes: Buffer, refusal: () => Error = NotAProtocolFile): Promise<ProtocolFile> {
   let json: unknown;
   try {
-    json = parseJsonBody(Buffer.from(new TextDecoder(detectEncoding(bytes)).decode(bytes)));
+    json = parseJsonBody(bytes);
     const file = await toValidatedCommand(StatedProtocolFile, json ?? {});
     // Convert to plain data, because the class instance has undefined properties for omitted fields.
     if (describesAllReferences(file)) return JSON.parse(JSON.stringify(file)) as ProtocolFile;

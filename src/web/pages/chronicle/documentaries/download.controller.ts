@@ -58,9 +58,9 @@ export class DocumentaryDownloadController {
     });
     // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's place was released.
     const isWanted = !reply.raw.destroyed && request.method !== 'HEAD';
-    const pieces = isWanted ? streamSignedZip(files, (text) => this.proofs.signText(text)) : [];
+    const zip = isWanted ? streamSignedZip(files, (text) => this.proofs.signText(text)) : Readable.from([]);
     void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });
-    return new StreamableFile(Readable.from(pieces, { objectMode: false }), {
+    return new StreamableFile(zip, {
       type: 'application/zip',
       disposition: `attachment; filename="${toZipFileName(copy.documentary.title)}"`,
     });

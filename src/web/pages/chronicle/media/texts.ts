@@ -15,7 +15,7 @@ export const media = {
   seeRule: 'See the charter setting',
   file: 'Picture, sound or film',
   fileHint:
-    'The location that a phone saves in the file is removed. A drone or action camera may also record its route, which stays in the film. Do not show where material is stored.',
+    'The location or route that a phone or a drone saves in the file is removed. Do not show where material is stored.',
   photo: 'Photo',
   photoHint: 'Its location is removed. Do not show where material is stored.',
   addPhoto: 'Add a photo',

@@ -4,6 +4,7 @@ import { IsBoolean, IsIn, IsObject, IsString, Matches } from 'class-validator';
 import { TableAnswers } from '#community/sheets/table.commands.ts';
 import { IsLines, NOT_BLANK, Optional } from '#validation';
 import { MAX_NAMES, splitNames } from '#community/register/name-list.ts';
+import { CHARSETS } from '#community/sheets';
 
 export class SentNames {
   /** One name on each line. */
@@ -19,6 +20,10 @@ export class SentNames {
 }
 
 export class SentRegister extends TableAnswers {
+  @Optional()
+  @IsIn(CHARSETS)
+  readonly charset?: string;
+
   /** Whether the file lists every resident. If so, members who are missing from it are struck off. */
   @Optional()
   @IsBoolean()

@@ -5,7 +5,9 @@ import { unlessLagging } from '#runtime';
 import { assertSteward } from '#community/directory/viewer.ts';
 import { RegisterImports, type RegisterUpload } from '#community/register/register-imports.service.ts';
 import { REGISTER_UPLOAD } from '#community/register/register-file.ts';
-import type { ColumnReport, HiddenRows } from '#community/sheets';
+import { registerLayoutsView } from '#community/register/layouts.view.ts';
+import { LAST_CHARSET, type ColumnReport, type HiddenRows } from '#community/sheets';
+import { CharsetPage } from '../sheets/charset.page.tsx';
 import { HiddenRowsPage } from '../sheets/hidden-rows.page.tsx';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
@@ -136,12 +138,17 @@ export class RegisterPages {
   }
 
   /**
-   * Renders the page for an invalid register. If the steward can resolve it by answering a question (sheet, hidden rows,
+   * Renders the page for an invalid register. If the steward can resolve it by answering a question (charset, sheet, hidden rows,
    * columns or namesakes), it asks that. Otherwise it lists the errors to correct in the file.
    */
-  private showInvalidRegister(upload: UploadState, { details, status }: Rejection): Promise<Html> {
+  private async showInvalidRegister(upload: UploadState, { details, status }: Rejection): Promise<Html> {
     const { visit } = upload;
     const { faults, total, sheets, hiddenRows, question } = details as unknown as Invalid;
+    if (faults[0]?.fault === 'unclear-charset') {
+      const { charset: _wrong, ...sent } = upload.sent;
+      const last = (await visit.read(registerLayoutsView)).charset.get(LAST_CHARSET)?.name;
+      return this.renderPage(visit, CharsetPage(columnStepProps({ ...upload, sent }), last));
+    }
     if (sheets) return this.renderPage(visit, SheetChoicePage({ ...columnStepProps(upload), sheets }));
     if (hiddenRows) return this.renderPage(visit, HiddenRowsPage(columnStepProps(upload), hiddenRows));
     if (question) return this.renderPage(visit, ColumnsPage({ ...columnStepProps(upload), report: question }));

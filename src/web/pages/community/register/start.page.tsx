@@ -152,7 +152,7 @@ export function RegisterErrorsPage(upload: UploadState, faults: readonly RowFaul
 
 /** Hidden fields that carry the file and the answers to the next step. */
 export function HiddenRegisterFields({
-  sent: { whole, who, sheet, hidden, column, lines },
+  sent: { whole, who, charset, sheet, hidden, column, lines },
   kept,
 }: Pick<UploadState, 'sent' | 'kept'>) {
   return (
@@ -161,8 +161,9 @@ export function HiddenRegisterFields({
       {Object.entries(who).map(([line, member]) => (
         <input type="hidden" name={`who.${line}`} value={member} />
       ))}
-      {sheet !== undefined && <input type="hidden" name="sheet" value={sheet} />}
-      {hidden !== undefined && <input type="hidden" name="hidden" value={hidden} />}
+      {Object.entries({ charset, sheet, hidden }).map(
+        ([name, value]) => value && <input type="hidden" name={name} value={value} />,
+      )}
       <CarriedColumns column={column} lines={lines} />
       <input type="hidden" name="kept" value={kept} />
     </>
@@ -191,12 +192,12 @@ export function ColumnSummaryForm(upload: UploadState) {
  * Builds the props for the page that maps columns. The earlier column answers are not carried over, because that page's
  * own fields replace them.
  */
-export const columnStepProps = ({ visit, sent: { whole, who, sheet, hidden }, kept }: UploadState) => ({
+export const columnStepProps = ({ visit, sent: { whole, who, charset, sheet, hidden }, kept }: UploadState) => ({
   visit,
   words: visit.words.register.columns,
   action: '/register/look',
   start: '/register',
-  carried: <HiddenRegisterFields sent={{ whole, who, ...defined({ sheet, hidden }) }} kept={kept} />,
+  carried: <HiddenRegisterFields sent={{ whole, who, ...defined({ charset, sheet, hidden }) }} kept={kept} />,
 });
 
 /** Shown instead of an error when the import was saved but the views have not caught up. */

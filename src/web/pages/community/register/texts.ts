@@ -7,7 +7,10 @@ import { registerEvents } from './event.texts.ts';
 /**
  * The faults that are shown to the steward as errors. For the others, the page asks a question instead.
  */
-export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'hidden-rows' | 'no-such-column' | 'unclear-column'>;
+export type ToldFault = Exclude<
+  RowFaultKind,
+  'unclear-charset' | 'unclear-sheet' | 'hidden-rows' | 'no-such-column' | 'unclear-column'
+>;
 type FaultTexts = Readonly<Record<ToldFault, (of: { readonly sameAs: string; readonly text: string }) => string>>;
 
 export const register = {

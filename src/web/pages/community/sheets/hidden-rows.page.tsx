@@ -6,7 +6,7 @@ import { HIDDEN_ANSWERS, type HiddenRows } from '#community/sheets/workbook.ts';
 import { formatRanges } from './line-ranges.ts';
 import { Headline } from '#web/kit/headline.tsx';
 
-type StepProps = Omit<ComponentProps<typeof SheetChoicePage>, 'sheets'>;
+export type StepProps = Omit<ComponentProps<typeof SheetChoicePage>, 'sheets'>;
 
 export function HiddenRowsPage({ visit, words, action, carried, start }: StepProps, { count, lines }: HiddenRows) {
   const { hidden } = words;

@@ -4,6 +4,19 @@ import { message } from '#messages';
 export const columns = {
   sheets: 'This workbook has several sheets',
   whichSheet: 'Which one should be read?',
+  charset: {
+    title: 'The letters in this file can be read in several ways',
+    how: 'Check the names on the next page. A file that is saved as .xlsx or “CSV UTF-8” needs no answer.',
+    question: 'Where was it saved?',
+    names: {
+      'windows-1252': 'On Windows in English, German, Portuguese, French or Spanish',
+      'windows-1250': 'On Windows in Polish, Czech, Hungarian or Romanian',
+      'windows-1251': 'On Windows in Cyrillic letters',
+      'windows-1254': 'On Windows in Turkish',
+      macintosh: 'On an older Mac',
+      'utf-16le': 'Anywhere, as “Unicode text” (UTF-16)',
+    },
+  },
   hidden: {
     title: message<{ formatted: string; count: number }>(
       '{formatted} {count, plural, =1 {row is} other {rows are}} hidden in this sheet',

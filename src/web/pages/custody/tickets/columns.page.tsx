@@ -1,5 +1,6 @@
 // The column-mapping step for a file of weighbridge tickets.
 import type { ColumnReport, HiddenRows } from '#community';
+import { CharsetPage } from '#web/pages/community/sheets/charset.page.tsx';
 import { HiddenRowsPage } from '#web/pages/community/sheets/hidden-rows.page.tsx';
 import { defined } from '#kernel';
 import { ColumnsPage, SheetChoicePage } from '#web/pages/community/sheets/columns.page.tsx';
@@ -15,11 +16,11 @@ const withoutUnnamedAnswers = (answers: readonly string[] = []): string[] =>
 function toColumnStepProps({
   visit,
   kept,
-  options: { place, custodian, owner, sheet, hidden, material, source },
+  options: { place, custodian, owner, charset, sheet, hidden, material, source },
 }: Step) {
   const options = {
     place,
-    ...defined({ custodian, owner, sheet, hidden }),
+    ...defined({ custodian, owner, charset, sheet, hidden }),
     material: withoutUnnamedAnswers(material),
     source: withoutUnnamedAnswers(source),
   };
@@ -31,6 +32,9 @@ function toColumnStepProps({
     carried: <CarriedFields options={options} kept={kept} />,
   };
 }
+
+export const TicketCharsetPage = (step: Step, last: string | undefined) =>
+  CharsetPage(toColumnStepProps({ ...step, options: { ...step.options, charset: undefined } }), last);
 
 export const TicketSheetPage = (step: Step, sheets: readonly string[]) =>
   SheetChoicePage({ ...toColumnStepProps(step), sheets });

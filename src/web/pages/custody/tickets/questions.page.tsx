@@ -66,6 +66,7 @@ function QuestionField({ step, question }: { readonly step: Step; readonly quest
     about === 'confirmed' ||
     about === 'lookalikes' ||
     about === 'sheet' ||
+    about === 'charset' ||
     about === 'hidden' ||
     about === 'column' ||
     about === 'inCount'

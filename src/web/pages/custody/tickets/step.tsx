@@ -5,8 +5,7 @@ import type { CustodyTables } from '#custody';
 import { LEFT_OUT } from '#custody/tickets/matching.ts';
 import type { TicketIntake } from '#custody/tickets/ticket-file.events.ts';
 import type { SkippedGroup } from '#custody/tickets/reading/findings.ts';
-import type { CheckedUpload } from '#custody/tickets/ticket-uploads.service.ts';
-import type { TicketFileOptions } from '#custody/tickets/ticket-file.commands.ts';
+import type { CheckedUpload, Upload } from '#custody/tickets/ticket-uploads.service.ts';
 import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { CarriedColumns, ColumnMappingSummary } from '#web/pages/community/sheets/columns.page.tsx';
@@ -23,7 +22,7 @@ export interface TicketPageProps {
 }
 
 export interface Step extends TicketPageProps {
-  readonly options: TicketFileOptions;
+  readonly options: Upload['options'];
   readonly checked: CheckedUpload;
   readonly kept: string;
   /** Warns a keeper who adds a material that existing protocols will not cover it. */

@@ -30,7 +30,7 @@ import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { InlineRegistration } from '../lots/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '../lots/protected.ts';
-import { TicketColumnsPage, TicketHiddenRowsPage, TicketSheetPage } from './columns.page.tsx';
+import { TicketCharsetPage, TicketColumnsPage, TicketHiddenRowsPage, TicketSheetPage } from './columns.page.tsx';
 import { StockCountQuestionPage } from './counted.page.tsx';
 import { FilePage } from './file.page.tsx';
 import { LookalikesPage } from './lookalikes.page.tsx';
@@ -41,6 +41,7 @@ import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
 import { FilledUpload, checkSourceNames, toUpload } from './upload.form.ts';
 import { loadKeepingRules } from '../enforcement/warnings.ts';
+import { LAST_CHARSET } from '#community';
 
 /** If recording a file takes longer than this, a progress page is shown. */
 const RECORDING_WAIT_MS = 2_000;
@@ -142,6 +143,10 @@ export class TicketFilePages {
       keepingRules: await loadKeepingRules(visit),
     };
     const [first] = questions;
+    if (first?.about === 'charset') {
+      const last = (await visit.read(ticketFilesView)).charset.get(LAST_CHARSET)?.name;
+      return this.showImportPage(visit, TicketCharsetPage(step, last));
+    }
     if (first?.sheets) return this.showImportPage(visit, TicketSheetPage(step, first.sheets));
     if (first?.hiddenRows) return this.showImportPage(visit, TicketHiddenRowsPage(step, first.hiddenRows));
     if (columns && (show || first?.about === 'column'))

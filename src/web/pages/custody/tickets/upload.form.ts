@@ -2,6 +2,7 @@
 import { IntersectionType, OmitType } from '@nestjs/mapped-types';
 import { Transform } from 'class-transformer';
 import { IsArray, IsIn, IsObject, IsString, Matches } from 'class-validator';
+import { CHARSETS } from '#community';
 import { splitAnswer } from '#custody/tickets/matching.ts';
 import { TICKET_UPLOAD } from '#custody/tickets/rejections.ts';
 import { TicketFileOptions } from '#custody/tickets/ticket-file.commands.ts';
@@ -35,6 +36,10 @@ export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, [
   @Optional()
   @IsString()
   readonly kept?: string;
+
+  @Optional()
+  @IsIn(CHARSETS)
+  readonly charset?: string;
 
   @Transform(({ value }: { value: object }) => Object.entries(value).flatMap(decodeSourceAnswer))
   @IsArray()

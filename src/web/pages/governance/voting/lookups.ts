@@ -1,9 +1,9 @@
 // Reads the community at earlier positions, and caches a vote's count until a ballot is cast.
 import { Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
 import { communityView, type CommunityTables } from '#community';
 import { msOf, type Instant } from '#kernel';
 import { LogReader, Views } from '#http';
-import { Remembered } from '#web/remembered.ts';
 import type { DelegationTables } from '#governance/delegation/delegation.queries.ts';
 import { computeInterimTally, snapshotDelegations, type InterimTally } from '#governance/delegation/interim-tally.ts';
 import {
@@ -14,7 +14,7 @@ import {
 
 @Injectable()
 export class Lookups {
-  private readonly votes = new Remembered<Promise<InterimTally | undefined>>(200);
+  private readonly votes = new LRUCache<string, Promise<InterimTally | undefined>>({ max: 200 });
 
   constructor(
     private readonly views: Views,
@@ -45,15 +45,13 @@ export class Lookups {
         if (!all || row.frozenAt === null) return [row.key, undefined];
         const at = { asOf: row.frozenAt, waitFor: row.frozenAt };
         const name = `${vote} ${tally.since} ${all.mark} ${governance.onPaper.count({ vote })}`;
-        return [
-          row.key,
-          await this.votes.get(name, async () =>
-            computeInterimTally(governance, row, all, {
-              frozen: (await this.views.read(communityView, at)).tables,
-              present,
-            }),
-          ),
-        ];
+        const counted =
+          this.votes.get(name) ??
+          this.views
+            .read(communityView, at)
+            .then(({ tables: frozen }) => computeInterimTally(governance, row, all, { frozen, present }));
+        this.votes.set(name, counted);
+        return [row.key, await counted];
       }),
     );
     const known = new Map(counts);

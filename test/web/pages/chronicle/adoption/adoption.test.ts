@@ -224,12 +224,9 @@ describe('another town’s file', () => {
     expect(form.text).toMatch(/Not carried over.*The original has an expiry date/);
   });
 
-  test.each([
-    ['with a byte order mark', Buffer.from(`\uFEFF${json}`)],
-    ['as UTF-16', Buffer.from(`\uFEFF${json}`, 'utf16le')],
-    ['in the encoding of Windows', Buffer.from(json, 'latin1')],
-  ])('is read when it was saved %s', async (_, bytes) => {
-    expect((await uploads(mara, bytes)).html).toContain('O cobre fica cá');
+  test('is read with a byte order mark, but refused in another charset', async () => {
+    expect((await uploads(mara, Buffer.from(`\uFEFF${json}`))).html).toContain('O cobre fica cá');
+    expect((await uploads(mara, Buffer.from(json, 'latin1'))).status).toBe(422);
   });
 
   test('finds our party although the file encodes its accents differently', async () => {

@@ -54,7 +54,7 @@ async function publish(medium: string): Promise<{ story: string; position: numbe
 test('a picture needs a description and an answer on consent, and stays attached while they are missing', async () => {
   const story = await draft();
   const action = `${story}/draft/media`;
-  const form = { 'medium.file': (await upload(url, town.zara, newPicture())).body['hash'] as string };
+  const form = { 'medium.file': (await upload(url, town.zara, await newPicture())).body['hash'] as string };
   const refused = await zara.send(action, form);
   expect(refused.status).toBe(400);
   expect(refused.html).toMatch(/href="#medium-description".*href="#medium-consent"/);
@@ -117,7 +117,7 @@ test('members and visitors cannot find the link to withdraw, and a wrong one doe
 });
 
 test('somebody without an account withdraws a picture from every story, and from the past', async () => {
-  const original = newPicture();
+  const original = await newPicture();
   const medium = await addPicture(url, town.zara, 'Ada Quill at the gate.', original);
   const first = await publish(medium);
   const second = await publish(await addPicture(url, town.zara, 'Ada Quill at the gate.', original));
@@ -148,10 +148,10 @@ test('a writer changes the description', async () => {
 });
 
 test('stewards write until there is a chronicler', async () => {
-  expect((await upload(url, mara, newPicture())).body).toMatchObject({ name: 'NotAChronicler' });
+  expect((await upload(url, mara, await newPicture())).body).toMatchObject({ name: 'NotAChronicler' });
   await town.elects({ chronicler: [mara.id] });
   await town.passes({});
-  expect((await upload(url, mara, newPicture())).status).toBe(200);
+  expect((await upload(url, mara, await newPicture())).status).toBe(200);
   expect((await town.zara.posts('/stories', { title: 'Too late' })).body.name).toBe('NotAChronicler');
   expect((await zara.open('/stories')).text).toContain('Ask Mara.');
 });
@@ -165,5 +165,5 @@ test('a vote against pictures takes the published ones off the site', async () =
   await town.decides({ kind: 'change-rules', rules: { publicity: { totals: true } } });
   expect((await fileOf(medium)).status).toBe(404);
   expect((await visitor.open(story)).text).toContain('It is not public.');
-  expect((await upload(url, mara, newPicture())).body).toMatchObject({ name: 'PicturesNotPublic' });
+  expect((await upload(url, mara, await newPicture())).body).toMatchObject({ name: 'PicturesNotPublic' });
 });

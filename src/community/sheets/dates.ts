@@ -1,7 +1,7 @@
 // Parses dates and times as they appear in files: `4.5.26`, `05/04/2026 2:30 PM`, `20 mai 2026`, `2026-05-20T07:55`,
 // `46077.5`.
-import { defined, msOfLocalTime } from '#kernel';
-import { normaliseName } from './vocabulary.ts';
+import { defined } from '#kernel';
+import { toNormalisedWords } from './words.ts';
 
 export interface WrittenDate {
   /** The date as `2026-05-20`, for each order of day and month that gives a valid reading. */
@@ -41,7 +41,7 @@ const twoDigits = (value: string | number): string => String(value).padStart(2, 
 
 function toIsoDate(year = '', month: string | number = '', day = ''): string | undefined {
   const text = `${year.length === 2 ? '20' : ''}${year}-${twoDigits(month)}-${twoDigits(day)}`;
-  return /^(199|2\d\d)\d-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day) ? text : undefined;
+  return /^(19|2\d)\d\d-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day) ? text : undefined;
 }
 
 function parseUnambiguousDate(text: string): string | undefined {
@@ -49,7 +49,8 @@ function parseUnambiguousDate(text: string): string | undefined {
   if (yearFirst) return toIsoDate(yearFirst[1], yearFirst[2], yearFirst[3]);
   const dotted = /^(\d\d?)\. ?(\d\d?)\. ?(\d+)$/.exec(text);
   if (dotted) return toIsoDate(dotted[3], dotted[2], dotted[1]);
-  const words = normaliseName(text)
+  const words = toNormalisedWords(text)
+    .join(' ')
     .replace(/\b(de|of|the|den|le) |(?<=\d)(st|nd|rd|th|er)\b/g, '')
     .replace(/^(\d\d?)([a-z]{3})(\d+)$/, '$1 $2 $3')
     .replace(/^([a-z]+) (\d+)/, '$2 $1');
@@ -92,19 +93,18 @@ function normaliseDateCell(cell: string): string {
 /** `Thursday 26 February 2026` and `qui. 26/02/2026` lose their first word. */
 function withoutWeekday(text: string): string {
   const [written = '', word = ''] = /^(\p{L}{2,})(?:-feira)?[., ]+(?:den )?/iu.exec(text) ?? [];
-  const isWeekday = word !== '' && WEEKDAYS.some((name) => name.startsWith(normaliseName(word)));
+  const isWeekday = word !== '' && WEEKDAYS.some((name) => name.startsWith(toNormalisedWords(word).join(' ')));
   return isWeekday ? text.slice(written.length) : text.replace(WEEKDAY, '');
 }
 
 /** Whether a cell names a week or a month, as the label of a sum does: `Week 9`, `KW 9/2026`, `February 2026`. */
 export function namesPeriod(cell: string): boolean {
-  const text = cell.length > 30 ? '' : normaliseName(cell);
+  const text = cell.length > 30 ? '' : toNormalisedWords(cell).join(' ');
   const [, month] = /^([a-z]{3,})(?: \d{4})?$/.exec(text) ?? [];
   return /^(\d\d? )?(week|wk|woche|kw|semana|semaine)(?![a-z])/.test(text) || (!!month && parseMonthName(month) > 0);
 }
 
-/** Either cell may hold both the date and the time. */
-export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
+function readDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
   if (writtenDay.length + writtenTime.length > 100) return undefined;
   const dateCell = normaliseDateCell(writtenDay);
   const timeCell = normaliseDateCell(writtenTime);
@@ -122,12 +122,17 @@ export function parseDateCells(writtenDay: string, writtenTime: string): Written
   return { readings, time: time === '00:00' && timeCell === '' ? '' : time };
 }
 
-export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index === 0;
-
-/** Returns a function that converts a local date and time to epoch milliseconds. A missing time counts as noon. */
-export function localTimeConverter(timeZone: string): (day: string, time: string) => number {
-  return (day, time) => {
-    const local = `${day}T${time || '12:00'}`;
-    return /[Z+-]/.test(time) ? Date.parse(local) : msOfLocalTime(local, timeZone);
-  };
+/** When a load came. Either cell may hold both the date and the time. An older date is a slip, or some other number. */
+export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
+  const date = readDateCells(writtenDay, writtenTime);
+  return date && Object.values(date.readings).every((day) => day >= '1990') ? date : undefined;
 }
+
+/** The days that a register's cell can mean, also with words around the date. A bare number is somebody's number. */
+export function listDaysIn(cell: string): string[] {
+  if (cell.length > 100 || /^\D*\d*(?:[.,]\d+)?\D*$/.test(cell)) return [];
+  const figures = cell.replace(/^\D+|\D+$/g, '').replace(/^(\d\d?)-(\d\d?)-(?=\d\d$)/, '$1/$2/');
+  return Object.values((readDateCells(cell, '') ?? readDateCells(figures, ''))?.readings ?? {});
+}
+
+export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index === 0;
