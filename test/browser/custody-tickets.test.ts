@@ -107,6 +107,32 @@ inBrowser('a file of tickets', (browser) => {
     expect(await town.reads(kim, `/lots?material=${glass}`)).toMatchObject({ rows: [{ amount: '2500' }] });
   });
 
+  test('from a Windows weighbridge costs one more tap from the second day on', async () => {
+    await town.material('Paper');
+    const page = await browser.page(PHONE);
+    const press = (name: string) => page.getByRole('button', { name }).click();
+    await signIn(page, town.service, town.kim.id);
+    async function upload(day: number): Promise<void> {
+      const lines = `Ticket;Date;Source;Material;Net kg\n6${day};2024-06-0${day};\xa3\xf3d\x9f;Paper;${day}5`;
+      await page.goto(`${town.service.url}/ticket-files`);
+      await page
+        .getByLabel('File of tickets')
+        .setInputFiles({ name: 'gate.csv', mimeType: 'text/csv', buffer: Buffer.from(lines, 'latin1') });
+      await press('Check the file');
+    }
+    await upload(1);
+    await page.getByLabel('Windows, Central Europe').check();
+    await press('Continue');
+    await press('Record 1 load');
+    await page.getByRole('heading', { name: '1 load is on record' }).waitFor();
+
+    await upload(2);
+    expect(await page.getByLabel('Windows, Central Europe').isChecked()).toBe(true);
+    await inspect(page, 'charset');
+    await press('Continue');
+    await page.getByText('Łódź').first().waitFor();
+  });
+
   test('names a protected material that went out, however the file says so, and leads to Sell', async () => {
     const tin = await town.material('Tin');
     await town.enacts('tin-stays', [{ kind: 'untouchable', id: 'tin', parties: 'all-external', materials: [tin] }]);

@@ -47,7 +47,7 @@ inBrowser('a town’s register', (browser) => {
         ),
       );
     await desk.getByRole('button', { name: 'Preview the changes' }).press('Enter');
-    await desk.getByLabel('On Windows in English').check();
+    await desk.getByLabel('Windows, Western').check();
     expect(await barriers(desk)).toEqual([]);
     await desk.getByRole('button', { name: 'Continue' }).press('Enter');
     await heading(desk, 'Are these the same people?');

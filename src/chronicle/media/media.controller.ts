@@ -62,6 +62,7 @@ export class MediaController {
     'PicturesNotPublic',
     'MediumNotSupported',
     'HeicNotSupported',
+    'RouteNotRemovable',
     'PictureTooLarge',
     'MediumIsWithdrawn',
     'MediaStoreUnavailable',

@@ -69,7 +69,7 @@ function* listChunks(media: readonly Box[]): Generator<readonly [start: number, 
 /**
  * Works in place. Every box keeps its size, so the offsets of the frames stay valid.
  * @returns undefined if the file has neither pictures nor sound
- * @throws Rejection MediumNotSupported
+ * @throws Rejection MediumNotSupported, RouteNotRemovable
  */
 export function prepareMp4(bytes: Buffer): PreparedFile | undefined {
   const top = parseBoxes(bytes);
@@ -82,7 +82,7 @@ export function prepareMp4(bytes: Buffer): PreparedFile | undefined {
     handlers.add(handler);
     if (SHOWN_TRACKS.has(handler)) continue;
     // A film in fragments keeps its samples where the track's tables do not say.
-    if (findContent(top, 'moof')) throw rejections.MediumNotSupported();
+    if (findContent(top, 'moof')) throw rejections.RouteNotRemovable();
     for (const [start, end] of listChunks(media)) {
       blanked += end - start;
       if (Math.max(end, blanked) > bytes.length) throw rejections.MediumNotSupported();

@@ -22,8 +22,8 @@ const isTooLarge = ({ width, height, format, isProgressive }: Metadata): boolean
 
 const oneAtATime = pLimit(1);
 
-function refuseDamaged(): never {
-  throw rejections.MediumNotSupported();
+function refuseFailed({ message }: Error): never {
+  throw message.includes('timeout') ? rejections.PictureTooLarge() : rejections.MediumNotSupported();
 }
 
 async function convert({ type, bytes }: Picture): Promise<PreparedFile> {
@@ -31,14 +31,14 @@ async function convert({ type, bytes }: Picture): Promise<PreparedFile> {
   const { default: sharp } = await import('sharp');
   sharp.cache(false);
   const picture = sharp(bytes, { autoOrient: true, failOn: 'error', limitInputPixels: false });
-  if (isTooLarge(await picture.metadata().catch(refuseDamaged))) throw rejections.PictureTooLarge();
+  if (isTooLarge(await picture.metadata().catch(refuseFailed))) throw rejections.PictureTooLarge();
   const format = type === 'image/jpeg' ? 'jpeg' : 'webp';
   const { data, info } = await picture
     .resize(PUBLISHED_SIDE, PUBLISHED_SIDE, { fit: 'inside', withoutEnlargement: true })
     .toFormat(format, { quality: QUALITY })
     .timeout({ seconds: MAX_SECONDS })
     .toBuffer({ resolveWithObject: true })
-    .catch(refuseDamaged);
+    .catch(refuseFailed);
   freeBuffer(bytes);
   return { kind: 'picture', mediaType: `image/${format}`, width: info.width, height: info.height, bytes: data };
 }

@@ -28,6 +28,11 @@ export const mediaRejections = defineRejections({
     'HEIC pictures cannot be published',
     'Save it as a JPEG first. On an iPhone, choose it from the photo library instead of from Files.',
   ],
+  RouteNotRemovable: [
+    422,
+    'this film may hold a location or a route, which cannot be removed from it',
+    'Save it again as an ordinary MP4, with a video editor.',
+  ],
   PictureTooLarge: [
     422,
     'this picture has too many pixels',

@@ -9,7 +9,7 @@ import {
   type Guess,
   type SurveyedColumn,
   type TableKind,
-  listDaysIn,
+  looksLikeDate,
 } from '../sheets/index.ts';
 import { columnForHeading, matchColumns, findMissingColumns, REGISTER_MEANINGS, type Column } from './columns.ts';
 
@@ -48,6 +48,7 @@ const ABOUT_STANDING =
 const ANY_NUMBER = /^(no|nr|nummer|numero)$/;
 const STREET = /street|stra(ss|ß)e|\b(str|rua)\b/;
 const IN_GOOD_STANDING = /^(a[ck]?tiv[eoa]?|current|member|mitglied|ok|paid)$/i;
+const ABOUT_AN_END = /\b(until|to|exit|end|died|bis|ende|ate|fim)\b/;
 const SAYS_NO = /^(0|n|no|nein|não|false)$/i;
 
 const splitHeadingWords = (heading: string): string =>
@@ -59,19 +60,25 @@ function hintForHeading(heading: string): Hint | undefined {
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
 
-const isDate = (cell: string): boolean => listDaysIn(cell).length > 0;
 const holdsNames = (column: SurveyedColumn): boolean => column.mostSamplesMatch((cell) => /^\p{L}[^\d@]+$/u.test(cell));
 const holdsNumbers = (column: SurveyedColumn): boolean =>
   column.isDistinct &&
-  column.mostSamplesMatch((cell) => /\d/.test(cell) && !isDate(cell) && !/@|\p{Ll}{3}/u.test(cell));
+  column.mostSamplesMatch((cell) => /\d/.test(cell) && !looksLikeDate(cell) && !/@|\p{Ll}{3}/u.test(cell));
+
+/** A date that only some people have is often the day they left. The others may have a dash or a word instead. */
+function mayHoldLeavingDates({ heading, samples, hasGaps }: SurveyedColumn): boolean {
+  const dates = samples.filter(looksLikeDate).length;
+  const withFigures = samples.filter((cell) => /\d/.test(cell)).length;
+  const hasOthers = hasGaps || withFigures < samples.length;
+  return dates > 0 && dates * 2 >= withFigures && (hasOthers || ABOUT_AN_END.test(splitHeadingWords(heading)));
+}
 
 function mayBeFilterColumn(column: SurveyedColumn): boolean {
   const { heading, samples, varies, hasWarnings } = column;
   const saysNobodyLeft =
     samples.every((cell) => SAYS_NO.test(cell)) && /deceas|dead|verstorb|falec|archiv|delet|suspend/i.test(heading);
   if (samples.length === 0 || saysNobodyLeft) return false;
-  // A date that only some people have is often the day they left.
-  const marksSome = column.holdsFlags || (column.hasGaps && column.mostSamplesMatch(isDate));
+  const marksSome = column.holdsFlags || mayHoldLeavingDates(column);
   if (marksSome && hintForHeading(heading) !== 'other' && !samples.every((cell) => /^[mfw]$/i.test(cell))) return true;
   const mayMatter = hintForHeading(heading) === 'filter' || columnForHeading(heading) === 'member';
   return hasWarnings || (mayMatter && (varies || !samples.every((cell) => IN_GOOD_STANDING.test(cell))));

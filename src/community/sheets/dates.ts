@@ -41,7 +41,9 @@ const twoDigits = (value: string | number): string => String(value).padStart(2, 
 
 function toIsoDate(year = '', month: string | number = '', day = ''): string | undefined {
   const text = `${year.length === 2 ? '20' : ''}${year}-${twoDigits(month)}-${twoDigits(day)}`;
-  return /^(19|2\d)\d\d-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day) ? text : undefined;
+  return /^(19\d\d|2\d{3}|9999)-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day)
+    ? text
+    : undefined;
 }
 
 function parseUnambiguousDate(text: string): string | undefined {
@@ -125,14 +127,23 @@ function readDateCells(writtenDay: string, writtenTime: string): WrittenDate | u
 /** When a load came. Either cell may hold both the date and the time. An older date is a slip, or some other number. */
 export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
   const date = readDateCells(writtenDay, writtenTime);
-  return date && Object.values(date.readings).every((day) => day >= '1990') ? date : undefined;
+  return date && Object.values(date.readings).every((day) => day >= '1990' && day < '3000') ? date : undefined;
 }
 
-/** The days that a register's cell can mean, also with words around the date. A bare number is somebody's number. */
+/** Three figures, or a year of four digits after a month. A bare number is somebody's number. */
+const DATE_SHAPE =
+  /(?<!\d)(?:\d{1,4}[./-] ?\d\d?[./-] ?\d{1,4}|\d\d?\.?[ -]?\p{L}{3,}\.?[ -]?\d{2,4}|\d\d?\/\d{4}|\p{L}{3,} (?:19|20)\d\d)(?!\d)/u;
+
+/** The days that a register's cell can mean, also with words around the date. */
 export function listDaysIn(cell: string): string[] {
-  if (cell.length > 100 || /^\D*\d*(?:[.,]\d+)?\D*$/.test(cell)) return [];
-  const figures = cell.replace(/^\D+|\D+$/g, '').replace(/^(\d\d?)-(\d\d?)-(?=\d\d$)/, '$1/$2/');
-  return Object.values((readDateCells(cell, '') ?? readDateCells(figures, ''))?.readings ?? {});
+  const [found] = (cell.length <= 100 && DATE_SHAPE.exec(cell)) || [];
+  const figures = found?.replace(/^(\d\d?)-(\d\d?)-(?=\d\d$)/, '$1/$2/') ?? '';
+  const date = /^[\d.,]*$/.test(cell) ? undefined : readDateCells(cell, '');
+  return Object.values((date ?? readDateCells(figures, ''))?.readings ?? {});
 }
+
+/** Also true for a date that cannot be read: a slip, a month alone, or a month in a language that we lack. */
+export const looksLikeDate = (cell: string): boolean =>
+  cell.length <= 100 && (DATE_SHAPE.test(cell) || listDaysIn(cell).length > 0);
 
 export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index === 0;

@@ -70,12 +70,16 @@ const ZIP = 'PK\x03\x04';
  */
 const OTHER_FORMAT = /^(\xD0\xCF.\xE0|%PDF|(\xEF\xBB\xBF)?\s*<(\?xml|!doctype|html|table))/i;
 
+/** No table has these. They come of reading it in the wrong charset. */
+const MISREAD = /[\0\x80-\x9f\ufffe]/;
+
 /** Nothing is guessed, because a Windows charset decodes any bytes. */
 function openText(bytes: Buffer, charset: string): OpenedTable {
   try {
     const decoder = new TextDecoder(charset, { fatal: true });
     const text = decoder.decode(bytes);
     if (decoder.encoding === 'utf-8') return { csv: bytes, skippedRows: [] };
+    if (MISREAD.test(text)) return { notIn: charset };
     return { csv: Buffer.from(text), charset: decoder.encoding, skippedRows: [] };
   } catch {
     return { notIn: charset };

@@ -126,9 +126,9 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   logRequests(server, logger);
   warnOfUntrustedProxy(server);
   setTimeline(server, timeline);
-  if (settings.docs) serveDocsPages(server, settings.docs);
   installEmbeds(server);
   await compressResponses(server);
+  if (settings.docs) serveDocsPages(server, settings.docs);
   serveAssets(server);
   installResponseCache(server);
   lineUpPages(server);

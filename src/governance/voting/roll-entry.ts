@@ -63,7 +63,7 @@ export class RollEntries {
     const kept = this.kept.get(root);
     if (kept) return kept;
     const tree = await this.inquiries.answer(rollTreeInquiry, { proposal, key }, { by, asOf: frozenAt });
-    this.kept.set(root, tree, { size: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length) });
+    this.kept.set(root, tree, { size: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length + 1) });
     return tree;
   }
 }

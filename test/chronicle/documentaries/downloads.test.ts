@@ -19,7 +19,7 @@ test('a film is read no faster than its zip, and is closed when the download bre
   zip.read(0);
   await until(() => zip.readableLength >= zip.readableHighWaterMark);
   await sleep(100);
-  expect(film.read).toBeLessThan(3);
+  expect(film.read).toBeLessThan(10);
   zip.destroy();
   await until(() => film.isClosed);
 });

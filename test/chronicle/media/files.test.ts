@@ -165,11 +165,18 @@ describe('a recording', () => {
   });
 
   test.each([
-    ['in fragments', filmWithRoute([SIZES, OFFSETS], box('moof'))],
     ['outside the file', filmWithRoute([SIZES, box('stco', numbers(0, 2, 25, 5_000))])],
     ['in a table that is cut short', filmWithRoute([box('stsz', numbers(0, 0, 3, 12)), OFFSETS])],
   ])('whose route lies %s is refused', (_, film) => {
     expect(() => prepareRecording(film)).toThrow(refusal('MediumNotSupported'));
+  });
+
+  test.each([
+    ['in fragments', filmWithRoute([SIZES, OFFSETS], box('moof'))],
+    ['in a WebM’s subtitles', Buffer.from('\x1a\x45\xdf\xa3 webm V_VP9 D_WEBVTT/SUBTITLES', 'latin1')],
+    ['in a WebM’s tags', Buffer.from('\x1a\x45\xdf\xa3 webm V_VP9 LOCATION', 'latin1')],
+  ])('whose route lies %s is refused for that', (_, film) => {
+    expect(() => prepareRecording(film)).toThrow(refusal('RouteNotRemovable'));
   });
 
   test('that is cut short is refused', () => {

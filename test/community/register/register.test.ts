@@ -443,6 +443,15 @@ describe('the file', () => {
     await expect(openRegister(csv, { charset: 'klingon' })).rejects.toMatchObject({ name: 'InvalidRegister' });
   });
 
+  test.each([
+    ['windows-1250', Buffer.from('\ufeffNr.;Name\n1;Pia', 'utf16le')],
+    ['utf-16le', Buffer.from('\ufeffNr.;Name\n1;Pia', 'utf16le').swap16()],
+    ['iso-8859-2', Buffer.from('Nr.;Name\n1;Ewa \x8cliwa', 'latin1')],
+  ])('that cannot be in %s is asked about again', async (charset, csv) => {
+    const faults = [{ fault: 'unclear-charset' }];
+    await expect(openRegister(csv, { charset })).rejects.toMatchObject({ details: { faults } });
+  });
+
   test('is refused if letters were lost when it was saved', async () => {
     expect(await faults('number,name\n1,MÃ¼ller\n2,K\uFFFDnig\n')).toMatchObject([{ line: 2 }, { line: 3 }]);
   });

@@ -58,15 +58,38 @@ describe('the columns of a register', () => {
     expect([rows.map(({ line }) => line), skipped]).toEqual([[4, 5, 6, 7, 8], 2]);
   });
 
-  test.each(['14 Aug 2024', '14. 8. 2024', 'Aug 14, 2024', '14-08-24', 'left 14.8.1988'])(
-    'are asked about if only somebody has the date %s',
-    async (date) => {
-      const csv = Buffer.from(`Number;Name;Until\n1;Pia Lind;\n2;Teo Berg;${date}\n3;Uma Roth;`);
-      const open = (...lines: string[]) => openRegister(csv, { lines }, { today: '2025-06-10' });
-      await expect(open()).rejects.toMatchObject({ name: 'InvalidRegister' });
-      expect((await readRegister(await open('3=(past)=skip', '3==take'), Buffer.alloc(32))).skipped).toBe(1);
-    },
-  );
+  test.each([
+    '14 Aug 2024',
+    '14. 8. 2024',
+    '14.8.2024',
+    'Aug 14, 2024',
+    '14-08-24',
+    'left 14.8.1988',
+    '2024-08-14 00:00:00+00',
+    '14.08.2024 (§ 5)',
+    '14.08.2024 00.00.00',
+  ])('are asked about if only somebody has the date %s', async (date) => {
+    const csv = Buffer.from(`Number;Name;Until\n1;Pia Lind;\n2;Teo Berg;${date}\n3;Uma Roth;`);
+    const open = (...lines: string[]) => openRegister(csv, { lines }, { today: '2025-06-10' });
+    await expect(open()).rejects.toMatchObject({ name: 'InvalidRegister' });
+    expect((await readRegister(await open('3=(past)=skip', '3==take'), Buffer.alloc(32))).skipped).toBe(1);
+  });
+
+  test.each([
+    ['Until', '31.06.2024', ''],
+    ['Data wystąpienia', '14 sierpnia 2024', ''],
+    ['Notes', 'Aug 2024', ''],
+    ['Notes', '08/2024', '-'],
+    ['Until', '14.08.2024', '0000-00-00'],
+    ['Valid to', '14 Aug 2024', '31 Dec 9999'],
+  ])('are asked about if under “%s” somebody has %s, and the others “%s”', async (heading, date, others) => {
+    const csv = Buffer.from(`Number;Name;${heading}\n1;Pia Lind;${others}\n2;Teo Berg;${date}\n3;Uma Roth;${others}`);
+    await expect(openRegister(csv, {})).rejects.toMatchObject({ details: { faults: [{ fault: 'unclear-column' }] } });
+  });
+
+  test('take the year 9999 for the future', () => {
+    expect(classifyDate('31.12.9999', '2025-06-10')).toBe('(future)');
+  });
 
   test.each(['45123', '20240814', '45123.5'])('do not take the bare number %s for a date', (cell) => {
     expect(classifyDate(cell, '2025-06-10')).toBeUndefined();

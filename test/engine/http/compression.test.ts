@@ -30,6 +30,7 @@ test.each([
   ['a short page', 1_000, 'text/html', 'br'],
   ['a page for who takes nothing compressed', 2_000, 'text/html', 'identity'],
   ['a picture', 2_000, 'image/jpeg', 'br'],
+  ['a file of unknown type', 2_000, 'application/octet-stream', 'br'],
 ])('%s is sent as it is', async (_, length, type, accepted) => {
   const { encoding, bytes } = await answered(pageOf(length), type, accepted);
   expect(encoding).toBeUndefined();

@@ -27,6 +27,8 @@ export class ProblemFilter implements ExceptionFilter {
     const request = http.getRequest<FastifyRequest>();
     const reply = http.getResponse<FastifyReply>();
     if (error instanceof DryRunFinished) return error.send(reply);
+    // A download that fails before its first byte has set its headers already.
+    void reply.removeHeader('content-encoding').removeHeader('content-disposition');
     // The guard has not run if there is no such route.
     hideScreenLink(request);
     const refusal = this.detectWrongMethod(error, request, reply);

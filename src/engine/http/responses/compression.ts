@@ -18,10 +18,16 @@ const PIECE = 256 * 1024;
 /** A window of 512 KiB. Every reader who cannot take Brotli needs one in memory. */
 const WINDOW_BITS = 19;
 
-const acceptsBrotli = ({ headers }: FastifyRequest): boolean => /\bbr\b/.test(String(headers['accept-encoding']));
+const acceptsBrotli = ({ headers }: FastifyRequest): boolean =>
+  /\bbr\b(?! ?; ?q=0(?!\.\d*[1-9]))/.test(String(headers['accept-encoding']));
 
 /** Browsers ask for Brotli only over HTTPS, so phones on a hall's own network need gzip. */
 export async function compressResponses(server: FastifyInstance): Promise<void> {
+  // The plugin would compress evidence of unknown types, which is mostly packed already, and drop its length.
+  server.addHook('onSend', ({ headers }, reply, payload, done) => {
+    if (reply.getHeader('content-type') === 'application/octet-stream') headers['x-no-compression'] = 'true';
+    done(null, payload);
+  });
   await server.register(compress, {
     encodings: ['br', 'gzip'],
     threshold: MIN_LENGTH,
