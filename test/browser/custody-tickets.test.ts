@@ -130,7 +130,8 @@ inBrowser('a file of tickets', (browser) => {
     expect(await page.getByLabel('Windows, Central Europe').isChecked()).toBe(true);
     await inspect(page, 'charset');
     await press('Continue');
-    await page.getByText('Łódź').first().waitFor();
+    await page.getByText('1 load is ready to record').waitFor();
+    expect(await page.locator('main').innerText()).toContain('Łódź');
   });
 
   test('names a protected material that went out, however the file says so, and leads to Sell', async () => {
