@@ -12,6 +12,7 @@ import {
 } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LRUCache } from 'lru-cache';
 import { systemClock, type Clock } from '#kernel';
 import { DRAFT, destroyKeyFile, makeKeyFile, writeFileAtomically, readKeyFile } from './key-files.ts';
 import { destroyKeysInPacks, readKeyFromPack, makeKeyPack } from './key-packs.ts';
@@ -108,7 +109,7 @@ class SecretsDirectory implements Secrets {
   private readonly clock: Pick<Clock, 'monotonic'>;
   private readonly onKeyMade: ((file: string) => void) | undefined;
   private readonly purposes = new Map<string, Uint8Array>();
-  private readonly persons = new Map<string, CachedKey>();
+  private readonly persons = new LRUCache<string, CachedKey>({ max: CACHED_KEYS });
 
   constructor(directory: string, clock: Pick<Clock, 'monotonic'>, onKeyMade: SecretsDirectory['onKeyMade']) {
     this.onKeyMade = onKeyMade;
@@ -233,10 +234,7 @@ class SecretsDirectory implements Secrets {
   }
 
   private cacheKey(person: string, key: Uint8Array | 'destroyed'): void {
-    this.persons.delete(person);
     this.persons.set(person, { key, checked: this.clock.monotonic() });
-    if (this.persons.size > CACHED_KEYS)
-      for (const oldest of this.persons.keys()) return void this.persons.delete(oldest);
   }
 
   private keyFileOf(person: string): string {
