@@ -63,7 +63,7 @@ export class FeedReader {
     this.told = options.after;
     this.sight = options.sight();
     this.standingSeen = feed.standingChanges;
-    this.unlisten = feed.listen(() => this.schedule());
+    this.unlisten = feed.listen((batch, after) => this.handleArrival(batch, after));
     response.on('close', () => this.end());
     response.on('error', () => this.end());
     response.on('drain', () => this.handleDrain());
@@ -114,6 +114,14 @@ export class FeedReader {
     this.sight = this.options.sight();
   }
 
+  /** A quiet reader passes over other people's ballots at once. Waking a whole hall for them would slow its vote. */
+  private handleArrival({ entries, upTo }: FeedBatch, after: number): void {
+    const { quiet, positions } = this.options;
+    const isWaiting = quiet && positions && this.state === 'idle' && this.cursor === after;
+    if (isWaiting && !entries.some((entry) => this.mayBeNews(entry))) this.cursor = upTo;
+    else this.schedule();
+  }
+
   private schedule(): void {
     if (this.state !== 'idle') return;
     this.state = 'scheduled';
@@ -151,8 +159,12 @@ export class FeedReader {
     if (this.isBehind) this.schedule();
   }
 
-  private isNews({ audience, routineOf }: FeedEntry): boolean {
-    return (routineOf === undefined || routineOf === this.options.quiet?.person) && this.sight.maySee(audience());
+  private mayBeNews({ routineOf }: FeedEntry): boolean {
+    return routineOf === undefined || routineOf === this.options.quiet?.person;
+  }
+
+  private isNews(entry: FeedEntry): boolean {
+    return this.mayBeNews(entry) && this.sight.maySee(entry.audience());
   }
 
   private send({ entries, upTo }: FeedBatch): void {

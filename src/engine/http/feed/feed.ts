@@ -32,6 +32,9 @@ const PAGE = 256;
 
 type LogOfFeed = Pick<EventLog, 'head' | 'readAll' | 'readStream' | 'subscribe'>;
 
+/** @param after the position that the batch follows */
+type FeedListener = (batch: FeedBatch, after: number) => void;
+
 export class Feed {
   /** Increases whenever an event may have changed what somebody is allowed to see. */
   standingChanges = 0;
@@ -40,7 +43,7 @@ export class Feed {
   private readonly log: LogOfFeed;
   readonly catalogue: EventCatalogue;
   private readonly onFailure: (error: Error) => void;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Set<FeedListener>();
   /** The log subscription, which exists only while there are listeners. */
   private following: Following | undefined;
   private recent: FeedEntry[] = [];
@@ -83,7 +86,7 @@ export class Feed {
   }
 
   /** Calls `arrived` whenever new events arrive. Returns a function that unsubscribes. */
-  listen(arrived: () => void): () => void {
+  listen(arrived: FeedListener): () => void {
     this.listeners.add(arrived);
     if (!this.following && !this.closed) this.subscribeToLog();
     return () => {
@@ -148,9 +151,11 @@ export class Feed {
     this.recent.push(...entries);
     for (const { json } of entries) this.length += json.length;
     if (this.recent.length > RECENT || this.length > RECENT_LENGTH) this.trimRecent();
+    const after = this.head;
     this.head = last.position;
     if (events.some(({ stream }) => affectsAccess(stream))) this.standingChanges += 1;
-    for (const arrived of this.listeners) arrived();
+    const batch = { entries, upTo: this.head };
+    for (const arrived of this.listeners) arrived(batch, after);
   }
 
   /** Trims the buffer to half of its limit, keeping the newest events. */
