@@ -5,6 +5,7 @@
 // the synced files. It runs in threads with the build threads' limits, as many as `biolithic rebuild` takes and with the same views in each, fresh
 // for every build as in the service, but timed from when they are ready: starting a thread and loading the modules takes the same however
 // long the log, and would flatter the growth. The floor runs in such a thread too; it is one thread's work.
+import pLimit from 'p-limit';
 import { join } from 'node:path';
 import { rmSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -12,7 +13,7 @@ import { logFileIn, openLogReader } from '#event-log';
 import * as registry from '#registry.ts';
 import { viewsOf } from '#runtime';
 import { MEMORY } from '#engine/runtime/views/build.ts';
-import { assignViewsToThreads, LIMITS } from '#engine/runtime/views/build-thread.ts';
+import { THREADS, groupViews, LIMITS } from '#engine/runtime/views/build-thread.ts';
 import { findViewByName } from '#engine/runtime/views/registry.ts';
 import { type Bench, compared, interleaved, sized } from './harness.ts';
 import { filledStore, newDirectory } from './product.ts';
@@ -42,14 +43,14 @@ async function inThread<R>(task: Task): Promise<() => Promise<R>> {
 /** Builds views as the product does where no service needs a core. */
 async function built(logFile: string, requests: readonly NamedFile[]): Promise<Took> {
   const log = openLogReader(logFile);
-  const shares = assignViewsToThreads(
+  const shares = groupViews(
     requests.map(({ view }) => findViewByName(viewsOf(registry), view)),
     log,
     registry,
-    0,
+    THREADS,
   );
   log.close();
-  const memory = MEMORY / shares.length;
+  const memory = MEMORY / THREADS;
   const threads = await Promise.all(
     shares.map((share) => {
       const own = requests.filter(({ view }) => share.some(({ name }) => name === view));
@@ -58,7 +59,7 @@ async function built(logFile: string, requests: readonly NamedFile[]): Promise<T
   );
   const began = performance.now();
   const before = process.cpuUsage();
-  await Promise.all(threads.map((go) => go()));
+  await pLimit(THREADS).map(threads, (go) => go());
   const { user, system } = process.cpuUsage(before);
   return { clock: performance.now() - began, cpu: (user + system) / 1000 };
 }

@@ -18,7 +18,7 @@ export function handledWireNamesOf(view: View, catalogue: EventCatalogue): reado
 /** Balances the groups: each view, heaviest first, goes to the group with the least work. */
 export function groupViewsByCost(
   views: readonly View[],
-  threads: number,
+  groups: number,
   log: Pick<LogReader, 'head' | 'readAll'>,
   catalogue: EventCatalogue,
 ): View[][] {
@@ -26,7 +26,7 @@ export function groupViewsByCost(
   const weighed = views
     .map((view) => ({ view, weight: estimateBuildCost(view, sample, catalogue) }))
     .toSorted((a, b) => b.weight - a.weight);
-  const shares = Array.from({ length: Math.min(threads, views.length) }, () => ({ views: [] as View[], weight: 0 }));
+  const shares = Array.from({ length: Math.min(groups, views.length) }, () => ({ views: [] as View[], weight: 0 }));
   for (const { view, weight } of weighed) {
     const lightest = shares.reduce((a, b) => (b.weight < a.weight ? b : a));
     lightest.views.push(view);

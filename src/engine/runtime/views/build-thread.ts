@@ -1,6 +1,7 @@
 // Builds views in worker threads, using two threads if there are enough cores.
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
+import pLimit from 'p-limit';
 import { moduleUrlOf } from '#kernel';
 import { LogError, type LogReader } from '#event-log';
 import type { View } from '../view.ts';
@@ -47,7 +48,14 @@ export interface RunningBuild {
  */
 export const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
 /** The most threads that a build uses. More would not help, because the slowest view determines the total time. */
-const THREADS = 2;
+export const THREADS = 2;
+/**
+ * A view's cost is only estimated. So a long log's views go into several groups for each thread, and whichever thread is
+ * free takes the next. Each group reads the log again.
+ */
+const GROUPS_PER_THREAD = 3;
+const LONG_LOG = 50_000;
+const STOPPED = 'the build was stopped';
 
 export function startBuild(
   { log, registry, coresLeft, ...data }: BuildTask,
@@ -56,43 +64,53 @@ export function startBuild(
   const { requests } = data;
   const all = viewsOf(registry);
   const views = requests.map(({ view }) => findViewByName(all, view));
-  const shares = assignViewsToThreads(views, log, registry, coresLeft);
-  const progressByThread: (BuildProgress | 'nothing yet' | 'done')[] = shares.map(() => 'nothing yet');
-  const reportProgress = (): void => {
-    const unfinished = progressByThread.filter((progress) => progress !== 'done');
-    if (unfinished.length === 0 || !unfinished.every((progress) => progress !== 'nothing yet')) return;
-    // Report the slowest thread's progress, since it determines when the build ends.
-    const hindmost = unfinished.reduce((a, b) => (b.position < a.position ? b : a));
-    onProgress({ ...hindmost, views: requests.map(({ view }) => view) });
+  const threads = Math.max(1, Math.min(THREADS, availableParallelism() - coresLeft));
+  const groups = groupViews(views, log, registry, threads);
+  const began = performance.now();
+  /** How much of the log each group has been through, from 0 to 1. */
+  const shares = groups.map(() => 0);
+  const reportProgress = ({ head }: BuildProgress): void => {
+    const position = Math.floor((head * shares.reduce((sum, share) => sum + share)) / shares.length);
+    const eventsPerSecond = Math.round((1_000 * position) / (performance.now() - began));
+    const secondsLeft = eventsPerSecond > 0 ? (head - position) / eventsPerSecond : undefined;
+    onProgress({ views: requests.map(({ view }) => view), position, head, eventsPerSecond, secondsLeft });
   };
-  const threads = shares.map((share, n) => {
-    const own = requests.filter(({ view }) => share.some(({ name }) => name === view));
-    return startThread({ ...data, requests: own, memory: MEMORY / shares.length }, (progress) => {
-      progressByThread[n] = progress;
-      if (progress !== 'done') reportProgress();
+  const started: RunningBuild[] = [];
+  let isStopped = false;
+  const building = pLimit(threads).map(groups, (group, n) => {
+    const own = requests.filter(({ view }) => group.some(({ name }) => name === view));
+    if (isStopped) return own.map(({ view }) => ({ view, reason: STOPPED }));
+    const memory = MEMORY / Math.min(threads, groups.length);
+    const thread = startThread({ ...data, requests: own, memory }, (progress) => {
+      shares[n] = progress === 'done' || progress.head === 0 ? 1 : progress.position / progress.head;
+      if (progress !== 'done') reportProgress(progress);
     });
+    started.push(thread);
+    return thread.outcomes;
   });
-  const outcomes = Promise.all(threads.map((thread) => thread.outcomes)).then((settled) => {
+  const outcomes = building.then((settled) => {
     const byView = new Map(settled.flat().map((outcome) => [outcome.view, outcome]));
     return requests.flatMap(({ view }) => byView.get(view) ?? []);
   });
   return {
     outcomes,
     stop: async () => {
-      await Promise.all(threads.map(({ stop }) => stop()));
+      isStopped = true;
+      await Promise.all(started.map(({ stop }) => stop()));
     },
   };
 }
 
-/** Splits the views into one group per thread. */
-export function assignViewsToThreads(
+/** Splits the views into groups, each of which is built in one pass. */
+export function groupViews(
   views: readonly View[],
   log: BuildTask['log'],
   { catalogue }: Registry,
-  coresLeft: number,
+  threads: number,
 ): readonly (readonly View[])[] {
   try {
-    return groupViewsByCost(views, Math.max(1, Math.min(THREADS, availableParallelism() - coresLeft)), log, catalogue);
+    const isWorthSharing = threads > 1 && log.head().position > LONG_LOG;
+    return groupViewsByCost(views, isWorthSharing ? threads * GROUPS_PER_THREAD : threads, log, catalogue);
   } catch (error) {
     if (!(error instanceof LogError) && !isSqliteError(error)) throw error;
     // If the log cannot be read, let the build thread report the error.
@@ -121,7 +139,7 @@ function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress
     if (message.kind === 'done' && data.own) void worker.terminate();
   });
   worker.on('error', (error) => failAllViews(`the build broke off: ${error.message}`));
-  worker.on('exit', () => failAllViews('the build was stopped'));
+  worker.on('exit', () => failAllViews(STOPPED));
   return {
     outcomes: promise,
     stop: async () => {
