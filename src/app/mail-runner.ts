@@ -17,10 +17,10 @@ import {
 } from '#runtime';
 import type { Stores } from './stores.ts';
 
-/** A runner that a simulated clock can drive. */
 /** An alarm waits this long to learn whether mail works. A slower server counts as out. */
 const CHECK_MS = 2_000;
 
+/** A runner that a simulated clock can drive. */
 export type TimedRunner = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
 export interface MailRunner extends TimedRunner, Post {
@@ -100,9 +100,7 @@ export function createMailRunner({
     means: mail.kind,
     isDown: () => postman.outage.cause !== undefined,
     checkMail: async () =>
-      mail.kind !== 'file' &&
-      !postman.outage.cause &&
-      Promise.race([mail.works(), sleep(patience(CHECK_MS), false, { ref: false })]),
+      postman.reachesPeople && Promise.race([mail.works(), sleep(patience(CHECK_MS), false, { ref: false })]),
     async send(letter) {
       try {
         const delivery = await mail.send(letter);

@@ -168,8 +168,13 @@ export class NoticeMailer {
     return executor.execute({ command: executor.commandNamed('RecordNotice', body), actor: SYSTEM_ACTOR, commandId });
   }
 
+  /** False if emails are only written to files, or the mail server is known to be out. */
+  get reachesPeople(): boolean {
+    return this.parts.mail.kind !== 'file' && !this.outage.cause;
+  }
+
   private async readTables(): Promise<NoticeTables> {
-    const { views, log, mail, executor } = this.parts;
+    const { views, log, executor } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
     const [
@@ -220,7 +225,7 @@ export class NoticeMailer {
       notices: notices.tables,
       alerts: await this.parts.readAlerts(position),
       sessions: sessions.tables,
-      mailWorks: mail.kind !== 'file' && !this.outage.cause,
+      mailWorks: this.reachesPeople,
       load: (fold, stream) => executor.folds.load(fold, stream, true).state,
     };
   }
