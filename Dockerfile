@@ -1,5 +1,5 @@
-# The service as an image. The runtime is the one that package.json pins; the base only brings npm and the C library.
-FROM node:24-bookworm-slim AS build
+# The service as an image.
+FROM node:26-trixie-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY scripts/setup.mjs ./scripts/
@@ -9,7 +9,7 @@ COPY scripts ./scripts
 COPY src ./src
 RUN node scripts/build.mjs && npm prune --omit=dev --ignore-scripts --no-audit
 
-FROM node:24-bookworm-slim
+FROM node:26-trixie-slim
 WORKDIR /app
 ENV NODE_ENV=production BIOLITHIC_HOST=0.0.0.0 BIOLITHIC_DATA=/data
 COPY --from=build /app/package.json ./
@@ -24,6 +24,6 @@ VOLUME /data
 EXPOSE 2147
 # Process 1 is the service: its flags and the environment say where it listens.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=30s \
-  CMD xargs -0 /app/node_modules/.bin/node /app/scripts/health-check.mjs < /proc/1/cmdline || exit 1
+  CMD xargs -0 node /app/scripts/health-check.mjs < /proc/1/cmdline || exit 1
 ENTRYPOINT ["/app/bin/biolithic"]
 CMD ["start"]

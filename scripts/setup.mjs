@@ -1,18 +1,8 @@
-// Installs the locked dependencies, unless they are there already. Runs on Node 18.17 and later.
+// Installs the locked dependencies, unless they are there already. It also runs on an older Node, to say which one is needed.
 // With `--lean`, only what building and running need: no test tools, linter or type checker.
-// Later commands in package.json call the installed Node by its path: the shell remembers the `node` that ran this script.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  copyFileSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -24,7 +14,6 @@ const BUILD_TOOLS = [
   '@hpke/dhkem-x25519',
   '@fontsource-variable/atkinson-hyperlegible-next',
 ];
-const RUNTIME = 'node_modules/node/bin/node';
 /** npm passes its flags on to scripts. Those of `npm install --global` or `npm pack --dry-run` are not meant for this install. */
 const OUTER_FLAGS = /^npm_config_(global|location|dry_run)$/i;
 
@@ -33,14 +22,11 @@ const has = (path) => existsSync(join(root, path));
 const read = (path) => JSON.parse(readFileSync(join(root, path), 'utf8'));
 
 function isInstalled(lean) {
-  return (
-    has(RUNTIME) &&
-    Object.entries(read('package-lock.json').packages).every(([path, { version, dev, optional, devOptional }]) => {
-      const isBuildTool = BUILD_TOOLS.some((name) => path === `node_modules/${name}`);
-      if (path === '' || (lean && (dev || devOptional) && !isBuildTool)) return true;
-      return has(`${path}/package.json`) ? read(`${path}/package.json`).version === version : optional;
-    })
-  );
+  return Object.entries(read('package-lock.json').packages).every(([path, { version, dev, optional, devOptional }]) => {
+    const isBuildTool = BUILD_TOOLS.some((name) => path === `node_modules/${name}`);
+    if (path === '' || (lean && (dev || devOptional) && !isBuildTool)) return true;
+    return has(`${path}/package.json`) ? read(`${path}/package.json`).version === version : optional;
+  });
 }
 
 /** npm installs all devDependencies or none, so it gets a manifest that lists only the wanted ones. */
@@ -48,14 +34,6 @@ function manifest(lean) {
   const own = read('package.json');
   const tools = Object.entries(own.devDependencies).filter(([name]) => !lean || BUILD_TOOLS.includes(name));
   return { ...own, scripts: {}, devDependencies: Object.fromEntries(tools) };
-}
-
-/** Node comes with 67 MB of C headers for compiling native add-ons, and no dependency compiles any. */
-function removeHeaders(directory) {
-  const runtimes = join(directory, 'node_modules/node/node_modules');
-  for (const name of readdirSync(runtimes)) {
-    if (name.startsWith('node-')) rmSync(join(runtimes, name, 'include'), { recursive: true, force: true });
-  }
 }
 
 async function installIn(directory, lean) {
@@ -71,16 +49,11 @@ async function installIn(directory, lean) {
   });
   const [status] = await once(npm, 'close');
   if (status !== 0) throw new Error('npm did not finish. Fix what it reports above, then try again.');
-  if (!existsSync(join(directory, RUNTIME)))
-    throw new Error('npm did not fetch Node. Turn off its ignore-scripts setting, then try again.');
-  removeHeaders(directory);
 }
 
 /** Installs beside node_modules and then swaps, so that a failed or interrupted install changes nothing. */
 async function install(lean) {
-  console.error(
-    `Installing Node and the packages needed to ${lean ? 'build and run' : 'build, run and test'} Biolithic …`,
-  );
+  console.error(`Installing the packages needed to ${lean ? 'build and run' : 'build, run and test'} Biolithic …`);
   const staging = mkdtempSync(join(root, '.staging-'));
   const progress = setInterval(() => console.error(`  still installing (${Math.round(process.uptime())} s)`), 5_000);
   // Ctrl-C ends npm; this process stays to clean up.
@@ -100,6 +73,14 @@ async function install(lean) {
 
 if (process.platform === 'win32') {
   console.error('Biolithic does not run on Windows itself. Use WSL (`wsl --install`), or Docker: see docs/online.md.');
+  process.exit(1);
+}
+
+const oldest = Number(read('package.json').engines.node.slice('>='.length));
+if (Number.parseInt(process.versions.node) < oldest) {
+  console.error(
+    `Biolithic needs Node ${oldest} or later, and this is ${process.versions.node}. Get it from https://nodejs.org.`,
+  );
   process.exit(1);
 }
 

@@ -137,10 +137,10 @@ function runSuites(args) {
   const command = [...jest, ...args, ...(shard === undefined ? [] : [`--shard=${shard}`])];
   try {
     if (flags.length > 0) {
-      if (!run(join(bin, 'node'), [...command, ...flags], { env: suitesEnv })) failed += 1;
+      if (!run(process.execPath, [...command, ...flags], { env: suitesEnv })) failed += 1;
       return;
     }
-    const ok = run(join(bin, 'node'), [...command, '--json', `--outputFile=${outputFile}`], {
+    const ok = run(process.execPath, [...command, '--json', `--outputFile=${outputFile}`], {
       env: suitesEnv,
       stdio: ['ignore', 'ignore', 'inherit'],
     });

@@ -1,6 +1,6 @@
 // Every setting that holds a secret is mistyped, and no part of the secret shows in output, health or metrics.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigError, listEventLogWarnings, readConfig } from '#app/config.ts';
@@ -162,14 +162,14 @@ test('every option that holds a secret is tried here', () => {
 });
 
 describe.each(Object.keys(SETTINGS))('a mistyped --%s', (flag) => {
-  test('is not repeated by the check of the options, nor taken for the cluster’s or mail server’s host', () => {
+  test('is not repeated by the check of the options, nor taken for the cluster’s or mail server’s host', async () => {
     const isKept = (start: Start) => expect(partsIn(JSON.stringify(check(start)))).toEqual([]);
-    fc.assert(fc.property(mistakesIn(flag), isKept), { seed: SEED, numRuns: 3_000 });
+    await fc.assert(fc.property(mistakesIn(flag), isKept), { seed: SEED, numRuns: 3_000 });
   });
 
   test('shows neither in output, nor in health or metrics', async () => {
     const ours = [`127.0.0.1:${cluster.port}`, new URL(issuer.url).host];
-    const starts = fc.sample(mistakesIn(flag), { seed: SEED, numRuns: 2_000 });
+    const starts = await fc.sample(mistakesIn(flag), { seed: SEED, numRuns: 2_000 });
     const refused = starts.filter((start) => !check(start).hosts).slice(0, 2);
     const passed = starts.filter((start) => check(start).hosts?.every((host) => ours.includes(host))).slice(0, 2);
     expect([refused.length, passed.length]).toEqual([2, flag === 'tls-key' ? 0 : 2]);

@@ -34,7 +34,10 @@ function follow(): void {
 }
 
 async function play(steps: number, seed: number): Promise<void> {
-  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), { seed, numRuns: steps });
+  const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), {
+    seed,
+    numRuns: steps,
+  });
   const turns = throws.map(([first = 0, ...dice]) => async () => {
     follow();
     const acts = Object.entries(randomActs(town, materials, history, [...lots.values()], dice));

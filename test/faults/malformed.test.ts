@@ -2,7 +2,7 @@
 // service answers as before.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readConfig } from '#app/config.ts';
 import { journey } from '../support/journey.ts';
 import { endsTokens, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
@@ -111,7 +111,7 @@ describe('whatever a client sends', () => {
   test('in the path, the answer is never a 5xx', async () => {
     for (const route of tested().filter(({ path }) => path.includes('{'))) {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           inPath,
           async (odd) =>
             void (await send(route, {
@@ -131,7 +131,7 @@ describe('whatever a client sends', () => {
         .tuple(fc.constantFrom(...names, 'asOf', 'waitFor', 'cursor', 'limit', 'unknown', '__proto__'), oddText)
         .map(([name, text]) => `?${name}=${encodeURIComponent(text.toWellFormed())}`);
       await fc.assert(
-        fc.asyncProperty(query, async (odd) => void (await send(route, { query: odd }))),
+        fc.property(query, async (odd) => void (await send(route, { query: odd }))),
         { numRuns: THOROUGH ? 12 : 6, seed: seedFor(route) },
       );
     }
@@ -140,7 +140,7 @@ describe('whatever a client sends', () => {
   test('in the body, the answer is never a 5xx', async () => {
     for (const route of tested().filter(({ method }) => method !== 'get')) {
       await fc.assert(
-        fc.asyncProperty(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
+        fc.property(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
         { numRuns: THOROUGH ? 25 : 8, seed: seedFor(route) },
       );
     }

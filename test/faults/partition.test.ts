@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Network, Store, TestServer } from '../support/eventstoredb-server/index.ts';
 import { Browser } from '../support/plain-browser.ts';
 import { call, positionOf } from '../support/requests.ts';
@@ -108,7 +108,7 @@ test('through dropped packets, resets and a deposed leader, nothing is lost or d
     routes: fc.array(fc.nat(1), { minLength: 200, maxLength: 200 }),
     pauses: fc.array(fc.nat(300), { minLength: 50, maxLength: 50 }),
   });
-  const { faults, routes, pauses } = fc.sample(plan, { seed: SEED, numRuns: 1, unbiased: true })[0]!;
+  const { faults, routes, pauses } = (await fc.sample(fc.noBias(plan), { seed: SEED, numRuns: 1 }))[0]!;
   const sent: string[] = [];
   let tries = 0;
   let isOver = false;

@@ -1,7 +1,7 @@
 // Votes on paper over two replicas: whichever of them an officer or a voter asks, and however close to the end, each person has one vote and each paper is counted once.
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { differingViews } from '../support/rebuilt.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
@@ -54,7 +54,7 @@ const acts = fc.array(
 test('marks, ballots and papers add up, even when sent concurrently and during the close', async () => {
   let votes = 0;
   await fc.assert(
-    fc.asyncProperty(acts, acts, fc.constantFrom(...BOTH, undefined), async (early, late, deaf) => {
+    fc.property(acts, acts, fc.constantFrom(...BOTH, undefined), async (early, late, deaf) => {
       const proposal = await town.proposal(`ferry-${(votes += 1)}`, []);
       await replicas.settle();
       const on = (path: string): string => `/proposals/${proposal}/${path}`;

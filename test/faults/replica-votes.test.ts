@@ -1,7 +1,7 @@
 // Votes over two replicas: whichever is asked, however they interleave, lag, or are down for hours, every vote closes once, is certified once and done
 // once, every guardian's veto counts once, and every acknowledged ballot counts.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Recorded } from '#kernel';
 import { journey } from '../support/journey.ts';
 import { expectLawful } from '../support/laws.ts';
@@ -97,7 +97,7 @@ describe('over two replicas', () => {
   test('every acknowledged ballot counts, even when the polls close while one replica is cut off', async () => {
     let votes = 0;
     await fc.assert(
-      fc.asyncProperty(casts, casts, fc.constantFrom(...BOTH, undefined), async (early, under, deaf) => {
+      fc.property(casts, casts, fc.constantFrom(...BOTH, undefined), async (early, under, deaf) => {
         const proposal = await town.proposal(`vote-${(votes += 1)}`, []);
         await replicas.settle();
         const frozen = replicas.head;

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AppModule } from '#app/app.module.ts';
 import { writeRunNote } from '#app/clock/last-run.ts';
 import { readConfig } from '#app/config.ts';
@@ -120,7 +120,7 @@ test('beyond the bounds, nothing is written until the time is right, and the vot
   const error = fc.record({ days: fc.oneof(ahead, behind), isAtStart: fc.boolean(), isMendedByRestart: fc.boolean() });
   const before = head();
   await fc.assert(
-    fc.asyncProperty(error, async ({ days, isAtStart, isMendedByRestart }) => {
+    fc.property(error, async ({ days, isAtStart, isMendedByRestart }) => {
       await (isAtStart ? restartAfterJump(days * DAY) : clock.jump(days * DAY));
       await expectToWaitWithoutWriting();
       await (isMendedByRestart ? restartAfterJump(-days * DAY) : clock.jump(-days * DAY));

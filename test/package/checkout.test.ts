@@ -44,13 +44,12 @@ describe('setup', () => {
   beforeEach(() => {
     const version = '1.0.0';
     const packages = {
-      'node_modules/node': { version },
+      'node_modules/pino': { version },
       'node_modules/jest': { version, dev: true },
       'node_modules/mac': { version, optional: true },
     };
     write('package-lock.json', JSON.stringify({ packages }));
-    write('node_modules/node/bin/node');
-    write('node_modules/node/package.json', JSON.stringify({ version }));
+    write('node_modules/pino/package.json', JSON.stringify({ version }));
     // This npm prints what it was asked to install, and fails.
     write('tools/npm', '#!/bin/sh\ncat package.json; exit 1');
   });
@@ -65,7 +64,7 @@ describe('setup', () => {
   });
 
   test('installs again when a version differs, without the test tools', () => {
-    write('node_modules/node/package.json', '{"version":"0.9.0"}');
+    write('node_modules/pino/package.json', '{"version":"0.9.0"}');
     const { stderr } = run('setup', '--lean');
     expect(stderr).toContain('"fastify"');
     expect(stderr).not.toContain('"jest"');
@@ -93,9 +92,21 @@ describe('setup', () => {
     expect(result).toMatchObject({ status: 1, stderr: expect.stringMatching(/WSL.*Docker/) });
   });
 
+  test('says on an older Node which one is needed', () => {
+    const older = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "24.21.0" })';
+    const result = spawnSync(process.execPath, ['--import', older, 'scripts/setup.mjs'], {
+      cwd: checkout,
+      encoding: 'utf8',
+    });
+    expect(result).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('needs Node 26 or later, and this is 24.21.0'),
+    });
+  });
+
   test('changes nothing when npm fails', () => {
     expect(run('setup')).toMatchObject({ status: 1, stderr: expect.stringContaining('The installation failed') });
-    expect(read('node_modules/node/package.json')).toContain('1.0.0');
+    expect(read('node_modules/pino/package.json')).toContain('1.0.0');
     expect(leftovers()).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@
 // So what a module of the product remembers outlasts a suite. jest-object.ts says what `jest` can do here.
 import { createRequire, flushCompileCache, registerHooks } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ModuleMocker } from 'jest-mock';
 import { LONG_WAITS } from '../support/patience.ts';
 import { SEED } from '../support/seed.ts';

@@ -35,12 +35,12 @@ export async function interleave(service: Service, seed: number, writers: number
   ];
 
   try {
-    const [dice] = fc.sample(fc.infiniteStream(fc.noBias(fc.nat())), { seed, numRuns: 1 });
+    const [dice] = await fc.sample(fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }), { seed, numRuns: 1 });
     const waiting = [...acts];
     while (waiting.length + paused.length > 0) {
       const before = log.head().position;
       turn = Promise.withResolvers();
-      const [resume] = paused.splice(dice!.next().value % (waiting.length > 0 ? writers : paused.length), 1);
+      const [resume] = paused.splice(dice!.next().value! % (waiting.length > 0 ? writers : paused.length), 1);
       if (resume) resume();
       else
         waiting.shift()!().then(

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { expect } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { call, type CallOptions, type Reply } from './requests.ts';
 
 /** One sending of a command. */
@@ -27,7 +27,7 @@ export const inStorms = (
   commands: number,
   replicas: number,
   send: (storms: readonly (readonly Copy[])[]) => Promise<void>,
-): Promise<void> => fc.assert(fc.asyncProperty(stormsOf(commands, replicas), send), { numRuns: 1, endOnFailure: true });
+): Promise<void> => fc.assert(fc.property(stormsOf(commands, replicas), send), { numRuns: 1, endOnFailure: true });
 
 /** Sends a request and cuts the connection without reading the reply. */
 function sendAndCut(url: string, method: string, path: string, { token, key, body }: CallOptions): Promise<void> {

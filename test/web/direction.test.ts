@@ -34,11 +34,11 @@ describe('isolating', () => {
     expect(isolate(typed)).toBe(shown);
   });
 
-  test('leaves nothing that has a direction outside an isolate, and is done only once', () => {
+  test('leaves nothing that has a direction outside an isolate, and is done only once', async () => {
     const pieces = fc.array(fc.constantFrom(LRE, PDF, RLO, RLI, FSI, PDI, HEBREW, 'a', ' ', '\n'), { maxLength: 20 });
     const closedPair = /[\u2067\u2068](?:[a \u05d0-\u05ea]|[\u202a\u202c\u202e])*\u2069/u;
     const outside = (text: string): string => (closedPair.test(text) ? outside(text.replace(closedPair, '')) : text);
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (typed) => {
         const shown = isolate(typed.join(''));
         expect(outside(shown)).toMatch(/^[a \n]*$/);

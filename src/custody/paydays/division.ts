@@ -18,12 +18,6 @@ export interface Sale {
   readonly taken: Map<string, number>;
 }
 
-export function getOrAdd<K, V>(map: Map<K, V>, key: K, create: () => V): V {
-  const value = map.get(key) ?? create();
-  map.set(key, value);
-  return value;
-}
-
 export const addTo = (sums: Map<string, number>, key: string, amount: number): void =>
   void sums.set(key, (sums.get(key) ?? 0) + amount);
 
@@ -70,12 +64,16 @@ export class Division {
   }
 
   private queueOf({ material, unit }: Goods): Queue {
-    return getOrAdd(this.queues, materialKey({ material, unit }), () => ({ material, unit, queue: new Queue() })).queue;
+    return this.queues.getOrInsertComputed(materialKey({ material, unit }), () => ({
+      material,
+      unit,
+      queue: new Queue(),
+    })).queue;
   }
 
   private accountOf(member: string, { material, unit }: Goods): Account {
-    const own = getOrAdd(this.accounts, member, () => new Map<string, Account>());
-    return getOrAdd(own, materialKey({ material, unit }), () => ({ material, unit, ...NOTHING }));
+    const own = this.accounts.getOrInsertComputed(member, () => new Map<string, Account>());
+    return own.getOrInsertComputed(materialKey({ material, unit }), () => ({ material, unit, ...NOTHING }));
   }
 
   private book(goods: Goods, figure: keyof typeof NOTHING, portions: readonly Portion[], part = 1): void {
@@ -94,7 +92,7 @@ export class Division {
     const weighed = isWeighed && this.weighed[payday];
     if (weighed)
       addTo(
-        getOrAdd(weighed, member, () => new Map<string, number>()),
+        weighed.getOrInsertComputed(member, () => new Map<string, number>()),
         material,
         amount,
       );

@@ -2,7 +2,7 @@
 import { materialKey } from '../ledger/figures.ts';
 import type { Money } from '../trade/money.ts';
 import { apportion, toCents } from './apportion.ts';
-import { addTo, getOrAdd, type Division, type Sale } from './division.ts';
+import { addTo, type Division, type Sale } from './division.ts';
 import type { CorrectionCause, PaydayTerms } from './payday.events.ts';
 import { NOBODY } from './queue.ts';
 
@@ -111,9 +111,9 @@ export class Dues {
   }
 
   dueOf(member: string, currency: string): Due {
-    const dues = getOrAdd(this.byCurrency, currency, () => new Map<string, Due>());
+    const dues = this.byCurrency.getOrInsertComputed(currency, () => new Map<string, Due>());
     const corrected = { income: 0n, costs: 0n };
-    return getOrAdd(dues, member, () => ({
+    return dues.getOrInsertComputed(member, () => ({
       fetched: new Map(),
       costs: 0n,
       share: 0n,
@@ -145,7 +145,7 @@ export class Dues {
       const { fetched } = this.dueOf(member, value.currency);
       fetched.set(goods, (fetched.get(goods) ?? 0n) + cents);
       addTo(
-        getOrAdd(this.sold, member, () => new Map<string, number>()),
+        this.sold.getOrInsertComputed(member, () => new Map<string, number>()),
         goods,
         sale.taken.get(member) ?? 0,
       );
@@ -177,11 +177,11 @@ export class Dues {
   }
 
   private causeFor(member: string, material?: string): CorrectionCause {
-    return getOrAdd(this.causes, `${member} ${material}`, () => this.findLoadChange(member, material));
+    return this.causes.getOrInsertComputed(`${member} ${material}`, () => this.findLoadChange(member, material));
   }
 }
 
 function addCorrection({ corrections }: Due, correction: Correction): void {
   const key = `${correction.cause} ${correction.material}`;
-  getOrAdd(corrections, key, () => ({ ...correction, cents: 0n })).cents += correction.cents;
+  corrections.getOrInsertComputed(key, () => ({ ...correction, cents: 0n })).cents += correction.cents;
 }

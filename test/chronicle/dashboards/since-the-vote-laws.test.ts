@@ -105,7 +105,7 @@ beforeAll(async () => {
   await town.decides({ kind: 'change-rules', rules: { timelock: { ordinary: { days: 2 } } } });
   const lists: Record<number, string[]> = { 80: [silk], 150: materials, 230: [silk], 270: [silk], 340: materials };
   await town.lot(silk, 1000, { custodian: town.loom });
-  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
+  const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
     seed: SEED,
     numRuns: 401,
   });

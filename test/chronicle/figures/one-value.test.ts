@@ -102,7 +102,7 @@ beforeAll(async () => {
   ]);
   const materials = [codes['Silk']!, codes['Glass']!];
   await town.lot(materials[0]!, 1000, { custodian: town.loom });
-  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
+  const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
     seed: SEED,
     numRuns: 360,
   });

@@ -337,9 +337,9 @@ describe('for any set of clauses', () => {
   const names = (verdict: ReturnType<typeof evaluateClauses>): string[] =>
     verdict.allowed ? [] : verdict.denied.map((denial) => JSON.stringify(denial)).toSorted();
 
-  test('deny wins: together they deny whatever any one of them denies', () => {
+  test('deny wins: together they deny whatever any one of them denies', async () => {
     // These protocols grant no mandates, so adding one never exempts anybody.
-    fc.assert(
+    await fc.assert(
       fc.property(bindings('x', 'y'), bindings('x', 'y'), movement, (few, more, asked) => {
         expect(names(evaluateClauses([...few, ...more], asked))).toEqual(
           [...names(evaluateClauses(few, asked)), ...names(evaluateClauses(more, asked))].toSorted(),
@@ -348,8 +348,8 @@ describe('for any set of clauses', () => {
     );
   });
 
-  test('neither the order of protocols nor that of clauses matters', () => {
-    fc.assert(
+  test('neither the order of protocols nor that of clauses matters', async () => {
+    await fc.assert(
       fc.property(bindings('p', 'q', 'x'), movement, (protocols, asked) => {
         const turned = protocols.toReversed().map((one) => ({ ...one, clauses: one.clauses.toReversed() }));
         expect(names(evaluateClauses(turned, asked))).toEqual(names(evaluateClauses(protocols, asked)));
@@ -357,8 +357,8 @@ describe('for any set of clauses', () => {
     );
   });
 
-  test('an exception lifts its own clause and no other', () => {
-    fc.assert(
+  test('an exception lifts its own clause and no other', async () => {
+    await fc.assert(
       fc.property(bindings('x', 'y'), movement, clause, (others, asked, one) => {
         if (one.kind !== 'untouchable' && one.kind !== 'certified-keeper') return;
         const excepting: Clause = { ...one, exceptions: [...(one.exceptions ?? []), asked.party] };

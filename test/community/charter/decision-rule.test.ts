@@ -146,8 +146,8 @@ const anyCounts = fc
   });
 
 describe('a valid rule', () => {
-  test('gives the same result as exact rational arithmetic', () => {
-    fc.assert(
+  test('gives the same result as exact rational arithmetic', async () => {
+    await fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) =>
         expect(decideVoteOutcome(rule, counted)).toBe(outcomeByRationals(rule, counted)),
       ),
@@ -155,8 +155,8 @@ describe('a valid rule', () => {
     );
   });
 
-  test('never turns a pass into a failure when a non-voter votes yes', () => {
-    fc.assert(
+  test('never turns a pass into a failure when a non-voter votes yes', async () => {
+    await fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
         fc.pre(counted.yes + counted.no + counted.abstain < counted.roll);
         if (decideVoteOutcome(rule, counted) === 'passed')
@@ -165,8 +165,8 @@ describe('a valid rule', () => {
     );
   });
 
-  test('never passes a proposal with more no than yes', () => {
-    fc.assert(
+  test('never passes a proposal with more no than yes', async () => {
+    await fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
         if (findDecisionRuleFault(rule) === undefined && counted.yes < counted.no)
           expect(decideVoteOutcome(rule, counted)).not.toBe('passed');
@@ -175,8 +175,8 @@ describe('a valid rule', () => {
   });
 });
 
-test('combined with another passes exactly what passes under both', () => {
-  fc.assert(
+test('combined with another passes exactly what passes under both', async () => {
+  await fc.assert(
     fc.property(anyRule, anyRule, anyCounts, (a, b, counted) => {
       const both = decideVoteOutcome(a, counted) === 'passed' && decideVoteOutcome(b, counted) === 'passed';
       expect(decideVoteOutcome(stricterDecisionRule(a, b), counted) === 'passed').toBe(both);

@@ -55,8 +55,8 @@ test('no cleaned copy is made of another format, or of a truncated photo', () =>
     expect(stripPictureMetadata(file)).toBeUndefined();
 });
 
-test('a damaged byte never makes cleaning fail with an error', () => {
-  fc.assert(
+test('a damaged byte never makes cleaning fail with an error', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(JPEG, PNG, WEBP), fc.nat(), fc.nat(255), (file, at, byte) => {
       const damaged = Buffer.from(file);
       damaged[at % file.length] = byte;

@@ -183,10 +183,10 @@ describe('accepting the charter', () => {
       .thenRefused('CharterAlreadyAccepted');
   });
 
-  test('never puts a community in force until every founder has accepted, in any order', () => {
+  test('never puts a community in force until every founder has accepted, in any order', async () => {
     const founders = [ZARA, ILMARI, NOOR];
     const links: Record<string, string> = { [ILMARI]: 'second', [NOOR]: 'third' };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...founders, STRANGER), { maxLength: 12 }), (order) => {
         let past: CharterEvent[] = [founded()];
         for (const actor of order) {

@@ -192,8 +192,8 @@ describe('becoming a member', () => {
 describe('the roll', () => {
   const freezeAt = (position: number, time = msOf(NOON)) => ({ position, time });
 
-  test('is the membership at the exact position of the freeze', () => {
-    fc.assert(
+  test('is the membership at the exact position of the freeze', async () => {
+    await fc.assert(
       fc.property(fc.nat(1_000), fc.nat(1_000), (admission, freeze) => {
         const state = folded(membership, at(admitted(ILMARI), { position: admission + 1 }));
         expect(isOnRoll(state, freezeAt(freeze), {})).toBe(admission + 1 <= freeze);

@@ -1,6 +1,6 @@
 // Offices: who holds a role, for how long, and that nobody is taken away whom the community needs there.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   applyRulesChange,
   CHARTER_STREAM,
@@ -218,7 +218,7 @@ const LATER = '2000-01-20T00:00:00.000Z';
 
 test('no interleaving of resignations, recalls, grants, ends, suspensions and departures on two replicas brings a role below its minimum', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 1, maxLength: 24 }),
       fc.nat(3),
       fc.nat(3),

@@ -594,8 +594,8 @@ describe('the roll', () => {
     expect(isOnRoll(folded(membership, ...anew), { position: 3, time: days(22) }, wait)).toBe(true);
   });
 
-  test('is the same from the view, the log and the membership fold, at any freeze position', () => {
-    fc.assert(
+  test('is the same from the view, the log and the membership fold, at any freeze position', async () => {
+    await fc.assert(
       fc.property(histories, fc.nat(24), fc.nat(20), (past, cut, wait) => {
         const events = recorded<MembershipEvent>(past);
         const upTo = events.slice(0, cut);

@@ -253,9 +253,9 @@ describe('an identity', () => {
     expect(minted([], NEW)).toBe('PersonNotLinked');
   });
 
-  test('proves one person at a time, and each person has one identity', () => {
+  test('proves one person at a time, and each person has one identity', async () => {
     const relinks = fc.array(fc.constantFrom(NEW, OTHER, OREN), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(relinks, (identities) => {
         const own = new Map<string, PersonEvent[]>([[MARA, [linked]]]);
         for (const identity of identities) {

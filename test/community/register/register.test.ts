@@ -184,12 +184,12 @@ describe('an import', () => {
   });
 });
 
-test('a partly entered import stops rolls from being fixed, whatever is decided and in any order', () => {
+test('a partly entered import stops rolls from being fixed, whatever is decided and in any order', async () => {
   const deed = fc.tuple(
     fc.constantFrom('ProposeImport', 'ConfirmImport', 'RejectImport', 'EnterMembers'),
     fc.constantFrom(ZARA, NOOR),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(deed, { maxLength: 40 }), (deeds) => {
       let past: readonly (RegisterEvent | Readmission)[] = [];
       for (const [command, actor] of deeds) {
@@ -376,7 +376,7 @@ describe('the file', () => {
       })
       .filter(({ number, name }) => number + name !== '');
     await fc.assert(
-      fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 12 }), async (people) => {
+      fc.property(fc.array(row, { minLength: 1, maxLength: 12 }), async (people) => {
         const seen = new Set<string>();
         const wrong = people.flatMap(({ number, name }, at) => {
           const isWrong = number === '' || name === '' || seen.has(number);

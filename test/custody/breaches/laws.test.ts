@@ -1,6 +1,6 @@
 // Whatever is entered, in whatever order, the record holds what happened. The test keeps its own diary of rules and sales.
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lotFold, lotStream, materialCustodyView, salesView } from '#custody';
 import { DeclineBreachReport, ReportBreach, WithdrawBreachReport } from '#custody/breaches/breach.commands.ts';
 import { CountPlace } from '#custody/counts/count.commands.ts';
@@ -156,7 +156,7 @@ async function play(town: Yard, steps: readonly Step[]): Promise<Diary> {
 }
 
 test('the books add up, every forbidden sale is marked, no report counts as a refusal, and every refusal checks out', async () => {
-  const law = fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 45 }), async (steps) => {
+  const law = fc.property(fc.array(step, { minLength: 30, maxLength: 45 }), async (steps) => {
     const town = await openYard();
     const { sold, waiting, refused } = await play(town, steps);
 

@@ -40,16 +40,18 @@ const PERIODS = [
 ] as const;
 const KINDS = ['lot', 'heap', 'theirs', 'reweigh', 'strike', 'name', 'source', 'sell', 'return'] as const;
 
-const steps = fc.sample(
-  fc.record({
-    kind: fc.constantFrom('heap', ...KINDS),
-    pick: fc.nat(),
-    who: fc.nat(3),
-    quarters: fc.integer({ min: 1, max: 400 }),
-    source: fc.constantFrom(...Object.keys(SOURCES).filter(Boolean)),
-    arrival: fc.constantFrom(...ARRIVALS),
-  }),
-  { seed: SEED, numRuns: THOROUGH ? 600 : 160, unbiased: true },
+const steps = await fc.sample(
+  fc.noBias(
+    fc.record({
+      kind: fc.constantFrom('heap', ...KINDS),
+      pick: fc.nat(),
+      who: fc.nat(3),
+      quarters: fc.integer({ min: 1, max: 400 }),
+      source: fc.constantFrom(...Object.keys(SOURCES).filter(Boolean)),
+      arrival: fc.constantFrom(...ARRIVALS),
+    }),
+  ),
+  { seed: SEED, numRuns: THOROUGH ? 600 : 160 },
 );
 
 let town: TownWithYard;

@@ -69,7 +69,7 @@ beforeAll(async () => {
   town = await openDealingTown();
   materials = [await town.material('Lead'), await town.material('Zinc')];
   for (const material of materials) await town.lot(material, 5000);
-  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 16, maxLength: 16 }), {
+  const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 16, maxLength: 16 }), {
     seed: SEED,
     numRuns: STEPS,
   });

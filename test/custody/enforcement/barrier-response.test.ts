@@ -63,7 +63,7 @@ test('a repeatedly refused party is shut out of further materials for a time, an
   expect(await asks('pet-flakes')).toBe('asked');
 });
 
-test('an account keeps only the attempts a clause can still count, with the same result as keeping them all', () => {
+test('an account keeps only the attempts a clause can still count, with the same result as keeping them all', async () => {
   const closures = [
     { attempts: 3, within: { minutes: 2 }, lasting: { days: 7 } },
     { attempts: 5, within: { hours: 1 }, lasting: { hours: 2 } },
@@ -73,7 +73,7 @@ test('an account keeps only the attempts a clause can still count, with the same
     title: '',
     clauses: [{ ...closing, closes }],
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.nat({ max: 40 }), { minLength: 1, maxLength: 60 }),
       fc.nat({ max: 20_000 }),

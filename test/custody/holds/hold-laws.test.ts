@@ -47,7 +47,7 @@ async function round(n: number): Promise<void> {
   }
 
   const sample = fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 });
-  const turns = fc.sample(sample, { seed: SEED + n, numRuns: STEPS }).map(([first = 0, ...dice]) => () => {
+  const turns = (await fc.sample(sample, { seed: SEED + n, numRuns: STEPS })).map(([first = 0, ...dice]) => () => {
     follow();
     const own = [...lots.values()].filter((lot) => lot.material === material);
     const { rename: _, source: __, ...random } = randomActs(town, [material], history, own, dice, place);

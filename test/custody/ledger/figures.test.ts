@@ -88,6 +88,8 @@ async function listAll(path: string, who: Somebody = town.mara): Promise<Movemen
   }
 }
 
+const spans = await fc.sample(fc.tuple(fc.noBias(fc.nat(150)), fc.noBias(fc.nat(70))), { seed: SEED, numRuns: 40 });
+
 describe('in a random history', () => {
   const history: Recorded[] = [];
   const lots = new Map<string, HeldLot>();
@@ -99,9 +101,10 @@ describe('in a random history', () => {
     );
   const periods: Period[] = [
     { from: '2147-01-01', to: '2147-12-31' },
-    ...fc
-      .sample(fc.tuple(fc.noBias(fc.nat(150)), fc.noBias(fc.nat(70))), { seed: SEED, numRuns: 40 })
-      .map(([start, length]) => ({ from: addDays('2147-02-01', start), to: addDays('2147-02-01', start + length) })),
+    ...spans.map(([start, length]) => ({
+      from: addDays('2147-02-01', start),
+      to: addDays('2147-02-01', start + length),
+    })),
   ];
 
   function follow(): void {
@@ -134,7 +137,7 @@ describe('in a random history', () => {
   beforeAll(async () => {
     const materials = [await town.material('Silk'), await town.material('Glass')];
     await town.lot(materials[0]!, 1000, { custodian: town.loom });
-    const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
+    const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 42, maxLength: 42 }), {
       seed: SEED,
       numRuns: 600,
     });

@@ -1,6 +1,6 @@
 // The arithmetic of the trace, and the check that the books add up.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkCustody, ledgerView } from '#custody/ledger';
 import { listLedgerAccounts } from '#custody/ledger/ledger.queries.ts';
 import { traceLot, type TraceSide } from '#custody/ledger/trace.ts';
@@ -124,7 +124,7 @@ describe('the trace', () => {
       minLength: 15,
     });
     await fc.assert(
-      fc.asyncProperty(acts, async (steps) => {
+      fc.property(acts, async (steps) => {
         const history = halved();
         const lots = ['heap', 'part'];
         for (const [n, [act, a, b]] of steps.entries()) {

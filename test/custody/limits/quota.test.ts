@@ -316,7 +316,7 @@ describe('with concurrent commands on two services', () => {
 
   test.each([false, true])('no window ever has more than the quota (appends can be void: %s)', async (voids) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(act, { minLength: 4, maxLength: 14 }), async (acts) => {
+      fc.property(fc.array(act, { minLength: 4, maxLength: 14 }), async (acts) => {
         town = await InMemoryTown.found({ voids });
         const other = town.replica();
         await town.party('museum', 'external');

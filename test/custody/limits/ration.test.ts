@@ -250,7 +250,7 @@ test('whatever is accepted at once, no window holds more than the ration, and th
     amounts: fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 3 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(round, { maxLength: 6 }), async (rounds) => {
+    fc.property(fc.array(round, { maxLength: 6 }), async (rounds) => {
       await found();
       await town.enact('rations', ration());
       const got: { day: number; amount: number }[] = [];

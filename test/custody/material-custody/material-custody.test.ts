@@ -369,7 +369,7 @@ describe('for any history', () => {
 
   test('the view matches a simple model at every moment, and only intake changes the total', async () => {
     await fc.assert(
-      fc.asyncProperty(History.acts, async (acts) => {
+      fc.property(History.acts, async (acts) => {
         const history = await History.play(acts);
         const { town, moments } = history;
         const view = onDisk(materialCustodyView, town.log, catalogue);

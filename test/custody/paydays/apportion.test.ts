@@ -1,6 +1,6 @@
 // Money is divided to its smallest unit.
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { apportion, fromCents, toCents } from '#custody/paydays/apportion.ts';
 import { SEED } from '../../support/seed.ts';
 
@@ -17,7 +17,7 @@ test.each([
   expect(Array.from(cents.values(), (share) => fromCents(share, currency))).toEqual(shares);
 });
 
-test('shares add up to the amount, and none is off by a whole cent, however many members there are', () => {
+test('shares add up to the amount, and none is off by a whole cent, however many members there are', async () => {
   const manyWeights = fc.array(fc.integer({ min: 1, max: 1e9 }), { minLength: 1, maxLength: 600, size: 'max' });
   const law = fc.property(fc.bigInt({ min: 1n, max: 10n ** 20n }), manyWeights, (cents, grams) => {
     const shares = [...apportion(cents, named(grams.map((one) => one / 1000))).values()];
@@ -26,5 +26,5 @@ test('shares add up to the amount, and none is off by a whole cent, however many
     const errors = shares.map((share, n) => share * whole - cents * BigInt(grams[n]!));
     expect(errors.filter((error) => error >= whole || error <= -whole)).toEqual([]);
   });
-  fc.assert(law, { seed: SEED, numRuns: 100 });
+  await fc.assert(law, { seed: SEED, numRuns: 100 });
 });

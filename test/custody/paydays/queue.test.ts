@@ -1,6 +1,6 @@
 // What waits to be sold, even if the books were short for a while.
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { NOBODY, Queue, totalOf, type Portion } from '#custody/paydays/queue.ts';
 import { SEED } from '../../support/seed.ts';
 
@@ -16,7 +16,7 @@ test('a sale that finds too little takes the rest from the next loads, however m
   ]);
 });
 
-test('in whatever order loads, sales, losses and finds come, what waits is the stock', () => {
+test('in whatever order loads, sales, losses and finds come, what waits is the stock', async () => {
   const step = fc.tuple(fc.constantFrom('load', 'sale', 'loss', 'find'), fc.integer({ min: 1, max: 100 }), fc.nat(3));
   const law = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
     const queue = new Queue();
@@ -31,5 +31,5 @@ test('in whatever order loads, sales, losses and finds come, what waits is the s
     }
     expect(totalOf(queue.close('2147-04-01'))).toBeCloseTo(Math.max(0, stock), 4);
   });
-  fc.assert(law, { seed: SEED, numRuns: 300 });
+  await fc.assert(law, { seed: SEED, numRuns: 300 });
 });

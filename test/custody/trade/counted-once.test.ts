@@ -1,6 +1,6 @@
 // A load counts once: after a return, after a cancellation that a count has overtaken, and against a quota.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Dashboard } from '#chronicle/dashboards';
 import type { SaleShown } from '#custody/trade/sales.queries.ts';
 import { browserOf } from '../../support/plain-browser.ts';
@@ -73,6 +73,11 @@ describe('a return', () => {
   });
 });
 
+const cases = await fc.sample(fc.noBias(fc.tuple(fc.integer({ min: 1, max: 499 }), fc.integer({ min: 1, max: 600 }))), {
+  seed: SEED,
+  numRuns: 6,
+});
+
 describe('a count stands when an earlier sale is cancelled', () => {
   async function counts(lot: string, amount: number) {
     await town.passes({ hours: 1 });
@@ -91,12 +96,6 @@ describe('a count stands when an earlier sale is cancelled', () => {
       303,
     );
   }
-
-  const cases = fc.sample(fc.tuple(fc.integer({ min: 1, max: 499 }), fc.integer({ min: 1, max: 600 })), {
-    seed: SEED,
-    numRuns: 6,
-    unbiased: true,
-  });
 
   test.each([[200, 500], [200, 300], [200, 305], [200, 290], ...cases])(
     'of 500 kg, with %i sold and %i counted, and also when it is entered again',

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Decimal } from 'decimal.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { roundProduct } from '#custody/trade/money.ts';
 import { sumMoney, valueAt } from '#custody/trade/price.ts';
 import { SEED } from '../../support/seed.ts';
@@ -22,12 +22,12 @@ test('different currencies are never added', () => {
   expect(sumMoney([real, euro, null, real])).toEqual([{ ...real, amount: '2.20' }, euro]);
 });
 
-test('rounding agrees with a decimal library', () => {
+test('rounding agrees with a decimal library', async () => {
   const Exact = Decimal.clone({ precision: 100 });
   const decimal = fc
     .tuple(fc.integer({ min: 1 }), fc.nat(6))
     .map(([n, places]) => new Exact(n).div(10 ** places).toFixed());
-  fc.assert(
+  await fc.assert(
     fc.property(decimal, decimal, decimal, fc.nat(4), (a, b, c, places) => {
       expect(roundProduct([a, b], places, c)).toBe(new Exact(a).times(b).div(c).toFixed(places, Decimal.ROUND_HALF_UP));
     }),

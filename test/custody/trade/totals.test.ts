@@ -1,6 +1,6 @@
 // In a random history with mistakes, the tables of sales equal a plain list of the lines, at every moment.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Dashboard } from '#chronicle/dashboards';
 import type { SaleLine } from '#custody';
 import type { SaleShown } from '#custody/trade/sales.queries.ts';
@@ -45,15 +45,17 @@ const TIMES = [
 const SALES = ['sell', 'accept', 'member', 'decline', 'facility'] as const;
 const KINDS = [...SALES, 'weigh', 'agree', 'price', 'intake', 'return', 'cancel', 'again', 'mend'] as const;
 
-const steps = fc.sample(
-  fc.record({
-    kind: fc.constantFrom('sell', 'sell', 'weigh', 'intake', 'cancel', ...KINDS),
-    pick: fc.nat(),
-    amount: fc.integer({ min: 200, max: 399 }).map((quarters) => quarters / 4),
-    prices: fc.array(fc.constantFrom(...PRICES), { minLength: 1, maxLength: 3 }),
-    time: fc.constantFrom(...TIMES),
-  }),
-  { seed: SEED, numRuns: THOROUGH ? 480 : 160, unbiased: true },
+const steps = await fc.sample(
+  fc.noBias(
+    fc.record({
+      kind: fc.constantFrom('sell', 'sell', 'weigh', 'intake', 'cancel', ...KINDS),
+      pick: fc.nat(),
+      amount: fc.integer({ min: 200, max: 399 }).map((quarters) => quarters / 4),
+      prices: fc.array(fc.constantFrom(...PRICES), { minLength: 1, maxLength: 3 }),
+      time: fc.constantFrom(...TIMES),
+    }),
+  ),
+  { seed: SEED, numRuns: THOROUGH ? 480 : 160 },
 );
 type Step = (typeof steps)[number];
 

@@ -1,6 +1,6 @@
 // Random histories of refusals and reports, around midnights and clock changes, against a plain count of the same events.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FOUNDING_RULES, PUBLIC } from '#community';
 import {
   countBlockedOffers,
@@ -101,7 +101,7 @@ beforeAll(async () => {
     const data = { party, name: party, kind: party === 'works' ? 'facility' : 'external' };
     await append(log, party, { type: 'PartyRegistered', data });
   }
-  const acts = fc.sample(anyAct, { seed: SEED, numRuns: 600 }).toSorted((a, b) => a.time - b.time);
+  const acts = (await fc.sample(anyAct, { seed: SEED, numRuns: 600 })).toSorted((a, b) => a.time - b.time);
   // The earliest time that a report may give.
   acts.push({ ...(acts.at(-1) as Act), kind: 'report', told: msOf('0000-01-01T00:00:00.000Z') });
   for (const [n, act] of acts.entries()) {
@@ -169,8 +169,8 @@ const spellOut = (counts: readonly (Omit<RefusalCount, 'count'> & { readonly cou
     .toSorted();
 
 describe('in any period, as of any moment', () => {
-  test('every step counts what happened on its days, so the steps add up to the period', () => {
-    fc.assert(
+  test('every step counts what happened on its days, so the steps add up to the period', async () => {
+    await fc.assert(
       fc.property(anyPeriod, fc.constantFrom(...STEPS), anyShare, (period, step, share) => {
         const asOf = positionAt(share);
         for (const steps of [[period], divideIntoSteps(period, step)]) {
@@ -192,7 +192,7 @@ describe('in any period, as of any moment', () => {
     );
   });
 
-  test('refusals are listed and counted alike under any filters, and a party sees only its own requests', () => {
+  test('refusals are listed and counted alike under any filters, and a party sees only its own requests', async () => {
     const anyFilter = fc.record({
       period: anyOpenPeriod,
       protocol: maybe(...RULES),
@@ -200,7 +200,7 @@ describe('in any period, as of any moment', () => {
       material: maybe(...MATERIALS),
       outsiders: maybe(true as const),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anyFilter, anyShare, fc.integer({ min: 1, max: 30 }), (filter, share, limit) => {
         const { period, protocol, party, material, outsiders } = filter;
         const tables = defence.tables(positionAt(share));
@@ -226,8 +226,8 @@ describe('in any period, as of any moment', () => {
     );
   });
 
-  test('reports are listed and counted alike, and a facility sees only the sabotage that is about it', () => {
-    fc.assert(
+  test('reports are listed and counted alike, and a facility sees only the sabotage that is about it', async () => {
+    await fc.assert(
       fc.property(anyOpenPeriod, anyShare, fc.integer({ min: 1, max: 30 }), (period, share, limit) => {
         const asOf = positionAt(share);
         const tables = defence.tables(asOf);

@@ -2,7 +2,7 @@
 // order. The laws are checked against the log alone.
 import { randomUUID } from 'node:crypto';
 import { afterAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { after, msOf, SimulatedClock } from '#kernel';
 import { SEED } from '../../support/seed.ts';
 import { startTestService } from '../../support/service.ts';
@@ -54,7 +54,7 @@ async function play() {
     sites.push(await town.makes(town.zara, 'POST /places', { name: `Site ${n}`, party: town.community }));
   const latest: string[] = [];
   const misplaced: { id: string; minute: number }[] = [];
-  const [script = []] = fc.sample(acts, { seed: SEED, numRuns: 1, unbiased: true });
+  const [script = []] = await fc.sample(fc.noBias(acts), { seed: SEED, numRuns: 1 });
   for (let minute = 0; minute <= LAST_MINUTE + 35; minute += 1) {
     await service.passTime(after(start, { minutes: minute }));
     if (minute % 47 === 46) {

@@ -197,13 +197,13 @@ describe('corroboration', () => {
     expect(town.events('SabotageConfirmed')).toMatchObject([{ data: { sabotage, k: 2 } }]);
   });
 
-  test('in any order confirms a report with exactly the required number of distinct members, never the reporter', () => {
+  test('in any order confirms a report with exactly the required number of distinct members, never the reporter', async () => {
     const people = ['zara', 'oren', 'iva', 'mo', 'tess'];
     const standing = folded(membership, {
       type: 'MemberAdmitted',
       data: { person: 'x', roles: ['member'], as: 'admitted' },
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }),
         fc.array(fc.constantFrom(...people), { maxLength: 12 }),

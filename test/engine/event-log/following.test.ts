@@ -1,6 +1,6 @@
 // Numbering followed events: which are void, and that every replica finds the same however the events reach it.
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { LogDiverged, openLogReader, type Guard, type StoredEvent } from '#event-log';
@@ -112,8 +112,8 @@ function voidByRule(events: readonly FollowedEvent[], ownIds: (event: FollowedEv
 }
 
 describe('numbering', () => {
-  test('copies fed the same events in different batches, repeatedly and across restarts, have equal rows and chains', () => {
-    fc.assert(
+  test('copies fed the same events in different batches, repeatedly and across restarts, have equal rows and chains', async () => {
+    await fc.assert(
       fc.property(
         fc.array(append, { maxLength: 30 }),
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 }),
@@ -127,8 +127,8 @@ describe('numbering', () => {
     );
   });
 
-  test('an event is void exactly where the rule says', () => {
-    fc.assert(
+  test('an event is void exactly where the rule says', async () => {
+    await fc.assert(
       fc.property(fc.array(append, { maxLength: 30 }), (appends) => {
         const source = sourceOf(appends);
         const unforged = sourceOf(appends.map((one) => ({ ...one, forged: false })));

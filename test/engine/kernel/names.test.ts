@@ -1,6 +1,6 @@
 // How names are compared.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isLongerOrShorterForm, isSameName, isSpelledAlike, nameKeyOf, tellApart } from '#engine/kernel/names';
 
 describe('two names', () => {
@@ -46,9 +46,9 @@ describe('two names', () => {
     expect(isLongerOrShorterForm('Sucatas Oliveira', 'Sucatas Limão')).toBe(false);
   });
 
-  test('compare alike in both directions, and a name’s key is that name', () => {
+  test('compare alike in both directions, and a name’s key is that name', async () => {
     const name = fc.string({ unit: fc.constantFrom(...'aAãbBéE1 -.*'), minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(name, name, (one, other) => {
         expect(isSpelledAlike(one, other)).toBe(isSpelledAlike(other, one));
         expect(isSameName(one, nameKeyOf(one))).toBe(true);

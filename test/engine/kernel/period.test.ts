@@ -18,9 +18,9 @@ test('a week begins on Monday, and the last quarter of a February is in the year
   expect(lastTwelveMonths('2028-02-29')).toEqual({ from: '2027-03-01', to: '2028-02-29' });
 });
 
-test('the steps of a period cover each of its days once, and only the first and the last are cut', () => {
+test('the steps of a period cover each of its days once, and only the first and the last are cut', async () => {
   const days = fc.nat(3000);
-  fc.assert(
+  await fc.assert(
     fc.property(days, days, fc.constantFrom(...STEPS), (start, length, step) => {
       const period = { from: addDays('2096-01-01', start), to: addDays('2096-01-01', start + (length % 800)) };
       const steps = divideIntoSteps(period, step);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { add, compare, convert, quantity, subtract, UNITS, dimensionOf, type Unit } from '#kernel';
 
 const amounts = fc
@@ -24,16 +24,16 @@ describe('a quantity', () => {
     expect(() => quantity('1', 'toString')).toThrow(expect.objectContaining({ name: 'InvalidQuantity' }));
   });
 
-  test('converts exactly, there and back', () => {
-    fc.assert(
+  test('converts exactly, there and back', async () => {
+    await fc.assert(
       fc.property(masses, fc.constantFrom<Unit>('KGM', 'TNE', 'GRM'), (q, unit) => {
         expect(convert(convert(q, unit), q.unit)).toEqual(q);
       }),
     );
   });
 
-  test('adds and subtracts exactly, whatever the units', () => {
-    fc.assert(
+  test('adds and subtracts exactly, whatever the units', async () => {
+    await fc.assert(
       fc.property(masses, masses, (a, b) => {
         expect(subtract(add(a, b), b)).toEqual(a);
         expect(compare(add(a, b), add(b, a))).toBe(0);

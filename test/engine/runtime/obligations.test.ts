@@ -1,6 +1,6 @@
 // Obligations: what is owed is carried out when it is due, in due order and once, whatever happens to the service.
 import { afterEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { EventLog } from '#event-log';
 import { instantOf, msOf, SimulatedClock, RunningClock, systemClock, type Clock } from '#kernel';
 import {
@@ -344,7 +344,7 @@ describe('whatever happens', () => {
 
   test('exactly the polls that are due are closed and counted once, despite kills, restarts, two replicas and lost replies', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.boolean(),
         fc.array(step, { maxLength: 25 }),
         fc.array(fc.constantFrom<Fault>('ok', 'ok', 'lost-reply', 'lost-request', 'down'), { maxLength: 10 }),

@@ -1,6 +1,6 @@
 // The races of the map: what is acknowledged holds at its place in the order, however commands interleave and replies get lost.
 import { afterEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { EventLog, StoredEvent } from '#event-log';
 import { toRecordedEvent, type ExecutorObserver } from '#runtime';
 import { faultyLog, replaced, type Fault } from '../../support/faulty-log.ts';
@@ -43,7 +43,7 @@ async function fresh(openLog: () => Promise<EventLog>): Promise<EventLog> {
 describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
   test('an acknowledged ballot precedes the closing of the polls, and one that came later was refused', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(6), { minLength: 1, maxLength: 30 }), fc.nat(8), async (starts, closing) => {
+      fc.property(fc.array(fc.nat(6), { minLength: 1, maxLength: 30 }), fc.nat(8), async (starts, closing) => {
         const log = await fresh(openLog);
         const replicas = [executorOver(log), executorOver(log)] as const;
         await as(replicas[0], 'steward')(OpenPoll, { poll: 'p', closesAt: past });
@@ -70,7 +70,7 @@ describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
 
   test('nothing is allowed or recorded as refused under a bylaw that is not in force at its position', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.record({ after: fc.nat(4), replica: fc.nat(1), parcel: fc.nat(3) }), { maxLength: 24 }),
         async (handovers) => {
           const log = await fresh(openLog);
@@ -132,7 +132,7 @@ describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
       kind: fc.constantFrom('note', 'vote', 'handover'),
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fault, { maxLength: 40 }),
         fc.array(sent, { minLength: 1, maxLength: 12 }),
         async (faults, storm) => {

@@ -47,7 +47,7 @@ const told = async (executor: CommandExecutor, submission: Submission) => {
 
 test('a dry run predicts the command’s real result after any history, and appends nothing', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(asked, { maxLength: 12 }), async (history) => {
+    fc.property(fc.array(asked, { maxLength: 12 }), async (history) => {
       const log = new MemoryLog();
       const executor = executorOver(log);
       for (const { command: one, actor, key } of history) {

@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SimulatedClock } from '#kernel';
 import { KeyFileDamaged, KeyMissing, openSecretsDirectory, SealBroken, SecretsMissing } from '#runtime';
 
@@ -29,9 +29,9 @@ const files = () => readdirSync(directory, { recursive: true, encoding: 'utf8' }
 const keyFile = (person: string) => join(directory, files().find((file) => file.endsWith(`${person}.key`)) ?? '');
 
 describe('an encrypted text', () => {
-  test('decrypts to the original, whatever it says', () => {
+  test('decrypts to the original, whatever it says', async () => {
     const secrets = open();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const sealed = secrets.seal('zara', text);
         expect(secrets.open(sealed)).toBe(text);

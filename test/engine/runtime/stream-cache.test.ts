@@ -1,6 +1,6 @@
 // The stream cache: a fold from memory is the fold of the log, within its bytes, shared folds and void events included.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { derivedId, type Event, type Fold, type Recorded } from '#kernel';
 import { StreamCache } from '#runtime';
 import { MemoryLog } from '../../support/memory-log.ts';
@@ -39,41 +39,37 @@ describe('a stream loaded through the cache', () => {
       text: fc.string({ maxLength: 300 }),
     });
     await fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(600, 3_000, 10_000_000),
-        fc.array(step, { maxLength: 60 }),
-        async (limit, steps) => {
-          const log = new MemoryLog({ voids: true });
-          const cache = new StreamCache(log, catalogue, limit);
-          for (const { do: what, stream, fold, text } of steps) {
-            if (what === 'pin' || what === 'void') {
-              await pin(log, stream, text, what === 'void');
-              continue;
-            }
-            const events = log.readStream(stream);
-            const inEffect = events.filter((event) => !event.void);
-            const {
-              state,
-              revision,
-              inEffect: effective,
-              position,
-            } = fold === 'texts'
-              ? cache.load(texts, stream, what === 'load')
-              : cache.load(last, stream, what === 'load', 'keep');
-            const expected =
-              fold === 'texts'
-                ? inEffect.map(({ data }) => (data as { text: string }).text)
-                : (inEffect.at(-1)?.position ?? 0);
-            expect({ state, revision, effective, position }).toEqual({
-              state: expected,
-              revision: events.at(-1)?.revision ?? 'none',
-              effective: inEffect.at(-1)?.revision ?? 'none',
-              position: inEffect.at(-1)?.position ?? 0,
-            });
-            expect(cache.size).toBeLessThanOrEqual(limit);
+      fc.property(fc.constantFrom(600, 3_000, 10_000_000), fc.array(step, { maxLength: 60 }), async (limit, steps) => {
+        const log = new MemoryLog({ voids: true });
+        const cache = new StreamCache(log, catalogue, limit);
+        for (const { do: what, stream, fold, text } of steps) {
+          if (what === 'pin' || what === 'void') {
+            await pin(log, stream, text, what === 'void');
+            continue;
           }
-        },
-      ),
+          const events = log.readStream(stream);
+          const inEffect = events.filter((event) => !event.void);
+          const {
+            state,
+            revision,
+            inEffect: effective,
+            position,
+          } = fold === 'texts'
+            ? cache.load(texts, stream, what === 'load')
+            : cache.load(last, stream, what === 'load', 'keep');
+          const expected =
+            fold === 'texts'
+              ? inEffect.map(({ data }) => (data as { text: string }).text)
+              : (inEffect.at(-1)?.position ?? 0);
+          expect({ state, revision, effective, position }).toEqual({
+            state: expected,
+            revision: events.at(-1)?.revision ?? 'none',
+            effective: inEffect.at(-1)?.revision ?? 'none',
+            position: inEffect.at(-1)?.position ?? 0,
+          });
+          expect(cache.size).toBeLessThanOrEqual(limit);
+        }
+      }),
       { numRuns: 80 },
     );
   });

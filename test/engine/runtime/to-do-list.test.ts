@@ -1,16 +1,16 @@
 // The to-do list gives what is owed in due order, whatever is opened, discharged and put aside in between.
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { instantOf } from '#kernel';
 import { ToDoList, type ToDo } from '#engine/runtime/to-do-list.ts';
 
-test('the next item is always the earliest due among those that are open and not set aside', () => {
+test('the next item is always the earliest due among those that are open and not set aside', async () => {
   const step = fc.record({
     do: fc.constantFrom('open', 'open', 'discharge', 'aside', 'take up'),
     key: fc.nat(12),
     due: fc.nat(5),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const list = new ToDoList();
       const model = new Map<string, ToDo>();

@@ -47,10 +47,10 @@ const ALLOWANCES = [
 const TO_ANOTHER = { ...SALE, party: 'another', takings: {}, allotted: { ...SALE.allotted!, to: 'another' } };
 
 describe('a council’s clause', () => {
-  test.each(Object.entries(OBSTRUCTIONS))('of the kind %s yields to whatever the members allow', (_, clause) => {
+  test.each(Object.entries(OBSTRUCTIONS))('of the kind %s yields to whatever the members allow', async (_, clause) => {
     const ours = protocolOf('council', clause, ['copper'], true);
     expect(evaluateClauses([ours], SALE).allowed).toBe(false);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...ALLOWANCES), fc.boolean(), (allowance, cameFirst) => {
         const both = [protocolOf('members', allowance, ['copper']), ours];
         const protocols = cameFirst ? both : both.toReversed();

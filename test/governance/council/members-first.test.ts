@@ -267,7 +267,7 @@ const OBSTRUCTING: Step[] = [
 test('what the members forbid stays forbidden, what they allow stays allowed, and only they end either', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 30, maxLength: 30 }), (steps) => play(steps, seen)),
+    fc.property(fc.array(step, { minLength: 30, maxLength: 30 }), (steps) => play(steps, seen)),
     { numRuns: THOROUGH ? 8 : 3, examples: [[EVASIONS], [OBSTRUCTING]], endOnFailure: true },
   );
   const sales = ['sale forbidden', 'sale allowed', 'sale refused', 'pieces forbidden', 'pieces allowed'];
@@ -280,7 +280,7 @@ test('what the members forbid stays forbidden, what they allow stays allowed, an
 test('a record counts only with a majority’s own confirmations, and one steward alone adds no voter', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(evening, { minLength: 12, maxLength: 12 }), (evenings) => playEvenings(evenings, seen)),
+    fc.property(fc.array(evening, { minLength: 12, maxLength: 12 }), (evenings) => playEvenings(evenings, seen)),
     { numRuns: THOROUGH ? 8 : 3, examples: [[FORGERIES]], endOnFailure: true },
   );
   const refused = ['CouncilHasChanged', 'NoPowersThen', 'two were too few', 'vouching NotForCouncil'];

@@ -420,8 +420,8 @@ describe('enactment', () => {
     conclude(rival).thenRefused('NotYetDue');
   });
 
-  test('of rival proposals succeeds for exactly one of them, in any order', () => {
-    fc.assert(
+  test('of rival proposals succeeds for exactly one of them, in any order', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 1 }), (order) => {
         let past: CharterEvent[] = inForce;
         for (const id of order) {

@@ -37,7 +37,7 @@ const plainly = (deeds: readonly Deed[]) => {
 
 test('the tally as of any position matches the ballots up to there, from the log and from the view', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(deed, { maxLength: 20 }), async (deeds) => {
+    fc.property(fc.array(deed, { maxLength: 20 }), async (deeds) => {
       const log = await logOf(...told(deeds));
       const begun = log.head().position - deeds.length;
       const view = new RememberedView(
@@ -59,20 +59,24 @@ test('the tally as of any position matches the ballots up to there, from the log
 
 test('the tally does not depend on the order of voters, as long as each voter’s own ballots keep their order', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(deed, { maxLength: 20 }), fc.infiniteStream(fc.nat(4)), async (deeds, turns) => {
-      const left = [...Map.groupBy(deeds, ([voter]) => voter).values()];
-      const mixed: Deed[] = [];
-      for (const turn of turns) {
-        if (mixed.length === deeds.length) break;
-        mixed.push(...(left[turn % left.length]?.splice(0, 1) ?? []));
-      }
-      const logs = await Promise.all([deeds, mixed].map((each) => logOf(...told(each))));
-      const [one, other] = logs.map((log) =>
-        ballotCountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P }),
-      );
-      expect(other).toEqual(one);
-      for (const log of logs) await log.shutdown();
-    }),
+    fc.property(
+      fc.array(deed, { maxLength: 20 }),
+      fc.iterator(fc.nat(4), { minLength: Infinity }),
+      async (deeds, turns) => {
+        const left = [...Map.groupBy(deeds, ([voter]) => voter).values()];
+        const mixed: Deed[] = [];
+        for (const turn of turns) {
+          if (mixed.length === deeds.length) break;
+          mixed.push(...(left[turn % left.length]?.splice(0, 1) ?? []));
+        }
+        const logs = await Promise.all([deeds, mixed].map((each) => logOf(...told(each))));
+        const [one, other] = logs.map((log) =>
+          ballotCountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P }),
+        );
+        expect(other).toEqual(one);
+        for (const log of logs) await log.shutdown();
+      },
+    ),
     { numRuns: 60 },
   );
 });

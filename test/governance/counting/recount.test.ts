@@ -97,7 +97,7 @@ test('agrees with an honest certificate, counting only this proposal’s ballots
     fc.constantFrom('yes' as const, 'no' as const, 'abstain' as const, 'withdraw' as const),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(deed, { maxLength: 20 }), fc.array(deed, { maxLength: 3 }), async (deeds, late) => {
+    fc.property(fc.array(deed, { maxLength: 20 }), fc.array(deed, { maxLength: 3 }), async (deeds, late) => {
       const { pollsClosedAt, counts } = await voted(6, deeds, late);
       await certify(pollsClosedAt, counts, 6);
       expect(await recounted()).toMatchObject({

@@ -235,8 +235,8 @@ describe('carrying delegated votes', () => {
       (edges[Number(person)] ?? null) === null ? undefined : String(edges[Number(person)]),
   });
 
-  test('ballots, carried votes and absentees add up to the roll, in any order', () => {
-    fc.assert(
+  test('ballots, carried votes and absentees add up to the roll, in any order', async () => {
+    await fc.assert(
       fc.property(world, ({ order, ...drawn }) => {
         const forwards = made(
           drawn,

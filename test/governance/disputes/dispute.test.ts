@@ -589,8 +589,8 @@ describe('an arbiter whose office ends before the ruling', () => {
 });
 
 describe('the draw', () => {
-  test('does not depend on the order of candidates, picks nobody twice, and picks all if there are too few', () => {
-    fc.assert(
+  test('does not depend on the order of candidates, picks nobody twice, and picks all if there are too few', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.uniqueArray(fc.uuid(), { maxLength: 12 }),
@@ -1053,8 +1053,8 @@ describe('the margin of a vote', () => {
     .tuple(rule, fc.nat(4), fc.nat(4), fc.nat(3), fc.nat(4))
     .filter(([, yes, no, abstain, none]) => yes + no + abstain + none > 0);
 
-  test('matches a brute-force search over every change to that many ballots', () => {
-    fc.assert(
+  test('matches a brute-force search over every change to that many ballots', async () => {
+    await fc.assert(
       fc.property(votes, fc.integer({ min: 1, max: 6 }), ([of, yes, no, abstain, none], affected) => {
         const roll = yes + no + abstain + none;
         const outcome = decideVoteOutcome(of, { yes, no, abstain, roll });
@@ -1089,8 +1089,8 @@ describe('the margin of a vote', () => {
     ]).toEqual([true, 3, 9]);
   });
 
-  test('has a minimum number of ballots, below which the outcome cannot change', () => {
-    fc.assert(
+  test('has a minimum number of ballots, below which the outcome cannot change', async () => {
+    await fc.assert(
       fc.property(votes, ([of, yes, no, abstain, none]) => {
         const counts = { yes, no, abstain, roll: yes + no + abstain + none };
         const counted: Judgement = { ...counts, rule: of, outcome: decideVoteOutcome(of, counts) };
@@ -1130,9 +1130,9 @@ describe('the margin of an election', () => {
     ['ranked', ranking, 'a>status-quo'],
   ] as const)(
     'by %s: if it is reported as safe, no change to that many ballots elects another option',
-    (method, choice, usual) => {
+    async (method, choice, usual) => {
       let held = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.oneof({ weight: 5, arbitrary: fc.constant(usual) }, choice), {
             minLength: 12,

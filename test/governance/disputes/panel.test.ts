@@ -22,9 +22,9 @@ const drawnEvent = (seed: string, draw: ReturnType<typeof drawPanel>): CaseEvent
   data: { ...of, seed, ...draw },
 });
 
-test('if an arbiter can judge, naming people never shrinks the panel: it is filled from arbiters, then stewards, then members, and anybody can verify it', () => {
+test('if an arbiter can judge, naming people never shrinks the panel: it is filled from arbiters, then stewards, then members, and anybody can verify it', async () => {
   const officers = fc.subarray([...people('arbiter', 3), ...people('steward', 3)], { maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.nat(6), fc.nat(6), fc.constantFrom(1, 3, 5), officers, (seed, a, s, size, named) => {
       fc.pre(people('arbiter', a).some((one) => !named.includes(one)));
       const town = townOf(a, s, 2);
@@ -49,8 +49,8 @@ describe('in a community of 3 to 30 without arbiters', () => {
     .map((all) => all.map((one, n) => ({ ...one, id: `p${n}` })));
   const HAPPENED_AT = 10;
 
-  test('the panel is as large as the uninvolved allow, has nobody involved, and puts a steward’s colleagues last', () => {
-    fc.assert(
+  test('the panel is as large as the uninvolved allow, has nobody involved, and puts a steward’s colleagues last', async () => {
+    await fc.assert(
       fc.property(community, fc.constantFrom(1, 3, 5, 15), fc.string(), (all, size, seed) => {
         const idsOf = (wanted: (one: (typeof all)[number]) => boolean) => all.filter(wanted).map(({ id }) => id);
         const stewards = idsOf((one) => one.isSteward);

@@ -73,9 +73,9 @@ const LIFTED_FOR_A_TIME: Step[] = [
   { measure: rally, emergency: false, ago: 0, deed: 1, days: 15 },
 ];
 
-test('no sequence of charter changes crashes a view, and views agree with the charter on which texts are outdated', () => {
+test('no sequence of charter changes crashes a view, and views agree with the charter on which texts are outdated', async () => {
   const types = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 14 }), (steps) => {
       const events: Recorded<CharterEvent>[] = recorded([...inForce]);
       let state: Charter = folded(charter, ...inForce);

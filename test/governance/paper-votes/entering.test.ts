@@ -1,6 +1,6 @@
 // Two stewards enter the ballot of a member who has no sign-in.
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isCloseResult } from '#governance/counting/margin.ts';
 import { enteringDecider } from '#governance/paper-votes/entering.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
@@ -118,10 +118,10 @@ test('a choice must be on the ballot, and be confirmed before the deadline', () 
   waiting.when(...enters(NOOR, 'yes', CLOSES)).thenRefused('VotingNotOpen');
 });
 
-test('whatever stewards enter, a ballot names two different ones, who both last gave its choice', () => {
+test('whatever stewards enter, a ballot names two different ones, who both last gave its choice', async () => {
   const acts = fc.array(fc.tuple(fc.constantFrom(ZARA, NOOR, ILMARI), fc.constantFrom('yes', 'no')), { maxLength: 12 });
   let casts = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(acts, (entries) => {
       const events: (EntryEvent | BallotEvent)[] = [];
       const lastSaid = new Map<string, string>();

@@ -194,12 +194,12 @@ describe('a mark', () => {
 
 type Deed = readonly ['cast' | 'withdraw' | 'mark' | 'strike', string];
 
-test('whatever voter and officers do, in whatever order, a person has one vote at the most', () => {
+test('whatever voter and officers do, in whatever order, a person has one vote at the most', async () => {
   const deed: fc.Arbitrary<Deed> = fc.tuple(
     fc.constantFrom('cast', 'withdraw', 'mark', 'strike'),
     fc.constantFrom(ASTA, BELA, 'yes', 'no'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(deed, { maxLength: 30 }), (deeds) => {
       // All of it is on one stream, so that each is decided on everything before it.
       let past: readonly Past<BallotEvent | MarkEvent>[] = [];

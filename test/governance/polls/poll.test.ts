@@ -1,6 +1,6 @@
 // The rules of polls: who opens, answers and closes one, and what its totals say.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { PollEvent, PollReplied } from '#governance/polls/poll.events.ts';
 import { pollExpiryProcess } from '#governance/polls/poll.process.ts';
 import { pollDecider, pollExpiryDecider, pollFold, pollReplyDecider } from '#governance/polls/poll.ts';
@@ -113,9 +113,9 @@ describe('closing', () => {
   });
 });
 
-test('the totals are those of each member’s latest reply, however often people change their minds', () => {
+test('the totals are those of each member’s latest reply, however often people change their minds', async () => {
   const reply = fc.tuple(fc.constantFrom(ILMARI, NOOR, ZARA), fc.subarray([0, 1, 2]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(reply, { maxLength: 20 }), (replies) => {
       const latest = [...new Map(replies).values()];
       const ticks = SOUPS.map((_, i) => latest.filter((ticked) => ticked.includes(i)).length);

@@ -196,18 +196,18 @@ describe('a secret ballot', () => {
       .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } });
   });
 
-  test('can be read only with the service’s key in its own vote; all have the same length, and no two are alike', () => {
+  test('can be read only with the service’s key in its own vote; all have the same length, and no two are alike', async () => {
     const codes = fc.uniqueArray(
       fc
         .stringMatching(/^[a-z][a-z0-9-]{0,12}$/)
         .filter((code) => !['yes', 'no', 'abstain', 'none', 'status-quo'].includes(code)),
       { minLength: 2, maxLength: 6 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         codes,
         fc.constantFrom('approval' as const, 'ranked' as const),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         (options, method, random) => {
           const election: ChooseOne = { kind: 'choose-one', method, tie: 'lot', options: options.map(option) };
           const some = options.filter(() => (random.next().value as number) % 2 === 0);

@@ -96,10 +96,10 @@ describe('a sealed ballot', () => {
         fc.record({ trustees: fc.constant(trustees), threshold: fc.integer({ min: 2, max: trustees }) }),
       );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         vote,
         fc.constantFrom('yes', 'no', 'abstain', 'b>a=c', 'none'),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         async ({ trustees, threshold }, choice, random) => {
           const sealing = sealingOf(trustees, threshold);
           const text = await sealBallot(sealing, HERS, choice);
@@ -135,7 +135,7 @@ describe('a sealed ballot', () => {
     const begin = 32 + 12 + 16;
     const size = 32 + 33 + 16;
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 0, max: 2 }),
         fc.option(fc.integer({ min: 0, max: size - 1 })),
         async (trustee, byte) => {
@@ -605,7 +605,7 @@ describe('the opening', () => {
       return Object.fromEntries(ballots.map(({ voter, choice }) => [voter, choice]));
     };
     await fc.assert(
-      fc.asyncProperty(fc.shuffledSubarray([...said], { minLength: 4 }), async (order) => {
+      fc.property(fc.shuffledSubarray([...said], { minLength: 4 }), async (order) => {
         expect(await found(order)).toEqual({ [ZARA]: 'yes', [ILMARI]: 'no', [NOOR]: 'abstain', [STRANGER]: undefined });
       }),
       { numRuns: 5 },

@@ -368,8 +368,8 @@ describe('the proposal’s state machine', () => {
     );
   });
 
-  test('allows every transition that any sequence of commands produces', () => {
-    fc.assert(
+  test('allows every transition that any sequence of commands produces', async () => {
+    await fc.assert(
       fc.property(histories, (events) => {
         let state: Proposal = proposalFold.initial;
         for (const event of events) {
@@ -382,8 +382,8 @@ describe('the proposal’s state machine', () => {
     );
   });
 
-  test('gives the same state on the board as a replay of the log, at every position', () => {
-    fc.assert(
+  test('gives the same state on the board as a replay of the log, at every position', async () => {
+    await fc.assert(
       fc.property(histories, (events) => {
         const board = new RememberedView(protocolStatusView, events);
         let replayed: Proposal = proposalFold.initial;

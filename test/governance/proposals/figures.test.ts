@@ -158,7 +158,7 @@ describe('the votes of a period', () => {
     return rows;
   }
 
-  test('a series of votes adds up to the period’s total and list, and a rebuilt view gives the same answers about the past', () => {
+  test('a series of votes adds up to the period’s total and list, and a rebuilt view gives the same answers about the past', async () => {
     const vote = fc.record({
       hoursLater: fc.oneof(fc.nat(2), fc.nat(400)),
       yes: fc.nat(50),
@@ -212,7 +212,7 @@ describe('the votes of a period', () => {
         }
       },
     );
-    fc.assert(law, { seed: SEED, numRuns: 25 });
+    await fc.assert(law, { seed: SEED, numRuns: 25 });
   });
 });
 

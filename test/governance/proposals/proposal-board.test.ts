@@ -259,7 +259,7 @@ test('a cursor continues where its page ended, and works only for that search', 
   board.close();
 });
 
-test('search matches a plain scan of every visible row, for every reader, as of every position', () => {
+test('search matches a plain scan of every visible row, for every reader, as of every position', async () => {
   // Each word as written, and the search term that finds it.
   const WORDS = {
     Moos: 'moos',
@@ -294,7 +294,7 @@ test('search matches a plain scan of every visible row, for every reader, as of 
     state: fc.constantFrom(undefined, 'draft', 'submitted', 'deliberation'),
     limit: fc.integer({ min: 1, max: 3 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 14 }), fc.array(asking, { minLength: 1, maxLength: 6 }), (acts, asked) => {
       // Each action takes its proposal one step further: draft, submission, admission, revision.
       const steps = new Map<string, number>();

@@ -246,12 +246,12 @@ describe('the tally', () => {
     expect(stamped(late(cast(ILMARI, 'yes'), 10), late(withdrawn(ILMARI, 'yes'), 11))).toEqual([]);
   });
 
-  test('agrees with a count of the ballots on record, whatever was cast, replaced and withdrawn', () => {
+  test('agrees with a count of the ballots on record, whatever was cast, replaced and withdrawn', async () => {
     const voters = [ZARA, ILMARI, NOOR];
     const acts = fc.array(fc.tuple(fc.constantFrom(...voters), fc.constantFrom(...CHOICES, 'withdraw' as const)), {
       maxLength: 30,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(acts, (done) => {
         const onRecord = new Map<string, (typeof CHOICES)[number]>();
         const ballots = done.flatMap(([voter, act]): BallotEvent[] => {

@@ -1,6 +1,6 @@
 // Laws of a motion that was not announced: the absent could never have defeated it, and it recounts equal.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decideVoteOutcome, votesNeededAgainstAllOthers, type DecisionRule } from '#community';
 import type { Recount } from '#governance/counting/recount.ts';
 import { SEED } from '../../support/seed.ts';
@@ -31,8 +31,8 @@ const rules: fc.Arbitrary<DecisionRule> = fc.record({
 
 const count = fc.integer({ min: 0, max: 12 });
 
-test('under any rule, a motion passes exactly if it has a quorum and the number of votes that the page names', () => {
-  fc.assert(
+test('under any rule, a motion passes exactly if it has a quorum and the number of votes that the page names', async () => {
+  await fc.assert(
     fc.property(rules, fc.integer({ min: 1, max: 40 }), count, count, count, (rule, yes, no, abstain, absent) => {
       const counts = { yes, no, abstain, roll: yes + no + abstain + absent };
       const passes = decideVoteOutcome({ ...rule, ofAllMembers: true }, counts) === 'passed';
@@ -50,7 +50,7 @@ test('no motion from the floor passes that the absent could have defeated, and e
   // A delegation must not stand in for those who stayed away.
   for (const away of [a.caio, a.dina]) await a.town.does(away, 'PUT /delegations/all', { to: a.zara.id });
   const choice = fc.constantFrom('yes', 'yes', 'yes', 'no', 'abstain', '', '');
-  const votes = fc.sample(fc.tuple(fc.array(choice, { minLength: 8, maxLength: 8 }), fc.boolean()), {
+  const votes = await fc.sample(fc.tuple(fc.array(choice, { minLength: 8, maxLength: 8 }), fc.boolean()), {
     seed: SEED,
     numRuns: 30,
   });

@@ -220,8 +220,8 @@ describe('the same matter', () => {
     }).allowed;
   };
 
-  test('means keeping the same material from the same party, by a barrier or any kind of clause, under any name', () => {
-    fc.assert(
+  test('means keeping the same material from the same party, by a barrier or any kind of clause, under any name', async () => {
+    await fc.assert(
       fc.property(decided, decided, (one, other) => {
         const both = MATERIALS.some((material) =>
           [...PARTIES, 'another'].some((party) => keepsFrom(one, material, party) && keepsFrom(other, material, party)),
@@ -319,7 +319,7 @@ describe('an emergency decision', () => {
     });
   });
 
-  test('never covers the same matter as another unratified one, whatever sessions pass and in any order', () => {
+  test('never covers the same matter as another unratified one, whatever sessions pass and in any order', async () => {
     const materials = fc.subarray(['moss', 'silk', 'flax'], { minLength: 1 });
     const measures: fc.Arbitrary<Measure> = fc.oneof(
       materials.map((some): Measure => ({ ...raise, scope: { ...scope, materials: some } })),
@@ -330,7 +330,7 @@ describe('an emergency decision', () => {
       fc.constant(rally),
       fc.nat(9).map((n): Measure => ({ kind: 'ratify-emergency', decision: `proposal-${n}` })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(measures, fc.boolean()), { maxLength: 10 }), (steps) => {
         let state: Charter = living();
         steps.forEach(([measure, emergency], n) => {

@@ -1,7 +1,7 @@
 // Minutes are written and approved among random edits of agendas, proposals and memberships.
 // Every text is a word of its own, such as `Note12`, so that it can be found in each rendering.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import readWorkbook from 'read-excel-file/node';
 import { verifyCaseFile } from '#history/case-files';
 import { buildCaseFileReport } from '#web/pages/history/case-files';
@@ -256,7 +256,7 @@ test(
   'no note is lost or moved, all copies agree, and nothing after the approval changes the approved text',
   () =>
     fc.assert(
-      fc.asyncProperty(steps, steps, steps, async (during, afterwards, onceApproved) => {
+      fc.property(steps, steps, steps, async (during, afterwards, onceApproved) => {
         const { zara, oren, iva, does, makes, reads } = town;
         const meeting = new Meeting();
         await meeting.open();

@@ -45,7 +45,7 @@ test('dates that passed during an outage are skipped', () => {
   });
 });
 
-test('in any zone, every session has the first one’s weekday and time, and no week or month is missed', () => {
+test('in any zone, every session has the first one’s weekday and time, and no week or month is missed', async () => {
   const zones = [
     'UTC',
     'Europe/Lisbon',
@@ -57,7 +57,7 @@ test('in any zone, every session has the first one’s weekday and time, and no 
   const DAY = 86_400_000;
   const dayOf = (start: string) => new Date(start.slice(0, 10));
   const monthOf = (start: string) => dayOf(start).getUTCFullYear() * 12 + dayOf(start).getUTCMonth();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...RHYTHMS), fc.constantFrom(...zones), fc.nat(3_000), (rhythm, zone, days) => {
       const first = `${instantOf(msOf('2026-01-01T00:00:00Z') + days * DAY).slice(0, 10)}T19:30`;
       following(rhythm, first, 14, zone).forEach((start, index) => {

@@ -349,7 +349,7 @@ test('is the same in the member’s own record, the view that seals the roll, an
   const people = ['ada', 'bo', 'cy'];
   const turns = fc.array(fc.tuple(fc.constantFrom(...people), fc.constantFrom(S, 'other')), { maxLength: 40 });
   await fc.assert(
-    fc.asyncProperty(turns, async (told) => {
+    fc.property(turns, async (told) => {
       const there = new Set<string>();
       const log = await logOf();
       for (const [person, session] of told) {

@@ -282,8 +282,8 @@ describe('for any ballots', () => {
     cast(approving).map((all) => ['approval', all] as const),
   );
 
-  test('neither the order of ballots nor that of options makes a difference', () => {
-    fc.assert(
+  test('neither the order of ballots nor that of options makes a difference', async () => {
+    await fc.assert(
       fc.property(
         cases,
         fc.shuffledSubarray(codes, { minLength: 4 }),
@@ -301,8 +301,8 @@ describe('for any ballots', () => {
     );
   });
 
-  test('the elected option is preferred to the status quo by more than half of those with a preference between the two', () => {
-    fc.assert(
+  test('the elected option is preferred to the status quo by more than half of those with a preference between the two', async () => {
+    await fc.assert(
       fc.property(cast(ranking), (all) => {
         const { election } = result(between('ranked', codes, 'lot'), all);
         if (election.elected === undefined || election.method !== 'ranked') return;
@@ -312,8 +312,8 @@ describe('for any ballots', () => {
     );
   });
 
-  test('with one option, ranking, approval and a yes-or-no vote give the same result', () => {
-    fc.assert(
+  test('with one option, ranking, approval and a yes-or-no vote give the same result', async () => {
+    await fc.assert(
       fc.property(fc.nat(20), fc.nat(20), fc.nat(5), (yes, no, abstain) => {
         const ranked = between('ranked', ['a']);
         const approval = between('approval', ['a']);

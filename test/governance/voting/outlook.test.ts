@@ -20,12 +20,12 @@ describe('the outlook', () => {
     });
   });
 
-  test('gives the smallest number of votes that would pass it', () => {
+  test('gives the smallest number of votes that would pass it', async () => {
     const fraction = fc.integer({ min: 1, max: 9 }).chain((d) => fc.record({ n: fc.nat(d), d: fc.constant(d) }));
     const rules = fc
       .record({ quorum: fraction, threshold: fraction, floor: fraction, strict: fc.boolean() })
       .map(({ threshold, strict, ...rest }): DecisionRule => ({ ...rest, threshold: { ...threshold, strict } }));
-    fc.assert(
+    await fc.assert(
       fc.property(rules, fc.nat(9), fc.nat(9), fc.nat(9), fc.nat(9), (rule, yes, no, abstain, absent) => {
         const counted = counts(yes, no, abstain, Math.max(1, yes + no + abstain + absent));
         const { outstanding, yesNeeded } = outlookOf(rule, counted);

@@ -214,51 +214,45 @@ async function mixed(
 test('commands that race the end of a vote, contest or timelock take effect once, and no acknowledged one is lost', async () => {
   const outcomes = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
-      acts,
-      acts,
-      acts,
-      fc.constantFrom('upheld', 'rejected'),
-      async (ballots, disputes, vetoes, finding) => {
-        const village = new Village();
-        await village.opens();
-        expect(village.state.status).toBe('voting');
-        for (const who of PEOPLE.slice(0, 4))
-          expect(await village.does(0, who, 'CastBallot', { choice: 'yes' })).toEqual(expect.any(Number));
+    fc.property(acts, acts, acts, fc.constantFrom('upheld', 'rejected'), async (ballots, disputes, vetoes, finding) => {
+      const village = new Village();
+      await village.opens();
+      expect(village.state.status).toBe('voting');
+      for (const who of PEOPLE.slice(0, 4))
+        expect(await village.does(0, who, 'CastBallot', { choice: 'yes' })).toEqual(expect.any(Number));
 
-        // The vote is over by one replica's clock, but not by the other's.
-        village.comes(msOf(village.state.frozen?.closesAt ?? ''));
-        const cast = await mixed(village, ballots, ({ replica, who, choice }) =>
-          village.does(replica, who, 'CastBallot', { choice }),
+      // The vote is over by one replica's clock, but not by the other's.
+      village.comes(msOf(village.state.frozen?.closesAt ?? ''));
+      const cast = await mixed(village, ballots, ({ replica, who, choice }) =>
+        village.does(replica, who, 'CastBallot', { choice }),
+      );
+      const closed = village.state.pollsClosedAt ?? Infinity;
+      for (const answer of cast)
+        expect(typeof answer === 'number' ? answer < closed : ['VotingNotOpen', 'SameChoice'].includes(answer)).toBe(
+          true,
         );
-        const closed = village.state.pollsClosedAt ?? Infinity;
-        for (const answer of cast)
-          expect(typeof answer === 'number' ? answer < closed : ['VotingNotOpen', 'SameChoice'].includes(answer)).toBe(
-            true,
-          );
-        // A late swing may have extended the vote.
-        while (village.state.contestableUntil === undefined) await village.lives(DAY);
+      // A late swing may have extended the vote.
+      while (village.state.contestableUntil === undefined) await village.lives(DAY);
 
-        village.comes(msOf(village.state.contestableUntil));
-        const claim = { irregularity: 'miscount', affected: 3, reasons: 'It was dark.' };
-        await mixed(village, disputes, ({ replica, who, choice }) =>
-          village.does(replica, who, 'OpenDispute', { ...claim, remedy: choice === 'yes' ? 'recount' : 'annul' }),
+      village.comes(msOf(village.state.contestableUntil));
+      const claim = { irregularity: 'miscount', affected: 3, reasons: 'It was dark.' };
+      await mixed(village, disputes, ({ replica, who, choice }) =>
+        village.does(replica, who, 'OpenDispute', { ...claim, remedy: choice === 'yes' ? 'recount' : 'annul' }),
+      );
+      await village.rules(finding);
+      for (let days = 0; days < 3 && village.state.status === 'contestable'; days += 1) await village.lives(DAY);
+
+      if (village.state.timelock) {
+        village.comes(msOf(village.state.timelock.until));
+        await mixed(village, vetoes, ({ replica, who }) =>
+          village.does(replica, who, 'VetoProposal', { ground: 'unlawful', reasons: 'It is not allowed.' }),
         );
-        await village.rules(finding);
-        for (let days = 0; days < 3 && village.state.status === 'contestable'; days += 1) await village.lives(DAY);
-
-        if (village.state.timelock) {
-          village.comes(msOf(village.state.timelock.until));
-          await mixed(village, vetoes, ({ replica, who }) =>
-            village.does(replica, who, 'VetoProposal', { ground: 'unlawful', reasons: 'It is not allowed.' }),
-          );
-        }
-        for (let days = 0; days < 20; days += 2) await village.lives(2 * DAY);
-        outcomes.add(village.state.status);
-        expectLawful(village.history);
-        await village.log.shutdown();
-      },
-    ),
+      }
+      for (let days = 0; days < 20; days += 2) await village.lives(2 * DAY);
+      outcomes.add(village.state.status);
+      expectLawful(village.history);
+      await village.log.shutdown();
+    }),
     { numRuns: 60 },
   );
   expect([...outcomes]).toEqual(expect.arrayContaining(['annulled', 'enacted', 'veto-upheld']));
@@ -267,7 +261,7 @@ test('commands that race the end of a vote, contest or timelock take effect once
 test('however long both replicas are down, each period after the close restarts at most once, and then ends', async () => {
   const found = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.integer({ min: 0, max: 40 }), { minLength: 12, maxLength: 12 }),
       fc.constantFrom('yes', 'no'),
       fc.boolean(),

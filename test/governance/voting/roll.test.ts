@@ -36,8 +36,8 @@ function mth(leaves: readonly Buffer[]): Buffer {
 }
 
 describe('the Merkle root', () => {
-  test('follows RFC 6962 for any number of leaves', () => {
-    fc.assert(
+  test('follows RFC 6962 for any number of leaves', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ minLength: 32, maxLength: 32 }), { maxLength: 70 }), (entries) => {
         const leaves = entries.map((entry) => Buffer.from(entry));
         expect(merkleRoot(leaves)).toEqual(mth(leaves));
@@ -70,8 +70,8 @@ describe('a sealed roll', () => {
   const key = Buffer.alloc(32, 7);
   const persons = ['a', 'b', 'c'];
 
-  test('does not depend on the order in which its people are found', () => {
-    fc.assert(
+  test('does not depend on the order in which its people are found', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(persons, { minLength: 3 }), (found) =>
         expect(computeRollSeal(key, 'p', found)).toEqual(computeRollSeal(key, 'p', persons)),
       ),

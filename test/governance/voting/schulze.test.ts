@@ -137,8 +137,8 @@ function strongestByTrying(
   return best;
 }
 
-test.each(ways)('the strongest paths are found (%s)', (way) => {
-  fc.assert(
+test.each(ways)('the strongest paths are found (%s)', async (way) => {
+  await fc.assert(
     fc.property(matrix, (pairwise) => {
       const { paths, opposed } = rankBySchulze(pairwise, way);
       const told = (i: number, j: number): number =>
@@ -151,8 +151,8 @@ test.each(ways)('the strongest paths are found (%s)', (way) => {
   );
 });
 
-test.each(ways)('the ranking is transitive, and no later group beats an earlier one (%s)', (way) => {
-  fc.assert(
+test.each(ways)('the ranking is transitive, and no later group beats an earlier one (%s)', async (way) => {
+  await fc.assert(
     fc.property(matrix, (pairwise) => {
       const { strengths: paths, order } = rankBySchulze(pairwise, way);
       const all = [0, 1, 2, 3, 4];
@@ -165,8 +165,8 @@ test.each(ways)('the ranking is transitive, and no later group beats an earlier 
   );
 });
 
-test.each(ways)('the order of the options makes no difference (%s)', (way) => {
-  fc.assert(
+test.each(ways)('the order of the options makes no difference (%s)', async (way) => {
+  await fc.assert(
     fc.property(matrix, fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: size }), (pairwise, mixed) => {
       const other = rankBySchulze(
         mixed.map((i) => mixed.map((j) => pairwise[i]?.[j] ?? 0)),
@@ -178,8 +178,8 @@ test.each(ways)('the order of the options makes no difference (%s)', (way) => {
   );
 });
 
-test.each(ways)('an option that beats every other pairwise is the sole winner (%s)', (way) => {
-  fc.assert(
+test.each(ways)('an option that beats every other pairwise is the sole winner (%s)', async (way) => {
+  await fc.assert(
     fc.property(matrix, (pairwise) => {
       const winner = pairwise.findIndex((row, i) =>
         row.every((votes, j) => i === j || votes > (pairwise[j]?.[i] ?? 0)),

@@ -115,8 +115,8 @@ describe('in any election', () => {
   );
   const RUNS = { numRuns: 500 };
 
-  test('one seat goes to the only unbeaten eligible option, and its result has no new properties', () => {
-    fc.assert(
+  test('one seat goes to the only unbeaten eligible option, and its result has no new properties', async () => {
+    await fc.assert(
       fc.property(elections, ({ terms, ballots }) => {
         const { outcome, election } = result({ ...terms, seats: 1, tie: 'status-quo' }, ballots);
         const at = (code: string): number => election.options.indexOf(code);
@@ -132,8 +132,8 @@ describe('in any election', () => {
     );
   });
 
-  test('the winners do not depend on the order of the ballots or of the candidates', () => {
-    fc.assert(
+  test('the winners do not depend on the order of the ballots or of the candidates', async () => {
+    await fc.assert(
       fc.property(elections, fc.shuffledSubarray(CODES, { minLength: 5 }), ({ terms, ballots }, codes) => {
         const one = result(terms, ballots);
         const other = result(terms, ballots.toReversed(), codes);
@@ -143,8 +143,8 @@ describe('in any election', () => {
     );
   });
 
-  test('winners are eligible and fit the seats, and a draw leaves no seat empty that could be filled', () => {
-    fc.assert(
+  test('winners are eligible and fit the seats, and a draw leaves no seat empty that could be filled', async () => {
+    await fc.assert(
       fc.property(elections, ({ terms, ballots }) => {
         const { outcome, election } = result(terms, ballots);
         const winners = winnersOf(election);
@@ -157,8 +157,8 @@ describe('in any election', () => {
     );
   });
 
-  test('one more seat costs no winner theirs', () => {
-    fc.assert(
+  test('one more seat costs no winner theirs', async () => {
+    await fc.assert(
       fc.property(elections, ({ terms, ballots }) => {
         const more = winnersOf(result({ ...terms, seats: terms.seats + 1 }, ballots).election);
         expect(more).toEqual(expect.arrayContaining([...winnersOf(result(terms, ballots).election)]));
@@ -167,9 +167,9 @@ describe('in any election', () => {
     );
   });
 
-  test('a result that is not close has the same winners whichever ballots are changed, added or removed', () => {
+  test('a result that is not close has the same winners whichever ballots are changed, added or removed', async () => {
     let clear = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(elections, ({ terms, ballots, others }) => {
         const before = result(terms, ballots);
         if (couldChangeOutcome(before, others.length)) return;

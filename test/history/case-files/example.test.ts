@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lotStream } from '#custody';
 import { caseFileEntries, smallCaseFileEntries, verifyCaseFile, type FileKind } from '#history/case-files';
 import { readExample } from '#cli/story/example.ts';
@@ -184,7 +184,9 @@ test('no file holds an entry that its reader may not see, or that members may no
       aboutTheirParty(viewer),
     ];
     const oneOfEach = pools.filter((pool) => pool.length > 0).map((pool) => fc.constantFrom(...pool));
-    for (const path of fc.sample(fc.noBias(fc.tuple(...oneOfEach)), { seed: SEED + index, numRuns: 1 }).flat()) {
+    for (const path of (
+      await fc.sample(fc.noBias(fc.tuple(...oneOfEach)), { seed: SEED + index, numRuns: 1 })
+    ).flat()) {
       const { status, html } = await browser.open(`/case-files/${path}`);
       statuses.add(`${viewer.member ? 'member' : 'outsider'} ${status}`);
       if (status !== 200) continue;

@@ -103,9 +103,9 @@ describe('the stored samples', () => {
 describe('an excerpt', () => {
   const log = new SmallLog(70);
 
-  test('proves any selection of entries, each entry alone, and the log’s root at each', () => {
+  test('proves any selection of entries, each entry alone, and the log’s root at each', async () => {
     const positions = log.rows.map(({ position }) => position);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(positions, { maxLength: 8 }), (shown) => {
         const proven = verifyExcerpt(log.excerpt(shown), key);
         expect(proven.events.map(({ position }) => position)).toEqual(shown);

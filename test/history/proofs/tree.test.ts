@@ -55,8 +55,8 @@ describe('the test vectors of Certificate Transparency', () => {
   });
 });
 
-test('an inclusion proof leads to the root from its own leaf, and from no other index', () => {
-  fc.assert(
+test('an inclusion proof leads to the root from its own leaf, and from no other index', async () => {
+  await fc.assert(
     fc.property(within, ({ size, position }) => {
       const index = position - 1;
       const leaf = log.rootOf([index, position]);
@@ -98,8 +98,8 @@ describe('the tree of blocks', () => {
     return new LogTree(readCache(file));
   }
 
-  test('gives the same hashes as the whole tree, in whatever order sizes are asked for', () => {
-    fc.assert(
+  test('gives the same hashes as the whole tree, in whatever order sizes are asked for', async () => {
+    await fc.assert(
       fc.property(fc.array(within, { maxLength: 4 }), (questions) => {
         const tree = new LogTree();
         for (const { size, position } of questions) {

@@ -1,7 +1,7 @@
 // With random logs and readers, a page of the record reveals nothing that its reader may not see.
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PUBLIC } from '#community';
 import { derivedId, EventCatalogue, maySee, type Audience, type Viewer } from '#kernel';
 import {
@@ -130,7 +130,7 @@ async function checkPages(index: Index, viewer: Viewer, asked: RecordQuery): Pro
 
 test('entries, counts, cursors and steps depend only on what the reader may see', async () => {
   const readings = fc.array(fc.tuple(viewers, questions), { minLength: 15, maxLength: 15 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(happening, { minLength: 1, maxLength: 60, size: 'max' }),
     readings,
     async (log, some) => {

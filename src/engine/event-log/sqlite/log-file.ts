@@ -3,7 +3,7 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { moduleUrlOf } from '#kernel';
+import { errorMessageOf, moduleUrlOf } from '#kernel';
 import { LogUnavailable, RestoreUnfinished } from '../errors.ts';
 import type { KnowsType } from '../event-format.ts';
 import type { LogStatus } from '../event-log.ts';
@@ -29,8 +29,6 @@ export interface LogFileOptions {
 
 /** Delay the full check of the file until the service has started. */
 const CHECK_AFTER_MS = 1_000;
-/** Memory limits for the thread that verifies the file. It works slowly on purpose, so it needs little memory. */
-const CHECK_LIMITS = { maxYoungGenerationSizeMb: 6 };
 
 /** The log file of a data directory. */
 export const logFileIn = (directory: string): string => join(directory, 'log.sqlite');
@@ -147,13 +145,12 @@ export class LogFile {
   private startBackgroundCheck(onChecked?: () => void): Worker {
     const checker = new Worker(moduleUrlOf('./check-worker', import.meta.url), {
       workerData: { file: this.file },
-      resourceLimits: CHECK_LIMITS,
     });
     checker.on('message', (reason: string) => {
       this.damage = reason;
     });
     checker.on('error', (error) => {
-      this.damage = `the check of the log failed: ${error.message}`;
+      this.damage = `the check of the log failed: ${errorMessageOf(error)}`;
     });
     checker.once('exit', () => {
       this.checker = undefined;

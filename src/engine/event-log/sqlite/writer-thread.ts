@@ -21,12 +21,6 @@ export interface WriterObserver {
   recovered(): void;
 }
 
-/**
- * Memory limits for the writer thread. Its objects live for only one commit, so a larger young generation would waste
- * memory.
- */
-const LIMITS = { maxYoungGenerationSizeMb: 6 };
-
 export class WriterThread {
   state: WriterState = { state: 'ok' };
   private readonly worker: Worker;
@@ -41,7 +35,6 @@ export class WriterThread {
     this.observer = observer;
     this.worker = new Worker(moduleUrlOf('./writer-worker', import.meta.url), {
       workerData: { file, namespace },
-      resourceLimits: LIMITS,
     });
     this.worker.on('message', (message: FromWriter) => this.handleMessage(message));
     this.worker.on('error', (error) => {

@@ -8,9 +8,9 @@ import type { FromInquiry, InquiryWorkerData, Question } from './inquiry-worker.
 
 /**
  * Memory limits for an inquiry thread: enough to count a million ballots. An inquiry that needs more fails, without
- * crashing the service. The young generation is small because two busy threads share the service's memory.
+ * crashing the service.
  */
-const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
+const LIMITS = { maxOldGenerationSizeMb: 1024 };
 /**
  * How long an idle thread is kept, in ms. Starting one takes a third of a second, and closing votes runs several
  * inquiries in a row.

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import pLimit from 'p-limit';
-import { moduleUrlOf } from '#kernel';
+import { errorMessageOf, moduleUrlOf } from '#kernel';
 import { LogError, type LogReader } from '#event-log';
 import type { View } from '../view.ts';
 import { MEMORY, type BuildProgress } from './build.ts';
@@ -46,7 +46,7 @@ export interface RunningBuild {
  * Memory limits for a build thread. The heap limit is far more than a build needs, but stays under 2 GB: with a higher
  * limit, V8 lets the heap grow fourfold before it collects garbage.
  */
-export const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 24 };
+export const LIMITS = { maxOldGenerationSizeMb: 1024 };
 /** The most threads that a build uses. More would not help, because the slowest view determines the total time. */
 export const THREADS = 2;
 /**
@@ -121,7 +121,7 @@ export function groupViews(
 function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress | 'done') => void): RunningBuild {
   const worker = new Worker(moduleUrlOf('./build-worker', import.meta.url), {
     workerData: data,
-    resourceLimits: data.own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
+    resourceLimits: data.own ? OWN_HEAP : LIMITS,
   });
   const { promise, resolve } = Promise.withResolvers<readonly (BuiltView | FailedBuild)[]>();
   const settle = (outcomes: readonly (BuiltView | FailedBuild)[]): void => {
@@ -138,7 +138,7 @@ function startThread(data: BuildWorkerData, onProgress: (progress: BuildProgress
     // Its timers would keep the thread alive.
     if (message.kind === 'done' && data.own) void worker.terminate();
   });
-  worker.on('error', (error) => failAllViews(`the build broke off: ${error.message}`));
+  worker.on('error', (error) => failAllViews(`the build broke off: ${errorMessageOf(error)}`));
   worker.on('exit', () => failAllViews(STOPPED));
   return {
     outcomes: promise,

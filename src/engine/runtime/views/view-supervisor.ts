@@ -51,11 +51,6 @@ type HandoverResult = 'serving' | { readonly unusable: string } | { readonly pau
 const SHORT_LOG_EVENTS = 2_000;
 /** The delay before retrying a failed build of a missing view, in ms. */
 const RETRY_BUILD = 5_000;
-/**
- * Memory limits for the projection worker. Its objects live for only one batch, so a larger young generation would
- * waste memory.
- */
-const LIMITS = { maxYoungGenerationSizeMb: 12 };
 /** The timers or loops of an operator's file may keep its thread from stopping. */
 const OWN_STOPS_WITHIN_MS = 1_000;
 const CLOSING = 'the views are closing';
@@ -176,11 +171,11 @@ export class ViewSupervisor {
     const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, own, shared };
     const worker = new Worker(moduleUrlOf('./projection-worker', import.meta.url), {
       workerData,
-      resourceLimits: own ? { ...LIMITS, ...OWN_HEAP } : LIMITS,
+      resourceLimits: own ? OWN_HEAP : {},
     });
     worker.on('message', (message: FromProjection) => this.handleMessage(message));
     // The worker crashed, from an engine bug or a registry that cannot be loaded.
-    worker.on('error', (error) => this.giveUp(error.message));
+    worker.on('error', (error) => this.giveUp(errorMessageOf(error)));
     return worker;
   }
 

@@ -31,7 +31,7 @@ export type ReadSheet =
   | { readonly fault: WorkbookFault };
 
 /** Enough for any workbook that may be unpacked. */
-const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 12 };
+const LIMITS = { maxOldGenerationSizeMb: 256 };
 
 async function readInThread(request: SheetRequest): Promise<ReadSheet> {
   // Any other memory would be copied twice on its way to the thread.

@@ -1,6 +1,6 @@
 // Cursors: where a page ended, good for that very list however the view has moved on, and for no other.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Columns, LiveViews, ListOptions, TableReader } from '#runtime';
 import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
 import { diary, yard } from '../../../support/registry-views.ts';
@@ -32,7 +32,7 @@ describe('a cursor', () => {
     );
     const between = fc.array(fc.array(move, { maxLength: 5 }), { minLength: 1, maxLength: 8 });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         between,
         fc.constantFrom('oldest' as const, 'newest' as const),
         fc.boolean(),
@@ -147,8 +147,8 @@ describe('a cursor', () => {
       }
     });
 
-    test('when it was made up', () => {
-      fc.assert(
+    test('when it was made up', async () => {
+      await fc.assert(
         fc.property(
           fc.oneof(
             fc.string(),

@@ -1,6 +1,6 @@
 // What a view may declare and do: mistakes are told when it is loaded, or stop it at the event that shows them.
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Event, Recorded } from '#kernel';
 import { facts, temporal, view, viewsOf, type Tables, type View } from '#runtime';
 import { layoutOf } from '#engine/runtime/views/layout.ts';
@@ -170,7 +170,7 @@ describe('a projection', () => {
     );
   });
 
-  test('with a value that does not match the column’s type is a mistake', () => {
+  test('with a value that does not match the column’s type is a mistake', async () => {
     const isOf: Record<string, (value: unknown) => boolean> = {
       text: (value) => typeof value === 'string',
       maybe: (value) => typeof value === 'string' || value === null,
@@ -186,7 +186,7 @@ describe('a projection', () => {
       fc.boolean(),
       fc.constantFrom(null, undefined, 2 ** 53, '2026-03-01T00:00:00Z', '2026-13-01', '+275760-09-13T00:00:00.001Z'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.keys(columns)), value, (column, of) => {
         const told: Told['data'] = { act: 'add', row: { ...row, [column]: of } };
         if (isOf[column]?.(of)) project(told);

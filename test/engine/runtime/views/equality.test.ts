@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { viewsOf, type Tables, type View } from '#runtime';
 import { buildViews } from '#engine/runtime/views/build.ts';
 import { layoutOf } from '#engine/runtime/views/layout.ts';
@@ -155,7 +155,7 @@ async function lived(batches: readonly (readonly Happening[])[], restarts: (batc
 describe('a view', () => {
   test('updated live in random batches and across restarts equals a rebuild and the true history, as of every position', async () => {
     await fc.assert(
-      fc.asyncProperty(histories(10), fc.infiniteStream(fc.boolean()), async (batches, coin) => {
+      fc.property(histories(10), fc.iterator(fc.boolean(), { minLength: Infinity }), async (batches, coin) => {
         const restarts = [...coin.take(batches.length)];
         const { memory, live, ends } = await lived(batches, (i) => restarts[i] === true);
         const head = memory.log.head().position;

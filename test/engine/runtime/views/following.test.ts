@@ -1,6 +1,6 @@
 // Following: views kept up by their thread while things happen and services come and go.
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { viewsOf } from '#runtime';
 import * as registry from '../../../support/registry-views.ts';
 import { chores, diary, yard } from '../../../support/registry-views.ts';
@@ -16,7 +16,7 @@ afterEach(() => place.close());
 describe('views that follow the log', () => {
   test('are correct as of every position, no matter when the service was restarted', async () => {
     await fc.assert(
-      fc.asyncProperty(histories(4), async (batches) => {
+      fc.property(histories(4), async (batches) => {
         for (const batch of batches) {
           const live = await place.views();
           const before = await live.read(yard);

@@ -1,6 +1,6 @@
 // The history tree against the plain memory of what was in which list when.
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   countMembersAt,
   LAST_ID,
@@ -151,9 +151,9 @@ const idsAt = (source: HistorySource, range: HistoryRange, limit = Infinity, des
 const evenly = (head: number, n: number) => Array.from({ length: n }, (_, i) => Math.floor((i * (head + 2)) / (n - 1)));
 
 describe('the history tree', () => {
-  test('gives every list at every position as it was', () => {
+  test('gives every list at every position as it was', async () => {
     const move = fc.record({ list: fc.nat(3), id: fc.nat(40), step: fc.constantFrom(0, 0, 1, 1, 2) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(move, { minLength: 1, maxLength: 600, size: 'max' }), (moves) => {
         const history = grown(moves);
         agree(history, 4, evenly(history.head, 60));

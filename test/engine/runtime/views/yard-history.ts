@@ -1,5 +1,5 @@
 // Random histories of the yard, and logs in memory that they happened in.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { derivedId, instantOf, SimulatedClock, type Event, type Recorded } from '#kernel';
 import { toRecordedEvent } from '#runtime';
 import { MemoryLog } from '../../../support/memory-log.ts';

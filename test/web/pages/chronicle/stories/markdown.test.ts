@@ -39,7 +39,7 @@ test.each([
   expect(html(text)).toBe(expected);
 });
 
-test('no text yields more than formatting and links', () => {
+test('no text yields more than formatting and links', async () => {
   const marks = [
     '<script>',
     '<img src=x>',
@@ -73,7 +73,7 @@ test('no text yields more than formatting and links', () => {
   const allowed =
     /<\/?(p|h2|h3|ul|ol|li|blockquote|pre|code|em|strong|s|a)>|<(br|hr)\/>|<a href="(https?:\/\/|\/\/here\/)[^"]*"( rel="[a-z ]+")?>/g;
   const texts = fc.array(fc.constantFrom(...marks, ...words), { maxLength: 30, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (parts) => void expect(html(parts.join('')).replace(allowed, '')).not.toContain('<')),
     { seed: SEED, numRuns: 500 },
   );

@@ -231,7 +231,7 @@ test('on a random history, a quoted total equals the books as of its moment', as
   const history: Recorded[] = [];
   const lots: Map<string, HeldLot> = new Map();
   const moments: number[] = [];
-  const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), {
+  const throws = await fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), {
     seed: SEED,
     numRuns: 80,
   });
