@@ -1,4 +1,5 @@
 // How much of a zip is made before anybody reads it.
+import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
@@ -6,7 +7,8 @@ import { streamSignedZip } from '#chronicle/documentaries/bundle';
 import { until } from '../../support/until.ts';
 
 test('a film is read no faster than its zip, and is closed when the download breaks off', async () => {
-  const MEBIBYTE = Buffer.alloc(2 ** 20);
+  /** Like a film, it cannot be compressed. */
+const MEBIBYTE = randomBytes(1024 * 1024);
   const film = { read: 0, isClosed: false };
   function* content() {
     try {
