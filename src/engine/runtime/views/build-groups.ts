@@ -37,7 +37,7 @@ export function groupViewsByCost(
 
 /**
  * Estimates how much work it takes to build a view. The estimate is the number of sampled events that the view handles,
- * multiplied by the number of tables and indexes that it writes to.
+ * multiplied by the root of the number of its tables and indexes: an event writes to only a few of them.
  */
 function estimateBuildCost(view: View, sample: readonly string[], catalogue: EventCatalogue): number {
   const types = new Set(handledWireNamesOf(view, catalogue));
@@ -45,7 +45,7 @@ function estimateBuildCost(view: View, sample: readonly string[], catalogue: Eve
     (sum, table) => sum + 1 + table.lists.length + (table.kind === 'temporal' ? table.ordered.length : 0),
     0,
   );
-  return 1 + lists * sample.filter((type) => types.has(type)).length;
+  return 1 + Math.sqrt(lists) * sample.filter((type) => types.has(type)).length;
 }
 
 /** Samples event types evenly from the whole log. */
