@@ -97,7 +97,7 @@ inBrowser('the wall', (browser) => {
 
       await town.lot(await town.material('Kupfer'), 58_000);
       proxy.manner = 'up';
-      await page.clock.fastForward(15_000);
+      await page.clock.fastForward(30_000);
       await passesUntil('100 Tonnen');
       expect(await page.getByText('Keine Verbindung').count()).toBe(0);
 

@@ -2,10 +2,8 @@
 import { patience } from '#engine/kernel/patience';
 import { REFRESH } from './phone/requests.ts';
 
-/** How long a connection may hang. */
-const PATIENCE_MS = 15_000;
-/** In a full hall, a phone that gave up would lose its place in the line. */
-const PATIENCE_FOR_LEAD_MS = 30_000;
+/** How long a connection may hang. In a full hall, a phone that gave up sooner would lose its place in the line. */
+const PATIENCE_MS = 30_000;
 
 /**
  * Resolves with the status 0 if there is no answer. XMLHttpRequest parses the page itself, whereas DOMParser would need
@@ -21,7 +19,7 @@ export function fetchPage(address: string | URL, takesLead = false): Promise<XML
   // An answer without a type, such as a 204, would be parsed as XML, and the parser's complaint has inline styles.
   request.overrideMimeType('text/html; charset=utf-8');
   request.send();
-  const timer = setTimeout(() => request.abort(), patience(takesLead ? PATIENCE_FOR_LEAD_MS : PATIENCE_MS));
+  const timer = setTimeout(() => request.abort(), patience(PATIENCE_MS));
   return new Promise((resolve) => {
     request.addEventListener('loadend', () => {
       clearTimeout(timer);
