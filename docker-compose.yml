@@ -1,5 +1,7 @@
 # DOMAIN=commons.example docker compose --profile online up -d caddy
 #   for a town: one service on a local log, reached at https://commons.example (docs/online.md)
+# docker compose up --wait example-store
+#   an EventStoreDB for the example, at http://127.0.0.1:2113 (README.md)
 # docker compose up
 #   one service on one EventStoreDB, at http://127.0.0.1:2147
 # docker compose --profile cluster up balancer
@@ -7,7 +9,7 @@
 #
 # Every BIOLITHIC_ setting in .env reaches the service, except the three under x-container. An upgrade replaces this file, so put any other
 # change into docker-compose.override.yml.
-# The last two set-ups are for trying things out on one machine: the nodes talk without TLS. docs/eventstoredb.md says what to change for production.
+# The last three set-ups are for trying things out on one machine: the nodes talk without TLS. docs/eventstoredb.md says what to change for production.
 
 x-biolithic: &biolithic
   build: .
@@ -113,15 +115,30 @@ services:
       # Read only at the start, so the manual's upgrade restarts Caddy.
       - ./deploy/site.caddy:/etc/caddy/site.caddy:ro
 
+  # It has no accounts, so it gets no port.
   eventstoredb:
     <<: *eventstoredb
-    environment:
+    environment: &single-node-environment
       EVENTSTORE_CLUSTER_SIZE: 1
       EVENTSTORE_TELEMETRY_OPTOUT: 'true'
       EVENTSTORE_INSECURE: 'true'
       EVENTSTORE_DB: /var/lib/eventstore
     volumes:
       - eventstoredb:/var/lib/eventstore
+
+  # For the example, trials and the story. Every user of this machine can read and write it, so keep no real town here.
+  example-store:
+    <<: *eventstoredb
+    profiles: [example]
+    environment:
+      <<: *single-node-environment
+      # The stream browser needs this.
+      EVENTSTORE_ENABLE_ATOM_PUB_OVER_HTTP: 'true'
+    ports:
+      - '127.0.0.1:2113:2113'
+    networks: [example]
+    volumes:
+      - example-store:/var/lib/eventstore
 
   node1:
     <<: *eventstoredb
@@ -196,11 +213,8 @@ services:
     image: nginx:1.28-alpine
     profiles: [cluster]
     restart: unless-stopped
-    depends_on:
-      replica1:
-        condition: service_healthy
-      replica2:
-        condition: service_healthy
+    # It does not wait until they are healthy: while they rebuild their views, they show the progress and take alarms.
+    depends_on: [replica1, replica2]
     ports:
       - '127.0.0.1:2148:80'
     networks: [cluster]
@@ -220,6 +234,9 @@ configs:
       upstream reads {
         server replica1:2147 max_fails=1 fail_timeout=2s;
         server replica2:2147 max_fails=1 fail_timeout=2s;
+        # One page that both answer with 503 makes both count as failed. The other pages must still be served.
+        server replica1:2147 max_fails=0 backup;
+        server replica2:2147 max_fails=0 backup;
         keepalive 64;
       }
       # Commands go to one replica while it is up. Two that compete for the same lot would leave void events in the store.
@@ -252,10 +269,12 @@ configs:
           proxy_ignore_client_abort on;
           # A replica that is not ready says 503; the other one may be. Commands carry an Idempotency-Key, so sending one again is safe.
           proxy_next_upstream error timeout http_503 non_idempotent;
+          proxy_next_upstream_tries 2;
         }
       }
 
 networks:
+  example:
   cluster:
     ipam:
       config:
@@ -272,6 +291,7 @@ volumes:
   data:
   shared:
   eventstoredb:
+  example-store:
   node1:
   node2:
   node3:

@@ -15,7 +15,7 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     strategy:
       fail-fast: false
@@ -35,7 +35,7 @@ jobs:
   # The other tests use a stand-in. This one tries the contract, and the facts that the stand-in imitates,
   # on the image in docker-compose.yml.
   eventstoredb:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
@@ -43,10 +43,9 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: docker compose run --detach --name eventstoredb --publish 127.0.0.1:2113:2113 eventstoredb
-      - run: curl --fail --silent --show-error --retry 60 --retry-delay 2 --retry-all-errors http://127.0.0.1:2113/health/live
+      - run: docker compose up --wait example-store
       - run: npm test -- contract/eventstoredb engine/event-log/eventstoredb-server
         env:
           BIOLITHIC_TEST_EVENTSTOREDB: esdb://127.0.0.1:2113?tls=false
       - if: failure()
-        run: docker logs eventstoredb
+        run: docker compose logs example-store

@@ -54,3 +54,16 @@ test('the balancer sends commands to one replica while it is up, and gives up on
   expect(text).toMatch(/default commands;\s+GET reads;/);
   expect(Number(/proxy_read_timeout (\d+)s;/.exec(text)?.[1])).toBeLessThanOrEqual(120);
 });
+
+test('only the example’s store has a port, on loopback, and no town’s service can reach it', () => {
+  const published = servicesOf('${ESDB_IMAGE:-eventstore/').filter(([, { ports }]) => ports);
+  expect(published).toEqual([
+    ['example-store', expect.objectContaining({ ports: ['127.0.0.1:2113:2113'], networks: ['example'] })],
+  ]);
+  expect(text.match(/networks: \[example\]/g)).toHaveLength(1);
+});
+
+test('the balancer starts while the replicas rebuild, and every upstream has a server that never counts as failed', () => {
+  expect(services['balancer']).toMatchObject({ depends_on: ['replica1', 'replica2'] });
+  for (const upstream of text.match(/upstream \w+ \{[^}]*\}/g)!) expect(upstream).toContain('max_fails=0 backup;');
+});
