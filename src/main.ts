@@ -45,7 +45,7 @@ async function serve(config: Config): Promise<ExitCode> {
     process.stderr.write(`biolithic: ${describeFailedStart(error as StartError)}\n`);
     return error instanceof ConfigError ? 2 : 1;
   }
-  process.stdout.write(formatStartupMessage(service) + describeProjections(service));
+  process.stdout.write(describeData(service.config) + formatStartupMessage(service) + describeProjections(service));
   const signal = await stop.told();
   service.logger.info({ signal }, 'stopping');
   await service.close();
@@ -100,6 +100,13 @@ const describeProjections = ({ url, stores }: Service): string =>
     .status()
     .map(({ name, reason }) => `Projection: ${reason ?? `${url}/projections/${name.slice(OWN_VIEW_PREFIX.length)}`}\n`)
     .join('');
+
+function describeData({ isPractice, example, trial, eventLog, namespace }: Config): string {
+  if (isPractice)
+    return 'This is a practice copy. It listens on loopback, writes mail to files, sends no push or webhook, and contacts no neighbour.\n';
+  if (!(example || trial) || eventLog === 'sqlite') return '';
+  return `The events are in EventStoreDB, in the namespace ${namespace}. The stream ${namespace}-events links them all.\n`;
+}
 
 function formatStartupMessage(service: Service): string {
   const { url, config, isFounded } = service;

@@ -19,7 +19,7 @@ export const isAlertProcess = (process: Process): boolean => process.name === al
 
 /** Apple refuses push messages unless their signature names a public HTTPS URL. A trial on one computer needs none. */
 async function warnIfPushLacksPublicUrl({ config, site, views, logger }: SendingParts): Promise<void> {
-  if (isPublicHttps(site.url)) return;
+  if (isPublicHttps(site.url) || config.isPractice) return;
   const servesOthers = (config.publicUrl ?? config.tlsCert ?? config.trustProxy) !== undefined;
   if (
     servesOthers ||
@@ -42,7 +42,12 @@ export function createAlertRunner(parts: SendingParts & Pick<MailRunner, 'checkM
   const { config, log, views, clock, clockWatch, logger } = parts;
   // Log only the error's name, because its message may contain an endpoint URL.
   const logFailure = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
-  const dispatcher = new Dispatcher({ ...parts, webhooks: config.webhooks ?? [], failed: logFailure });
+  const dispatcher = new Dispatcher({
+    ...parts,
+    webhooks: config.webhooks ?? [],
+    isMuted: config.isPractice,
+    failed: logFailure,
+  });
   const createRunner = (takes: (alert: AlertOwed) => boolean, owed: ReadOpenObligations) =>
     new ObligationsRunner({
       log,

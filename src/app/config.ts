@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { parseConnectionString } from '#engine/event-log/connection-string';
 import { errorMessageOf } from '#kernel';
+import { isPracticeDirectory, readNamespaceMark } from './directory-marks.ts';
 import { isLoopback, isTamperProofUrl } from './option-parsers.ts';
 import { OPTIONS, type Option } from './options.ts';
 import { quoteFlag, quoteValue } from './quoting.ts';
@@ -31,7 +32,7 @@ type Optional =
   | 'allowOrigins';
 type ValueOf<K extends keyof Table> = ReturnType<Table[K]['parse']>;
 type Values = { readonly [K in Exclude<keyof Table, Optional>]: ValueOf<K> } & {
-  readonly [K in Optional]?: ValueOf<K>;
+  readonly [K in Optional]?: ValueOf<K> | undefined;
 };
 
 /** The validated configuration. Directory paths are absolute. */
@@ -42,6 +43,8 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'backups' 
   readonly backups: string | undefined;
   readonly audience: string;
   readonly mail: URL;
+  /** Whether the data is a practice restore, which must reach nobody. */
+  readonly isPractice?: true;
 }
 
 /** The directory that nightly backups go to, or undefined if none are made. */
@@ -63,7 +66,6 @@ type Demonstration = keyof typeof DEMONSTRATIONS;
 
 /** Options that cannot be combined with a demonstration. Each reason follows "the example" or "the trial". */
 const FIXED_BY_DEMONSTRATION: Partial<Record<keyof Table, string>> = {
-  eventLog: 'has a local log of its own',
   namespace: 'names its log itself',
   clock: 'has a clock of its own, which goes on from its last event',
   secrets: 'keeps its keys with the rest of its data',
@@ -229,24 +231,48 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
       `listening on ${values.host} without HTTPS: give --tls-cert and --tls-key, or name the proxy that ends it with --trust-proxy; or say --allow-local-issuer, where nobody can listen in`,
     );
   }
-  if (onServer && !values.shared) {
+  if (onServer && !values.shared && !demonstration) {
     problems.push(
       'with EventStoreDB every replica needs the same keys and evidence: share --secrets and --evidence between them and say --shared',
     );
   }
   if (values.clock === 'simulated' && !loopback) problems.push('--clock simulated listens on loopback only');
   if (problems.length > 0) throw new ConfigError(problems);
-  const data = resolve(demonstration && !given.has('data') ? DEMONSTRATIONS[demonstration].data : values.data);
+  const ownData = demonstration && DEMONSTRATIONS[demonstration].data + (onServer ? '-eventstoredb' : '');
+  const data = resolve(ownData && !given.has('data') ? ownData : values.data);
+  const namespace = (!given.has('namespace') && readNamespaceMark(data)) || values.namespace;
   const secrets = values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets);
   const defaultBackups = secrets.startsWith(data + sep) ? join(data, 'backups') : undefined;
-  return {
+  const config: Config = {
     ...values,
     data,
+    namespace,
     secrets,
     evidence: values.evidence === undefined ? join(data, 'evidence') : resolve(values.evidence),
     backups: values.backups === undefined ? defaultBackups : resolve(values.backups),
     mail: values.mail ?? pathToFileURL(join(data, 'mail')),
-    audience: values.audience ?? values.clientId ?? `urn:biolithic:${values.namespace}`,
+    audience: values.audience ?? values.clientId ?? audienceOf(namespace),
+  };
+  return isPracticeDirectory(data) ? confineToPractice(config) : config;
+}
+
+export const audienceOf = (namespace: string): string => `urn:biolithic:${namespace}`;
+
+/** A drill often runs with the real service's settings, so everything that leads out of the directory is overridden. */
+export function confineToPractice(config: Config): Config {
+  return {
+    ...config,
+    isPractice: true,
+    publicUrl: undefined,
+    tlsCert: undefined,
+    tlsKey: undefined,
+    webhooks: undefined,
+    host: '127.0.0.1',
+    eventLog: 'sqlite',
+    secrets: join(config.data, 'secrets'),
+    evidence: join(config.data, 'evidence'),
+    backups: join(config.data, 'backups'),
+    mail: pathToFileURL(join(config.data, 'mail')),
   };
 }
 

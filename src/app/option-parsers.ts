@@ -73,7 +73,7 @@ export const parseKeySetUrl = (text: string): URL => {
 
 export const parseEventLog = (text: string): string => {
   if (text === 'sqlite') return text;
-  if (!/^esdb(\+discover)?:\/\/\S+$/.test(text))
+  if (!/^(esdb|kurrentdb|kurrent|kdb)(\+discover)?:\/\/\S+$/.test(text))
     throw new Error('must be sqlite or an EventStoreDB connection string (esdb://…), without quotes or spaces in it');
   parseConnectionString(text);
   return text;

@@ -36,6 +36,8 @@ export interface Option<T> {
   readonly parse: (text: string) => T;
 }
 
+export const DEFAULT_NAMESPACE = 'biolithic';
+
 const defineOption = <T>(definition: Option<T>): Option<T> => definition;
 
 export const OPTIONS = {
@@ -68,7 +70,7 @@ export const OPTIONS = {
     flag: 'example',
     takes: '',
     default: 'false',
-    help: 'Serve an example town, on loopback only. Its data goes in `./data-example` unless `--data` is set.',
+    help: 'Serve an example town, on loopback only. Its data goes in `./data-example`, or `./data-example-eventstoredb`, unless `--data` is set.',
     parse: parseBoolean,
   }),
   trial: defineOption({
@@ -76,7 +78,7 @@ export const OPTIONS = {
     flag: 'trial',
     takes: '',
     default: 'false',
-    help: 'Serve an empty community that can skip ahead in time, on loopback only. Its data goes in `./data-trial` unless `--data` is set.',
+    help: 'Serve an empty community that can skip ahead in time, on loopback only. Its data goes in `./data-trial`, or `./data-trial-eventstoredb`, unless `--data` is set.',
     parse: parseBoolean,
   }),
   eventLog: defineOption({
@@ -92,7 +94,7 @@ export const OPTIONS = {
     env: 'BIOLITHIC_NAMESPACE',
     flag: 'namespace',
     takes: 'NAME',
-    default: 'biolithic',
+    default: DEFAULT_NAMESPACE,
     help: 'Name of the log and prefix of its EventStoreDB streams. Cannot be changed later.',
     parse: patternParser(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first'),
   }),

@@ -304,7 +304,10 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     limit: new RateLimit(config.rateLimit),
     evidenceLimit: new EvidenceLimit(config.evidenceLimit),
     publicUrl: site,
-    outbound: new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined }),
+    outbound: new Outbound({
+      permitted: config.privateNeighbours ?? [],
+      contactsNobody: example !== undefined || config.isPractice,
+    }),
     ...(moveClock ? { dial: { now: () => clock.now(), advanceTo: moveClock } } : {}),
     ...(example ? { example } : {}),
   };

@@ -1,10 +1,10 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
-import { statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
 import { backUpAll, isComplete } from '#app/backups/full-backup.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
-import type { Config } from '#app/config.ts';
+import { ConfigError, confineToPractice, type Config } from '#app/config.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
 import { readErasureList } from './erasures.ts';
@@ -20,27 +20,25 @@ const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
 const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
 
 interface BackupOptions {
-  readonly all?: true;
+  readonly all?: boolean;
   readonly keep?: number;
 }
 
 interface RestoreOptions {
   readonly erasures?: string;
   readonly move?: true;
+  readonly practice?: true;
 }
 
 export function addBackupCommands(program: Command): void {
   addConfigOptions(program.command('backup'), BACKUP_OPTIONS)
-    .description('Back up the log, or everything with --all, and check the copy. Safe while the service runs')
-    .argument('<target>', 'directory for the backup; without --all, this may also be a new file')
-    .option('--all', 'back up log, keys and evidence into a new, dated directory')
-    .option(
-      '--keep <n>',
-      'with --all: after a complete backup, delete all but the newest n of this community',
-      parseKeep,
-    )
-    .action(async (target: string, { all, keep }: BackupOptions, command: Command) => {
-      if (keep !== undefined && !all) throw new InvalidArgumentError('--keep is for full backups: add --all');
+    .description('Back up the log, the keys and the evidence, and check the copy. Safe while the service runs')
+    .argument('<target>', 'directory for the backup; with --no-all, this may also be a new file')
+    .option('--all', 'back up everything into a new, dated directory (the default)')
+    .option('--no-all', 'back up the log alone. No service can start from that without its keys')
+    .option('--keep <n>', 'after a complete backup, delete all but the newest n of this community', parseKeep)
+    .action(async (target: string, { all = true, keep }: BackupOptions, command: Command) => {
+      if (keep !== undefined && !all) throw new InvalidArgumentError('--keep is for full backups: leave out --no-all');
       const config = readCommandConfig(command, BACKUP_OPTIONS);
       openConfiguredLog(config).close();
       const progress = new Progress('Checking the copy', 'events');
@@ -57,12 +55,22 @@ export function addBackupCommands(program: Command): void {
       'the output of biolithic erase --list, so that people erased since the backup stay erased',
     )
     .option('--move', 'nothing was written after the backup, so do not tell the town that entries are lost')
-    .action((backup: string, { erasures, move }: RestoreOptions, command: Command) =>
-      runRestore(readCommandConfig(command, RESTORE_OPTIONS), backup, {
-        erased: readErasureList(erasures),
-        isMove: move === true,
-      }),
-    );
+    .option('--practice', 'restore into an empty directory, from which no service can reach anybody')
+    .action((backup: string, { erasures, move, practice }: RestoreOptions, command: Command) => {
+      const config = readCommandConfig(command, RESTORE_OPTIONS);
+      if (practice) assertCanPractise(config, backup);
+      else if (config.isPractice)
+        throw new ConfigError([`${config.data} is marked for practice: delete it, or name another with --data`]);
+      const request = { erased: readErasureList(erasures), isMove: move === true };
+      return runRestore(practice ? confineToPractice(config) : config, backup, request);
+    });
+}
+
+/** A directory that is marked already may hold an interrupted restore, which can be run again. */
+function assertCanPractise({ data, isPractice }: Config, backup: string): void {
+  if (!statSync(backup).isDirectory()) throw new ConfigError([`${backup} is a log alone: practise with a full backup`]);
+  if (!isPractice && existsSync(data) && readdirSync(data).length > 0)
+    throw new ConfigError([`${data} is not empty: name a new directory with --data`]);
 }
 
 function parseKeep(text: string): number {
@@ -105,7 +113,7 @@ async function runLogBackup(config: Config, target: string, progress: Progress):
   const { file, position, chain } = await backupLog(logFileIn(config.data), target, reportProgressTo(progress));
   printLine(`${file}: ${progress.end(position)}, checked. Chain ${chain}`);
   printNote(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
-  printNote('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
+  printNote('The service cannot start without its keys. To back up everything, leave out --no-all.');
 }
 
 async function runRestore(config: Config, backup: string, request: RestoreRequest): Promise<void> {
@@ -119,5 +127,10 @@ async function runRestore(config: Config, backup: string, request: RestoreReques
   printNote(
     `The views are built from it when the service starts. First check that this machine’s date is right: ${new Date().toDateString()}.`,
   );
-  if (request.isMove) printNote('Delete the old data directory once all is well: its keys keep erased names readable.');
+  if (config.isPractice)
+    printNote(
+      `Start it with: biolithic start --data ${config.data} --port 0. Delete it afterwards: it holds the keys.`,
+    );
+  else if (request.isMove)
+    printNote('Delete the old data directory once all is well: its keys keep erased names readable.');
 }

@@ -2,22 +2,52 @@
 // time, so after a restart their clocks run on from the last event.
 import { existsSync } from 'node:fs';
 import { AppModule } from '#app/app.module.ts';
-import { ConfigError, type Config } from '#app/config.ts';
+import { audienceOf, ConfigError, type Config } from '#app/config.ts';
+import { markNamespace, newNamespaceFor, readNamespaceMark } from '#app/directory-marks.ts';
+import { DEFAULT_NAMESPACE } from '#app/options.ts';
 import { logFileIn, openLogReader, readClockKind } from '#event-log';
 import { RunningClock, systemClock } from '#kernel';
 import { startService, type Service } from '#app/service.ts';
 import { readExample, makeExample } from './story/example.ts';
 
-/** @throws ConfigError, LogLocked, or any error from `startService` */
-export async function startExample(config: Config): Promise<Service> {
-  const found = readExample(config.data);
-  const { example, port } = found ? { example: found, port: config.port } : await makeExample(config);
+/** @throws ConfigError, LogLocked, LogUnavailable, or any error from `startService` */
+export async function startExample(asked: Config): Promise<Service> {
+  const found = readExample(asked.data);
+  const isWhole = (await hasItsEvents(asked)) && found !== undefined;
+  const config = isWhole ? asked : inNewNamespace(asked, 'example');
+  const { example, port } = isWhole ? { example: found, port: config.port } : await makeExample(config);
   return startService(AppModule, { ...config, port }, undefined, resumeClock(config.data), example);
 }
 
-/** @throws ConfigError, LogFileRejected, or any error from `startService` */
-export const startTrial = async (config: Config): Promise<Service> =>
-  startService(AppModule, config, undefined, resumeClock(config.data));
+/** @throws ConfigError, LogFileRejected, LogUnavailable, or any error from `startService` */
+export async function startTrial(asked: Config): Promise<Service> {
+  const clock = resumeClock(asked.data);
+  const isNew = !existsSync(logFileIn(asked.data));
+  if (!(await hasItsEvents(asked)) && !isNew)
+    throw new ConfigError([
+      `${asked.data} holds a trial whose events are not in this log: delete it, or name a new directory with --data`,
+    ]);
+  const config = isNew ? inNewNamespace(asked, 'trial') : asked;
+  if (isNew && config.eventLog !== 'sqlite') markNamespace(config.data, config.namespace);
+  return startService(AppModule, config, undefined, clock);
+}
+
+/**
+ * Whether the directory belongs to the configured log. A store for trying things may have been thrown away since.
+ * @throws LogUnavailable if the store does not answer, before anything is made
+ */
+async function hasItsEvents({ eventLog, data, namespace }: Config): Promise<boolean> {
+  const isMarked = readNamespaceMark(data) !== undefined;
+  if (eventLog === 'sqlite') return !isMarked;
+  const { isNamespaceEmpty } = await import('#engine/event-log/eventstoredb');
+  return !(await isNamespaceEmpty(eventLog, namespace)) && isMarked;
+}
+
+/** A store keeps the events of earlier starts, and may hold a real town's. */
+function inNewNamespace(config: Config, kind: string): Config {
+  const namespace = config.eventLog === 'sqlite' ? DEFAULT_NAMESPACE : newNamespaceFor(kind);
+  return { ...config, namespace, audience: audienceOf(namespace) };
+}
 
 /**
  * A clock that starts at the log's last event, or today if there is none.

@@ -4,6 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
+import { markAsPractice } from '#app/directory-marks.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
 import { differsByErasure } from './erasures.ts';
 import { EXIT, Failure } from '#app/failure.ts';
@@ -20,6 +21,8 @@ export async function restoreAll(config: Config, backup: string, request: Restor
   assertHasNoLog(config.data);
   const { at, hashes } = await readAndVerifyManifest(backup);
   openConfiguredLog(config, logFileIn(backup)).close();
+  // Before any key is there, so that no interruption can leave a copy that would reach people.
+  if (config.isPractice) markAsPractice(config.data);
   const missing = new Map<string, string>();
   for (const [path, hash] of hashes) {
     const store = STORES.find((name) => path.startsWith(name + sep));

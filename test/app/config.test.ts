@@ -153,10 +153,6 @@ describe('the configuration', () => {
       '--example listens on loopback only, since whoever reaches it can act as any of its people: leave out --host, or set it to 127.0.0.1',
     ],
     [
-      ['--event-log', 'esdb://db:2113'],
-      '--event-log does not go with --example, since the example has a local log of its own: leave one of them out',
-    ],
-    [
       ['--clock', 'simulated'],
       '--clock does not go with --example, since the example has a clock of its own, which goes on from its last event: leave one of them out',
     ],
@@ -170,14 +166,23 @@ describe('the configuration', () => {
 
   test('gives a trial a directory of its own, and refuses what the example refuses', () => {
     expect(readConfig(['--trial'], {})).toMatchObject({ trial: true, data: resolve('data-trial') });
-    expect(problemsOf(['--trial', '--host', '0.0.0.0', '--event-log', 'esdb://db:2113'])).toEqual([
+    expect(problemsOf(['--trial', '--host', '0.0.0.0', '--namespace', 'ours'])).toEqual([
       expect.stringContaining('--trial listens on loopback only'),
-      '--event-log does not go with --trial, since the trial has a local log of its own: leave one of them out',
+      '--namespace does not go with --trial, since the trial names its log itself: leave one of them out',
     ]);
     expect(problemsOf(['--trial'], { BIOLITHIC_EXAMPLE: 'true' })).toEqual([
       '--trial does not go with BIOLITHIC_EXAMPLE: leave one of them out',
     ]);
   });
+
+  test.each(['esdb', 'kurrentdb', 'kurrent', 'kdb', 'kurrentdb+discover'])(
+    'keeps the example on %s:// apart from the one on SQLite',
+    (scheme) => {
+      const eventLog = `${scheme}://db:2113`;
+      const data = resolve('data-example-eventstoredb');
+      expect(readConfig(['--example', '--event-log', eventLog], {})).toMatchObject({ eventLog, data });
+    },
+  );
 
   test('names the environment variable if one conflicts with the example', () => {
     expect(problemsOf(['--example'], { BIOLITHIC_HOST: '0.0.0.0', BIOLITHIC_ISSUER: 'https://id.example' })).toEqual([

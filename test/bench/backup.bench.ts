@@ -24,7 +24,7 @@ export const bench: Bench = {
     const data = await prepareStore('town', quick ? 100_000 : 1_000_000, keep);
     let peak = 0;
     async function backUp(target: string): Promise<void> {
-      const child = spawn(BIN, ['backup', '--all', target, '--data', data], { stdio: 'ignore' });
+      const child = spawn(BIN, ['backup', target, '--data', data], { stdio: 'ignore' });
       // A process that is ending has no figure.
       const watch = setInterval(() => (peak = Math.max(peak, residentMB(child.pid!, 'peak') || 0)), 50);
       const [code] = await once(child, 'exit').finally(() => clearInterval(watch));

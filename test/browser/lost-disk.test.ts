@@ -75,7 +75,7 @@ inBrowser('a town whose box fails', (browser) => {
     const phone = await signIn(await browser.page(PHONE), here, kim.id);
     await phone.goto(`${here.url}/yard`);
     await weigh(phone, '100');
-    await biolithic('backup', '--all', at('copy'), '--data', at('data'));
+    await biolithic('backup', at('copy'), '--data', at('data'));
     for (const amount of ['250', '33']) await weigh(phone, amount);
     pass(3);
     await phone.reload();
@@ -122,7 +122,7 @@ inBrowser('a town whose box fails', (browser) => {
 
   test('says nothing of a mere move', async () => {
     const before = restores().length;
-    await biolithic('backup', '--all', at('copy'), '--data', at('data'));
+    await biolithic('backup', at('copy'), '--data', at('data'));
     await loseDiskAndRestore('--move');
     await start();
     expect(restores()).toHaveLength(before);

@@ -41,8 +41,7 @@ let kept: string;
 let regretted: string;
 
 const at = (...path: string[]): string => join(files.path, ...path);
-const backUp = (target: string, ...flags: string[]) =>
-  biolithic('backup', '--all', target, '--data', service.data, ...flags);
+const backUp = (target: string, ...flags: string[]) => biolithic('backup', target, '--data', service.data, ...flags);
 const failure = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) });
 const page = async (url: string, { token } = town.zara): Promise<string> =>
   (await fetch(url, { headers: { accept: 'text/html', authorization: `Bearer ${token}` } })).text();
@@ -160,7 +159,7 @@ test('only a starting service replaces a missing key of its own, and it says so'
   const logger = createLogger('error', { write: (line) => void (logged += line) });
   await (await startTestService({ data, logger })).close();
   expect(JSON.parse(logged)).toMatchObject({ file: join(data, KEY), msg: 'a missing key of the service was replaced' });
-  expect(await biolithic('backup', '--all', at('after-the-loss'), '--data', data)).toMatchObject(
+  expect(await biolithic('backup', at('after-the-loss'), '--data', data)).toMatchObject(
     failure(1, 'issuer.key.replaced'),
   );
 });
@@ -195,13 +194,15 @@ test('--keep spares a backup that has become the data directory', async () => {
   expect(existsSync(join(inUse, KEY))).toBe(true);
 });
 
-test('--keep needs --all, and keeps at least one', async () => {
+test('--keep needs a full backup, and keeps at least one', async () => {
   expect(await backUp(at('never'), '--keep', '0')).toMatchObject(failure(2, 'at least 1'));
-  expect(await biolithic('backup', at('never'), '--keep', '2')).toMatchObject(failure(2, 'add --all'));
+  expect(await biolithic('backup', at('never'), '--no-all', '--keep', '2')).toMatchObject(
+    failure(2, 'leave out --no-all'),
+  );
 });
 
 test('a backup whose target takes no more names that disk, and leaves nothing behind', () => {
-  const limited = ['--fsize=40000', BIN, 'backup', '--all', at('small'), '--data', service.data];
+  const limited = ['--fsize=40000', BIN, 'backup', at('small'), '--data', service.data];
   const { status, stderr } = spawnSync('prlimit', limited, { env: CHILD_ENV, encoding: 'utf8' });
   expect({ code: status, stderr }).toMatchObject(failure(3, `the disk that holds ${at('small')}`));
   expect(readdirSync(at('small'))).toEqual([]);

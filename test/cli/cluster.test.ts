@@ -82,7 +82,7 @@ test('what a process does is traced to the command that caused it', () => {
 const backup = (): string => at('backups', readdirSync(at('backups'))[0]!);
 
 test('a backup that the cluster has outgrown is reported as behind, and by how much', async () => {
-  expect(await biolithic('backup', '--all', at('backups'), '--data', replica.data, ...SHARED)).toMatchObject({
+  expect(await biolithic('backup', at('backups'), '--data', replica.data, ...SHARED)).toMatchObject({
     code: 0,
   });
   for (const name of ['Meridian', 'Aurelia']) await town.party('external', name);

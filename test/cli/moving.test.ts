@@ -92,7 +92,7 @@ async function leave() {
   const { data } = service;
   await service.close();
   const backups = at(randomUUID());
-  expect(await biolithic('backup', '--all', backups, '--data', data)).toMatchObject({ code: 0 });
+  expect(await biolithic('backup', backups, '--data', data)).toMatchObject({ code: 0 });
   const log = openLogReader(logFileIn(data));
   const head = log.head();
   const rows = log.readAll(0);
@@ -148,7 +148,7 @@ test('the town moves to a cluster, although the restore is killed midway; no ser
 });
 
 test('a restore that finds the cluster filled only sets up a replica, and tells nobody of a loss', async () => {
-  const { stdout } = await biolithic('backup', '--all', at('again'), '--data', service.data);
+  const { stdout } = await biolithic('backup', at('again'), '--data', service.data);
   const restored = await biolithic('restore', stdout.split(': ')[0]!, '--data', at('third-replica'), ...on(cluster));
   expect(restored).toMatchObject({ code: 0, stderr: expect.stringContaining('already holds') });
   expect(existsSync(at('third-replica/restored'))).toBe(false);

@@ -36,7 +36,7 @@ test('the command line knows a projection from the data, until a start leaves it
     expect(await run('verify', 'views', 'own-town')).toMatch(/^0 .*own-town .* 1 +equal/s);
     expect(await run('rebuild', 'own-town')).toMatch(/^0 .*Built own-town/s);
     const restored = `${path}/restored`;
-    const [backup = ''] = (await biolithic('backup', '--all', `${path}/backups`, '--data', data)).stdout.split(': ');
+    const [backup = ''] = (await biolithic('backup', `${path}/backups`, '--data', data)).stdout.split(': ');
     expect(await biolithic('restore', backup, '--data', restored)).toMatchObject({ code: 0 });
     const rebuild = async () => (await biolithic('rebuild', 'own-town', '--data', restored)).code;
     expect(await withTrial(restored, rebuild, writeProjections(path, { 'town.mjs': parties('data.name') }))).toBe(0);

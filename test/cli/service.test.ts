@@ -286,9 +286,9 @@ describe('verify, backup and restore', () => {
       expect.stringMatching(/^The log is whole: .* Head \d+, chain [0-9a-f]{64}\n$/),
     ]);
     const copy = join(files.path, 'copy.sqlite');
-    const made = await biolithic('backup', copy, '--data', service.data);
+    const made = await biolithic('backup', '--no-all', copy, '--data', service.data);
     expect([made.code, made.stderr]).toEqual([0, expect.stringContaining('Not in it, on purpose: the keys')]);
-    const again = await biolithic('backup', copy, '--data', service.data);
+    const again = await biolithic('backup', '--no-all', copy, '--data', service.data);
     expect([again.code, again.stderr]).toEqual([3, expect.stringContaining('TargetExists')]);
     const data = join(files.path, 'restored');
     expect((await biolithic('restore', copy, '--data', data)).code).toBe(0);
@@ -335,7 +335,7 @@ describe('recount', () => {
   test('reads a backup directly, as do log and verify', async () => {
     const proposal = (await logged('--type', 'governance.proposal-certified'))[0]?.data['proposal'] as string;
     const backup = join(files.path, 'kept.sqlite');
-    await biolithic('backup', backup, '--data', service.data);
+    await biolithic('backup', '--no-all', backup, '--data', service.data);
     expect(await biolithic('recount', proposal, '--data', backup)).toMatchObject({
       code: 0,
       stdout: expect.stringContaining('The certificate agrees.'),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { LOAD_HELPERS, NEW_COMMUNITY, VARIABLES } from '#web/site/reference/start/setup.ts';
 import { CHAPTERS } from '#web/site/reference/start/steps.ts';
+import { TestServer } from '../support/eventstoredb-server/index.ts';
 import { runInBash, shellTest } from '../support/shell.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { begin, BIN } from './biolithic.ts';
@@ -41,7 +42,7 @@ const filesIn = (cwd: string): string[] =>
   globSync(['**', '**/.*'], { cwd }).map((file) => `${file} ${statSync(join(cwd, file)).mtimeMs}`);
 
 /** Pastes the tutorial into bash in `cwd`, with `work` for /tmp/tutorial, and returns what it prints. */
-async function follow(text: string, cwd: string, work: string): Promise<string> {
+async function follow(text: string, cwd: string, work: string, eventLog: string): Promise<string> {
   const moved = text.replaceAll('/tmp/tutorial', work);
   const [empty = '', withFile = ''] = [...moved.matchAll(/^ {4}npm start -- (.*)$/gm)].map(([, flags]) => flags);
   const [online = '', offline = '', ...restarts] = moved.split(/Stop the trial|Start the trial again/);
@@ -53,7 +54,7 @@ async function follow(text: string, cwd: string, work: string): Promise<string> 
   const goOn = (part: string, url: string) => paste(`source ${shell}\nURL=${url}\n${blocksOf(part, 'sh')}`, url);
   let url = '';
   async function whileRunning(flags: string, use: () => Promise<string>): Promise<string> {
-    const trial = begin(['start', ...flags.split(' '), '--port', '0'], { cwd });
+    const trial = begin(['start', ...flags.split(' '), '--port', '0', '--event-log', eventLog], { cwd });
     try {
       [, url = ''] = await trial.seen(/(http:\/\/[\d.]+:\d+)\D/);
       return await use();
@@ -72,24 +73,31 @@ async function follow(text: string, cwd: string, work: string): Promise<string> 
 const [, INSTALLED = ''] = /with the installed package: (.*)/.exec(tutorial) ?? [];
 
 shellTest.each([
-  ['a checkout', '.', tutorial],
-  ['a project with the package', 'node_modules/biolithic', tutorial.replace('ROOT=$PWD ', `${INSTALLED} `)],
-])('in %s, the tutorial prints what it shows and no error, and leaves no file there', async (_, root, text) => {
-  const place = temporaryDirectory();
-  try {
-    const project = join(place.path, 'project');
-    copyProject(join(project, root));
-    const before = filesIn(project);
+  ['a checkout', '.', tutorial, false],
+  ['a project with the package', 'node_modules/biolithic', tutorial.replace('ROOT=$PWD ', `${INSTALLED} `), false],
+  ['a checkout with EventStoreDB', '.', tutorial, true],
+])(
+  'in %s, the tutorial prints what it shows and no error, and leaves no file there',
+  async (_, root, text, isOnServer) => {
+    const place = temporaryDirectory();
+    const standIn = await TestServer.start();
+    const server = process.env['BIOLITHIC_TEST_EVENTSTOREDB'] ?? standIn.connectionString;
+    try {
+      const project = join(place.path, 'project');
+      copyProject(join(project, root));
+      const before = filesIn(project);
 
-    const printed = await follow(text, project, join(place.path, 'tutorial'));
+      const printed = await follow(text, project, join(place.path, 'tutorial'), isOnServer ? server : 'sqlite');
 
-    const shown = withoutWhatVaries(blocksOf(tutorial, 'text'));
-    expect(shortenLike(shown, withoutWhatVaries(printed))).toBe(shown);
-    expect(filesIn(project)).toEqual(before);
-  } finally {
-    place.remove();
-  }
-});
+      const shown = withoutWhatVaries(blocksOf(tutorial, 'text'));
+      expect(shortenLike(shown, withoutWhatVaries(printed))).toBe(shown);
+      expect(filesIn(project)).toEqual(before);
+    } finally {
+      await standIn.stop();
+      place.remove();
+    }
+  },
+);
 
 test('the first request is plain curl with its whole response, and the tutorial defines no function', () => {
   const [, request = '', response = ''] = /^```sh\n(curl .*?)^```\n```text\n(.*?)^```/ms.exec(tutorial) ?? [];

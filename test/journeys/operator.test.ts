@@ -71,13 +71,15 @@ describe('given a running service', () => {
 
   test('when the log is backed up, then the copy is checked, nothing is overwritten, and the report says that the keys are not included', async () => {
     saved = await head();
-    const made = await onData('backup', at('monday.sqlite'));
+    const made = await onData('backup', '--no-all', at('monday.sqlite'));
     expect(said(made)).toMatch(/^0\n/);
     expect(made.stdout).toContain(`${saved} events`);
     expect(made.stderr).toContain(`the keys in ${join(data, 'secrets')} and the evidence in ${join(data, 'evidence')}`);
-    expect(said(await onData('backup', at('monday.sqlite')))).toMatch(/^3\n.*TargetExists/s);
+    expect(said(await onData('backup', '--no-all', at('monday.sqlite')))).toMatch(/^3\n.*TargetExists/s);
     mkdirSync(at('backups'));
-    expect((await onData('backup', at('backups'))).stdout).toContain(join(at('backups'), `log-${saved}.sqlite`));
+    expect((await onData('backup', '--no-all', at('backups'))).stdout).toContain(
+      join(at('backups'), `log-${saved}.sqlite`),
+    );
     // Keys and evidence are copied as files.
     for (const kept of ['secrets', 'evidence']) cpSync(join(data, kept), at(`kept/${kept}`), { recursive: true });
   });

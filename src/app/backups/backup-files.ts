@@ -106,7 +106,7 @@ export async function readAndVerifyManifest(backup: string): Promise<Manifest> {
   if (!existsSync(manifest)) {
     throw new Failure(
       'NoBackup',
-      `${backup} has no ${MANIFEST}; name one of the biolithic-… directories that backup --all made`,
+      `${backup} has no ${MANIFEST}; name one of the biolithic-… directories that a full backup made`,
       EXIT.unreachable,
     );
   }

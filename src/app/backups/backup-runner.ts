@@ -96,7 +96,7 @@ export class BackupRunner implements Backups {
     const { data } = this.parts.config;
     const target = nightlyTargetOf(this.parts.config);
     if (target === undefined || !(await areBackupsGone(data, target))) return undefined;
-    return `all earlier backups are gone from ${target}. Mount their disk, or start anew with: biolithic backup --all ${target} --data ${data}`;
+    return `all earlier backups are gone from ${target}. Mount their disk, or start anew with: biolithic backup ${target} --data ${data}`;
   }
 
   private async readLast(): Promise<NightlyRecord | undefined> {

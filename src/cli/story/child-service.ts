@@ -1,12 +1,12 @@
 // Runs a temporary service for the story: a child process with a simulated clock and an empty data directory.
 import { spawn, type ChildProcess } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readConfig, type Config } from '#app/config.ts';
+import { newNamespaceFor } from '#app/directory-marks.ts';
 import { EXIT, Failure } from '#app/failure.ts';
 import { patience } from '#kernel';
 
@@ -26,14 +26,14 @@ export class ChildService {
   }
 
   /**
-   * @param eventLog an EventStoreDB connection string; by default a local log is used
+   * @param eventLog `sqlite`, or an EventStoreDB connection string
    * @throws Failure ServiceNotStarted
    */
-  static async start(eventLog?: string): Promise<ChildService> {
+  static async start(eventLog: string): Promise<ChildService> {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-story-'));
     const cli = fileURLToPath(new URL('../../cli.js', import.meta.url));
     // A unique namespace keeps each run's streams apart.
-    const place = ['--data', data, '--namespace', `story-${randomUUID()}`];
+    const place = ['--data', data, '--namespace', newNamespaceFor('story')];
     const options = [
       ...place,
       '--host',
@@ -46,12 +46,12 @@ export class ChildService {
       '0',
       '--log-level',
       'error',
-      ...(eventLog === undefined ? [] : sharedStorageFlags(data)),
+      '--shared',
     ];
     // Ignore the shell's BIOLITHIC_ variables, which are meant for the user's own service.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^BIOLITHIC_(?!TEST_)/.test(name)));
     // Pass the connection string in an environment variable, so that its password does not appear in process lists.
-    if (eventLog !== undefined) env['BIOLITHIC_EVENT_LOG'] = eventLog;
+    env['BIOLITHIC_EVENT_LOG'] = eventLog;
     // The child gets the same Node flags as this process. It is detached, so that Ctrl-C reaches only the parent, which
     // then stops it.
     const child = spawn(process.execPath, [...process.execArgv, cli, 'start', ...options], {
@@ -89,15 +89,6 @@ export class ChildService {
     rmSync(this.config.data, { recursive: true, force: true });
   }
 }
-
-/** EventStoreDB requires shared keys and evidence, even with a single replica. */
-const sharedStorageFlags = (data: string): string[] => [
-  '--shared',
-  '--secrets',
-  join(data, 'secrets'),
-  '--evidence',
-  join(data, 'evidence'),
-];
 
 function waitUntilListening(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {

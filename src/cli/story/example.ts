@@ -6,10 +6,10 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { AppModule } from '#app/app.module.ts';
 import { ConfigError, readConfig, type Config } from '#app/config.ts';
+import { markNamespace } from '#app/directory-marks.ts';
 import { lockDirectory, logFileIn } from '#event-log';
 import type { ExampleCast, ExamplePart, YearProgress } from '#http';
 import { startService } from '#app/service.ts';
-import { defined } from '#kernel';
 import { Operator } from '../operator.ts';
 import { parsePlay } from '../play/line.ts';
 import type { Names } from '../play/names.ts';
@@ -71,6 +71,7 @@ export async function makeExample(config: Config): Promise<Made> {
   await assertPortIsFree(config);
   const made = await playStoryInto(making, config);
   writeFileSync(join(making, FILE), `${JSON.stringify(made.example, undefined, 2)}\n`);
+  if (config.eventLog !== 'sqlite') markNamespace(making, config.namespace);
   removeDataDirectory(config.data);
   renameSync(making, config.data);
   return made;
@@ -95,10 +96,11 @@ function removeDataDirectory(directory: string): void {
 }
 
 /** The player speaks plain HTTP, so with a certificate the year is played unwatched, on a port of its own. */
-function configForPlaying(directory: string, { host, port, tlsCert, publicUrl, trustProxy }: Config): Config {
+function configForPlaying(directory: string, asked: Config): Config {
+  const { host, port, tlsCert, publicUrl, trustProxy, eventLog, namespace } = asked;
   const flags = ['--data', directory, '--port', '0', '--clock', 'simulated', '--rate-limit', '0'];
-  const config = readConfig([...flags, '--log-level', 'error'], {});
-  return tlsCert === undefined ? { ...config, host, port, ...defined({ publicUrl, trustProxy }) } : config;
+  const config = { ...readConfig([...flags, '--namespace', namespace, '--log-level', 'error'], {}), eventLog };
+  return tlsCert === undefined ? { ...config, host, port, publicUrl, trustProxy } : config;
 }
 
 async function playStoryInto(directory: string, asked: Config): Promise<Made> {

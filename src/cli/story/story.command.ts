@@ -6,6 +6,7 @@ import { openLogReader, logFileIn } from '#event-log';
 import { systemClock } from '#kernel';
 import { getInterruptSignal } from '../interruption.ts';
 import { Operator } from '../operator.ts';
+import { addConfigOptions, readCommandConfig } from '../options.ts';
 import { parsePlay, type PlacedLine } from '../play/line.ts';
 import { Player } from '../play/player.ts';
 import { ServiceClient } from '../service-client.ts';
@@ -18,14 +19,15 @@ import { QUESTIONS, readStory, storyFilePath, YEAR } from './files.ts';
 const WHAT_NEXT = 'Explore the town: npm start -- --example     Every line and view: npm run story -- --verbose';
 
 export function addStoryCommand(program: Command): void {
-  program
-    .command('story')
+  addConfigOptions(program.command('story'), ['eventLog'])
     .description('Play a year in an example community on a temporary service, query its past, and rebuild its views')
-    .option('--event-log <URL>', 'play it on this EventStoreDB (esdb://…), in a new namespace, instead of a local log')
     .option('--verbose', 'print every line of the story and every view, instead of five scenes')
-    .action(async ({ eventLog, verbose = false }: { readonly eventLog?: string; readonly verbose?: boolean }) => {
+    .action(async ({ verbose = false }: { readonly verbose?: boolean }, command: Command) => {
+      const { eventLog } = readCommandConfig(command, ['eventLog']);
       const started = systemClock.monotonic();
       const service = await ChildService.start(eventLog);
+      if (eventLog !== 'sqlite')
+        printLine(`The events go to EventStoreDB, in the namespace ${service.config.namespace}.`);
       try {
         await playYearAndQueryPast(service, verbose);
         await service.stop();

@@ -14,7 +14,7 @@ const TIMEOUT_MS = 10_000;
 export interface OutboundSettings {
   /** Private IP addresses that the operator allows. */
   readonly permitted: readonly string[];
-  readonly isExample?: boolean;
+  readonly contactsNobody?: boolean | undefined;
   readonly patience?: number;
   readonly lookup?: LookupFunction;
 }
@@ -92,8 +92,8 @@ export class Outbound {
 
   /** Plain HTTP can be tampered with, so it is allowed only for IP addresses that the operator has listed. */
   private async agentFor({ protocol, hostname, href }: URL): Promise<Agent | false> {
-    const { permitted, isExample, lookup } = this.settings;
-    if (isExample) throw outboundRejections.ExampleContactsNobody();
+    const { permitted, contactsNobody, lookup } = this.settings;
+    if (contactsNobody) throw outboundRejections.ExampleContactsNobody();
     // Refuse single words and local names without a DNS lookup, unless they might resolve to an address that the
     // operator has listed.
     if (permitted.length === 0 && !isPublicHttps(href)) throw outboundRejections.AddressNotPublic();

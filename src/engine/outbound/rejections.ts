@@ -20,7 +20,11 @@ export const outboundRejections = defineRejections({
     'the other site did not answer as a Biolithic community would',
     'Check the address. If it is right, try again later.',
   ],
-  ExampleContactsNobody: [422, 'the example never contacts other sites', 'Try this in a community of your own.'],
+  ExampleContactsNobody: [
+    422,
+    'the example and practice copies never contact other sites',
+    'Try this in a community of your own.',
+  ],
 });
 
 /** For `@Rejects` on a route that reads another service. */

@@ -58,7 +58,7 @@ describe('an address', () => {
   });
 
   test('is never read by the example', async () => {
-    expect(await tried('quay.example', PUBLIC, { isExample: true })).toBe('ExampleContactsNobody');
+    expect(await tried('quay.example', PUBLIC, { contactsNobody: true })).toBe('ExampleContactsNobody');
   });
 
   test.each(['', 'North Quay', 'file:///notes', 'javascript:alert(1)', 'https://zara:secret@quay.example'])(

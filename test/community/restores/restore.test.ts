@@ -26,7 +26,7 @@ function pass(time: Duration): void {
 
 /** The backup is dated by the real clock, which the town's must then be ahead of. */
 async function backUp(): Promise<void> {
-  await biolithic('backup', '--all', at('copy'), '--data', at('data'));
+  await biolithic('backup', at('copy'), '--data', at('data'));
   pass({ minutes: 4 });
 }
 

@@ -6,7 +6,8 @@ import { LogError } from '../errors.ts';
 const NODE_PREFERENCES = ['leader', 'follower', 'random', 'read_only_replica'] as const;
 
 const ENCODE = 'in a user name or password, write @ as %40, : as %3A and % as %25';
-const FORM = /^esdb(?<discover>\+discover)?:\/\/(?:(?<user>[^:]+):(?<password>[^@]+)@)?(?<rest>.*)$/;
+const FORM =
+  /^(?:esdb|kurrentdb|kurrent|kdb)(?<discover>\+discover)?:\/\/(?:(?<user>[^:]+):(?<password>[^@]+)@)?(?<rest>.*)$/;
 const HOSTS_AND_QUERY = /^(?<hosts>(?:[^/?]|\/,)+?),?(?:\/(?<path>[\w./-]*))?(?:\?(?<query>.*?)\/*)?$/;
 const HOST = /^(?<address>[\p{L}\w.-]+)(?::(?<port>\d+))?$/u;
 
@@ -122,5 +123,5 @@ function* listIgnored({ hosts, credentials, options }: ConnectionSettings): Gene
   if (options.throwOnAppendFailure === false) yield 'throwOnAppendFailure=false is ignored';
   if (options.tls === false && (credentials ?? options.tlsCAFile ?? options.userCertFile))
     yield 'with tls=false, the user, the password and any certificates are ignored';
-  if (options.dnsDiscover && hosts.length > 1) yield 'with esdb+discover, every host after the first is ignored';
+  if (options.dnsDiscover && hosts.length > 1) yield 'with +discover, every host after the first is ignored';
 }

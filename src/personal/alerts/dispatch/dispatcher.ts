@@ -14,6 +14,8 @@ export interface DispatcherParts extends RoundParts {
   readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed' | 'folds'>;
   /** A unique id for this process, which changes every time the service starts. */
   readonly run: string;
+  /** If set, nothing is sent, and every receiver counts as having refused. */
+  readonly isMuted?: boolean | undefined;
   /** Called with errors in the service itself, as opposed to failures at a receiver. The next round tries again. */
   readonly failed: (error: unknown) => void;
 }
@@ -168,7 +170,8 @@ export class Dispatcher {
    * from reaching the others.
    */
   private async trySend(owed: AlertOwed, { to, send }: PendingSend, retryAt: Instant | undefined): Promise<SendResult> {
-    const { clock } = this.parts;
+    const { clock, isMuted } = this.parts;
+    if (isMuted) return { cause: 'Refused' };
     const expiry = alertExpiryOf(owed);
     if (clock.now() >= expiry) return { cause: 'Expired' };
     if (retryAt !== undefined && clock.now() < msOf(retryAt)) return { cause: 'Unavailable' };

@@ -1,0 +1,27 @@
+// Small files that say what a data directory is, so that no command has to be told.
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const PRACTICE_MARK = 'practice';
+const NAMESPACE_MARK = 'namespace';
+
+function writeMark(data: string, name: string, text: string): void {
+  mkdirSync(data, { recursive: true, mode: 0o700 });
+  writeFileSync(join(data, name), `${text}\n`, { flush: true });
+}
+
+export const markAsPractice = (data: string): void =>
+  writeMark(data, PRACTICE_MARK, 'This is a practice restore. A service on it reaches nobody.');
+
+export const isPracticeDirectory = (data: string): boolean => existsSync(join(data, PRACTICE_MARK));
+
+export const newNamespaceFor = (kind: string): string => `${kind}-${randomBytes(4).toString('hex')}`;
+
+/** For the example and trials on EventStoreDB, which name their namespaces themselves. */
+export const markNamespace = (data: string, namespace: string): void => writeMark(data, NAMESPACE_MARK, namespace);
+
+export function readNamespaceMark(data: string): string | undefined {
+  const file = join(data, NAMESPACE_MARK);
+  return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;
+}

@@ -1,0 +1,96 @@
+// A practice restore has everybody's addresses and phones, and must wake nobody, even with the real service's settings.
+import { existsSync, globSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { confirmAddress } from '../defence/response/mail.ts';
+import { insteadOfConnecting, openReceivers, type Receivers } from '../personal/alerts/receivers.ts';
+import { journey } from '../support/journey.ts';
+import { startTestService } from '../support/service.ts';
+import { smtpServer, type SmtpServer } from '../support/smtp-server.ts';
+import { temporaryDirectory } from '../support/temporary.ts';
+import { TestTown, townsperson } from '../support/town.ts';
+import { until } from '../support/until.ts';
+import { begin, biolithic } from './biolithic.ts';
+
+journey();
+
+const files = temporaryDirectory();
+const at = (name: string) => join(files.path, name);
+let receivers: Receivers, mail: SmtpServer, real: TestTown, connectAgain: () => void;
+let settings: string[], backup: string, yard: string;
+
+const countReached = () => [receivers.at('zara').length, receivers.at('siren').length, mail.taken.length];
+
+beforeAll(async () => {
+  [receivers, mail] = [await openReceivers(), await smtpServer()];
+  connectAgain = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
+  settings = Object.entries({
+    '--mail': `smtp://127.0.0.1:${mail.port}?from=town@quay.example`,
+    '--webhooks': receivers.webhook('siren').option,
+    '--private-neighbours': '127.0.0.1',
+    '--secrets': at('keys'),
+    '--evidence': at('evidence'),
+    '--backups': at('backups'),
+  }).flat();
+  const service = await startTestService({ data: at('real'), argv: settings });
+  real = await TestTown.found(service);
+  await real.does(real.zara, 'POST /my-page/push', receivers.phone('zara').subscription);
+  await confirmAddress(mail, real.zara, 'zara');
+  yard = await real.makes(real.zara, 'POST /places', { name: 'Yard', party: real.community });
+  const made = await biolithic('backup', at('backups'), '--data', at('real'), ...settings.slice(6, 10));
+  [backup = ''] = made.stdout.split(': ');
+  const before = countReached();
+  await real.does(real.oren, 'POST /incidents', { kind: 'heat', site: yard });
+  await until(() => countReached().every((count, index) => count > before[index]!), 'the real alarm');
+  await service.close();
+});
+afterAll(async () => {
+  await Promise.all([receivers.close(), mail.close()]);
+  connectAgain();
+  files.remove();
+});
+
+test('a practice restore keeps everything in its directory', async () => {
+  const env = { BIOLITHIC_SECRETS: at('elsewhere'), BIOLITHIC_EVENT_LOG: 'esdb://127.0.0.1:1?tls=false' };
+  const { code } = await begin(['restore', backup, '--practice', '--data', at('drill')], { env }).ended;
+  expect(code).toBe(0);
+  expect(readdirSync(at('drill'))).toEqual(expect.arrayContaining(['log.sqlite', 'secrets', 'practice']));
+  expect(existsSync(at('elsewhere'))).toBe(false);
+});
+
+test('its alarm reaches no phone, webhook or mailbox, and it contacts no neighbour', async () => {
+  const before = countReached();
+  const service = await startTestService({ data: at('drill'), argv: settings });
+  try {
+    const oren = townsperson(service.url, real.oren.id, real.oren.token);
+    const zara = townsperson(service.url, real.zara.id, real.zara.token);
+    const drill = new TestTown(service, real.community, [zara, oren, real.iva]);
+    const incident = await drill.makes(oren, 'POST /incidents', { kind: 'heat', site: yard });
+    await drill.until(`/alerts?subject=${incident}`, zara.token, (body) => JSON.stringify(body).includes('Refused'));
+    await until(() => globSync('mail/*', { cwd: at('drill') }).length > 0, 'the email in its file');
+    const address = `http://127.0.0.1:${receivers.port}`;
+    await drill.refuses('ExampleContactsNobody', zara, 'POST /neighbours', { address });
+  } finally {
+    await service.close();
+  }
+  expect(countReached()).toEqual(before);
+});
+
+test('its service listens on loopback whatever the settings say, and says what it is', async () => {
+  const env = { BIOLITHIC_HOST: '0.0.0.0', BIOLITHIC_TRUST_PROXY: '127.0.0.1' };
+  const service = begin(['start', '--data', at('drill'), '--port', '0'], { env });
+  await service.seen(/listens on http/);
+  service.interrupt();
+  expect((await service.ended).stdout).toMatch(
+    /^This is a practice copy.*\nBiolithic listens on http:\/\/127\.0\.0\.1:/,
+  );
+});
+
+test('practice and a real restore never share a directory', async () => {
+  mkdirSync(at('used'));
+  writeFileSync(at('used/notes'), '');
+  const refusal = (why: string) => ({ code: 2, stderr: expect.stringContaining(why) });
+  expect(await biolithic('restore', backup, '--practice', '--data', at('used'))).toMatchObject(refusal('is not empty'));
+  expect(await biolithic('restore', backup, '--data', at('drill'))).toMatchObject(refusal('marked for practice'));
+});
