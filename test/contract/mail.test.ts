@@ -134,6 +134,14 @@ describe('a server’s reply', () => {
     mail.close();
   });
 
+  test('is not asked for if the sender is not one address: that is an outage, until its name is quoted', async () => {
+    const from = (sender: string) => openMail(new URL(`smtp://127.0.0.1:${server.port}?from=${sender}`));
+    const [bare, quoted] = [from('Town @ Quay <town@quay.example>'), from('"Town @ Quay" <town@quay.example>')];
+    await expect(bare.send(letter())).rejects.toThrow('from= in the mail URL is not one address');
+    expect(await quoted.send(letter())).toMatchObject({ outcome: 'sent' });
+    for (const mail of [bare, quoted]) mail.close();
+  });
+
   test('about its own state, or no reply at all, counts as an outage', async () => {
     const busy = await smtpServer();
     busy.busy = true;

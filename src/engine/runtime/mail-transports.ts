@@ -238,6 +238,8 @@ const ADDRESS = /[^\s<>"']+@[^\s<>"':;,]*[^\s<>"':;,.]/g;
 /** @throws MailUnavailable if the failure does not concern this particular letter */
 function classifyFailure(failure: SmtpFailure, from: string, to: string): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
+  if (code === 'EENVELOPE' && failure.message.startsWith('Invalid sender'))
+    throw new SenderRefused('from= in the mail URL is not one address; put a name with @ or ( in double quotes');
   if (!responseCode && UNUSABLE_LETTER_CODES.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
