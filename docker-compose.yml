@@ -130,6 +130,7 @@ services:
   example-store:
     <<: *eventstoredb
     profiles: [example]
+    restart: 'no'
     environment:
       <<: *single-node-environment
       # The stream browser needs this.

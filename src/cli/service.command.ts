@@ -64,7 +64,7 @@ export function createServiceClient(
   names = SERVICE_OPTIONS,
 ): { readonly config: Config; readonly service: ServiceClient; readonly publicUrl: string | undefined } {
   const config = readCommandConfig(command, [...new Set([...names, ...URL_OPTIONS])]);
-  const url = command.opts<{ url?: string }>().url ?? process.env[URL_VARIABLE];
+  const url = command.opts<{ url?: string }>().url ?? (config.isPractice ? undefined : process.env[URL_VARIABLE]);
   if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
     throw new Failure('ConfigError', `--url: must be an http or https URL, not "${quoteValue(url)}"`, EXIT.usage);
   const address = locateService(command, config);

@@ -3,9 +3,11 @@ import { existsSync, globSync, mkdirSync, readdirSync, writeFileSync } from 'nod
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { listErasedPeople } from '#runtime';
 import { confirmAddress } from '../defence/response/mail.ts';
 import { insteadOfConnecting, openReceivers, type Receivers } from '../personal/alerts/receivers.ts';
 import { journey } from '../support/journey.ts';
+import { browserOf } from '../support/plain-browser.ts';
 import { startTestService } from '../support/service.ts';
 import { smtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -85,6 +87,30 @@ test('its service listens on loopback whatever the settings say, and says what i
   expect((await service.ended).stdout).toMatch(
     /^This is a practice copy.*\nBiolithic listens on http:\/\/127\.0\.0\.1:/,
   );
+});
+
+test('its commands never reach the real service, which would accept its keys', async () => {
+  const service = await startTestService({ data: at('real'), argv: settings });
+  try {
+    const env = { BIOLITHIC_PORT: new URL(service.url).port, BIOLITHIC_CLIENT_URL: service.url };
+    const run = (...words: string[]) => begin([...words, '--data', at('drill')], { env });
+    expect((await run('erase', real.iva.id, '--yes').ended).code).not.toBe(0);
+    expect((await run('sign-in', real.iva.id).ended).stdout).not.toContain(service.url);
+    expect(listErasedPeople(at('keys'))).toEqual([]);
+  } finally {
+    await service.close();
+  }
+});
+
+test('a town with an issuer of its own is signed in to without that issuer', async () => {
+  const argv = ['--issuer', `http://127.0.0.1:${receivers.port}`, '--client-id', 'quay'];
+  const service = await startTestService({ data: at('drill'), argv });
+  try {
+    const iva = await browserOf(service, real.iva.id);
+    expect((await iva.open('/my-page')).text).toContain('Iva');
+  } finally {
+    await service.close();
+  }
 });
 
 test('practice and a real restore never share a directory', async () => {
