@@ -8,7 +8,7 @@ import { until } from '../../support/until.ts';
 
 test('a film is read no faster than its zip, and is closed when the download breaks off', async () => {
   /** Like a film, it cannot be compressed. */
-const MEBIBYTE = randomBytes(1024 * 1024);
+  const MEBIBYTE = randomBytes(1024 * 1024);
   const film = { read: 0, isClosed: false };
   function* content() {
     try {
