@@ -63,8 +63,10 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
     }
   });
   call.on('error', () => {});
-  call.on('end', () => {
-    if (host.faults.hang) return;
+  // Node also ends a call whose connection has broken, and cancels it a moment later. The real server writes nothing then.
+  call.on('end', () => setImmediate(commit));
+  function commit(): void {
+    if (host.faults.hang || call.cancelled) return;
     if (refused || !options) return answer(refused ?? wire.callError(status.INVALID_ARGUMENT, 'no options'));
     const stream = wire.streamNameOf(options.getStreamIdentifier());
     if (!mayWrite(host, host.rolesOf(call), stream)) return answer(wire.accessDenied());
@@ -77,7 +79,7 @@ function append(host: Host, call: AppendCall, answer: sendUnaryData<Streams.Appe
         answer(null, wire.wrongExpectedVersion(expected, outcome.actual));
       else answer(outcome.kind === 'too-large' ? wire.tooLarge(MAX_APPEND_SIZE) : wire.streamDeleted(stream));
     });
-  });
+  }
 }
 
 export const mayWrite = ({ store, faults: { deniesWrites } }: Host, roles: Roles, stream: string): boolean =>
