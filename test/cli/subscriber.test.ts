@@ -35,7 +35,7 @@ let rana: Townsperson;
 let subscriber: ChildProcess | undefined;
 const output = { stdout: '', stderr: '' };
 
-const as = (user: string): string => `esdb://${user}:${user}-word@127.0.0.1:${cluster.port}?tlsCAFile=${at('ca.crt')}`;
+const as = (user: string): string => `esdb://${user}:${user}-word@localhost:${cluster.port}?tlsCAFile=${at('ca.crt')}`;
 
 beforeAll(async () => {
   cluster = await TestServer.start({
@@ -87,7 +87,7 @@ async function setUpAccounts(): Promise<void> {
   };
   await promisify(execFile)(process.execPath, ['accounts.mjs'], {
     cwd: place.path,
-    env: { ...CHILD_ENV, ...passwords, LEADER: `127.0.0.1:${cluster.port}`, NODE_EXTRA_CA_CERTS: at('ca.crt') },
+    env: { ...CHILD_ENV, ...passwords, LEADER: `localhost:${cluster.port}`, NODE_EXTRA_CA_CERTS: at('ca.crt') },
   });
 }
 

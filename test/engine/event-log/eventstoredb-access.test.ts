@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { writeFileSync } from 'node:fs';
 import { isNamespaceEmpty, type EventStoreDbLog } from '#engine/event-log/eventstoredb';
+import { certificateFor } from '../../support/certificate.ts';
 import { TestServer } from '../../support/eventstoredb-server/index.ts';
 import { testCertificate } from '../../support/eventstoredb-server/tls.ts';
 import { until } from '../../support/until.ts';
@@ -42,6 +43,14 @@ test.each([1, 2])('an untrusted certificate is named, with %d node(s) in the con
   await (await place.open('ada', trusting())).shutdown();
   const log = await place.open('ada', untrusting);
   await until(() => reason.test(log.status().reason ?? ''), 'the cause to be named');
+});
+
+test('a trusted certificate must also be valid for the IP address that is asked for', async () => {
+  const { cert, key } = certificateFor('other.example');
+  writeFileSync(authority, cert);
+  const server = await TestServer.start({ tls: { certificate: cert, key } });
+  const asked = isNamespaceEmpty(`esdb://127.0.0.1:${server.port}?tlsCAFile=${encodeURIComponent(authority)}`, 'grove');
+  await expect(asked.finally(() => server.stop())).rejects.toThrow(/certificate is not trusted.*127\.0\.0\.1/);
 });
 
 test.each([1, 2])('a mismatch of TLS gets a hint either way, with %d node(s)', async (nodes) => {

@@ -1,4 +1,6 @@
 // Sets up and closes the EventStoreDB client, and adds timeouts to its reads.
+import { isIP } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import { EventStoreDBClient } from '@eventstore/db-client';
 import type {
   AllStreamResolvedEvent,
@@ -7,9 +9,21 @@ import type {
   StreamingRead,
 } from '@eventstore/db-client';
 import grpc from '@eventstore/db-client/generated/streams_grpc_pb.js';
+import { credentials as grpcCredentials, type ChannelCredentials } from '@grpc/grpc-js';
 import { parseConnectionString, type ConnectionSettings } from '../connection-string/index.ts';
 import { LogError } from '../errors.ts';
 import { findTlsFault, readTlsSettings } from './tls.ts';
+
+// gRPC sends an IP address as the TLS server name, which Node refuses. Without that name, the certificate is still
+// checked against the address. See decision 24.
+const secure = Object.getPrototypeOf(grpcCredentials.createSsl()) as ChannelCredentials;
+const createConnector = secure['_createSecureConnector'];
+secure['_createSecureConnector'] = function (this: ChannelCredentials, ...given) {
+  const connector = createConnector.apply(this, given);
+  const { connectionOptions } = connector as unknown as { readonly connectionOptions: ConnectionOptions };
+  if (isIP(connectionOptions.servername ?? '')) delete connectionOptions.servername;
+  return connector;
+};
 
 /** Creates a client. It never sees the connection string, which it would print. @throws LogError */
 export function connect(connectionString: string): EventStoreDBClient {
