@@ -237,9 +237,11 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
     );
   }
   if (values.clock === 'simulated' && !loopback) problems.push('--clock simulated listens on loopback only');
-  if (problems.length > 0) throw new ConfigError(problems);
   const ownData = demonstration && DEMONSTRATIONS[demonstration].data + (onServer ? '-eventstoredb' : '');
   const data = resolve(ownData && !given.has('data') ? ownData : values.data);
+  const isPractice = isPracticeDirectory(data);
+  // A practice copy overrides the options that these problems concern.
+  if (problems.length > 0 && !isPractice) throw new ConfigError(problems);
   const namespace = (!given.has('namespace') && readNamespaceMark(data)) || values.namespace;
   const secrets = values.secrets === undefined ? join(data, 'secrets') : resolve(values.secrets);
   const defaultBackups = secrets.startsWith(data + sep) ? join(data, 'backups') : undefined;
@@ -253,7 +255,7 @@ function finaliseConfig(values: Values, given: OptionSources): Config {
     mail: values.mail ?? pathToFileURL(join(data, 'mail')),
     audience: values.audience ?? values.clientId ?? audienceOf(namespace),
   };
-  return isPracticeDirectory(data) ? confineToPractice(config) : config;
+  return isPractice ? confineToPractice(config) : config;
 }
 
 export const audienceOf = (namespace: string): string => `urn:biolithic:${namespace}`;
@@ -279,6 +281,7 @@ export function confineToPractice(config: Config): Config {
     secrets: join(config.data, 'secrets'),
     evidence: join(config.data, 'evidence'),
     backups: join(config.data, 'backups'),
+    keepBackups: 0,
     mail: pathToFileURL(join(config.data, 'mail')),
   };
 }

@@ -40,6 +40,8 @@ export function addBackupCommands(program: Command): void {
     .action(async (target: string, { all = true, keep }: BackupOptions, command: Command) => {
       if (keep !== undefined && !all) throw new InvalidArgumentError('--keep is for full backups: leave out --no-all');
       const config = readCommandConfig(command, BACKUP_OPTIONS);
+      if (config.isPractice)
+        throw new ConfigError([`${config.data} is a practice copy, whose backup could be taken for the real town’s`]);
       openConfiguredLog(config).close();
       const progress = new Progress('Checking the copy', 'events');
       await (all ? runFullBackup(config, target, progress, keep) : runLogBackup(config, target, progress));
@@ -128,9 +130,7 @@ async function runRestore(config: Config, backup: string, request: RestoreReques
     `The views are built from it when the service starts. First check that this machine’s date is right: ${new Date().toDateString()}.`,
   );
   if (config.isPractice)
-    printNote(
-      `Start it with: biolithic start --data ${config.data} --port 0. Delete it afterwards: it holds the keys.`,
-    );
+    printNote(`Start it with: biolithic start --data ${config.data}. Delete it afterwards: it holds the keys.`);
   else if (request.isMove)
     printNote('Delete the old data directory once all is well: its keys keep erased names readable.');
 }

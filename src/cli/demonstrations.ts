@@ -25,7 +25,7 @@ export async function startTrial(asked: Config): Promise<Service> {
   const isNew = !existsSync(logFileIn(asked.data));
   if (!(await hasItsEvents(asked)) && !isNew)
     throw new ConfigError([
-      `${asked.data} holds a trial whose events are not in this log: delete it, or name a new directory with --data`,
+      `${asked.data} holds a trial whose events are not in this log: give the --event-log that it began with, or name a new directory with --data`,
     ]);
   const config = isNew ? inNewNamespace(asked, 'trial') : asked;
   if (isNew && config.eventLog !== 'sqlite') markNamespace(config.data, config.namespace);

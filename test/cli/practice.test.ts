@@ -80,8 +80,8 @@ test('its alarm reaches no phone, webhook or mailbox, and it contacts no neighbo
 });
 
 test('its service listens on loopback whatever the settings say, and says what it is', async () => {
-  const env = { BIOLITHIC_HOST: '0.0.0.0', BIOLITHIC_TRUST_PROXY: '127.0.0.1' };
-  const service = begin(['start', '--data', at('drill'), '--port', '0'], { env });
+  const env = { BIOLITHIC_HOST: '0.0.0.0' };
+  const service = begin(['start', '--data', at('drill')], { env });
   await service.seen(/listens on http/);
   service.interrupt();
   expect((await service.ended).stdout).toMatch(
@@ -119,4 +119,5 @@ test('practice and a real restore never share a directory', async () => {
   const refusal = (why: string) => ({ code: 2, stderr: expect.stringContaining(why) });
   expect(await biolithic('restore', backup, '--practice', '--data', at('used'))).toMatchObject(refusal('is not empty'));
   expect(await biolithic('restore', backup, '--data', at('drill'))).toMatchObject(refusal('marked for practice'));
+  expect(await biolithic('backup', at('again'), '--data', at('drill'))).toMatchObject(refusal('is a practice copy'));
 });
