@@ -148,7 +148,15 @@ describe('a person’s own data', () => {
       if (limit === 1 && ++read > PLACES) throw new Error('the disk is gone');
       return readAll(after, limit);
     });
-    await expect(get('/my-page/data').then((response) => response.text())).rejects.toThrow(/terminated|fetch failed/);
+    const download = async (encoding: string) => {
+      read = 0;
+      const response = await get('/my-page/data', { 'accept-encoding': encoding });
+      await response.text();
+      return response.status;
+    };
+    await expect(download('identity')).rejects.toThrow(/terminated|fetch failed/);
+    // A compressor may not have sent anything yet, and then the answer can still say so.
+    expect(await download('br').catch(String).then(String)).toMatch(/^500$|terminated|fetch failed/);
     expect(logged.mock.calls.map((call) => call[1])).toContain('download failed');
   });
 });
