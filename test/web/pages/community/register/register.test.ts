@@ -45,7 +45,7 @@ test('only signed-in stewards can import a register', async () => {
   expect((await (mara as Browser).open('/register')).text).toContain('Only stewards can import a register.');
   expect((await sends(mara, '/register/look', {}, many)).status).toBe(403);
   expect((await sends(undefined, '/register/look', {}, many)).status).toBe(401);
-  expect((await sends(zara, '/members', {}, many)).status).toBeGreaterThanOrEqual(400);
+  expect((await sends(zara, '/members', {}, 'number,name\n1,Ana')).status).toBeGreaterThanOrEqual(400);
 });
 
 test('an unreadable file is explained in plain words', async () => {
