@@ -18,9 +18,11 @@ export const register: CastTour = {
 
   async walk(town) {
     const { zara, oren, iva, does, readsAll } = town;
-    const upload = async (csv: string) => (await town.uploads(zara, '/register/imports', 'text/csv', csv)).body;
+    const upload = async (csv: string) =>
+      (await town.uploads(zara, '/register/imports', 'text/csv; charset=windows-1252', Buffer.from(csv, 'latin1')))
+        .body;
     const imports = async (): Promise<string> => {
-      const uploaded = await upload(`number,name\n7,${town.personal('Rosamunde Quaywater')}`);
+      const uploaded = await upload(`number,name\n7,${town.personal('Rosamunde Quaywäter')}`);
       const path = `/register/imports/${uploaded['import'] as string}`;
       await readsAll(oren, path, `${path}/persons`);
       return path;

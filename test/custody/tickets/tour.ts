@@ -13,7 +13,10 @@ export const tickets: YardTour = {
     const lines = ['Ticket;Date;Source;Material;Net kg', '70;2024-03-04;Mill Lane;Jars;420', 'Total;;;;420'];
     const query = `place=${place}&material=Jars=${await material()}`;
     await uploadTickets(service.url, kim.token, query, lines, { 'biolithic-dry-run': 'true' });
-    const { file } = await uploadTickets(service.url, kim.token, query, lines);
+    const fromWindows = Buffer.from(lines.join('\r\n').replace('Mill', 'Mühle'), 'latin1');
+    const { file } = await uploadTickets(service.url, kim.token, query, fromWindows, {
+      'content-type': 'text/csv; charset=windows-1252',
+    });
     await reads(kim, '/ticket-files');
     await reads(kim, `/ticket-files/${file as string}/tickets`);
   },
