@@ -17,7 +17,7 @@ const dealt = (views: readonly View[], threads: number): string[][] =>
 const nothing = (): void => {};
 const counting = (
   name: string,
-  lists: readonly 'a'[][],
+  lists: readonly ('a' | 'b')[][],
   project: Partial<Record<YardEvent['type'] | '*', () => void>>,
 ): View =>
   view<YardEvent>()({ name, version: 1, tables: { counted: facts({ a: 'text', b: 'text' }, lists) }, project }) as View;
@@ -39,10 +39,10 @@ describe('the threads’ shares of a rebuild', () => {
   test('are weighted by how much each view writes for this log: rare events cost little, and lists cost more', async () => {
     for (let n = 0; n < 200; n++)
       await place.happens(stored(`lot ${n}`, 'ada'), stored(`other ${n}`, 'ada'), weighed(`lot ${n}`, n));
-    const often = counting('often', [['a']], { LotStored: nothing });
+    const often = counting('often', [['a'], ['b'], ['a', 'b']], { LotStored: nothing });
     const always = counting('always', [], { '*': nothing });
     const rare = counting('rare', [['a']], { BeamBroken: nothing });
-    const seldom = counting('seldom', [['a']], { LotWeighed: nothing });
+    const seldom = counting('seldom', [['a'], ['b'], ['a', 'b']], { LotWeighed: nothing });
     // 4 per three events, 3, 0 and 2.
     expect(dealt([rare, seldom, always, often], 2)).toEqual([
       ['often', 'rare'],
