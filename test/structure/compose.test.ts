@@ -44,9 +44,12 @@ test('the cluster’s links lead to the balancer, which passes on the host with 
   expect(text).toContain('proxy_set_header Host $$http_host;');
 });
 
-test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))('%s is restarted even if it exits with code 0', (_, { restart }) => {
-  expect(restart).toBe('unless-stopped');
-});
+test.each(servicesOf('${ESDB_IMAGE:-eventstore/'))(
+  '%s is restarted even after code 0, unless it is for trying things',
+  (name, { restart }) => {
+    expect(restart).toBe(name === 'example-store' ? 'no' : 'unless-stopped');
+  },
+);
 
 test('the balancer sends commands to one replica while it is up, and gives up on a frozen one within two minutes', () => {
   const [commands] = /upstream commands \{[^}]*\}/.exec(text)!;
