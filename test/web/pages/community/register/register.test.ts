@@ -30,11 +30,14 @@ async function sends(
   for (const [name, value] of new URLSearchParams(fields)) body.append(name, value);
   if (!body.has('idempotency-key')) body.append('idempotency-key', randomUUID());
   if (file !== undefined) body.append('file', new Blob([file], { type: 'text/csv' }), 'register.csv');
+  // In one piece: a route that takes no file closes the connection, and a later piece would hide its answer.
+  const form = new Response(body);
+  const type = form.headers.get('content-type') ?? '';
   const response = await fetch(here.url + path, {
     method: 'POST',
     redirect: 'manual',
-    body,
-    headers: { accept: 'text/html', 'sec-fetch-site': 'same-origin', cookie: who?.cookie ?? '' },
+    body: await form.bytes(),
+    headers: { 'content-type': type, accept: 'text/html', 'sec-fetch-site': 'same-origin', cookie: who?.cookie ?? '' },
   });
   return { status: response.status, html: await response.text(), location: response.headers.get('location') };
 }
