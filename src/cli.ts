@@ -1,4 +1,5 @@
 // The command line: `biolithic COMMAND`.
+import { setFlagsFromString } from 'node:v8';
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { EXIT, toFailure } from '#app/failure.ts';
 import { cleanUsageError, hideCredentials } from '#app/quoting.ts';
@@ -21,6 +22,9 @@ import { addWitnessCommand } from '#cli/witness.command.ts';
 import { VERSION } from '#kernel';
 import { addConfirmDateCommand } from '#cli/clock.command.ts';
 import { exitSoon } from '#app/exit.ts';
+
+// This applies only to threads that start later. Requests gain from the larger young generation that bin/biolithic gives this one.
+setFlagsFromString('--max-semi-space-size=8');
 
 const program = new Command('biolithic')
   .description('Run and manage Biolithic, the service where a community decides how its materials are used.')

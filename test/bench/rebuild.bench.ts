@@ -25,7 +25,7 @@ const ALL = 'all';
 async function inThread<R>(task: Task): Promise<() => Promise<R>> {
   const worker = new Worker(new URL('./rebuild-worker.ts', import.meta.url), {
     workerData: task,
-    resourceLimits: { ...LIMITS, maxYoungGenerationSizeMb: 24 }, // Three of bin/biolithic's semi-spaces.
+    resourceLimits: { ...LIMITS, maxYoungGenerationSizeMb: 24 }, // Three of the semi-spaces that src/cli.ts sets.
   });
   const told = <M>() =>
     new Promise<M>((done, failed) => {
