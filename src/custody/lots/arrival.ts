@@ -35,7 +35,8 @@ export function checkArrivalAmounts(
 interface Ids {
   readonly lot: LotId;
   readonly transfer: TransferId;
-  readonly refusedLot: LotId;
+  /** Called only if a part is refused, because deriving an id is slow. */
+  readonly newLotId: () => LotId;
 }
 
 /**
@@ -44,7 +45,7 @@ interface Ids {
  */
 export function bookArrival(
   movement: Movement,
-  { lot, transfer, refusedLot }: Ids,
+  { lot, transfer, newLotId }: Ids,
   stated: StatedArrival,
 ): Arrival | undefined {
   const { reason, evidence } = stated;
@@ -59,7 +60,7 @@ export function bookArrival(
       change,
       partOf: { kind: 'transfer', id: transfer },
     });
-  if (found.refused) movement.split(lot, refusedLot, found.refused);
+  if (found.refused) movement.split(lot, newLotId(), found.refused);
   const isStated = stated.arrived && !found.difference ? (true as const) : undefined;
-  return { ...found, ...defined({ isStated, refusedLot: found.refused && refusedLot, reason, evidence }) };
+  return { ...found, ...defined({ isStated, refusedLot: found.refused && newLotId(), reason, evidence }) };
 }

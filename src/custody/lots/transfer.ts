@@ -231,7 +231,7 @@ export function decideAcceptance(state: Lot, terms: AcceptanceTerms, context: An
   const movement = new Movement(context, [target.lot], terms.occurredAt);
   if (isOpenOffer(found)) movement.assertInLotThen(id);
   const arrival = isOpenOffer(found)
-    ? bookArrival(movement, { lot: id, transfer, refusedLot: splitPartId(context, id) }, terms)
+    ? bookArrival(movement, { lot: id, transfer, newLotId: () => splitPartId(context, id) }, terms)
     : undefined;
   const lot = movement.lot(id);
 

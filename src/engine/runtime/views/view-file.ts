@@ -26,6 +26,8 @@ const LIVE = [
   'cache_size = -2048',
   'busy_timeout = 10000',
   'journal_size_limit = 16777216',
+  // Otherwise the journal of each large statement spills into a temporary file.
+  'temp_store = MEMORY',
 ];
 // A build needs no durability, because an unfinished file is discarded after a crash.
 const BUILDING = ['journal_mode = OFF', 'synchronous = OFF', 'cache_size = -4096', 'locking_mode = EXCLUSIVE'];
