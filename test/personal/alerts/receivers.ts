@@ -5,7 +5,7 @@ import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Serv
 import { Agent } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import ece from 'http_ece';
+import { decrypt } from 'http_ece';
 import { Webhook } from 'standardwebhooks';
 import { defined } from '#kernel';
 import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
@@ -59,7 +59,7 @@ export async function openReceivers() {
     phone(name: string) {
       const privateKey = createPushKeyPair();
       const auth = randomBytes(16).toString('base64url');
-      const opened = ({ body }: Received) => ece.decrypt(body, { version: 'aes128gcm', privateKey, authSecret: auth });
+      const opened = ({ body }: Received) => decrypt(body, { version: 'aes128gcm', privateKey, authSecret: auth });
       return {
         subscription: {
           endpoint: `https://push.quay.example/${name}`,

@@ -44,8 +44,8 @@ export async function encryptPushPayload(
   privateKey = createPushKeyPair(),
   salt?: string,
 ): Promise<Buffer> {
-  const { default: ece } = await import('http_ece');
-  return ece.encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
+  const { encrypt } = await import('http_ece');
+  return encrypt(Buffer.from(text), { version: 'aes128gcm', dh: p256dh, authSecret: auth, privateKey, salt });
 }
 
 function toAttempt(answer: PostResponse | Error): Attempt {
