@@ -53,7 +53,10 @@ test('a trial whose events are not in the log that it is given says so', async (
 test('without a store, the example says so and leaves nothing', async () => {
   const nowhere = `esdb://127.0.0.1:${await findFreePort()}?tls=false`;
   const { code, stderr } = await start('--example', 'none', nowhere).ended;
-  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining('the cluster cannot be read') });
+  expect({ code, stderr }).toEqual({
+    code: 1,
+    stderr: expect.stringContaining('nothing answers at the cluster’s address'),
+  });
   expect([at('none'), at('none.making')].filter(existsSync)).toEqual([]);
 });
 

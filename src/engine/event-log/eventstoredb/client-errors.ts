@@ -55,6 +55,8 @@ export function describeClientError(error: unknown, act?: string): string {
   if (!(error instanceof Error)) return String(error);
   // If the host was left out, a part of the password may have been taken for it.
   if (error.message.includes('Name resolution failed')) return 'the name of the cluster’s host cannot be resolved';
+  if (error.message.includes('ECONNREFUSED'))
+    return 'nothing answers at the cluster’s address; start EventStoreDB, or check the host and port in the connection string';
   if (HUNG_UP.test(error.message))
     return 'the cluster closes the connection at once; if it uses TLS, the connection string must not say tls=false';
   const type = 'type' in error && typeof error.type === 'string' ? error.type : '';
