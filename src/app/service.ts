@@ -310,6 +310,7 @@ function createEdgeParts(runtime: Runtime, getEdge: () => Edge, example?: Exampl
     }),
     ...(moveClock ? { dial: { now: () => clock.now(), advanceTo: moveClock } } : {}),
     ...(example ? { example } : {}),
+    ...(config.isPractice ? { practice: { isPractice: true } } : {}),
   };
 }
 

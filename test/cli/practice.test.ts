@@ -113,6 +113,21 @@ test('a town with an issuer of its own is signed in to without that issuer', asy
   }
 });
 
+test('its pages say that it is a copy, the alarm’s included, and the real town’s do not', async () => {
+  const saysSo = async (data: string, argv: string[]) => {
+    const service = await startTestService({ data: at(data), argv });
+    try {
+      const iva = await browserOf(service, real.iva.id);
+      const pages = [await iva.open('/'), await iva.open('/alarm')];
+      return pages.map(({ html }) => html.includes('Practice copy. It alerts nobody.'));
+    } finally {
+      await service.close();
+    }
+  };
+  expect(await saysSo('drill', [])).toEqual([true, true]);
+  expect(await saysSo('real', settings)).toEqual([false, false]);
+});
+
 test('practice and a real restore never share a directory', async () => {
   mkdirSync(at('used'));
   writeFileSync(at('used/notes'), '');

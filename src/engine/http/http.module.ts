@@ -36,6 +36,7 @@ import {
   LogReader,
   Obligations,
   Post,
+  PracticeCopy,
   PublicUrl,
   Secrets,
   ServiceClock,
@@ -85,6 +86,7 @@ export interface EdgeParts {
   readonly dial?: ClockDial;
   /** The people that visitors can sign in as. Set only in the example. */
   readonly example?: ExampleCast;
+  readonly practice?: PracticeCopy;
 }
 
 const providersOf = (parts: EdgeParts): Provider[] => [
@@ -118,6 +120,7 @@ const providersOf = (parts: EdgeParts): Provider[] => [
   ...(parts.clockKeeper ? [{ provide: ClockConfirmation, useValue: parts.clockKeeper }] : []),
   ...(parts.dial ? [{ provide: ClockDial, useValue: parts.dial }] : []),
   ...(parts.example ? [{ provide: ExampleCast, useValue: parts.example }] : []),
+  ...(parts.practice ? [{ provide: PracticeCopy, useValue: parts.practice }] : []),
   ...(parts.openIdIssuer ? [{ provide: OpenIdIssuer, useValue: parts.openIdIssuer }] : []),
 ];
 
@@ -174,6 +177,7 @@ export class HttpModule {
         ...(parts.clockKeeper ? [ClockConfirmation] : []),
         ...(parts.dial ? [ClockDial] : []),
         ...(parts.example ? [ExampleCast] : []),
+        ...(parts.practice ? [PracticeCopy] : []),
         ...(parts.openIdIssuer ? [OpenIdIssuer] : []),
       ],
     };

@@ -43,8 +43,8 @@
 // Injection
 // - Inject Views, Obligations, Secrets, Blobs, EvidenceLimit, LogReader, ServiceClock, LocalIssuer, PublicUrl and Post
 // by class, and import them as values. Interfaces in decorated signatures, such as Viewer, need `import type`.
-// - ExampleCast and OpenIdIssuer are not always provided, so inject them with `@Optional()`. Disclosures and
-// Standing come from the global PeopleModule. For Names, import DirectoryModule.
+// - ExampleCast, PracticeCopy and OpenIdIssuer are not always provided, so inject them with `@Optional()`. Disclosures
+// and Standing come from the global PeopleModule. For Names, import DirectoryModule.
 export {
   type Access,
   ForCrowds,
@@ -114,6 +114,7 @@ export {
   LogReader,
   Obligations,
   Post,
+  PracticeCopy,
   PublicUrl,
   Secrets,
   ServiceClock,

@@ -85,6 +85,11 @@ export abstract class PublicUrl {
   abstract readonly url: string;
 }
 
+/** Provided only if the data is a practice restore. */
+export abstract class PracticeCopy {
+  abstract readonly isPractice: true;
+}
+
 /** A person that visitors to the example can sign in as. */
 export interface ExamplePart {
   readonly key: 'steward' | 'member' | 'keeper' | 'guardian' | 'arbiter' | 'chronicler' | 'outsider';

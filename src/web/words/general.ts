@@ -285,6 +285,7 @@ export const example = {
     },
   },
   trial: 'Simulated clock',
+  practice: 'Practice copy. It alerts nobody.',
   nothing: 'There is nothing to skip to.',
   nothingWhy:
     'No vote or meeting is waiting for time to pass, so the clock has not moved. Somebody has to act first, for example by calling a vote.',

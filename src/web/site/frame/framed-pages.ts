@@ -4,8 +4,9 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { disclosureEvents } from '#community';
-import { assetPath, ClockDial, ExampleCast, Html, LogReader, Views } from '#http';
+import { assetPath, ClockDial, ExampleCast, Html, LogReader, PracticeCopy, Views } from '#http';
 import { ExampleSignInBar } from '../example/cast.tsx';
+import { PracticeBar } from '../example/practice.tsx';
 import { TrialBar } from '../example/skip.tsx';
 import type { Pages, Shown } from '#web/pages.ts';
 import { findSkips } from '../example/waits.ts';
@@ -31,6 +32,7 @@ export class FramedPages implements Pages {
     private readonly log: LogReader,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
+    @Optional() @Inject(PracticeCopy) private readonly practice?: PracticeCopy,
   ) {}
 
   async show(visit: Visit, asked: Shown): Promise<Html> {
@@ -54,6 +56,7 @@ export class FramedPages implements Pages {
 
   private async renderBar(visit: Visit) {
     const { example, dial } = this;
+    if (this.practice) return PracticeBar({ visit });
     if (example?.playing) return YearBar({ visit, ...example.playing.progress() });
     if (!dial && !example) return undefined;
     const maySkip = visit.community && !visit.isPast && (example ?? visit.viewer.member);

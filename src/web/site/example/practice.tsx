@@ -1,0 +1,6 @@
+// The bar above the pages of a practice restore, which look exactly like the real town's.
+import type { Visit } from '#web/visit.ts';
+
+export const PracticeBar = ({ visit }: { readonly visit: Visit }) => (
+  <aside class="cast">{visit.words.example.practice}</aside>
+);
