@@ -285,7 +285,7 @@ export const example = {
     },
   },
   trial: 'Simulated clock',
-  practice: 'Practice copy. It alerts nobody.',
+  practice: 'This is a practice copy. It alerts nobody, and nothing that you enter here counts.',
   nothing: 'There is nothing to skip to.',
   nothingWhy:
     'No vote or meeting is waiting for time to pass, so the clock has not moved. Somebody has to act first, for example by calling a vote.',

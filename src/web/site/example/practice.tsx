@@ -2,5 +2,5 @@
 import type { Visit } from '#web/visit.ts';
 
 export const PracticeBar = ({ visit }: { readonly visit: Visit }) => (
-  <aside class="cast">{visit.words.example.practice}</aside>
+  <aside class="practice-note">{visit.words.example.practice}</aside>
 );
