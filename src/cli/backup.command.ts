@@ -60,18 +60,20 @@ export function addBackupCommands(program: Command): void {
     .option('--practice', 'restore into an empty directory, from which no service can reach anybody')
     .action((backup: string, { erasures, move, practice }: RestoreOptions, command: Command) => {
       const config = readCommandConfig(command, RESTORE_OPTIONS);
-      if (practice) assertCanPractise(config, backup);
-      else if (config.isPractice)
+      if (config.isPractice)
         throw new ConfigError([`${config.data} is marked for practice: delete it, or name another with --data`]);
+      if (practice) assertCanPractise(command, config, backup);
       const request = { erased: readErasureList(erasures), isMove: move === true };
       return runRestore(practice ? confineToPractice(config) : config, backup, request);
     });
 }
 
-/** A directory that is marked already may hold an interrupted restore, which can be run again. */
-function assertCanPractise({ data, isPractice }: Config, backup: string): void {
+function assertCanPractise(command: Command, { data }: Config, backup: string): void {
+  // On a new machine, the real town's directory is empty too.
+  if (command.opts<{ data?: string }>().data === undefined)
+    throw new ConfigError(['--practice needs a directory of its own: name a new one with --data']);
   if (!statSync(backup).isDirectory()) throw new ConfigError([`${backup} is a log alone: practise with a full backup`]);
-  if (!isPractice && existsSync(data) && readdirSync(data).length > 0)
+  if (existsSync(data) && readdirSync(data).length > 0)
     throw new ConfigError([`${data} is not empty: name a new directory with --data`]);
 }
 

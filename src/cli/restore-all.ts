@@ -1,11 +1,13 @@
 // Restores a full backup: log, keys, evidence and published media.
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { copyDurably, hashFile, isWithdrawn, readAndVerifyManifest, STORES } from '#app/backups/backup-files.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import type { Config } from '#app/config.ts';
 import { markAsPractice } from '#app/directory-marks.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
+import { SIGN_IN_KEY } from '#kernel';
+import { openSecretsDirectory } from '#runtime';
 import { differsByErasure } from './erasures.ts';
 import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
@@ -40,9 +42,16 @@ export async function restoreAll(config: Config, backup: string, request: Restor
   }
   const restore = async (): Promise<void> => {
     for (const [path, file] of missing) await copyDurably(join(backup, path), file);
+    if (config.isPractice) replaceSignInKey(config.secrets);
     await recordBackup(config.data, at);
     printNote(`The backup is from ${at}.`);
     if (!isComplete(backup)) printNote(`It has faults, which may stop the service: see ${join(backup, FAULTS)}`);
   };
   return restoreConfiguredLog(config, logFileIn(backup), request, { at, restore });
+}
+
+/** With the real town's key, the two would share one cookie in a browser, and accept each other's sign-in links. */
+function replaceSignInKey(secrets: string): void {
+  rmSync(join(secrets, 'service', `${SIGN_IN_KEY}.key`), { force: true });
+  openSecretsDirectory(secrets, { create: true }).key(SIGN_IN_KEY);
 }

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { CHARTER_STREAM } from '#community';
 import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from '#app/failure.ts';
+import { findServiceAddress } from '#app/service-address.ts';
 import { openConfiguredLog } from './log.ts';
 import { readPersonNames, findPerson } from './names.ts';
 import { Operator } from './operator.ts';
@@ -38,6 +39,12 @@ export function addSignInCommand(program: Command): void {
       if ((text === '') !== firstFounder)
         throw new Failure('ConfigError', 'say for whom: a name, a PersonId, or --first-founder', EXIT.usage);
       const { config, service, publicUrl } = createServiceClient(command, [...SERVICE_OPTIONS, 'publicUrl']);
+      if (config.isPractice && !findServiceAddress(config.data))
+        throw new Failure(
+          'ServiceNotReached',
+          `start the practice copy first: biolithic start --data ${config.data}`,
+          EXIT.unreachable,
+        );
       const operator = new Operator(config, service);
       if (firstFounder) assertNotFounded(config);
       const names = firstFounder

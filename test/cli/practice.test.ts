@@ -3,11 +3,12 @@ import { existsSync, globSync, mkdirSync, readdirSync, writeFileSync } from 'nod
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { readConfig } from '#app/config.ts';
 import { listErasedPeople } from '#runtime';
 import { confirmAddress } from '../defence/response/mail.ts';
 import { insteadOfConnecting, openReceivers, type Receivers } from '../personal/alerts/receivers.ts';
 import { journey } from '../support/journey.ts';
-import { browserOf } from '../support/plain-browser.ts';
+import { Browser, browserOf, fieldsOfLink } from '../support/plain-browser.ts';
 import { startTestService } from '../support/service.ts';
 import { smtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -95,7 +96,10 @@ test('its commands never reach the real service, which would accept its keys', a
     const env = { BIOLITHIC_PORT: new URL(service.url).port, BIOLITHIC_CLIENT_URL: service.url };
     const run = (...words: string[]) => begin([...words, '--data', at('drill')], { env });
     expect((await run('erase', real.iva.id, '--yes').ended).code).not.toBe(0);
-    expect((await run('sign-in', real.iva.id).ended).stdout).not.toContain(service.url);
+    expect(await run('sign-in', real.iva.id).ended).toMatchObject({
+      stdout: '',
+      stderr: expect.stringContaining('start the practice copy first'),
+    });
     expect(listErasedPeople(at('keys'))).toEqual([]);
   } finally {
     await service.close();
@@ -119,7 +123,7 @@ test('its pages say that it is a copy, the alarm’s included, and the real town
     try {
       const iva = await browserOf(service, real.iva.id);
       const pages = [await iva.open('/'), await iva.open('/alarm')];
-      return pages.map(({ html }) => html.includes('Practice copy. It alerts nobody.'));
+      return pages.map(({ html }) => html.includes('This is a practice copy.'));
     } finally {
       await service.close();
     }
@@ -128,11 +132,32 @@ test('its pages say that it is a copy, the alarm’s included, and the real town
   expect(await saysSo('real', settings)).toEqual([false, false]);
 });
 
+test('its sign-in link works there, and not in the real town', async () => {
+  const copy = await startTestService({ data: at('drill') });
+  const town = await startTestService({ data: at('real'), argv: settings });
+  try {
+    const link = (await biolithic('sign-in', real.iva.id, '--data', at('drill'))).stdout.trim();
+    const signInAt = async (url: string) => (await new Browser(url).send('/sign-in', fieldsOfLink(link))).status;
+    expect(await signInAt(town.url)).toBeGreaterThanOrEqual(400);
+    expect(await signInAt(copy.url)).toBe(303);
+  } finally {
+    await Promise.all([copy.close(), town.close()]);
+  }
+});
+
+test('a drill inside the real town’s directory leaves that town real', async () => {
+  expect((await biolithic('restore', backup, '--practice', '--data', at('real/practice'))).code).toBe(0);
+  expect(readConfig(['--data', at('real/practice')], {}).isPractice).toBe(true);
+  expect(readConfig(['--data', at('real')], {}).isPractice).toBeUndefined();
+});
+
 test('practice and a real restore never share a directory', async () => {
   mkdirSync(at('used'));
   writeFileSync(at('used/notes'), '');
   const refusal = (why: string) => ({ code: 2, stderr: expect.stringContaining(why) });
   expect(await biolithic('restore', backup, '--practice', '--data', at('used'))).toMatchObject(refusal('is not empty'));
   expect(await biolithic('restore', backup, '--data', at('drill'))).toMatchObject(refusal('marked for practice'));
+  const env = { BIOLITHIC_DATA: at('new-machine') };
+  expect(await begin(['restore', backup, '--practice'], { env }).ended).toMatchObject(refusal('directory of its own'));
   expect(await biolithic('backup', at('again'), '--data', at('drill'))).toMatchObject(refusal('is a practice copy'));
 });
