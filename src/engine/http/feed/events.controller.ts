@@ -60,7 +60,7 @@ class FollowFilter extends FeedFilter {
   readonly positions?: boolean;
 
   @Doc(
-    'Set this to receive only log positions, and only after an event that you may see. Other people’s ballots, ' +
+    'Set this to receive only log positions, each that of the latest event that you may see. Other people’s ballots, ' +
       'check-ins and joining do not count. A full hall’s phones follow this, from the position of their page.',
   )
   @Optional()

@@ -171,9 +171,11 @@ export class FeedReader {
     const { types, positions, quiet } = this.options;
     if (positions) {
       this.cursor = upTo;
-      if (quiet && !entries.some((entry) => this.isNews(entry))) return;
-      this.told = upTo;
-      return this.write(`id: ${upTo}\ndata: ${upTo}\n\n`);
+      // Not the batch's end: a page that shows the news already would be fetched again for the ballots after it.
+      const position = quiet ? entries.findLast((entry) => this.isNews(entry))?.position : upTo;
+      if (position === undefined) return;
+      this.told = position;
+      return this.write(`id: ${position}\ndata: ${position}\n\n`);
     }
     let text = '';
     for (const { position, type, audience, jsonFor } of entries) {

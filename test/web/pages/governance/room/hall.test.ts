@@ -49,6 +49,20 @@ test('the quiet feed is silent at other people’s ballots, check-ins, sign-ins 
   for (const feed of [upToDate, behind]) feed.close();
 });
 
+test('the quiet feed names the position of its news, so later ballots do not make a page look out of date', async () => {
+  const session = await a.opens(await a.calls(), a.members.slice(0, 4));
+  const tea = await a.moves(session, 'Tea');
+  const before = await a.town.passes({});
+  await a.triesVote(session, tea);
+  const opened = await a.town.passes({});
+  await a.cast(tea, ['yes', 'no', 'yes']);
+  const feed = await listen(`${a.town.url}/feed?quiet=true&after=${before}`, { cookie: rosa.cookie });
+
+  await until(() => feed.events.length > 0);
+  expect(feed.events).toMatchObject([{ id: String(opened), data: opened }]);
+  feed.close();
+});
+
 test('an item becomes a proposal, which the admitting steward puts in its place', async () => {
   const session = await a.calls([], 100);
   for (const words of ['Welcome', 'The roof', 'Cake'])
