@@ -3,8 +3,9 @@
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALARM_VIEWS } from '#personal/alerts';
-import { listBackups } from './backups/backup-files.ts';
+import { isBackup, listBackups, MANIFEST } from './backups/backup-files.ts';
 import { areBackupsGone } from './backups/last-backup.ts';
+import { readRunNote } from './clock/last-run.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { addLaterKeys } from './early-keys.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
@@ -103,8 +104,17 @@ async function assertLogIsNotLost(config: Config): Promise<void> {
   ]);
 }
 
+/** A start would spoil the backup, and skip what a restore does for the town. One that has run there may go on. */
+async function assertIsNotBackup({ data }: Config): Promise<void> {
+  if (!(await isBackup(data)) || readRunNote(data) !== undefined) return;
+  throw new ConfigError([
+    `${data} is a backup. To bring the community back, run: biolithic restore ${data} --data DIRECTORY. To only look at it, add --practice`,
+    `If your community has been running in this directory, delete its ${MANIFEST}`,
+  ]);
+}
+
 /**
- * @throws ConfigError for a simulated clock on an existing log, or for backups without a log
+ * @throws ConfigError for a simulated clock on an existing log, for a backup, or for backups without a log
  * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogTooNew, LogUnavailable, LogDiverged, SecretsMissing,
  * ViewsLocked
  */
@@ -113,6 +123,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
   }
+  await assertIsNotBackup(config);
   await assertLogIsNotLost(config);
   ensureWritableDirectory(config.data, '--data');
   ensureWritableDirectory(config.evidence, '--evidence');

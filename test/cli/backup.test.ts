@@ -17,6 +17,7 @@ import {
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { copyDurably } from '#app/backups/backup-files.ts';
+import { writeRunNote } from '#app/clock/last-run.ts';
 import { openSqliteLog } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
 import { readLastBackupTime, recordBackup } from '#app/backups/last-backup.ts';
@@ -150,7 +151,8 @@ test.each([
 });
 
 test('only a starting service replaces a missing key of its own, and it says so', async () => {
-  const data = copyOfBackup('without-a-key');
+  const data = at('without-a-key');
+  await biolithic('restore', backup, '--data', data, '--move');
   rmSync(join(data, KEY));
   expect(await biolithic('token', '--operator', '--data', data)).toMatchObject(
     failure(1, 'issuer.key: the key is missing'),
@@ -185,6 +187,23 @@ test('--keep deletes the oldest backups of this history, and nothing else', asyn
   expect(readdirSync(target).toSorted()).toEqual([...others, oldest, older, incomplete].toSorted());
   const newest = await backUpInto('--keep', '3');
   expect(readdirSync(target).toSorted()).toEqual([...others, older, incomplete, newest].toSorted());
+});
+
+test('no service starts in a backup, which can still be restored afterwards', async () => {
+  const copy = copyOfBackup('opened');
+  const before = readdirSync(copy);
+  expect(await biolithic('start', '--data', copy, '--port', '0')).toMatchObject(
+    failure(2, `biolithic restore ${copy} --data DIRECTORY`),
+  );
+  expect(readdirSync(copy)).toEqual(before);
+  expect(await biolithic('restore', copy, '--data', at('after-opening'))).toMatchObject({ code: 0 });
+});
+
+test('a town that has been running in a backup goes on', async () => {
+  const data = copyOfBackup('lived-in');
+  writeRunNote(data, Date.now());
+  const living = await startTestService({ data });
+  expect(await page(`${living.url}/members`).finally(() => living.close())).toContain('Zara');
 });
 
 test('--keep spares a backup that has become the data directory', async () => {

@@ -11,7 +11,7 @@ import { removalMarkerPathOf, syncDirectory } from '#runtime';
 /** The directories that a full backup holds besides the log. */
 export const STORES = ['secrets', 'evidence'] as const;
 
-const MANIFEST = 'manifest.txt';
+export const MANIFEST = 'manifest.txt';
 const FORMAT = 'biolithic backup 1';
 const ENTRY = /^([0-9a-f]{64}) {2}(log\.sqlite|(?:secrets|evidence)(?:\/[^./][^/]*)+)$/;
 
@@ -32,6 +32,9 @@ async function readManifestTime(backup: string): Promise<Instant | undefined> {
   const [format, at = ''] = (await readFile(join(backup, MANIFEST), 'utf8').catch(() => '')).split('\n', 2);
   return format === FORMAT && INSTANT.test(at) ? at : undefined;
 }
+
+export const isBackup = async (directory: string): Promise<boolean> =>
+  (await readManifestTime(directory)) !== undefined;
 
 /** Whether a directory is a finished backup that still has the name it was given. */
 export async function hasOriginalName(backup: string): Promise<boolean> {
