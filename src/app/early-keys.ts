@@ -1,14 +1,13 @@
 // Versions before 1.0 made each of the service's keys only when it was first needed, and the earliest had no push key.
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { readFormatNotice, type FormatNotice } from '#event-log';
-import { KEY_PURPOSES, openSecretsDirectory, type KeyPurpose } from '#runtime';
+import { KEY_PURPOSES, openSecretsDirectory, serviceKeyFileIn, type KeyPurpose } from '#runtime';
 
 type Log = Parameters<typeof readFormatNotice>[0];
 
 /** Whether the keys that are missing were never made. Any command made `body-hash`, so without it they were lost. */
 export function lacksOnlyLaterKeys(log: Log, secrets: string): boolean {
-  const has = (purpose: KeyPurpose): boolean => existsSync(join(secrets, 'service', `${purpose}.key`));
+  const has = (purpose: KeyPurpose): boolean => existsSync(serviceKeyFileIn(secrets, purpose));
   const { format }: Partial<FormatNotice> = readFormatNotice(log)?.data ?? {};
   return format === 1 && !has('push') && has('body-hash');
 }

@@ -9,7 +9,7 @@ import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
 import { readErasureList } from './erasures.ts';
 import { openConfiguredLog } from './log.ts';
-import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
+import { readCommandConfig, LOG_OPTIONS, addConfigOptions, flagValueOf } from './options.ts';
 import { restoreForOwner } from './ownership.ts';
 import { restoreAll } from './restore-all.ts';
 import { restoreConfiguredLog, type RestoreRequest } from './restore-log.ts';
@@ -70,7 +70,7 @@ export function addBackupCommands(program: Command): void {
 
 function assertCanPractise(command: Command, { data }: Config, backup: string): void {
   // On a new machine, the real town's directory is empty too.
-  if (command.opts<{ data?: string }>().data === undefined)
+  if (flagValueOf(command, 'data') === undefined)
     throw new ConfigError(['--practice needs a directory of its own: name a new one with --data']);
   if (!statSync(backup).isDirectory()) throw new ConfigError([`${backup} is a log alone: practise with a full backup`]);
   if (existsSync(data) && readdirSync(data).length > 0)

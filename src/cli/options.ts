@@ -27,7 +27,7 @@ export function addConfigOptions(command: Command, names: readonly OptionName[])
  */
 const NOT_SERVING = ['allowLocalIssuer', 'shared'] as const satisfies readonly OptionName[];
 
-function flagValueOf(command: Command, name: OptionName): unknown {
+export function flagValueOf(command: Command, name: OptionName): unknown {
   return command.getOptionValue(OPTIONS[name].flag.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase()));
 }
 

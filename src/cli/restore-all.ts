@@ -7,7 +7,7 @@ import type { Config } from '#app/config.ts';
 import { markAsPractice } from '#app/directory-marks.ts';
 import { assertHasNoLog, logFileIn } from '#event-log';
 import { SIGN_IN_KEY } from '#kernel';
-import { openSecretsDirectory } from '#runtime';
+import { openSecretsDirectory, serviceKeyFileIn } from '#runtime';
 import { differsByErasure } from './erasures.ts';
 import { EXIT, Failure } from '#app/failure.ts';
 import { openConfiguredLog } from './log.ts';
@@ -52,6 +52,6 @@ export async function restoreAll(config: Config, backup: string, request: Restor
 
 /** With the real town's key, the two would share one cookie in a browser, and accept each other's sign-in links. */
 function replaceSignInKey(secrets: string): void {
-  rmSync(join(secrets, 'service', `${SIGN_IN_KEY}.key`), { force: true });
+  rmSync(serviceKeyFileIn(secrets, SIGN_IN_KEY), { force: true });
   openSecretsDirectory(secrets, { create: true }).key(SIGN_IN_KEY);
 }

@@ -60,7 +60,8 @@ export function bookArrival(
       change,
       partOf: { kind: 'transfer', id: transfer },
     });
-  if (found.refused) movement.split(lot, newLotId(), found.refused);
+  const refusedLot = found.refused && newLotId();
+  if (found.refused && refusedLot) movement.split(lot, refusedLot, found.refused);
   const isStated = stated.arrived && !found.difference ? (true as const) : undefined;
-  return { ...found, ...defined({ isStated, refusedLot: found.refused && newLotId(), reason, evidence }) };
+  return { ...found, ...defined({ isStated, refusedLot, reason, evidence }) };
 }

@@ -91,6 +91,9 @@ const markingReplaced = (tell: (file: string) => void) => (file: string) => {
   tell(file);
 };
 
+export const serviceKeyFileIn = (directory: string, purpose: string): string =>
+  join(directory, 'service', `${purpose}.key`);
+
 const erasedMarkersDirectory = (directory: string): string => join(directory, 'person', 'erased');
 
 /** The people whose keys are all destroyed. */
@@ -182,7 +185,7 @@ class SecretsDirectory implements Secrets {
     const held = this.purposes.get(purpose);
     if (held) return held;
     if (!ID.test(purpose)) throw new Error(`not a purpose of a key: ${purpose}`);
-    const file = join(this.directory, 'service', `${purpose}.key`);
+    const file = serviceKeyFileIn(this.directory, purpose);
     let key = readKeyFile(file);
     if (key === undefined) {
       this.assertDirectoryExists();

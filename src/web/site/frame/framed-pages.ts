@@ -56,7 +56,7 @@ export class FramedPages implements Pages {
 
   private async renderBar(visit: Visit) {
     const { example, dial } = this;
-    if (this.practice) return PracticeBar({ visit });
+    if (this.practice?.isPractice) return PracticeBar({ visit });
     if (example?.playing) return YearBar({ visit, ...example.playing.progress() });
     if (!dial && !example) return undefined;
     const maySkip = visit.community && !visit.isPast && (example ?? visit.viewer.member);
