@@ -1,7 +1,7 @@
 // Writes the types that the package exports, for `--projection`. The events' come from their JSON schemas.
 import { isAlwaysConfidential } from '#engine/runtime/views/own/file.ts';
 import { catalogue } from '#registry.ts';
-import { readDataSchemas, withoutProperties } from '#web/site/meanings/data-schemas.ts';
+import { readDataSchemas, withoutProperties } from '#reference/data-schemas.ts';
 
 const PROJECTION = `
 interface Values { text: string; integer: number; boolean: boolean }

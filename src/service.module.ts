@@ -7,6 +7,7 @@ import { DefenceModule } from '#defence/defence.module.ts';
 import { GovernanceModule } from '#governance/governance.module.ts';
 import { HistoryModule } from '#history/history.module.ts';
 import { PersonalModule } from '#personal/personal.module.ts';
+import { ReferenceModule } from '#reference/reference.module.ts';
 
 const areas = [
   CommunityModule,
@@ -18,5 +19,5 @@ const areas = [
   PersonalModule,
 ];
 
-@Module({ imports: areas, exports: areas })
+@Module({ imports: [...areas, ReferenceModule], exports: areas })
 export class ServiceModule {}

@@ -78,7 +78,7 @@ function print(value: unknown, indent = '', isSchema = true): string {
   return `${open}\n${inner}${lines.join(`,\n${inner}`)}\n${indent}${close}`;
 }
 
-/** The text of src/web/site/meanings/event-schemas.json. @throws Error if an event's data cannot be described */
+/** The text of src/reference/event-schemas.json. @throws Error if an event's data cannot be described */
 export function generateEventSchemas(): string {
   const program = loadProgram();
   const checker = program.getTypeChecker();

@@ -349,7 +349,6 @@ const openServiceEdge = (
       allowOrigins: config.allowOrigins,
       certificate: certificateFilesOf(config),
       playerKey: parts.example?.playing?.playerKey,
-      docs: reference?.createPages(parts.document),
       hints: () => reference?.hints[readCommunityStatus(executor)] ?? {},
       logger,
       timeline: {

@@ -1,7 +1,7 @@
-// The web app: every page and form, the frame around them, and the API reference.
+// The web app: every page and form, the frame around them, and the API reference at /docs.
 import { Global, Module, type Type } from '@nestjs/common';
 import { TermsWriter } from '#governance/sessions/documents.service.ts';
-import { ApiReference, BrowserPages } from '#http';
+import { ApiDocsPages, BrowserPages } from '#http';
 import { TaskSource } from '#personal/my-page/task-source.service.ts';
 import { ServiceModule } from '#service.module.ts';
 import { Forms } from './forms.ts';
@@ -24,8 +24,7 @@ import { FeatureTasks } from './site/feature-tasks.ts';
 import { FramedPages } from './site/frame/framed-pages.ts';
 import { Core } from './site/frame/strata.ts';
 import { LocalTimeQueryHook } from './site/picked-moment.ts';
-import { CoreDocumentController } from './site/reference/core-document.controller.ts';
-import { apiReference } from './site/reference/index.ts';
+import { LazyDocsPages } from './site/reference/docs-pages.ts';
 import { LinksController } from './site/reference/links.controller.ts';
 import { SearchPages } from './site/search/search.controller.ts';
 import { TodayPages } from './site/today/today.controller.ts';
@@ -39,7 +38,6 @@ const all = [communityPages, governancePages, custodyPages, defencePages, histor
   imports: [ServiceModule],
   controllers: [
     ConfirmDatePages,
-    CoreDocumentController,
     ExamplePages,
     LinksController,
     SearchPages,
@@ -52,7 +50,7 @@ const all = [communityPages, governancePages, custodyPages, defencePages, histor
     Lookups,
     LocalTimeQueryHook,
     Visits,
-    { provide: ApiReference, useValue: apiReference },
+    { provide: ApiDocsPages, useClass: LazyDocsPages },
     { provide: BrowserPages, useClass: PlainPages },
     { provide: Overtaken, useClass: OvertakenInRecord },
     { provide: Pages, useClass: FramedPages },

@@ -1,7 +1,7 @@
 // The API reference, as a person sees it.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { declaredRejections } from '#kernel';
-import { API_GROUPS } from '#web/site/reference/groups.ts';
+import { API_GROUPS } from '#reference';
 import { barriers, DESK, inBrowser, PHONE } from '../support/browser.ts';
 import { routesOf, type ApiDescription } from '../support/openapi.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';

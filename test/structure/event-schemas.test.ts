@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
 import { catalogue } from '#registry.ts';
-import { readDataSchemas } from '#web/site/meanings/data-schemas.ts';
+import { readDataSchemas } from '#reference/data-schemas.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
 import { fingerprintOf, readFormats, withFingerprint } from './event-formats.ts';
 
-const committed = readFileSync(new URL('../../src/web/site/meanings/event-schemas.json', import.meta.url), 'utf8');
+const committed = readFileSync(new URL('../../src/reference/event-schemas.json', import.meta.url), 'utf8');
 
 test('the committed schemas of events match their types', () => {
   if (committed !== generateEventSchemas())

@@ -1,14 +1,20 @@
 // The API reference can say what every event means.
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { EventCatalogue } from '#kernel';
-import { describeEventsForApi } from '#web/site/meanings';
-import { HANDWRITTEN_MEANINGS } from '#web/site/meanings/written.ts';
+import { describeEventsForApi } from '#reference/events.ts';
 import { catalogue } from '#registry.ts';
+import { generateEventMeanings, meaningOf, MEANINGS_FILE } from '../../scripts/event-schemas/meanings.ts';
+import { HANDWRITTEN_MEANINGS } from '../../scripts/event-schemas/written-meanings.ts';
 
-const unexplained = (events: EventCatalogue): string[] =>
-  describeEventsForApi(events).types.flatMap(({ name, meaning }) => (meaning ? [] : [name]));
+const unexplained = (events: EventCatalogue): string[] => events.types().filter((name) => !meaningOf(name));
 
-test('every event has a sentence in the record, or a line in src/web/site/meanings/written.ts', () => {
+test('the committed meanings match the texts', () => {
+  if (readFileSync(MEANINGS_FILE, 'utf8') !== generateEventMeanings())
+    throw new Error('An event’s English sentence or meaning has changed. Run `npm run record`, and commit the result.');
+});
+
+test('every event has a sentence in the record, or a line in scripts/event-schemas/written-meanings.ts', () => {
   expect(unexplained(catalogue)).toEqual([]);
 });
 

@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { EventCatalogue, type Recorded } from '#kernel';
 import { toPublishedEvent } from '#runtime';
-import { withoutProperties } from '#web/site/meanings/data-schemas.ts';
+import { withoutProperties } from '#reference/data-schemas.ts';
 import { listBroken, listUnpinned, readFeedSchemas } from './promised-events.ts';
 
 const today = readFeedSchemas();

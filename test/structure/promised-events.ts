@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Schema } from '#engine/http/openapi/api-schemas.ts';
 import { catalogue } from '#registry.ts';
-import { readDataSchemas, withoutProperties } from '#web/site/meanings/data-schemas.ts';
+import { readDataSchemas, withoutProperties } from '#reference/data-schemas.ts';
 
 type Schemas = Readonly<Record<string, Schema>>;
 

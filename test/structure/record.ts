@@ -1,11 +1,12 @@
-// `npm run record -- [TOUR]`: records the events' schemas, fingerprint and pins, and the views' hashes. If the frozen
-// logs lack an event or a table, it freezes the log of that tour.
+// `npm run record -- [TOUR]`: records the events' schemas, meanings, fingerprint and pins, and the views' hashes. If the
+// frozen logs lack an event or a table, it freezes the log of that tour.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
 import { errorMessageOf } from '#kernel';
 import * as registry from '#registry.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
+import { generateEventMeanings, MEANINGS_FILE } from '../../scripts/event-schemas/meanings.ts';
 import { fingerprintOf, FORMATS_FILE, readFormats, withFingerprint } from './event-formats.ts';
 import { pinEvents } from './promised-events.ts';
 import { discardFrozenLogs, readFrozenLogs } from './view-hashes/frozen-logs.ts';
@@ -15,9 +16,10 @@ import { PINS_FILE, projectLogs, recordPins } from './view-hashes/pins.ts';
 function recordEvents(): void {
   const schemas = generateEventSchemas();
   const formats = withFingerprint(readFormats(), EVENT_FORMAT, fingerprintOf(schemas));
-  writeFileSync(new URL('../../src/web/site/meanings/event-schemas.json', import.meta.url), schemas);
+  writeFileSync(new URL('../../src/reference/event-schemas.json', import.meta.url), schemas);
+  writeFileSync(MEANINGS_FILE, generateEventMeanings());
   writeFileSync(FORMATS_FILE, `${JSON.stringify(formats, undefined, 2)}\n`);
-  console.error(`Recorded the events’ schemas, and the fingerprint of format ${EVENT_FORMAT}.`);
+  console.error(`Recorded the events’ schemas and meanings, and the fingerprint of format ${EVENT_FORMAT}.`);
 }
 
 const project = () => projectLogs(registry, readFrozenLogs());

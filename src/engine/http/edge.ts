@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { randomBytes } from 'node:crypto';
 import type { Server as HttpsServer } from 'node:https';
 import type { Socket } from 'node:net';
-import type { DynamicModule, INestApplication, Type } from '@nestjs/common';
+import type { Abstract, DynamicModule, INestApplication, Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
@@ -16,7 +16,7 @@ import { compressResponses } from './responses/compression.ts';
 import { allowCrossOriginReads } from './responses/cross-origin.ts';
 import { Downloads } from './responses/downloads.ts';
 import { installEmbeds } from './responses/embeds.ts';
-import { serveDocsPages, type DocsPages } from './openapi/docs-page.ts';
+import { ApiDocsPages, serveDocsPages } from './openapi/docs-page.ts';
 import { moveExtensionToAcceptHeader } from './requests/extension.ts';
 import { installFormParsers } from './requests/form-body.ts';
 import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
@@ -50,8 +50,6 @@ export interface EdgeSettings {
   readonly certificate?: CertificateFiles | undefined;
   /** If set, only the example's player, which has this key, can write. */
   readonly playerKey?: string | undefined;
-  /** The API reference. */
-  readonly docs?: DocsPages | undefined;
   /** What refusals tell a programmer to do next. */
   readonly hints?: () => Hints;
   readonly logger: Logger;
@@ -128,7 +126,6 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   setTimeline(server, timeline);
   installEmbeds(server);
   await compressResponses(server);
-  if (settings.docs) serveDocsPages(server, settings.docs);
   serveAssets(server);
   installResponseCache(server);
   lineUpPages(server);
@@ -139,8 +136,10 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     logger: new NestLogger(logger),
   });
   app.useGlobalFilters(new ProblemFilter(onProblem, routes, () => pages, createHintFinder(app, settings.hints)));
+  const docs = findOptional(app, ApiDocsPages);
+  if (docs) serveDocsPages(server, docs);
   await app.init();
-  pages = findBrowserPages(app);
+  pages = findOptional(app, BrowserPages);
   const unfollow = certificate && watchCertificate(server.server as unknown as HttpsServer, certificate, logger);
   return new Edge(app, server, unfollow);
 }
@@ -193,10 +192,10 @@ export class Edge {
   }
 }
 
-/** Returns undefined if the application was assembled without pages. */
-function findBrowserPages(app: INestApplication): BrowserPages | undefined {
+/** Returns undefined if the application was assembled without this provider. */
+function findOptional<T>(app: INestApplication, token: Abstract<T>): T | undefined {
   try {
-    return app.get(BrowserPages, { strict: false });
+    return app.get(token, { strict: false });
   } catch {
     return undefined;
   }

@@ -93,6 +93,7 @@ export { ApiDocument, OPENAPI_DOCUMENT } from './openapi/api-document.ts';
 export * from './openapi/properties.ts';
 export { isBrowserDownload } from './requests/extension.ts';
 export { ApiReference } from './openapi/api-reference.ts';
+export { ApiDocsPages, type DocsPage } from './openapi/docs-page.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { AdmitsUpload } from './requests/upload-admission.ts';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import type { Schema } from '#engine/http/openapi';
 import { catalogue } from '#registry.ts';
-import { API_GROUPS } from '#web/site/reference/groups.ts';
+import { API_GROUPS } from '#reference';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
 import { startTestService, type TestService } from '../../support/service.ts';
 import { openToyService, type ToyService } from './toy-service.ts';
@@ -200,7 +200,7 @@ describe('descriptions', () => {
     const operations = routesOf(body).map(({ operation }) => operation);
     const ungrouped = operations.filter(({ tags }) => tags.length === 0);
     expect(
-      ungrouped.map(({ operationId }) => `add ${operationId} or its controller to src/web/site/reference/groups.ts`),
+      ungrouped.map(({ operationId }) => `add ${operationId} or its controller to src/reference/groups.ts`),
     ).toEqual([]);
     const known = new Set(operations.flatMap(({ operationId }) => [operationId, operationId.split('.')[0]]));
     // It has routes only with --projection.

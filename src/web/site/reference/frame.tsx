@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { assetPath } from '#http';
-import { GROUPS_BY_HEADING } from './groups.ts';
+import { GROUPS_BY_HEADING } from '#reference';
 
 export const MAX_QUERY_LENGTH = 200;
 

@@ -1,7 +1,7 @@
 // A group's page: a list of routes, each of which opens to show its request, its response and its refusals.
+import type { Group } from '#reference';
 import { Parameters, Shape, TextWithInlineCode, TypeName } from './fields.tsx';
 import { Title } from './frame.tsx';
-import type { Group } from './groups.ts';
 import type { Reference } from './reference.ts';
 import { RefusalLinks } from './refusals.page.tsx';
 import type { Body, Route } from './routes.ts';

@@ -1,10 +1,11 @@
 // Chooses the page for an address under /docs.
 import type { VNode } from 'preact';
-import type { DocsPage, OpenApi } from '#engine/http/openapi';
+import type { OpenApi } from '#engine/http/openapi';
+import type { DocsPage } from '#http';
+import { API_GROUPS } from '#reference';
 import { EventsPage } from './events.page.tsx';
 import { MAX_QUERY_LENGTH, renderPage, TITLES } from './frame.tsx';
 import { GroupPage } from './group.page.tsx';
-import { API_GROUPS } from './groups.ts';
 import { addressOf, readReference } from './reference.ts';
 import { RefusalsPage } from './refusals.page.tsx';
 import { MissingPage, SearchPage } from './search.page.tsx';

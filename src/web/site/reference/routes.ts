@@ -8,7 +8,7 @@ import {
   type Operation,
   type Schema,
 } from '#engine/http/openapi';
-import { API_GROUPS, type Group } from './groups.ts';
+import { API_GROUPS, type Group } from '#reference';
 import { partsOf, unfold, type Types } from './schemas.ts';
 
 export type Parameter = Operation['parameters'][number];

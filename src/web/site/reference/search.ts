@@ -1,6 +1,6 @@
 // Searches the reference. A match in a name, a path or a summary ranks above one in a description or a field's name.
 import { toSearchable, wordsOf, type Searchable } from '#engine/kernel/search';
-import { API_GROUPS } from './groups.ts';
+import { API_GROUPS } from '#reference';
 import { eventHref, refusalHref, type Reference } from './reference.ts';
 import { schemasOf, PARAMETER_SECTIONS, SHARED_TOPICS, type Route } from './routes.ts';
 import { propertyNamesIn } from './schemas.ts';

@@ -1,5 +1,5 @@
 // Hand-written descriptions of event types for programmers. They are used where an event has no text on the public
-// record page, or that text is too vague.
+// record page, or that text is too vague. Run `npm run record` after a change.
 
 export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   // The charter and its people

@@ -20,12 +20,16 @@ const CONSEQUENCES: readonly (readonly [path: RegExp, hint: string])[] = [
   ],
 ];
 
+/** `GET /` and My page exist only with the web app. A host may have a `GET /` of its own, so this goes by the id. */
+const hasWebApp = ({ routes }: RefusedCall): boolean => routes.some(({ id }) => id === 'LinksController.list');
+
 const explainConsequence = ({ method, path }: RefusedCall): string | undefined =>
   method === 'post' || method === 'put' ? CONSEQUENCES.find(([guess]) => guess.test(path))?.[1] : undefined;
 
 function suggestRoutes(call: RefusedCall): string {
   const similar = findSimilarRoutes(call).map(({ method, path }) => `${method.toUpperCase()} ${path}`);
-  return similar.length > 0 ? `Did you mean ${listAsCode(similar, 'disjunction')}?` : '`GET /` lists the main routes.';
+  if (similar.length > 0) return `Did you mean ${listAsCode(similar, 'disjunction')}?`;
+  return hasWebApp(call) ? '`GET /` lists the main routes.' : '`GET /openapi-core.json` describes the main routes.';
 }
 
 function suggestMethods({ rejection, path }: RefusedCall): string {
@@ -57,13 +61,14 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   deliberation: 'The proposal is admitted. Next, a steward calls its vote with `POST /proposals/{proposal}/freeze`.',
 };
 
-function suggestToken({ route }: RefusedCall): string {
-  const source =
-    route?.access?.to === 'operator'
-      ? 'on the server with `biolithic token --operator --data DIRECTORY`'
-      : 'on My page, under More, or on the server with `biolithic token NAME --data DIRECTORY`';
-  return `Get a token ${source}. Send it as \`Authorization: Bearer TOKEN\`.`;
+function describeTokenSource(call: RefusedCall): string {
+  if (call.route?.access?.to === 'operator') return 'on the server with `biolithic token --operator --data DIRECTORY`';
+  const onServer = 'on the server with `biolithic token NAME --data DIRECTORY`';
+  return hasWebApp(call) ? `on My page, under More, or ${onServer}` : onServer;
 }
+
+const suggestToken = (call: RefusedCall): string =>
+  `Get a token ${describeTokenSource(call)}. Send it as \`Authorization: Bearer TOKEN\`.`;
 
 /** By what was not found. */
 const WHERE_TO_LOOK: Readonly<Record<string, string>> = {

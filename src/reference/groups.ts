@@ -1,4 +1,5 @@
-// The groups of routes, in the order in which a newcomer needs them. Each is a page under /docs and an OpenAPI tag.
+// The groups of routes, in the order in which a newcomer needs them. Each is an OpenAPI tag, and a page under /docs.
+// Some members are the web app's controllers, whose routes exist only with it.
 import type { ApiGroup } from '#engine/http/openapi';
 
 export interface Group extends ApiGroup {
