@@ -1,5 +1,6 @@
 // Builds the service into dist, and what its pages load into dist/web/assets.
 // A running service loads files from dist whenever it starts a thread, so the build is made beside dist and then swapped in.
+import { execFile } from 'node:child_process';
 import {
   copyFileSync,
   globSync,
@@ -16,12 +17,12 @@ import {
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { transformFile } from '@swc/core';
 import { build } from 'esbuild';
 import { intake } from '#web/pages/custody/intake/texts.ts';
 import { LANGUAGES, LOCALES, packTexts } from '#messages';
-import { generateProjectionTypes } from './projection-types.mjs';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const src = join(root, 'src');
@@ -31,9 +32,10 @@ const require = createRequire(import.meta.url);
 const filesIn = (directory) =>
   readdirSync(directory, { recursive: true }).filter((file) => statSync(join(directory, file)).isFile());
 
-/** What processes and threads start from, and what the health check and the benchmarks import. */
+/** What processes and threads start from, what the package exports, and what the health check and the benchmarks import. */
 const ENTRIES = [
   '{cli,main,registry,app/config,app/english-catalogue}.ts',
+  'app/library/*.ts',
   '**/*-worker.ts',
   'engine/{kernel,runtime,http,http/*}/index.ts',
   'custody/lots/lot.commands.ts',
@@ -114,6 +116,9 @@ function copyData(out) {
     copyFileSync(join(src, file), join(out, file));
   }
 }
+
+/** In a process of its own, because it loads the new build, and `npm run start:dev` goes on to run that in this one. */
+const writeLibrary = (out) => promisify(execFile)(process.execPath, [join(root, 'scripts/library/write.mjs'), out]);
 
 const CONTAINER_QUERY = /^@container (?:\w+ )?\((min|max)-width: ([\d.]+)r?em\) (\{$.*?^\})/gms;
 
@@ -221,16 +226,16 @@ function swapIn(staging) {
 
 console.error('Building …');
 const startedAt = new Date();
-const staging = mkdtempSync(join(root, '.staging-'));
-const cleanUp = () => rmSync(staging, { recursive: true, force: true });
+// The built code finds its files by this folder's name.
+const staging = join(mkdtempSync(join(root, '.staging-')), 'dist');
+const cleanUp = () => rmSync(dirname(staging), { recursive: true, force: true });
 const interrupt = () => process.exit(130);
 process.once('exit', cleanUp).once('SIGINT', interrupt).once('SIGTERM', interrupt);
 await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
 copyData(staging);
-writeFileSync(join(staging, 'projection.d.ts'), generateProjectionTypes());
-await bundleAssets(join(staging, 'web/assets'));
+await Promise.all([writeLibrary(staging), bundleAssets(join(staging, 'web/assets'))]);
 // Tests treat the build as stale if a source has changed since then.
 utimesSync(join(staging, 'cli.js'), startedAt, startedAt);
 swapIn(staging);

@@ -54,14 +54,14 @@ async function serve(config: Config): Promise<ExitCode> {
 
 async function startAsConfigured(config: Config): Promise<Service> {
   // This loads every feature, so it comes before the check of their views.
-  const { AppModule } = await import('#app/app.module.ts');
+  const { WebModule } = await import('#web/web.module.ts');
   const { startService } = await import('#app/service.ts');
   const { assertNoOtherViewIsDefined } = await import('#runtime');
   // `startService` cannot check this: tests call it in a process that has views of their own.
   assertNoOtherViewIsDefined((await import('#registry.ts')).views);
   if (config.example) return (await import('#cli/demonstrations.ts')).startExample(config);
   if (config.trial) return (await import('#cli/demonstrations.ts')).startTrial(config);
-  return startService(AppModule, config);
+  return startService(WebModule, config);
 }
 
 type StartError = NodeJS.ErrnoException & Partial<Pick<LogFileRejected, 'why'>>;

@@ -4,6 +4,7 @@ import { ChronicleModule } from '#chronicle/chronicle.module.ts';
 import { CommunityModule } from '#community/community.module.ts';
 import { CustodyModule } from '#custody/custody.module.ts';
 import { DefenceModule } from '#defence/defence.module.ts';
+import { HttpModule } from '#engine/http/http.module.ts';
 import { GovernanceModule } from '#governance/governance.module.ts';
 import { HistoryModule } from '#history/history.module.ts';
 import { PersonalModule } from '#personal/personal.module.ts';
@@ -19,5 +20,6 @@ const areas = [
   PersonalModule,
 ];
 
-@Module({ imports: [...areas, ReferenceModule], exports: areas })
+/** Nest runs global guards in the order of their modules, and the features' guards need the caller from `HttpModule`'s. */
+@Module({ imports: [HttpModule, ...areas, ReferenceModule], exports: [...areas, ReferenceModule] })
 export class ServiceModule {}

@@ -1,7 +1,7 @@
 // Sends push messages and webhooks. They have their own runner, so that sending mail or counting votes never delays an
 // alarm.
 import { createPositionTimeLookup } from '#http';
-import { msOf } from '#kernel';
+import { msOf, type Instant } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import { alertingProcess, alertsView, type AlertOwed } from '#personal/alerts';
 import { isPublicHttps } from '#outbound';
@@ -9,10 +9,12 @@ import { combineRunners, type SendingParts, type TimedRunner, type MailRunner } 
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner, unlessLagging, type Process, type ReadOpenObligations } from '#runtime';
 
-export interface AlertRunner extends TimedRunner {
-  start(): Promise<void>;
+export abstract class AlertRunner implements TimedRunner {
+  abstract start(): Promise<void>;
+  abstract clockMoved(): Promise<void>;
+  abstract nextDue(): Instant | undefined;
   /** Waits for the responses to alerts that are being sent, and records them. */
-  stop(): Promise<void>;
+  abstract stop(): Promise<void>;
 }
 
 export const isAlertProcess = (process: Process): boolean => process.name === alertingProcess.name;

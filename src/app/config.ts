@@ -215,18 +215,24 @@ function checkIssuerOptions({
   return problems;
 }
 
+/** Our own tokens and cookies must not travel over a connection that others can read. */
+export function needsPrivateConnection(
+  values: Pick<Values, 'issuer' | 'jwks' | 'clientId' | 'allowLocalIssuer'>,
+): boolean {
+  const isExternal = values.issuer !== undefined || values.jwks !== undefined;
+  const signsIn = !isExternal || values.clientId !== undefined;
+  return signsIn && !values.allowLocalIssuer;
+}
+
 function finaliseConfig(values: Values, given: OptionSources): Config {
   const demonstration = findDemonstration(values, given);
   const loopback = isLoopback(values.host);
   const onServer = values.eventLog !== 'sqlite';
-  const external = values.issuer !== undefined || values.jwks !== undefined;
-  const signsIn = !external || values.clientId !== undefined;
   const problems = checkIssuerOptions(values);
   if ((values.tlsCert === undefined) !== (values.tlsKey === undefined))
     problems.push('--tls-cert and --tls-key go together');
-  // Tokens and cookies must not travel over a connection that others can read.
   const isPrivate = loopback || values.tlsCert !== undefined || values.trustProxy !== undefined;
-  if (signsIn && !isPrivate && !values.allowLocalIssuer) {
+  if (needsPrivateConnection(values) && !isPrivate) {
     problems.push(
       `listening on ${values.host} without HTTPS: give --tls-cert and --tls-key, or name the proxy that ends it with --trust-proxy; or say --allow-local-issuer, where nobody can listen in`,
     );

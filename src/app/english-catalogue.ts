@@ -2,6 +2,6 @@
 import { declaredTexts, type Catalogue } from '#messages';
 import { declaredRefusals } from '#web/words/refusals.ts';
 // Loading the modules declares their texts and rejections.
-import './app.module.ts';
+import '#web/web.module.ts';
 
 export const englishCatalogue = (): Catalogue => ({ ...declaredTexts(), ...declaredRefusals() });

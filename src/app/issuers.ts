@@ -1,20 +1,28 @@
 // Who issues the service's tokens, and the link with which its first founder signs in.
 import { createFoundingLink, signInPath } from '#community';
-import { NoLocalIssuer, OpenIdIssuer, SigningIssuer, TokenVerifier, type EdgeParts } from '#engine/http/opening';
-import type { PublicUrl } from '#http';
-import { after, instantOf, personIdOf, SIGN_IN_KEY, type Clock } from '#kernel';
+import { NoLocalIssuer, OpenIdIssuer, SigningIssuer, TokenVerifier } from '#engine/http/opening';
+import type { LocalIssuer } from '#http';
+import { after, instantOf, personIdOf, SIGN_IN_KEY } from '#kernel';
 import type { Config } from './config.ts';
+import type { SendingParts } from './mail-runner.ts';
 import type { Stores } from './stores.ts';
 
-/** Sets up token verification and sign-in, with either the local issuer or the URL of an external one. */
-export function createIssuers(
-  config: Config,
-  clock: Clock,
-  site: PublicUrl,
-  issuer: SigningIssuer | string,
-): Pick<EdgeParts, 'tokens' | 'localIssuer' | 'openIdIssuer'> {
-  if (issuer instanceof SigningIssuer)
-    return { tokens: TokenVerifier.local(issuer, config.audience, clock), localIssuer: issuer };
+export abstract class Issuers {
+  abstract readonly tokens: TokenVerifier;
+  abstract readonly localIssuer: LocalIssuer;
+  /** Set unless an external issuer is configured. */
+  abstract readonly signing?: SigningIssuer;
+  /** Set if people sign in to pages through an OpenID Connect provider. */
+  abstract readonly openIdIssuer?: OpenIdIssuer | undefined;
+}
+
+/** Sets up token verification and sign-in, with either the local issuer or an external one. */
+export function createIssuers({ config, clock, site, secrets }: SendingParts): Issuers {
+  const { issuer } = config;
+  if (issuer === undefined) {
+    const signing = new SigningIssuer(secrets, config.namespace, config.audience);
+    return { tokens: TokenVerifier.local(signing, config.audience, clock), localIssuer: signing, signing };
+  }
   const { jwks, audience, operator, clientId, clientSecret, issuerName } = config;
   const openIdIssuer =
     clientId === undefined

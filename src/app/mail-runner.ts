@@ -1,7 +1,7 @@
 // Sends notices by mail. It has its own obligations runner, separate from the one that closes votes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Config } from './config.ts';
-import type { Post, PublicUrl } from '#http';
+import { Post, type PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
 import { errorMessageOf, type Instant, patience } from '#kernel';
 import { alertsView } from '#personal/alerts';
@@ -15,7 +15,7 @@ import {
   type CommandExecutor,
   type Process,
 } from '#runtime';
-import type { Stores } from './stores.ts';
+import { Stores } from './stores.ts';
 
 /** An alarm waits this long to learn whether mail works. A slower server counts as out. */
 const CHECK_MS = 2_000;
@@ -23,26 +23,29 @@ const CHECK_MS = 2_000;
 /** A runner that a simulated clock can drive. */
 export type TimedRunner = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
-export interface MailRunner extends TimedRunner, Post {
+export abstract class MailRunner extends Post implements TimedRunner {
   /** Whether an email would reach anybody now. */
-  readonly checkMail: () => Promise<boolean>;
-  start(): Promise<void>;
+  abstract readonly checkMail: () => Promise<boolean>;
+  abstract start(): Promise<void>;
+  abstract clockMoved(): Promise<void>;
+  abstract nextDue(): Instant | undefined;
   /** Records what has been sent so far, then stops. */
-  stop(): Promise<void>;
+  abstract stop(): Promise<void>;
 }
 
 /** Whether a process sends mail, instead of only running commands. */
 export const isMailProcess = (process: Process): boolean => process.name === noticesProcess.name;
 
-export interface SendingParts extends Pick<Stores, 'log' | 'views' | 'secrets' | 'clock'> {
-  readonly config: Config;
-  readonly executor: CommandExecutor;
-  readonly clockWatch: ClockWatch;
-  readonly logger: Logger;
+/** The stores, and what else the background work needs. */
+export abstract class SendingParts extends Stores {
+  abstract readonly config: Config;
+  abstract readonly executor: CommandExecutor;
+  abstract readonly clockWatch: ClockWatch;
+  abstract readonly logger: Logger;
   /** The base URL for links. */
-  readonly site: PublicUrl;
+  abstract readonly site: PublicUrl;
   /** The id of this run of the service. */
-  readonly run: string;
+  abstract readonly run: string;
 }
 
 export function createMailRunner({

@@ -21,19 +21,19 @@ import {
   type Blobs,
   type Secrets,
 } from '#runtime';
-import { type LiveViews, openViews, OwnProjections } from '#engine/runtime/views';
+import { type DescribedFile, type LiveViews, openViews, OwnProjections } from '#engine/runtime/views';
 
-export interface Stores {
-  readonly clock: Clock;
-  readonly log: EventLog;
-  readonly views: LiveViews;
-  readonly projections: OwnProjections;
-  readonly inquiries: Inquiries;
-  readonly secrets: Secrets;
-  readonly blobs: Blobs;
-  readonly published: PublishedFiles;
-  /** Closes the views before the log. */
-  close(): Promise<void>;
+export abstract class Stores {
+  abstract readonly clock: Clock;
+  abstract readonly log: EventLog;
+  abstract readonly views: LiveViews;
+  abstract readonly projections: OwnProjections;
+  abstract readonly inquiries: Inquiries;
+  abstract readonly secrets: Secrets;
+  abstract readonly blobs: Blobs;
+  abstract readonly published: PublishedFiles;
+  /** Closes the views before the log. Idempotent. */
+  abstract readonly close: () => Promise<void>;
 }
 
 export interface StoresObserver {
@@ -118,7 +118,12 @@ async function assertIsNotBackup({ data }: Config): Promise<void> {
  * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogTooNew, LogUnavailable, LogDiverged, SecretsMissing,
  * ViewsLocked
  */
-export async function openStores(config: Config, observer: StoresObserver = {}, given?: Clock): Promise<Stores> {
+export async function openStores(
+  config: Config,
+  observer: StoresObserver = {},
+  given?: Clock,
+  ownFiles: readonly DescribedFile[] = [],
+): Promise<Stores> {
   const simulated = config.clock === 'simulated';
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
@@ -153,15 +158,16 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
       ...(observer.viewFailed ? { onFailed: observer.viewFailed } : {}),
     };
     const views = await openViews(viewsParts);
-    const projections = await OwnProjections.open(config.projections ?? {}, viewsParts);
+    const projections = OwnProjections.open(ownFiles, viewsParts);
     const inquiries = new Inquiries({ logFile: log.location.file, registryUrl: REGISTRY });
+    let closing: Promise<void> | undefined;
     const close = async (): Promise<void> => {
       await inquiries.close();
       await Promise.all([views.close(), projections.close()]);
       await log.shutdown();
     };
     const published = new PublishedFiles(config.evidence);
-    return { clock, log, views, projections, inquiries, secrets, blobs, published, close };
+    return { clock, log, views, projections, inquiries, secrets, blobs, published, close: () => (closing ??= close()) };
   } catch (error) {
     // A new log gets its keys only once the cluster works, so in that case the cluster is the cause.
     const { state, reason = state } = log.status();

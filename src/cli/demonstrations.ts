@@ -1,7 +1,7 @@
 // Serves the example, a made-up town with a year of history, or a trial, which starts empty. Both can skip ahead in
 // time, so after a restart their clocks run on from the last event.
 import { existsSync } from 'node:fs';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { audienceOf, ConfigError, type Config } from '#app/config.ts';
 import { markNamespace, newNamespaceFor, readNamespaceMark } from '#app/directory-marks.ts';
 import { DEFAULT_NAMESPACE } from '#app/options.ts';
@@ -16,7 +16,7 @@ export async function startExample(asked: Config): Promise<Service> {
   const isWhole = (await hasItsEvents(asked)) && found !== undefined;
   const config = isWhole ? asked : inNewNamespace(asked, 'example');
   const { example, port } = isWhole ? { example: found, port: config.port } : await makeExample(config);
-  return startService(AppModule, { ...config, port }, undefined, resumeClock(config.data), example);
+  return startService(WebModule, { ...config, port }, undefined, resumeClock(config.data), example);
 }
 
 /** @throws ConfigError, LogFileRejected, LogUnavailable, or any error from `startService` */
@@ -29,7 +29,7 @@ export async function startTrial(asked: Config): Promise<Service> {
     ]);
   const config = isNew ? inNewNamespace(asked, 'trial') : asked;
   if (isNew && config.eventLog !== 'sqlite') markNamespace(config.data, config.namespace);
-  return startService(AppModule, config, undefined, clock);
+  return startService(WebModule, config, undefined, clock);
 }
 
 /**

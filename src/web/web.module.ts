@@ -1,7 +1,7 @@
 // The web app: every page and form, the frame around them, and the API reference at /docs.
 import { Global, Module, type Type } from '@nestjs/common';
 import { TermsWriter } from '#governance/sessions/documents.service.ts';
-import { ApiDocsPages, BrowserPages } from '#http';
+import { ApiDocsPages, BrowserPages, ownControllers, PageHooks } from '#http';
 import { TaskSource } from '#personal/my-page/task-source.service.ts';
 import { ServiceModule } from '#service.module.ts';
 import { Forms } from './forms.ts';
@@ -36,23 +36,23 @@ const all = [communityPages, governancePages, custodyPages, defencePages, histor
 @Global()
 @Module({
   imports: [ServiceModule],
-  controllers: [
+  controllers: ownControllers([
     ConfirmDatePages,
     ExamplePages,
     LinksController,
     SearchPages,
     TodayPages,
     ...all.flatMap(({ controllers }) => controllers),
-  ],
+  ]),
   providers: [
     Core,
     Forms,
     Lookups,
-    LocalTimeQueryHook,
     Visits,
     { provide: ApiDocsPages, useClass: LazyDocsPages },
     { provide: BrowserPages, useClass: PlainPages },
     { provide: Overtaken, useClass: OvertakenInRecord },
+    { provide: PageHooks, useClass: LocalTimeQueryHook },
     { provide: Pages, useClass: FramedPages },
     { provide: TaskSource, useClass: FeatureTasks },
     { provide: TermsWriter, useClass: PageTermsWriter },

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { readConfig } from '#app/config.ts';
 import { startService } from '#app/service.ts';
 import { ExampleCast } from '#http';
@@ -134,10 +134,10 @@ describe('stopping', () => {
   test('releases the data to another service, since two cannot use it at once', async () => {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-two-'));
     const config = readConfig(['--data', data, '--port', '0'], {});
-    const first = await startService(AppModule, config, createLogger('silent'));
-    await expect(startService(AppModule, config, createLogger('silent'))).rejects.toMatchObject({ name: 'LogLocked' });
+    const first = await startService(WebModule, config, createLogger('silent'));
+    await expect(startService(WebModule, config, createLogger('silent'))).rejects.toMatchObject({ name: 'LogLocked' });
     await first.close();
-    await (await startService(AppModule, config, createLogger('silent'))).close();
+    await (await startService(WebModule, config, createLogger('silent'))).close();
     rmSync(data, { recursive: true, force: true });
   });
 });
@@ -151,7 +151,7 @@ test('a directory that cannot be written is named, with what to do', async () =>
       {},
     );
     const there = flag === '--data' ? { ...config, data: join(data, 'file', 'inside') } : config;
-    await expect(startService(AppModule, there, createLogger('silent'))).rejects.toMatchObject({
+    await expect(startService(WebModule, there, createLogger('silent'))).rejects.toMatchObject({
       name: 'DirectoryUnwritable',
       message: expect.stringContaining(flag),
     });
@@ -166,7 +166,7 @@ test('behind a configured proxy each client has its own rate limit; without one,
     [[], 429],
   ] as const) {
     const service = await startService(
-      AppModule,
+      WebModule,
       readConfig(['--data', data, '--port', '0', '--rate-limit', '1', ...told], {}),
       createLogger('silent'),
     );
@@ -197,7 +197,7 @@ test('lost or misplaced secrets are reported at startup, not recreated', async (
   await found(first);
   await first.close();
   const elsewhere = readConfig(['--data', data, '--port', '0', '--secrets', join(data, 'elsewhere')], {});
-  await expect(startService(AppModule, elsewhere, createLogger('silent'))).rejects.toMatchObject({
+  await expect(startService(WebModule, elsewhere, createLogger('silent'))).rejects.toMatchObject({
     name: 'SecretsMissing',
   });
   const second = await startTestService({ data });
@@ -211,7 +211,7 @@ test('the example lists the people that visitors can sign in as', async () => {
   const example = { cast: [{ key: 'steward', person: '6b1dd2b8-d1a7-591b-a788-bbab3bbe9248', name: 'Zara' }] } as const;
   for (const given of [example, undefined]) {
     const service = await startService(
-      AppModule,
+      WebModule,
       readConfig(['--data', data, '--port', '0'], {}),
       createLogger('silent'),
       undefined,
@@ -244,10 +244,10 @@ describe('a simulated clock', () => {
   test('needs a new log, which cannot be reopened with another clock', async () => {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-clock-'));
     const simulated = readConfig(['--data', data, '--port', '0', '--clock', 'simulated'], {});
-    await (await startService(AppModule, simulated, createLogger('silent'))).close();
-    await expect(startService(AppModule, simulated, createLogger('silent'))).rejects.toThrow('needs a new log');
+    await (await startService(WebModule, simulated, createLogger('silent'))).close();
+    await expect(startService(WebModule, simulated, createLogger('silent'))).rejects.toThrow('needs a new log');
     await expect(
-      startService(AppModule, readConfig(['--data', data, '--port', '0'], {}), createLogger('silent')),
+      startService(WebModule, readConfig(['--data', data, '--port', '0'], {}), createLogger('silent')),
     ).rejects.toMatchObject({ name: 'LogFileRejected' });
     rmSync(data, { recursive: true, force: true });
   });
@@ -257,7 +257,7 @@ test('while the example’s year is played, no page asks a visitor to found the 
   const data = mkdtempSync(join(tmpdir(), 'biolithic-playing-'));
   const config = readConfig(['--data', data, '--port', '0', '--clock', 'simulated'], {});
   const playing = { playerKey: 'key', progress: () => ({ share: 0, told: '' }) };
-  const service = await startService(AppModule, config, createLogger('silent'), undefined, { cast: [], playing });
+  const service = await startService(WebModule, config, createLogger('silent'), undefined, { cast: [], playing });
   try {
     for (const path of ['/', '/founding', '/proposals']) {
       const html = await (await fetch(service.url + path, { headers: { accept: 'text/html' } })).text();

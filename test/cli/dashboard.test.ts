@@ -7,7 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { readConfig } from '#app/config.ts';
 import { createLogger } from '#engine/http/opening';
 import { instantOf } from '#kernel';
@@ -44,7 +44,7 @@ beforeAll(async () => {
   const limits = ['--rate-limit', '0', '--max-lag', '600000'];
   const flags = ['--port', '0', '--event-log', eventLog, '--shared', ...limits, ...folders];
   service = await startService(
-    AppModule,
+    WebModule,
     readConfig(flags, {}),
     createLogger('info', { write: (line) => (logged += line) }),
   );

@@ -4,7 +4,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { readConfig } from '#app/config.ts';
 import { startService, type Service } from '#app/service.ts';
 import { ViewSupervisor } from '#engine/runtime/views/view-supervisor.ts';
@@ -44,7 +44,7 @@ async function restartWithout(isChanged: (file: string) => boolean): Promise<voi
   const views = join(files.path, 'views');
   for (const file of readdirSync(views).filter(isChanged)) rmSync(join(views, file));
   const flags = ['--port', '0', '--data', files.path, '--log-level', 'silent', '--webhooks', siren.option];
-  service = await startService(AppModule, readConfig(flags, {}), undefined, clock);
+  service = await startService(WebModule, readConfig(flags, {}), undefined, clock);
   town = town.at(service.url);
   iva = Object.assign(new Browser(service.url), { cookie: iva.cookie });
 }

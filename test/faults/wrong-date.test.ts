@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { writeRunNote } from '#app/clock/last-run.ts';
 import { readConfig } from '#app/config.ts';
 import { startService, type Service } from '#app/service.ts';
@@ -46,7 +46,7 @@ const pagesOf = (cookie: string) => Object.assign(new Browser(service.url), { co
 async function start(): Promise<void> {
   const config = readConfig(['--port', '0', '--data', files.path, '--rate-limit', '0'], {});
   service = await startService(
-    AppModule,
+    WebModule,
     config,
     createLogger('warn', { write: (line) => void (logged += line) }),
     clock,

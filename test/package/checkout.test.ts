@@ -133,7 +133,7 @@ describe('a build', () => {
     ])
       cpSync(join(root, path), join(checkout, path), { recursive: true });
     // The real one loads every event. .ci/package checks its output.
-    write('scripts/projection-types.mjs', "export const generateProjectionTypes = () => '';");
+    write('scripts/library/write.mjs', '');
     write('dist/cli.js', 'before');
   });
 

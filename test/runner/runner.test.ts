@@ -53,7 +53,7 @@ describe('a build', () => {
     checkout = temporaryDirectory();
     for (const file of [
       'scripts/build.mjs',
-      'scripts/projection-types.mjs',
+      'scripts/library/write.mjs',
       '.swcrc',
       'package.json',
       'package-lock.json',

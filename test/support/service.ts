@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Type } from '@nestjs/common';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { readConfig } from '#app/config.ts';
 import type { Logger } from '#engine/http/opening';
 import { SigningIssuer } from '#engine/http/signing';
@@ -75,7 +75,7 @@ const newDirectory = (): string => mkdtempSync(join(tmpdir(), 'biolithic-service
 export async function startTestService({
   argv = [],
   data: given,
-  root = AppModule,
+  root = WebModule,
   clock,
   logger,
 }: ServiceHereOptions = {}): Promise<ServiceHere> {

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { AppModule } from '#app/app.module.ts';
+import { WebModule } from '#web/web.module.ts';
 import { ConfigError, readConfig, type Config } from '#app/config.ts';
 import { markNamespace } from '#app/directory-marks.ts';
 import { lockDirectory, logFileIn } from '#event-log';
@@ -108,7 +108,7 @@ async function playStoryInto(directory: string, asked: Config): Promise<Made> {
   const lines = parsePlay(readStory(YEAR), YEAR);
   let reached: YearProgress = { share: 0, told: '' };
   const playing = { playerKey: randomUUID(), progress: () => reached };
-  const service = await startService(AppModule, config, undefined, undefined, { cast: [], playing });
+  const service = await startService(WebModule, config, undefined, undefined, { cast: [], playing });
   try {
     // Programs wait for the line that the finished example prints on stdout.
     const where = asked.tlsCert === undefined ? ` Watch it at ${service.url}/` : '';

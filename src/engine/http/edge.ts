@@ -1,64 +1,30 @@
-// The HTTP server (the "edge"): sets up Nest on Fastify, listens, and shuts down cleanly.
+// Biolithic's own HTTP server (the "edge"): sets up Nest on Fastify, listens, and shuts down cleanly. A host has its own.
 import 'reflect-metadata';
 import { randomBytes } from 'node:crypto';
 import type { Server as HttpsServer } from 'node:https';
 import type { Socket } from 'node:net';
-import type { Abstract, DynamicModule, INestApplication, Type } from '@nestjs/common';
+import type { DynamicModule, INestApplication, Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
-import { warnOfUntrustedProxy } from './requests/proxy-warning.ts';
-import { serveAssets } from './responses/assets.ts';
-import { installBodyParsers } from './requests/body.ts';
-import { CALLER } from './auth/caller.ts';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
-import { compressResponses } from './responses/compression.ts';
-import { allowCrossOriginReads } from './responses/cross-origin.ts';
-import { Downloads } from './responses/downloads.ts';
-import { installEmbeds } from './responses/embeds.ts';
-import { ApiDocsPages, serveDocsPages } from './openapi/docs-page.ts';
-import { moveExtensionToAcceptHeader } from './requests/extension.ts';
-import { installFormParsers } from './requests/form-body.ts';
-import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
-import { BrowserPages } from './responses/pages.ts';
-import { toProblem, PROBLEM_TYPE, sendProblem } from './problems/problem.ts';
-import { createHintFinder, type Hints } from './problems/hints.ts';
-import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
-import { setTimeline, type Timeline } from './requests/reading.ts';
-import { rowSchemaOf } from './openapi/api-routes.ts';
+import { NestLogger, toRequestLogger, type Logger } from './operations/logger.ts';
+import { ownFilter } from './own-routes.ts';
+import { toProblem, PROBLEM_TYPE, sendProblem, type OnProblem } from './problems/problem.ts';
 import { edgeRejections } from './problems/rejections.ts';
-import { lineUpPages } from './requests/page-line.ts';
+import { moveExtensionToAcceptHeader } from './requests/extension.ts';
 import { representation } from './requests/representation.ts';
-import { installResponseHook } from './responses/responses.ts';
-import { installSecurityHeaders } from './responses/security-headers.ts';
-import { installResponseCache } from './responses/response-cache.ts';
-import { announceStaleness, type Staleness } from './responses/staleness.ts';
-import { PHONE } from './auth/shared-phone.ts';
-import { admitOnlyPlayer } from './requests/sole-writer.ts';
-import type { ClockWatch } from '#runtime';
-import { holdRequests, refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
   /** Largest evidence file, in bytes. */
   readonly evidenceLimit: number;
   /** The addresses and networks of trusted proxies. Without any, X-Forwarded-For is ignored. */
-  readonly trustProxy: readonly string[] | undefined;
-  /** The origins whose pages may read the API. Without any, CORS is off. */
-  readonly allowOrigins?: readonly string[] | undefined;
+  readonly trustProxy?: readonly string[] | undefined;
   /** Without a certificate, the server speaks plain HTTP. */
   readonly certificate?: CertificateFiles | undefined;
-  /** If set, only the example's player, which has this key, can write. */
-  readonly playerKey?: string | undefined;
-  /** What refusals tell a programmer to do next. */
-  readonly hints?: () => Hints;
   readonly logger: Logger;
-  readonly timeline: Timeline;
-  readonly staleness: Staleness;
-  readonly clockWatch?: ClockWatch;
-  /** Requests wait for this, and fail if it does. */
-  readonly heldUntil?: Promise<void> | undefined;
-  readonly onProblem: (name: string) => void;
+  readonly onProblem: OnProblem;
 }
 
 /**
@@ -72,14 +38,27 @@ const SLOW_BYTES_PER_SECOND = 32 * 1024;
 const SWEEP = 20;
 /** How long a connection that has sent no request may stay open during shutdown, in ms. */
 const SILENCE = 500;
+/**
+ * How long shutdown waits before it cuts connections that are still busy, in ms. That is long enough to answer every
+ * request that has fully arrived.
+ */
+const GRACE = 10_000;
 const MAX_PARAMETER_LENGTH = 256;
 
-/** Creates the application without listening yet. @throws CertificateUnusable */
+/** The adapter of a server that serves nothing but Biolithic. */
+export class OwnAdapter extends FastifyAdapter {}
+
+/**
+ * Creates the application without listening yet.
+ * @param root must import `HttpModule`
+ * @throws CertificateUnusable
+ */
 export async function openEdge(root: DynamicModule | Type, settings: EdgeSettings): Promise<Edge> {
-  const { bodyLimit, evidenceLimit, trustProxy, allowOrigins, certificate, logger, timeline, onProblem } = settings;
+  const { bodyLimit, evidenceLimit, trustProxy, certificate, logger, onProblem } = settings;
   const run = randomBytes(4).toString('hex');
   let requests = 0;
-  const adapter = new FastifyAdapter({
+  const requestLogger = toRequestLogger(logger);
+  const adapter = new OwnAdapter({
     ...(certificate ? { https: readCertificate(certificate) } : {}),
     bodyLimit,
     // Fastify's info messages duplicate ours, so log only its warnings and errors, unless debugging.
@@ -87,9 +66,8 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
       {},
       logger.isLevelEnabled('debug') ? {} : { level: logger.isLevelEnabled('warn') ? 'warn' : logger.level },
     ),
-    logController: new LogController({ disableRequestLogging: true }),
     // Share one logger, because creating a child for each request costs more than the few lines that we write.
-    childLoggerFactory: () => logger,
+    childLoggerFactory: () => requestLogger,
     requestTimeout: REQUEST_TIMEOUT_MS + Math.ceil(evidenceLimit / SLOW_BYTES_PER_SECOND) * 1000,
     // Keep answering requests on open connections during shutdown.
     return503OnClosing: false,
@@ -102,44 +80,20 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     clientErrorHandler: refuseUnreadableRequest,
     frameworkErrors: (error: Error, request: FastifyRequest, reply: FastifyReply) =>
       sendProblem(error, request, reply, onProblem),
-  } as ConstructorParameters<typeof FastifyAdapter>[0]);
-  const server = adapter.getInstance<FastifyInstance>();
-  await installSecurityHeaders(server);
-  if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
-  if (settings.playerKey !== undefined) admitOnlyPlayer(server, settings.playerKey);
-  if (settings.clockWatch) refuseWhileClockIsInDoubt(server, settings.clockWatch);
-  if (settings.heldUntil) holdRequests(server, settings.heldUntil);
-  server.decorateRequest(CALLER, undefined);
-  server.decorateRequest(PHONE, undefined);
-  installBodyParsers(server);
-  installFormParsers(server);
-  let pages: BrowserPages | undefined;
-  installResponseHook(
-    server,
-    () => pages,
-    (route) => rowSchemaOf(app, route),
-    () => app.get(Downloads, { strict: false }),
-  );
-  announceStaleness(server, settings.staleness);
-  logRequests(server, logger);
-  warnOfUntrustedProxy(server);
-  setTimeline(server, timeline);
-  installEmbeds(server);
-  await compressResponses(server);
-  serveAssets(server);
-  installResponseCache(server);
-  lineUpPages(server);
-  const routes = collectRoutes(server);
+  } as ConstructorParameters<typeof OwnAdapter>[0]);
   const app = await NestFactory.create<NestFastifyApplication>(root, adapter, {
     bodyParser: false,
     abortOnError: false,
     logger: new NestLogger(logger),
   });
-  app.useGlobalFilters(new ProblemFilter(onProblem, routes, () => pages, createHintFinder(app, settings.hints)));
-  const docs = findOptional(app, ApiDocsPages);
-  if (docs) serveDocsPages(server, docs);
-  await app.init();
-  pages = findOptional(app, BrowserPages);
+  try {
+    // The global filter gets what reaches no controller, such as an unknown path or an unreadable body.
+    await app.useGlobalFilters(ownFilter).init();
+  } catch (error) {
+    await app.close();
+    throw error;
+  }
+  const server = adapter.getInstance<FastifyInstance>();
   const unfollow = certificate && watchCertificate(server.server as unknown as HttpsServer, certificate, logger);
   return new Edge(app, server, unfollow);
 }
@@ -178,11 +132,13 @@ export class Edge {
     const hangUp = setTimeout(() => {
       for (const socket of this.silent) socket.destroy();
     }, SILENCE);
+    const cut = setTimeout(() => this.closeAllConnections(), GRACE);
     try {
       await this.app.close();
     } finally {
       clearInterval(sweep);
       clearTimeout(hangUp);
+      clearTimeout(cut);
     }
   }
 
@@ -190,26 +146,6 @@ export class Edge {
   closeAllConnections(): void {
     this.server.server.closeAllConnections();
   }
-}
-
-/** Returns undefined if the application was assembled without this provider. */
-function findOptional<T>(app: INestApplication, token: Abstract<T>): T | undefined {
-  try {
-    return app.get(token, { strict: false });
-  } catch {
-    return undefined;
-  }
-}
-
-function collectRoutes(server: FastifyInstance): Routes {
-  const routes: { method: string; pattern: RegExp }[] = [];
-  server.addHook('onRoute', ({ method, url, constraints }) => {
-    // Record only API routes, not pages.
-    if (constraints && 'representation' in constraints) return;
-    const pattern = new RegExp(`^${url.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/:[^/]+/g, '[^/]+')}$`);
-    for (const one of [method].flat()) routes.push({ method: one, pattern });
-  });
-  return routes;
 }
 
 /** Responds to requests that never reach a route: invalid HTTP, oversized headers, or a timeout. */

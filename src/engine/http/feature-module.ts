@@ -3,6 +3,7 @@ import type { ModuleMetadata, Provider, Type } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import type { CommandBinding, Registered } from '#runtime';
 import { createHandlerClasses, type HandlerClass } from './commands/decider-handler.ts';
+import { ownControllers } from './own-routes.ts';
 
 /**
  * The exports of a `*.handlers.ts` file. Each command that people send has a `@CommandHandler` class. Commands that
@@ -42,22 +43,24 @@ export function featureModule(parts: FeatureParts): ModuleMetadata {
   const bindings = classes.map(({ binding }) => binding);
   return {
     imports: [...imports],
-    controllers: [...controllers],
+    controllers: ownControllers(controllers),
     providers: [{ provide: Symbol('feature'), useValue: new Feature(bindings, registry) }, ...classes, ...providers],
     // Nest applies a global guard by itself, and refuses to export one.
     exports: providers.filter((provider) => !('provide' in provider && provider.provide === APP_GUARD)),
   };
 }
 
-/**
- * The instances of a class that a module and its imports provide as values. Works before Nest has started, so it sees
- * only modules that are imported as plain classes.
- */
-export function valuesProvidedBy<T>(root: Type, type: Type<T>): T[] {
+/** A module and all that it imports. Works before Nest has started, so it sees only those imported as plain classes. */
+export function listModulesUnder(root: Type): Type[] {
   const modules = new Set([root]);
   for (const module of modules)
     for (const imported of Reflect.getMetadata('imports', module) ?? []) modules.add(imported);
-  return [...modules]
+  return [...modules];
+}
+
+/** The instances of a class that a module and its imports provide as values. */
+export function valuesProvidedBy<T>(root: Type, type: Type<T>): T[] {
+  return listModulesUnder(root)
     .flatMap((module): Provider[] => Reflect.getMetadata('providers', module) ?? [])
     .flatMap((provider) => ('useValue' in provider && provider.useValue instanceof type ? [provider.useValue] : []));
 }

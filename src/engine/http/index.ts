@@ -94,7 +94,7 @@ export * from './openapi/properties.ts';
 export { isBrowserDownload } from './requests/extension.ts';
 export { ApiReference } from './openapi/api-reference.ts';
 export { ApiDocsPages, type DocsPage } from './openapi/docs-page.ts';
-export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
+export { bindingsOf, featureModule, Feature, listModulesUnder, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { AdmitsUpload } from './requests/upload-admission.ts';
 export { ReadsForm, SentFile } from './requests/form-file.ts';
@@ -123,7 +123,8 @@ export {
   Views,
 } from './ports.ts';
 export { CONFIRM_DATE_PATH, isLaterDate } from './requests/clock-gate.ts';
-export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
+export { isBiolithicRoute, ownControllers } from './own-routes.ts';
+export { BrowserPages, Html, PageHooks, SeeOther } from './responses/pages.ts';
 export { Shared } from './responses/response-cache.ts';
 export { Embedded } from './responses/embeds.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';

@@ -55,6 +55,8 @@ export interface EventDescription<Data> {
   /** The name on the feed, which is promised for good. Set it when `wire` gets a new version after a release. */
   readonly publishedAs?: string;
   readonly visibility: Visibility<Data>;
+  /** Set it if `visibility` reads more than people's ids, and never admits every member. Handlers then cannot ask for it. */
+  readonly isNeverForAllMembers?: true;
   /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */

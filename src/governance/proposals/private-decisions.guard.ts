@@ -2,7 +2,7 @@
 // It goes by the path, so that it covers every page, form and command, including those that are added later.
 import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { callerOf } from '#http';
+import { callerOf, isBiolithicRoute } from '#http';
 import { maySee } from '#kernel';
 import { proposalRejections } from '../proposal-state/rejections.ts';
 
@@ -20,6 +20,7 @@ export const privateDecisionRejections = (path: string): string[] =>
 export class PrivateDecisionsGuard implements CanActivate {
   /** @throws Rejection DecisionsArePrivate, whether or not the decision exists */
   canActivate(context: ExecutionContext): boolean {
+    if (!isBiolithicRoute(context)) return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (!DECISION_ROUTES.test(request.routeOptions.url ?? '')) return true;
     const { viewer } = callerOf(request);

@@ -2,7 +2,7 @@
 // list. It goes by the query's property names, so that it covers every route, page and download.
 import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { callerOf, parseReading, PROJECTIONS_PATH, routeMetadata, Views } from '#http';
+import { callerOf, isBiolithicRoute, parseReading, PROJECTIONS_PATH, routeMetadata, Views } from '#http';
 import { isUuid } from '#kernel';
 import { PRESENT, type ReadView } from '#runtime';
 import { CHECKED_FILTERS, filterRejections, isKnown, listNamedThings, type NamedThing } from './known-filters.ts';
@@ -25,6 +25,7 @@ export class KnownFiltersGuard implements CanActivate {
   constructor(private readonly views: Views) {}
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
+    if (!isBiolithicRoute(context)) return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (request.method !== 'GET' && request.method !== 'HEAD') return true;
     const { url: path = '' } = request.routeOptions;

@@ -27,6 +27,7 @@ export class TreeThread {
     if (this.waiting.length >= MAX_WAITING) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
     const answer = Promise.withResolvers<TreeAnswer>();
     this.worker ??= this.startWorker();
+    this.worker.ref();
     this.worker.postMessage(question);
     this.waiting.push(answer);
     return answer.promise;
@@ -42,6 +43,8 @@ export class TreeThread {
     let failure: unknown;
     worker.on('message', (message: FromTree) => {
       const answer = this.waiting.shift();
+      // An idle thread must not keep alive a host whose start has failed.
+      if (this.waiting.length === 0) worker.unref();
       if ('unreadable' in message) answer?.reject(new LogUnavailable(message.unreadable, 'none'));
       else answer?.resolve(message);
     });

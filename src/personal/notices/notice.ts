@@ -112,9 +112,14 @@ export const noticeEvents = describeEvents<NoticeEvent>({
   NoticeFailed: {
     wire: 'notices.notice-failed.v1',
     visibility: ({ person, kind }) => [...stewardsUnlessConfidential(kind), { person }],
+    isNeverForAllMembers: true,
   },
   // Hidden from members, because `rest` may name people.
-  NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewardsUnlessConfidential(kind) },
+  NoticesSent: {
+    wire: 'notices.notices-sent.v1',
+    visibility: ({ kind }) => stewardsUnlessConfidential(kind),
+    isNeverForAllMembers: true,
+  },
 });
 
 /**

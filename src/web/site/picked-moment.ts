@@ -1,22 +1,20 @@
 // Pages select a past time with `?at=` (a local time), and the API does so with `?asOf=` (a log position). This hook
 // converts the first into the second when a browser opens a URL that only the API serves.
 import { Injectable } from '@nestjs/common';
-import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, FastifyRequest, preHandlerHookHandler } from 'fastify';
-import { asksForPage } from '#http';
+import { asksForPage, type PageHooks } from '#http';
 import { Visits } from '#web/visits.ts';
 
 @Injectable()
-export class LocalTimeQueryHook {
-  constructor(
-    host: HttpAdapterHost,
-    private readonly visits: Visits,
-  ) {
+export class LocalTimeQueryHook implements PageHooks {
+  constructor(private readonly visits: Visits) {}
+
+  install(server: FastifyInstance): void {
     const translate: preHandlerHookHandler = (request, _reply, done) => {
       if (asksForPage(request) && 'at' in request.query) this.translateAtToAsOf(request).then(() => done(), done);
       else done();
     };
-    host.httpAdapter.getInstance<FastifyInstance>().addHook('onRoute', (route) => {
+    server.addHook('onRoute', (route) => {
       const isPage = route.constraints?.['representation'] !== undefined;
       if (route.method === 'GET' && !isPage) route.preHandler = [route.preHandler ?? [], translate].flat();
     });

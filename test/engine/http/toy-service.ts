@@ -21,15 +21,7 @@ import {
   type Event,
   type Viewer,
 } from '#kernel';
-import { Outbound } from '#outbound';
-import {
-  CommandExecutor,
-  handles,
-  openSecretsDirectory,
-  PublishedFiles,
-  type Blobs as BlobsPort,
-  type Views as ViewsPort,
-} from '#runtime';
+import { CommandExecutor, handles, openSecretsDirectory, type Views as ViewsPort } from '#runtime';
 import {
   Acting,
   Answers,
@@ -49,6 +41,12 @@ import {
   Reading,
   Rejects,
   bindingsOf,
+  CallerStanding,
+  ClockDial,
+  LocalIssuer,
+  Secrets,
+  ServiceClock,
+  ViewKeeping,
   LogDisclosures,
   TakesFile,
   Viewing,
@@ -60,15 +58,18 @@ import {
   EvidenceLimit,
   Feed,
   FeedReaders,
-  HttpModule,
+  listApiRoutes,
   Metrics,
   openEdge,
   RateLimit,
+  Readiness,
+  RouteSettings,
   SigningIssuer,
   TokenVerifier,
   type Edge,
   type Logger,
 } from '#engine/http/opening';
+import { HttpModule } from '#engine/http/http.module.ts';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { Standing } from '#community/people/standing.service.ts';
 import '#engine/runtime/views';
@@ -228,11 +229,6 @@ class ToyModule {}
 export const catalogue = new EventCatalogue([noteEvents, personEvents, membershipEvents]);
 
 const noViews: ViewsPort = { read: () => Promise.reject(new Error('the toy service has no views')) };
-const noInquiries = { answer: () => Promise.reject(new Error('the toy service answers no inquiries')) };
-const noBlobs: BlobsPort = {
-  put: () => Promise.reject(new Error('the toy service keeps no files')),
-  get: () => Promise.resolve(undefined),
-};
 
 export interface ToyService {
   readonly url: string;
@@ -286,53 +282,39 @@ export async function openToyService({
   });
   const standing = new Standing(log, executor.folds, clock, { isInvolved: () => false, isAccusation: () => false });
   let edge: Edge | undefined;
-  const http = HttpModule.of({
-    log,
-    clock,
-    executor,
-    views: noViews,
-    inquiries: noInquiries,
-    obligations: { settled: () => Promise.resolve([]) },
-    secrets,
-    blobs: noBlobs,
-    published: new PublishedFiles('unused'),
-    standing,
-    feed,
-    readers,
-    metrics,
-    localIssuer: issuer,
-    tokens: tokens?.(clock) ?? TokenVerifier.local(issuer, AUDIENCE, clock),
-    readiness: {
-      report: () => ({
-        ready: true,
-        version: '1.0.0',
-        checks: {
-          log: { ok: true },
-          views: { ok: true },
-          obligations: { ok: true },
-          clock: { ok: true },
-          accepting: { ok: true },
-        },
-      }),
-    },
-    document: new ApiDocument(() => ({ app: (edge as Edge).app })),
-    limit: new RateLimit(rateLimit),
-    evidenceLimit: new EvidenceLimit(1024),
-    publicUrl: { url: 'http://toy.example' },
-    outbound: new Outbound({ permitted: [] }),
-    post: { means: 'file', isDown: () => false, send: () => Promise.resolve({ outcome: 'sent' }) },
-  });
+  const onProblem = (name: string) => metrics.countRejection(name);
+  const timeline = {
+    positionAt: (time: number) => log.positionAt(time),
+    now: () => clock.now(),
+    timeZone: () => 'UTC',
+  };
+  const bodyLimit = 64 * 1024;
+  const checks = Object.fromEntries(
+    ['log', 'views', 'obligations', 'clock', 'accepting'].map((name) => [name, { ok: true }]),
+  );
+  const ports = [
+    { provide: LogReader, useValue: log },
+    { provide: ServiceClock, useValue: clock },
+    { provide: CommandExecutor, useValue: executor },
+    { provide: EventCatalogue, useValue: catalogue },
+    { provide: Secrets, useValue: secrets },
+    { provide: CallerStanding, useValue: standing },
+    { provide: Feed, useValue: feed },
+    { provide: FeedReaders, useValue: readers },
+    { provide: Metrics, useValue: metrics },
+    { provide: LocalIssuer, useValue: issuer },
+    { provide: TokenVerifier, useValue: tokens?.(clock) ?? TokenVerifier.local(issuer, AUDIENCE, clock) },
+    { provide: Readiness, useValue: { report: () => ({ ready: true, version: '1.0.0', checks }) } },
+    { provide: ApiDocument, useValue: new ApiDocument(() => ({ routes: listApiRoutes((edge as Edge).app) })) },
+    { provide: RateLimit, useValue: new RateLimit(rateLimit) },
+    { provide: EvidenceLimit, useValue: new EvidenceLimit(1024) },
+    { provide: ViewKeeping, useValue: { status: () => [] } },
+    { provide: ClockDial, useFactory: () => undefined },
+    { provide: RouteSettings, useValue: { bodyLimit, logger, onProblem, staleness, timeline } },
+  ];
   edge = await openEdge(
-    { module: ToyModule, imports: [http, NotesModule] },
-    {
-      bodyLimit: 64 * 1024,
-      evidenceLimit: 1024,
-      trustProxy: undefined,
-      logger,
-      onProblem: (name) => metrics.countRejection(name),
-      staleness,
-      timeline: { positionAt: (time) => log.positionAt(time), now: () => clock.now(), timeZone: () => 'UTC' },
-    },
+    { module: ToyModule, imports: [HttpModule, NotesModule], providers: ports, exports: ports },
+    { bodyLimit, evidenceLimit: 1024, logger, onProblem },
   );
   const url = await edge.listen('127.0.0.1', 0);
   const append: ToyService['append'] = async (stream, ...events) => {

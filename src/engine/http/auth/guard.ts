@@ -15,9 +15,11 @@ import {
 import { assertSameOrigin, BrowserSessions } from './browser-sessions.ts';
 import { Caller, setCaller, type Identity } from './caller.ts';
 import { isCrowdRequest } from './crowd.ts';
-import { ACCESS_KEY_PREFIX, OPERATOR } from '#kernel';
+import { inProcessSenderOf, type InProcessSender } from './in-process.ts';
+import { ACCESS_KEY_PREFIX, isUuid, OPERATOR } from '#kernel';
 import { DRY_RUN_HEADER } from '../commands/dry-run.ts';
 import { routeMetadata } from '../openapi/metadata.ts';
+import { isBiolithicRoute } from '../own-routes.ts';
 import { RateLimit } from './rate-limit.ts';
 import { hasSheetExtension } from '../requests/extension.ts';
 import { asksForPage } from '../requests/representation.ts';
@@ -86,10 +88,16 @@ export class AccessGuard implements CanActivate {
   ) {}
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
+    if (!isBiolithicRoute(context)) return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     if (hasSheetExtension(request.raw)) assertMayBeSheet(context);
     const key = presentedKeyOf(request);
-    if (key) return this.admitKey(context, key);
+    return key ? this.admitKey(context, key) : this.admitPerson(context);
+  }
+
+  /** Handles a request without an access key. */
+  admitPerson(context: ExecutionContext): boolean | Promise<boolean> {
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
     const access = this.accessOf(context);
     if (!access) throw edgeRejections.RefusedToAll();
     if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertSupportsDryRun(context);
@@ -100,6 +108,8 @@ export class AccessGuard implements CanActivate {
         ? signedIn.then((known) => this.admitBrowser(context, access, known))
         : this.admitBrowser(context, access, signedIn);
     }
+    const sender = inProcessSenderOf(authorization);
+    if (sender) return this.admitInProcess(request, access, sender);
     const token = BEARER.exec(authorization)?.[1];
     // A cached token is handled synchronously.
     const identity =
@@ -177,6 +187,25 @@ export class AccessGuard implements CanActivate {
     return this.renew(request, reply, identity).then(() => this.rateLimitAndAuthorise(request, access, identity));
   }
 
+  /** Handles a host's command or read. It has no rate limit, because a saga that catches up could not try again. */
+  private admitInProcess(
+    request: FastifyRequest,
+    access: Access,
+    { person }: InProcessSender,
+  ): boolean | Promise<boolean> {
+    if (person === undefined) {
+      if (access.to !== 'public') throw edgeRejections.TokenRequired();
+      return this.authorise(request, access, undefined);
+    }
+    const identity = { issuer: 'in-process', subject: person, id: person, person, expiresAt: Infinity };
+    return this.retryAfterCatchUp(() => {
+      // This also keeps out the service and the operator.
+      const isPerson = isUuid(person) && this.standing.isLinked(person) && !this.standing.wasErased(identity);
+      if (!isPerson) throw edgeRejections.NotLinked();
+      return this.grant(request, access, identity);
+    });
+  }
+
   /** Renews the sign-in in the log, and also the cookie, which would otherwise expire. */
   private async renew(request: FastifyRequest, reply: FastifyReply, { expiresAt }: Identity): Promise<void> {
     const browser = this.browsers.readVerifiedCookie(request);
@@ -212,32 +241,25 @@ export class AccessGuard implements CanActivate {
     access: Access,
     identity: Identity | undefined,
   ): boolean | Promise<boolean> {
-    if (identity) this.enforceRateLimit(identity.person);
-    try {
-      return this.authorise(request, access, identity);
-    } catch (refusal) {
-      if (!identity) throw refusal;
-      return this.authoriseAfterCatchUp(request, access, identity, refusal);
-    }
+    if (!identity) return this.authorise(request, access, undefined);
+    this.enforceRateLimit(identity.person);
+    return this.retryAfterCatchUp(() => this.authorise(request, access, identity));
   }
 
-  /** Catches up with the log and checks again, because another replica may have just granted the caller access. */
-  private async authoriseAfterCatchUp(
-    request: FastifyRequest,
-    access: Access,
-    identity: Identity,
-    refusal: unknown,
-  ): Promise<boolean> {
+  /** After a refusal, catches up with the log and checks again, because another replica may have just granted access. */
+  private retryAfterCatchUp(check: () => boolean): boolean | Promise<boolean> {
     try {
-      await this.standing.catchUp();
-    } catch {
-      throw refusal;
+      return check();
+    } catch (refusal) {
+      return this.standing.catchUp().then(check, () => Promise.reject(refusal));
     }
-    return this.authorise(request, access, identity);
   }
 
   private authorise(request: FastifyRequest, access: Access, claimed: Identity | undefined): boolean {
-    const identity = claimed && this.standing.requireCurrentIdentity(claimed);
+    return this.grant(request, access, claimed && this.standing.requireCurrentIdentity(claimed));
+  }
+
+  private grant(request: FastifyRequest, access: Access, identity: Identity | undefined): boolean {
     const caller = new Caller(identity, this.standing, request.headers['biolithic-on-behalf-of']);
     if (access.to === 'linked' && !this.standing.isLinked((identity as Identity).person))
       throw edgeRejections.NotLinked();

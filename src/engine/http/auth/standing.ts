@@ -19,6 +19,7 @@ export abstract class CallerStanding {
   abstract isEndedToken(identity: Identity): boolean;
   abstract personBehind(identity: Pick<Identity, 'id'>): string | undefined;
   abstract devicesOf(person: string): readonly SignedInDevice[];
+  abstract wasErased(identity: Pick<Identity, 'id'>): boolean;
   abstract isLinked(person: string): boolean;
   abstract viewerOf(person: string | undefined): Viewer;
   abstract represents(person: string, party: string): boolean;

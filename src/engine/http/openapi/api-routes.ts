@@ -1,11 +1,17 @@
 // Lists the API's routes by reading Nest's controllers.
-import { RequestMethod, type INestApplication } from '@nestjs/common';
-import { HTTP_CODE_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
-import { MetadataScanner, ModulesContainer } from '@nestjs/core';
+import { RequestMethod, type Abstract, type Type } from '@nestjs/common';
+import { HTTP_CODE_METADATA, METHOD_METADATA } from '@nestjs/common/constants.js';
+import { ModulesContainer } from '@nestjs/core';
 import { ACCESS, type Access } from '../auth/access.ts';
 import { FEED_EVENT, PUBLISHED_EVENT } from '../feed/events.controller.ts';
+import { isOwnController, listHandlers } from '../own-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { routeMetadata, type RouteMetadata } from './metadata.ts';
+
+/** An application, or a `ModuleRef`. */
+export interface Providers {
+  get<T>(token: Type<T> | Abstract<T>, options: { strict: false }): T;
+}
 
 export interface ApiRoute {
   /** `Controller.method`. */
@@ -20,17 +26,19 @@ export interface ApiRoute {
   readonly access: Access | undefined;
 }
 
-/** Every route, with pages and their forms. */
-export function listRoutes(app: INestApplication): ApiRoute[] {
-  const controllers = [...app.get(ModulesContainer).values()].flatMap((module) => [...module.controllers.values()]);
-  return controllers.flatMap(({ metatype }) => (metatype ? listControllerRoutes(metatype) : []));
+/** Every route of ours, with pages and their forms. */
+export function listRoutes(app: Providers): ApiRoute[] {
+  const modules = [...app.get(ModulesContainer, { strict: false }).values()];
+  return modules
+    .flatMap(({ controllers }) => [...controllers.values()])
+    .flatMap(({ metatype }) => (metatype && isOwnController(metatype) ? listControllerRoutes(metatype) : []));
 }
 
-export const listApiRoutes = (app: INestApplication): ApiRoute[] =>
+export const listApiRoutes = (app: Providers): ApiRoute[] =>
   listRoutes(app).filter(({ metadata }) => !metadata.forBrowsers);
 
 /** The schema of one row of a list route. `route` uses Fastify's syntax: `/lots/:lot`. */
-export function rowSchemaOf(app: INestApplication, route: string): Schema | undefined {
+export function rowSchemaOf(app: Providers, route: string): Schema | undefined {
   const { answers } =
     listApiRoutes(app).find(({ method, path }) => method === 'get' && path === toOpenApiPath(route))?.metadata ?? {};
   if (!answers?.as.endsWith('page')) return undefined;
@@ -40,22 +48,16 @@ export function rowSchemaOf(app: INestApplication, route: string): Schema | unde
 
 export const toOpenApiPath = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
 
-function listControllerRoutes(controller: Function): ApiRoute[] {
-  return new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {
-    const handler: () => unknown = controller.prototype[name];
-    const method: RequestMethod | undefined = Reflect.getMetadata(METHOD_METADATA, handler);
-    const metadata = routeMetadata(handler);
-    if (method === undefined) return [];
+export function listControllerRoutes(controller: Function): ApiRoute[] {
+  return listHandlers(controller).map(({ name, handler, path }) => {
+    const method: RequestMethod = Reflect.getMetadata(METHOD_METADATA, handler);
     return {
       id: `${controller.name}.${name}`,
       method: RequestMethod[method].toLowerCase(),
-      path: toOpenApiPath(`/${[controller, handler].flatMap(pathSegmentsOf).join('/')}`),
+      path: toOpenApiPath(path),
       status: Reflect.getMetadata(HTTP_CODE_METADATA, handler) ?? (method === RequestMethod.POST ? 201 : 200),
-      metadata,
+      metadata: routeMetadata(handler),
       access: Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, controller),
     };
   });
 }
-
-const pathSegmentsOf = (target: object): string[] =>
-  (Reflect.getMetadata(PATH_METADATA, target) as string).split('/').filter(Boolean);

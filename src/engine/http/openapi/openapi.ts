@@ -1,10 +1,9 @@
 // Generates the OpenAPI document from existing declarations: routes from Nest, bodies from class-validator, rows from
 // the views, and problems from the rejections.
-import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
 import { registerEventSchemas, type ApiEvents } from './api-events.ts';
 import { tagsOf, type ApiGroup } from './api-groups.ts';
-import { listApiRoutes, type ApiRoute } from './api-routes.ts';
+import type { ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
 import { withTermDescriptions } from './api-terms.ts';
 import { describeParameters, isConditional, POSITION_HEADERS, READ_HEADERS, type Parameter } from './api-parameters.ts';
@@ -55,7 +54,7 @@ const DESCRIPTION =
   'Refusals are problem details (RFC 9457) with a name and the rule they rest on.';
 
 export interface ApiSources {
-  readonly app: INestApplication;
+  readonly routes: readonly ApiRoute[];
   readonly events?: ApiEvents | undefined;
   readonly groups?: readonly ApiGroup[] | undefined;
   /** For each global guard, the rejections that it adds to a route. */
@@ -64,7 +63,7 @@ export interface ApiSources {
 }
 
 export function describeApi({
-  app,
+  routes,
   events = { types: [], definitions: {} },
   groups = [],
   guardRejections = [],
@@ -72,7 +71,7 @@ export function describeApi({
 }: ApiSources) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
-  for (const { metadata, ...route } of listApiRoutes(app)) {
+  for (const { metadata, ...route } of routes) {
     const hasFilter = (name: string) => metadata.listing !== undefined && docOf(metadata.listing, name) !== undefined;
     const rejects = [...(metadata.rejects ?? []), ...guardRejections.flatMap((list) => list(route.path, hasFilter))];
     (paths[route.path] ??= {})[route.method] = describeOperation(

@@ -1,9 +1,16 @@
 // Exports for starting the HTTP server, used by the service and the command line. Controllers do not need them.
 export { ApiDocument } from '../openapi/api-document.ts';
-export { openEdge, type Edge } from '../edge.ts';
+export type { ApiSources } from '../openapi/openapi.ts';
+export { listApiRoutes, listControllerRoutes, type ApiRoute } from '../openapi/api-routes.ts';
+export { openEdge, OwnAdapter, type Edge } from '../edge.ts';
+export { findOptional, RouteSettings } from '../hooks.ts';
+export { provide } from '../provide.ts';
+export { callAs } from '../auth/in-process.ts';
+export { ForLinkedPersons, ForRoles } from '../auth/host-access.ts';
+export { Refused } from '../problems/refused.ts';
+export { toProblem } from '../problems/problem.ts';
 export { Feed } from '../feed/feed.ts';
 export { FeedReaders } from '../feed/feed-readers.ts';
-export { HttpModule, type EdgeParts } from '../http.module.ts';
 export { createLogger, type Logger } from '../operations/logger.ts';
 export { NoLocalIssuer, SigningIssuer } from '../auth/local-issuer.ts';
 export { Metrics } from '../operations/metrics.ts';

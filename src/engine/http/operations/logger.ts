@@ -12,6 +12,16 @@ export const createLogger = (
 ): Logger =>
   pino({ level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers: { err: stdSerializers.err } }, to);
 
+/** For `request.log`, where Fastify logs every request with its URL. It keeps only warnings and errors, without that. */
+export const toRequestLogger = (logger: Logger): Logger =>
+  logger.child(
+    {},
+    {
+      level: logger.isLevelEnabled('warn') ? 'warn' : logger.level,
+      serializers: { req: () => undefined, res: () => undefined },
+    },
+  );
+
 /** Forwards Nest's messages. Its routine startup messages are logged at debug level. */
 export class NestLogger implements LoggerService {
   private readonly logger: Logger;

@@ -2,7 +2,7 @@
 import { applyDecorators, Controller, Get, type Type as Class } from '@nestjs/common';
 import { Transform, Type } from 'class-transformer';
 import { IsBoolean, IsInt, IsString, Max, Min } from 'class-validator';
-import { type OwnProjection, toOwnView } from '#engine/runtime/views';
+import { type OwnFile, OwnProjections, toOwnView } from '#engine/runtime/views';
 import { defined, defineRejections, readsCommunity, type Viewer } from '#kernel';
 import type { TemporalTable } from '#runtime';
 import { Doc, Optional } from '#validation';
@@ -34,7 +34,7 @@ const FILTER_RULES: Readonly<Record<string, () => PropertyDecorator[]>> = {
   boolean: () => [Transform(({ value }) => BOOLEANS.get(value) ?? value), IsBoolean()],
 };
 
-export function createProjectionController({ file, views }: OwnProjection): Class {
+export function createProjectionController(file: OwnFile): Class {
   const { name, query } = file;
   const view = toOwnView(file);
   const table = view.tables[query.table] as TemporalTable;
@@ -50,6 +50,8 @@ export function createProjectionController({ file, views }: OwnProjection): Clas
 
   @Controller()
   class ProjectionController {
+    constructor(private readonly projections: OwnProjections) {}
+
     @Get(PROJECTIONS_PATH + name)
     @ForLinkedPersons()
     @applyDecorators(...(query.readKeys ? [ForAccessKeys('read'), Rejects('RowsHoldIds')] : []))
@@ -57,6 +59,7 @@ export function createProjectionController({ file, views }: OwnProjection): Clas
     @Answers(rowName, rowOf(table, { key: 'The key that the projection gave this row.' }), 'page')
     @Rejects('RowsAreForMembers', 'RowsNotUpdated')
     async [name](@Reading() at: Reading, @Listing(Filter) filter: Paging, @Viewing() viewer: Viewer) {
+      const { views } = this.projections.running.find((one) => one.file === file) ?? notFound('projection', name);
       const isKey = viewer.accessKey !== undefined;
       if (!isKey && !readsCommunity(viewer)) throw projectionRejections.RowsAreForMembers();
       const { cursor: after, limit, ...where } = filter;

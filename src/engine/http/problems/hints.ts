@@ -1,9 +1,8 @@
 // What a refusal's hint is made from. The hints themselves are passed in, because they name the features' routes.
-import type { INestApplication } from '@nestjs/common';
 import { getMetadataStorage } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
-import { listApiRoutes, toOpenApiPath, type ApiRoute } from '../openapi/api-routes.ts';
+import { listApiRoutes, toOpenApiPath, type ApiRoute, type Providers } from '../openapi/api-routes.ts';
 
 export interface RefusedCall {
   readonly rejection: Rejection;
@@ -28,7 +27,7 @@ function listFields({ path, metadata: { command, listing, reading } }: ApiRoute)
   return [...names].filter((name) => !path.includes(`{${name}}`));
 }
 
-export function createHintFinder(app: INestApplication, currentHints: () => Hints = () => ({})) {
+export function createHintFinder(app: Providers, currentHints: () => Hints = () => ({})) {
   let routes: readonly ApiRoute[] | undefined;
   return (rejection: Rejection, request: FastifyRequest): string | undefined => {
     const hints = currentHints();

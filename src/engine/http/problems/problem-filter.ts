@@ -18,7 +18,7 @@ export class ProblemFilter implements ExceptionFilter {
   constructor(
     private readonly onProblem: OnProblem,
     private readonly routes: Routes,
-    private readonly pages: () => BrowserPages | undefined,
+    private readonly pages: BrowserPages | undefined,
     private readonly hintFor: (rejection: Rejection, request: FastifyRequest) => string | undefined,
   ) {}
 
@@ -32,7 +32,7 @@ export class ProblemFilter implements ExceptionFilter {
     // The guard has not run if there is no such route.
     hideScreenLink(request);
     const refusal = this.detectWrongMethod(error, request, reply);
-    const pages = asksForPage(request) || isBrowserDownload(request.raw) ? this.pages() : undefined;
+    const pages = asksForPage(request) || isBrowserDownload(request.raw) ? this.pages : undefined;
     if (pages) return void this.sendErrorPage(pages, refusal, request, reply);
     const rejection = rejectionOf(refusal);
     sendProblem(refusal, request, reply, this.onProblem, rejection && this.hintFor(rejection, request));

@@ -122,6 +122,15 @@ export function askToRetry({ url }: FastifyRequest, reply: FastifyReply, rejecti
   if ((status >= 500 || status === 429) && /[?&]wall(?:[=&]|$)/.test(url)) void reply.header('refresh', '30');
 }
 
+/** Tells a program how to authenticate, or when to try again. */
+export function setRefusalHeaders(request: FastifyRequest, reply: FastifyReply, rejection: Rejection): void {
+  if (rejection.status === 401) {
+    const isInvalid = rejection.name === 'InvalidToken' || rejection.name === 'InvalidAccessKey';
+    reply.header('www-authenticate', isInvalid ? 'Bearer error="invalid_token"' : 'Bearer');
+  }
+  askToRetry(request, reply, rejection);
+}
+
 /** Sends an error as a problem response. */
 export function sendProblem(
   error: unknown,
@@ -133,11 +142,7 @@ export function sendProblem(
   if (reply.sent) return;
   const rejection = noteProblem(error, request, onProblem);
   reply.code(rejection.status).header('content-type', PROBLEM_TYPE).header('cache-control', 'no-store');
-  if (rejection.status === 401) {
-    const isInvalid = rejection.name === 'InvalidToken' || rejection.name === 'InvalidAccessKey';
-    reply.header('www-authenticate', isInvalid ? 'Bearer error="invalid_token"' : 'Bearer');
-  }
-  askToRetry(request, reply, rejection);
+  setRefusalHeaders(request, reply, rejection);
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');

@@ -17,10 +17,15 @@ export const hasSheetExtension = (request: IncomingMessage): boolean => sheets.h
 /** Whether a browser is following a link to a spreadsheet. If it is refused, the error should be shown as a page. */
 export const isBrowserDownload = (request: IncomingMessage): boolean => sheets.get(request)?.fromBrowser === true;
 
+const WITH_EXTENSION = /^([^?]+)\.(csv|json|xlsx)(\?.*)?$/;
+
+export const pathBeforeExtension = ({ url = '/' }: IncomingMessage): string | undefined =>
+  WITH_EXTENSION.exec(url)?.[1];
+
 /** Strips the extension from the URL, and sets the matching Accept header instead. */
 export function moveExtensionToAcceptHeader(request: Pick<IncomingMessage, 'url' | 'headers'>): string {
   const { url = '/' } = request;
-  const [, path, extension = '', query = ''] = /^([^?]+)\.(csv|json|xlsx)(\?.*)?$/.exec(url) ?? [];
+  const [, path, extension = '', query = ''] = WITH_EXTENSION.exec(url) ?? [];
   if (path === undefined || OWN.test(url)) return url;
   if (extension !== 'json') sheets.set(request, { fromBrowser: wantsPage(request.headers.accept) });
   request.headers.accept = TYPES[extension] as string;

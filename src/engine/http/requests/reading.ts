@@ -2,7 +2,7 @@
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, isISO8601, IsString, Max, MaxLength, Min } from 'class-validator';
-import type { FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { boundsOfDay, INSTANT, instantOf, msOf } from '#kernel';
 import type { ReadAt } from '#runtime';
 import { isForbiddenName } from './body.ts';
@@ -53,10 +53,17 @@ export interface Timeline {
   timeZone(): string;
 }
 
-const timelines = new WeakMap<object, Timeline>();
+const TIMELINE = Symbol('timeline');
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    [TIMELINE]: Timeline;
+  }
+}
 
 /** Registers the timeline that a Fastify server's routes use to convert `asOf` times to log positions. */
-export const setTimeline = (server: object, timeline: Timeline): void => void timelines.set(server, timeline);
+export const setTimeline = (server: FastifyInstance, timeline: Timeline): void =>
+  void server.decorate(TIMELINE, timeline);
 
 export function parsePosition(text: unknown): number | undefined {
   return typeof text === 'string' && POSITION.test(text) ? Number(text) : undefined;
@@ -86,7 +93,7 @@ const unknownPropertyError = (name: string): Error =>
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function parseReading(request: FastifyRequest): Reading {
   const { query } = request;
-  const past = query['asOf'] === undefined ? {} : parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
+  const past = query['asOf'] === undefined ? {} : parseAsOf(query['asOf'], request.server[TIMELINE]);
   if (query['waitFor'] === undefined) return past;
   const waitFor = parsePosition(query['waitFor']);
   if (waitFor === undefined) throw edgeRejections.InvalidWaitFor();

@@ -28,6 +28,8 @@ export async function compressResponses(server: FastifyInstance): Promise<void> 
     if (reply.getHeader('content-type') === 'application/octet-stream') headers['x-no-compression'] = 'true';
     done(null, payload);
   });
+  // A host that has registered the plugin chooses its settings. Fastify refuses a second one.
+  if (server.hasReplyDecorator('compress')) return;
   await server.register(compress, {
     encodings: ['br', 'gzip'],
     threshold: MIN_LENGTH,

@@ -1,5 +1,5 @@
 // The values that page routes return, and the interface through which errors and plain data are shown as pages.
-import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Rejection } from '#kernel';
 import type { Answer } from './answer.ts';
 import type { SheetFile, SheetFormat, WholeList } from './sheets.ts';
@@ -88,4 +88,9 @@ export function prepareHtmlReply(reply: FastifyReply, { text, status, cookie }: 
 export function prepareRedirectReply(reply: FastifyReply, { location, cookie }: SeeOther): string {
   if (cookie !== undefined) void reply.header('set-cookie', cookie);
   return prepareHtmlReply(reply.header('location', location), new Html('', 303));
+}
+
+/** The web app's hooks on the API's routes. */
+export abstract class PageHooks {
+  abstract install(server: FastifyInstance): void;
 }

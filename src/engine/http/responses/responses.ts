@@ -43,13 +43,13 @@ function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answ
 /**
  * Installs the hook that turns routes' return values (`Html`, `SeeOther`, `Answer`) into responses, and adds the
  * position header to acknowledgements.
- * @param pages returns undefined until Nest has started, or if the service has no pages
+ * @param pages undefined without the web app
  */
 export function installResponseHook(
   server: FastifyInstance,
-  pages: () => BrowserPages | undefined,
+  pages: BrowserPages | undefined,
   rowSchema: (route: string) => WholeList['schema'],
-  downloads: () => Downloads,
+  downloads: Downloads,
 ): void {
   async function exportAsSheet(
     request: FastifyRequest,
@@ -59,7 +59,7 @@ export function installResponseHook(
     browsers: BrowserPages,
   ): Promise<unknown> {
     const route = request.routeOptions.url ?? '';
-    const file = await downloads().make(reply, async (download) => {
+    const file = await downloads.make(reply, async (download) => {
       const rows = browsers.rowsIn(route, answer.body);
       const pages = rows ? toPagedRows(rows, download) : await fetchWholeList(request, answer, download);
       return pages && browsers.sheet(request, format, { route, pages, schema: rowSchema(route), answer });
@@ -82,11 +82,10 @@ export function installResponseHook(
     if (payload instanceof SeeOther) return done(null, prepareRedirectReply(reply, payload));
     if (payload instanceof Answer) {
       const format = requestedSheetFormat(request);
-      const browsers = pages();
-      if (format && browsers)
-        return void exportAsSheet(request, reply, payload, format, browsers).then((file) => done(null, file), done);
+      if (format && pages)
+        return void exportAsSheet(request, reply, payload, format, pages).then((file) => done(null, file), done);
       const shown =
-        asksForPage(request) && payload.mediaType === undefined ? browsers?.readable(request, payload) : undefined;
+        asksForPage(request) && payload.mediaType === undefined ? pages?.readable(request, payload) : undefined;
       if (!shown) return done(null, unwrapAnswer(request, reply, payload));
       return void shown.then((page) => done(null, prepareHtmlReply(reply, page)), done);
     }

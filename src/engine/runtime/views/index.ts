@@ -18,5 +18,6 @@ export { RebuildFailed } from './view-supervisor.ts';
 export { ViewsLocked } from './view-directory.ts';
 export { isSqliteError } from './view-writer.ts';
 export { wordsOf } from '#engine/kernel/search';
-export { OWN_VIEW_PREFIX, toOwnView } from './own/file.ts';
-export { listOwnOfflineParts, OwnProjections, type OwnProjection } from './own/projections.ts';
+export { describeOwnFiles, type DescribedFile } from './own/describe.ts';
+export { EVERY_MEMBER, isAlwaysConfidential, OWN_VIEW_PREFIX, toOwnView, type OwnFile } from './own/file.ts';
+export { listOwnOfflineParts, OwnProjections } from './own/projections.ts';

@@ -47,8 +47,26 @@ function findEventFault(name: string, catalogue: EventCatalogue): string | undef
     : undefined;
 }
 
+export interface DescribedFile {
+  readonly name: string;
+  /** Or why it does not load. */
+  readonly file: OwnFile | Error;
+}
+
+/** @param paths by the projection's name */
+export const describeOwnFiles = (
+  paths: Readonly<Record<string, string>>,
+  catalogue: EventCatalogue,
+): Promise<DescribedFile[]> =>
+  Promise.all(
+    Object.entries(paths).map(async ([name, path]) => ({
+      name,
+      file: await describeOwnFile(name, path, catalogue).catch((error: Error) => error),
+    })),
+  );
+
 /** @throws Error that names the file, and the line if there is one */
-export async function describeOwnFile(name: string, path: string, catalogue: EventCatalogue): Promise<OwnFile> {
+async function describeOwnFile(name: string, path: string, catalogue: EventCatalogue): Promise<OwnFile> {
   const source = readCode(path);
   const described = await loadInThread(source);
   if ('fault' in described) throw new Error(described.fault);

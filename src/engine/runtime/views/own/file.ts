@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { PublishedEvent } from '../../published.ts';
 import { type Columns, temporal, type TemporalTable, type View } from '../../view.ts';
 
-/** What a file exports. The types that its author sees are written by scripts/projection-types.mjs. */
+/** What a file exports. The types that its author sees are written by scripts/library/projection-types.mjs. */
 export interface OwnExport {
   readonly tables: Readonly<Record<string, Columns>>;
   readonly on: Readonly<Record<string, (event: PublishedEvent, tables: object) => unknown>>;
@@ -35,7 +35,9 @@ export const EVERY_MEMBER: Viewer = { linked: true, member: true, roles: ['membe
 
 /** Whether no event of this type is for every member. That is sure if its audience depends only on people's ids. */
 export function isAlwaysConfidential(catalogue: EventCatalogue, type: string): boolean {
-  const get = (_: object, name: string) => (/^(person|officer|voter|party)$/.test(name) ? name : assert.fail());
+  if (catalogue.describe(type).isNeverForAllMembers) return true;
+  const get = (_: object, name: string) =>
+    /^(person|officer|voter|party|author|by)$/.test(name) ? name : assert.fail();
   try {
     return !maySee(EVERY_MEMBER, catalogue.audienceOf({ type, data: new Proxy({}, { get }) }));
   } catch {

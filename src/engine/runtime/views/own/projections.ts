@@ -8,10 +8,10 @@ import type { Registry } from '../registry.ts';
 import type { ViewStatus } from '../serving.ts';
 import { ViewDirectory } from '../view-directory.ts';
 import { RebuildFailed, ViewSupervisor } from '../view-supervisor.ts';
-import { assertUnedited, describeOwnFile } from './describe.ts';
+import { assertUnedited, type DescribedFile } from './describe.ts';
 import { OWN_VIEW_PREFIX, type OwnFile, toOwnView } from './file.ts';
 
-export interface OwnProjection {
+interface OwnProjection {
   readonly file: OwnFile;
   readonly views: LiveViews;
 }
@@ -62,12 +62,11 @@ export class OwnProjections {
 
   /**
    * Deletes the rows of files that were edited or left out. A file that does not load is only reported.
-   * @param paths by the projection's name
    * @param parts those of the built-in views
    */
-  static async open(paths: Readonly<Record<string, string>>, parts: ViewsParts): Promise<OwnProjections> {
+  static open(files: readonly DescribedFile[], parts: ViewsParts): OwnProjections {
     const all = new OwnProjections();
-    await Promise.all(Object.entries(paths).map(([name, path]) => all.start(name, path, parts)));
+    for (const described of files) all.start(described, parts);
     const kept = all.running.map(({ file }) => join(parts.directory, DIRECTORY, nameDirectory(file)));
     for (const directory of listDirectories(parts.directory))
       if (!kept.includes(directory)) rmSync(directory, { recursive: true, force: true });
@@ -98,10 +97,10 @@ export class OwnProjections {
     await Promise.allSettled(this.running.map(({ views }) => views.close()));
   }
 
-  private async start(name: string, path: string, builtIn: ViewsParts): Promise<void> {
+  private start({ name, file }: DescribedFile, builtIn: ViewsParts): void {
     const view = OWN_VIEW_PREFIX + name;
     try {
-      const file = await describeOwnFile(name, path, builtIn.registry.catalogue);
+      if (file instanceof Error) throw file;
       const parts = { ...builtIn, ...partsOf(file, builtIn.registry, builtIn.directory) };
       const directory = new ViewDirectory(parts.directory);
       const description = join(parts.directory, DESCRIPTION);
@@ -110,7 +109,7 @@ export class OwnProjections {
       const supervisor = new ViewSupervisor(parts, directory);
       supervisor.opened.catch((error: unknown) => builtIn.onFailed?.(view, errorMessageOf(error)));
       const views = new LiveViews(parts, supervisor);
-      this.watches.push(watchForStall(views, (why) => supervisor.giveUp(`${path}: ${why}`)));
+      this.watches.push(watchForStall(views, (why) => supervisor.giveUp(`${file.path}: ${why}`)));
       this.running.push({ file, views });
     } catch (error) {
       const reason = errorMessageOf(error);

@@ -1,7 +1,8 @@
-// Writes the types that the package exports, for `--projection`. The events' come from their JSON schemas.
+// The types of events, and of a file for `--projection`. The events' come from their JSON schemas.
 import { isAlwaysConfidential } from '#engine/runtime/views/own/file.ts';
 import { catalogue } from '#registry.ts';
 import { readDataSchemas, withoutProperties } from '#reference/data-schemas.ts';
+import { declareData, typeOf } from './schema-types.mjs';
 
 const PROJECTION = `
 interface Values { text: string; integer: number; boolean: boolean }
@@ -43,37 +44,13 @@ export interface Projection<T extends Readonly<Record<string, Columns>>> {
 }
 `;
 
-const commentOn = ({ description }) => (description ? `/** ${description.replaceAll('*/', '* /')} */\n` : '');
-
-function objectTypeOf({ properties, required = [], additionalProperties }) {
-  if (!properties) return `Readonly<Record<string, ${typeOf(additionalProperties ?? {})}>>`;
-  const lines = Object.entries(properties).map(
-    ([name, one]) =>
-      `${commentOn(one)}readonly ${JSON.stringify(name)}${required.includes(name) ? '' : '?'}: ${typeOf(one)};\n`,
-  );
-  return `{\n${lines.join('')}}`;
-}
-
-function typeOf(schema) {
-  const { $ref, type, items, prefixItems, anyOf, oneOf = anyOf } = schema;
-  const values = 'const' in schema ? [schema.const] : schema.enum;
-  if ($ref) return `Data.${$ref.split('/').at(-1)}`;
-  if (values) return values.map((value) => JSON.stringify(value)).join(' | ');
-  if (oneOf) return oneOf.map(typeOf).join(' | ');
-  if (Array.isArray(type)) return type.map((one) => typeOf({ ...schema, type: one })).join(' | ');
-  if (prefixItems) return `readonly [${prefixItems.map(typeOf).join(', ')}]`;
-  if (type === 'array') return `readonly (${typeOf(items)})[]`;
-  if (type === 'object') return objectTypeOf(schema);
-  return type === 'integer' ? 'number' : (type ?? 'unknown');
-}
+export const listReadableEvents = () => catalogue.types().filter((type) => !isAlwaysConfidential(catalogue, type));
 
 export function generateProjectionTypes() {
   const { events, definitions } = readDataSchemas();
-  const readable = catalogue.types().filter((type) => !isAlwaysConfidential(catalogue, type));
-  const lines = readable.map((type) => {
+  const lines = listReadableEvents().map((type) => {
     const data = withoutProperties(events[type] ?? {}, catalogue.describe(type).withheld ?? []);
     return `'${catalogue.publishedNameOf(type)}': ${typeOf(data)};\n`;
   });
-  const shared = Object.entries(definitions).map(([name, one]) => `${commentOn(one)}type ${name} = ${typeOf(one)};\n`);
-  return `${PROJECTION}\nexport interface Events {\n${lines.join('')}}\n\ndeclare namespace Data {\n${shared.join('')}}\n\nexport {};\n`;
+  return `${PROJECTION}\nexport interface Events {\n${lines.join('')}}\n\n${declareData(definitions)}\nexport {};\n`;
 }

@@ -1,0 +1,78 @@
+// Carries out a host's commands and reads. They are injected into their routes, because some rules live in guards and
+// controllers.
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { HttpAdapterHost, ModuleRef } from '@nestjs/core';
+import { CommandHandler, QueryHandler, type ICommandHandler, type IQueryHandler } from '@nestjs/cqrs';
+import type { FastifyInstance, InjectOptions } from 'fastify';
+import { callAs, listApiRoutes, Refused, toProblem } from '#engine/http/opening';
+import { edgeRejections, malformedField } from '#http';
+import { defined, type Rejection } from '#kernel';
+import { isReadRoute } from './callable-routes.ts';
+import { Call, Read, type Sender, type Values } from './calls.ts';
+
+const toRefused = (rejection: Rejection): Refused => new Refused(toProblem(rejection, 'unsent'));
+
+const toText = (value: unknown): string => (value instanceof Date ? (value.toJSON() ?? '') : String(value));
+
+/** Moves the path's parameters from the values into the URL. */
+function fillPath(path: string, values: Values): { url: string; rest: Values } {
+  const rest = { ...values };
+  const url = path.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+    const text = toText(rest[name] ?? '');
+    // These would lead to another route.
+    if (/^\.{0,2}$/.test(text)) throw toRefused(malformedField(name, `${name} is missing`));
+    delete rest[name];
+    return encodeURIComponent(text);
+  });
+  return { url, rest };
+}
+
+@Injectable()
+export class RouteCaller {
+  constructor(private readonly host: HttpAdapterHost) {}
+
+  /** @throws Refused */
+  async call(request: InjectOptions, { as, onBehalfOf }: Sender): Promise<unknown> {
+    const server = this.host.httpAdapter.getInstance<FastifyInstance>();
+    const response = await callAs(as, (authorization) =>
+      server.inject({
+        ...request,
+        headers: { ...request.headers, authorization, ...defined({ 'biolithic-on-behalf-of': onBehalfOf }) },
+      }),
+    );
+    if (response.statusCode >= 400) throw new Refused(response.json());
+    return response.json();
+  }
+}
+
+@CommandHandler(Call)
+export class CallHandler implements ICommandHandler<Call> {
+  constructor(private readonly routes: RouteCaller) {}
+
+  async execute({ route, values, sender, constructor }: Call): Promise<unknown> {
+    const [method, path] = route.split(' ') as ['POST' | 'PUT' | 'PATCH' | 'DELETE', string];
+    const { url, rest } = fillPath(path, values);
+    // With the name in it, one key can serve all the commands that a saga sends for an event.
+    const key = sender?.key === undefined ? randomUUID() : `${constructor.name}:${encodeURIComponent(sender.key)}`;
+    return this.routes.call({ method, url, payload: rest, headers: { 'idempotency-key': key } }, sender ?? {});
+  }
+}
+
+@QueryHandler(Read)
+export class ReadHandler implements IQueryHandler<Read> {
+  private paths: ReadonlySet<string> | undefined;
+
+  constructor(
+    private readonly routes: RouteCaller,
+    private readonly app: ModuleRef,
+  ) {}
+
+  async execute({ path, options: { as, onBehalfOf, ...values } }: Read): Promise<unknown> {
+    this.paths ??= new Set(listApiRoutes(this.app).flatMap((route) => (isReadRoute(route) ? route.path : [])));
+    if (!this.paths.has(path)) throw toRefused(edgeRejections.NoSuchRoute({ path }));
+    const { url, rest } = fillPath(path, values);
+    const query = Object.fromEntries(Object.entries(defined(rest)).map(([name, value]) => [name, toText(value)]));
+    return this.routes.call({ url, query }, { as, onBehalfOf });
+  }
+}

@@ -1,0 +1,148 @@
+// Starts the engine's background work, and stops it in order, through Nest's lifecycle hooks.
+import {
+  Injectable,
+  Optional,
+  type BeforeApplicationShutdown,
+  type OnApplicationShutdown,
+  type OnModuleInit,
+} from '@nestjs/common';
+import { HttpAdapterHost } from '@nestjs/core';
+import type { FastifyInstance } from 'fastify';
+import { Standing } from '#community/people/standing.service.ts';
+import { hasReturnsToUndo, ledgerView } from '#custody';
+import { Feed, FeedReaders, OpenIdIssuer, OwnAdapter } from '#engine/http/opening';
+import { raiseFormatNow, type Subscription } from '#event-log';
+import { rejectionOf } from '#http';
+import { Outbound } from '#outbound';
+import { ObligationsRunner } from '#runtime';
+import { AlertRunner } from '../alert-runner.ts';
+import { BackupRunner } from '../backups/backup-runner.ts';
+import { readRestoreMarker, recordRestore } from '../backups/restore-marker.ts';
+import { keepRevocations } from '../backups/revocations.ts';
+import { ClockKeeper } from '../clock/clock-keeper.ts';
+import { ErasureRunner } from '../erasure-runner.ts';
+import { MailRunner, SendingParts } from '../mail-runner.ts';
+import { OutageWatch } from '../outage-watch.ts';
+import { ServiceReadiness } from '../service-readiness.ts';
+import { Stores } from '../stores.ts';
+
+@Injectable()
+export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
+  /** Settles when all overdue obligations have been carried out and the service is ready. */
+  readonly ready: Promise<void>;
+  /** Set if the data was just restored. Settles when that is on record. */
+  readonly restoreRecorded: Promise<void> | undefined;
+  private readonly reached = Promise.withResolvers<void>();
+  private revocations: Subscription | undefined;
+  private sendersStopped: Promise<unknown> | undefined;
+  private stopped: Promise<void> | undefined;
+
+  constructor(
+    private readonly host: HttpAdapterHost,
+    private readonly stores: Stores,
+    private readonly parts: SendingParts,
+    private readonly obligations: ObligationsRunner,
+    private readonly alerts: AlertRunner,
+    private readonly mail: MailRunner,
+    private readonly erasures: ErasureRunner,
+    private readonly outages: OutageWatch,
+    private readonly readiness: ServiceReadiness,
+    private readonly feed: Feed,
+    private readonly readers: FeedReaders,
+    private readonly outbound: Outbound,
+    standing: Standing,
+    @Optional() private readonly backups?: BackupRunner,
+    @Optional() private readonly clockKeeper?: ClockKeeper,
+    @Optional() private readonly openIdIssuer?: OpenIdIssuer,
+  ) {
+    const restore = readRestoreMarker(parts.config.data);
+    const watching = this.reached.promise.then(() => this.startWatching());
+    this.restoreRecorded = restore && watching.then(() => recordRestore({ ...parts, standing }, restore));
+    this.ready = watching.then(() => this.startRunners());
+    // If a restore cannot be recorded, or the obligations view cannot be read, the service stays up but not ready, and logs why.
+    this.ready.catch((error: unknown) => parts.logger.error({ err: error }, 'deadlines cannot fire'));
+  }
+
+  /** Nothing falls due until people can reach the service. Otherwise a start that finds its port taken could close a vote. */
+  onModuleInit(): void {
+    const root = this.host.httpAdapter.getInstance<FastifyInstance>();
+    root.server.once('listening', () => this.start());
+    if (this.host.httpAdapter instanceof OwnAdapter) return;
+    // A host need not listen: its tests and its own code inject requests.
+    root.addHook('onRequest', (_request, _reply, done) => {
+      this.start();
+      done();
+    });
+  }
+
+  /** Idempotent. */
+  start(): void {
+    if (!this.readiness.closing) this.reached.resolve();
+  }
+
+  /** Nest then finishes the accepted requests. */
+  async beforeApplicationShutdown(): Promise<void> {
+    if (this.readiness.closing) return;
+    this.readiness.closing = true;
+    this.outbound.close();
+    this.erasures.stop();
+    // Let mail and alerts record their progress while the rest shuts down.
+    this.sendersStopped = Promise.all([this.mail.stop(), this.alerts.stop(), this.backups?.stop()]);
+    this.readers.close();
+    this.feed.close();
+    await this.stores.inquiries.close();
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.stop();
+  }
+
+  /** Stops everything and closes the stores. Idempotent. */
+  stop(): Promise<void> {
+    return (this.stopped ??= this.shutDown());
+  }
+
+  private async shutDown(): Promise<void> {
+    await this.beforeApplicationShutdown();
+    await Promise.all([this.obligations.stop(), this.sendersStopped]);
+    await this.parts.executor.close();
+    this.outages.stop();
+    this.clockKeeper?.stop();
+    this.revocations?.close();
+    await this.stores.close();
+  }
+
+  private startWatching(): void {
+    const { config, log, logger } = this.parts;
+    this.clockKeeper?.start();
+    this.outages.start();
+    this.erasures.start();
+    this.backups?.start();
+    this.revocations = keepRevocations(config.data, log, (error) =>
+      logger.error({ err: error }, 'a restore would undo a sign-out'),
+    );
+    this.noticeFormatIfNeeded().catch((error: unknown) => {
+      if (!this.readiness.closing) logger.warn({ err: error }, 'earlier returns count twice until the next write');
+    });
+    // If the OpenID provider does not work, keep serving.
+    this.openIdIssuer?.check().catch((error: unknown) => {
+      const reason = rejectionOf(error)?.details['why'] ?? String(error);
+      logger.warn({ reason }, 'nobody can sign in with their account');
+    });
+  }
+
+  /** Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run. */
+  private async startRunners(): Promise<void> {
+    const deadlines = Promise.resolve(this.restoreRecorded).then(() => this.obligations.start());
+    await Promise.all([deadlines, this.alerts.start()]);
+    await this.obligations.ready;
+    await this.mail.start();
+  }
+
+  /** Returns from before 2.0 leave the figures at the log's notice of the new format, which must not wait for a write. */
+  private async noticeFormatIfNeeded(): Promise<void> {
+    const { views, log } = this.stores;
+    const { tables } = await views.read(ledgerView, { waitFor: log.head().position });
+    if (hasReturnsToUndo(tables)) await raiseFormatNow(log);
+  }
+}

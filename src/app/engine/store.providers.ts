@@ -1,0 +1,69 @@
+// Provides the stores: the log, views, keys and evidence.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { ModulesContainer } from '@nestjs/core';
+import { Metrics, provide } from '#engine/http/opening';
+import { OwnProjections } from '#engine/runtime/views';
+import { linksStreamOf, toDiskError } from '#event-log';
+import { Blobs, Inquiries, LogReader, Secrets, ServiceClock, ViewKeeping, Views } from '#http';
+import { PublishedFiles } from '#runtime';
+import { listEventLogWarnings } from '../config.ts';
+import { openStores, Stores, type StoresObserver } from '../stores.ts';
+import { Settings } from './settings.ts';
+
+const KEY_REPLACED =
+  'What the old key signed or encrypted can no longer be checked or read. Stop the service now, copy this file back from a backup, and delete the .replaced file beside it';
+
+const createObserver = ({ config: { namespace }, logger }: Settings, metrics: Metrics): StoresObserver => ({
+  committed: (appends) => metrics.recordCommit(appends),
+  checked: () => logger.debug('the log file is intact'),
+  viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
+  keyReplaced: (file) => logger.error({ file, reason: KEY_REPLACED }, 'a missing key of the service was replaced'),
+  skipped: ({ stream, type }) => logger.warn({ stream: `${namespace}.${stream}`, type }, 'a foreign event was skipped'),
+  linking: (reason) =>
+    reason === undefined
+      ? logger.info('events are being linked again')
+      : logger.warn({ stream: linksStreamOf(namespace), reason }, 'events are not being linked'),
+});
+
+/** Resolves once Nest has created everything in the application, and rejects as soon as it fails to. */
+async function whenAllAreCreated(modules: ModulesContainer): Promise<void> {
+  for (const kind of ['providers', 'injectables', 'controllers'] as const) {
+    // Nest begins with each kind when it has finished the one before.
+    await nextTurn();
+    const outcomes = [...modules.values()].flatMap((module) =>
+      [...module[kind].values()].map(async ({ settlementSignal }) => {
+        const error = await settlementSignal?.asPromise();
+        if (error) throw error;
+      }),
+    );
+    await Promise.all(outcomes);
+  }
+}
+
+async function open(settings: Settings, metrics: Metrics, modules: ModulesContainer): Promise<Stores> {
+  const { config, logger, clock, projections } = settings;
+  for (const warning of listEventLogWarnings(config)) logger.warn(warning);
+  const stores = await openStores(config, createObserver(settings, metrics), clock, projections).catch(
+    (error: unknown) => {
+      throw toDiskError(config.data, error);
+    },
+  );
+  settings.onOpened?.(stores);
+  // Nest runs no shutdown hook if any provider fails, ours or a host's.
+  void whenAllAreCreated(modules).catch(() => stores.close());
+  return stores;
+}
+
+export const storeProviders = [
+  provide(Stores, [Settings, Metrics, ModulesContainer], open),
+  provide(LogReader, [Stores], ({ log }) => log),
+  provide(ServiceClock, [Stores], ({ clock }) => clock),
+  provide(Inquiries, [Stores], ({ inquiries }) => inquiries),
+  provide(Secrets, [Stores], ({ secrets }) => secrets),
+  provide(Blobs, [Stores], ({ blobs }) => blobs),
+  provide(PublishedFiles, [Stores], ({ published }) => published),
+  provide(OwnProjections, [Stores], ({ projections }) => projections),
+  provide(ViewKeeping, [Stores], ({ projections, views }) => projections.togetherWith(views)),
+  // Background work waits for a view to be built, but a request is told at once.
+  provide(Views, [Stores], ({ views }) => ({ read: (view, at) => views.readUnlessBuilding(view, at) })),
+];

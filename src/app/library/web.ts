@@ -1,0 +1,2 @@
+// What `import … from 'biolithic/web'` gives.
+export { WebModule as BiolithicWebModule } from '#web/web.module.ts';
