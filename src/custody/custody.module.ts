@@ -9,6 +9,7 @@ import { CustodyChainModule } from './custody-chain/custody-chain.module.ts';
 import { FactorsModule } from './factors/factors.module.ts';
 import { HandoversModule } from './handovers/handovers.module.ts';
 import { HeapsModule } from './heaps/heaps.module.ts';
+import { HoldsModule } from './holds/holds.module.ts';
 import { ImpactModule } from './impact/impact.module.ts';
 import { IntakeModule } from './intake/intake.module.ts';
 import { LedgerModule } from './ledger/ledger.module.ts';
@@ -35,6 +36,7 @@ const features = [
   FactorsModule,
   HandoversModule,
   HeapsModule,
+  HoldsModule,
   ImpactModule,
   IntakeModule,
   LedgerModule,

@@ -192,6 +192,7 @@ export {
   type CourseRef,
   type Materials,
   type Phase,
+  ENACTED_STATES,
 } from './protocol-status/courses.rows.ts';
 export type { DecidedVote } from './protocol-status/decided.queries.ts';
 export { withNamesInTitles } from './protocol-status/named-proposals.ts';
@@ -204,7 +205,14 @@ export {
   type GovernanceTables,
   type ProposalRow,
 } from './protocol-status/protocol-status.queries.ts';
-export type { Milestone } from './protocol-status/protocol-status.tables.ts';
+export {
+  findEnforcedProtocol,
+  listProtocolsByState,
+  STATE_FILTERS,
+  type ProtocolWithState,
+  type StateFilter,
+} from './protocol-status/protocols.queries.ts';
+export type { Milestone, SuspendedClause } from './protocol-status/protocol-status.tables.ts';
 export { protocolStatusView } from './protocol-status/protocol-status.view.ts';
 export {
   findResultTime,

@@ -1,9 +1,9 @@
 // What a dashboard shows for a period. This is the JSON of `/dashboard`; the page, the wall, embedded charts and reports
 // draw it. It never has a person's id or name, a ballot, evidence or a storage place. What the reader may not see is null.
 import type { Amounts, MaterialFigures } from '#custody';
+import type { Clearance } from '#defence/defence-log';
 import type { ProtocolCourse, VoteCount } from '#governance';
 import type { Day, Instant, Period, Quantity, Step, Unit } from '#kernel';
-import type { Clearance } from './clearance.ts';
 
 export const COMPARISONS = ['previous', 'last-year'] as const;
 export type ComparisonKind = (typeof COMPARISONS)[number];

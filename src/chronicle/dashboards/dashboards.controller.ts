@@ -3,6 +3,7 @@ import { Controller, Get, Param } from '@nestjs/common';
 import { IsIn, IsString, IsUUID, MaxLength } from 'class-validator';
 import { assertMembersOnly, communityView, readCommunity } from '#community';
 import { FIGURE_UNITS } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import {
   Answers,
   Describes,
@@ -26,7 +27,6 @@ import { dayOf, msOf, STEPS, type Step, type Unit, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import type { ReadView } from '#runtime';
 import type { CourseRef } from '#governance';
-import { clearanceOf } from './clearance.ts';
 import { readComparedDashboard, readDashboard } from './dashboard.queries.ts';
 import { COMPARISONS, type ComparisonKind } from './dashboard.ts';
 import { dashboardSchema, seriesSchema, tonnageSchema } from './dashboards.schemas.ts';

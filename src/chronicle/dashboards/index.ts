@@ -1,5 +1,4 @@
 export * from './before-and-after.ts';
-export * from './clearance.ts';
 export { inKilograms } from './co2e.ts';
 export { readPeriodFigures, type PeriodFigures } from './custody.queries.ts';
 export * from './dashboard.queries.ts';

@@ -14,13 +14,13 @@ import {
   countSabotageReports,
   countSiphonAttempts,
   defenceLogView,
+  type Clearance,
   type RefusalCount,
 } from '#defence/defence-log';
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
 import { countVotes, protocolStatusView, type VoteCount } from '#governance';
 import type { Period, Unit } from '#kernel';
 import type { ReadView } from '#runtime';
-import type { Clearance } from './clearance.ts';
 import { PUBLIC_MEASURES } from './dashboard.ts';
 
 export const DIMENSIONS = ['material', 'protocol', 'party'] as const;

@@ -1,9 +1,9 @@
 // A dashboard's query, with what every part of it needs to know about the community.
 import { communityView, readCommunity } from '#community';
 import { findFirstDayWithEntries, ledgerView, sumMeasure } from '#custody';
+import type { Clearance } from '#defence/defence-log';
 import { addDays, dayOf, divideIntoSteps, msOf, type Day, type Period, type Step } from '#kernel';
 import type { ReadView } from '#runtime';
-import type { Clearance } from './clearance.ts';
 import type { DashboardQuery } from './dashboard.ts';
 import { chooseStep } from './periods.ts';
 

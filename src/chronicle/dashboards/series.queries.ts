@@ -1,10 +1,10 @@
 // One measure over time, as flat rows that any charting tool can draw.
 import { communityView, countedAs, readCommunity, type CommunityTables } from '#community';
 import { materialCustodyView } from '#custody';
+import type { Clearance } from '#defence/defence-log';
 import { listProtocolCourses, protocolStatusView, listInForce } from '#governance';
 import { addAmounts, countSteps, divideIntoSteps, STEPS, type Day, type Period, type Step, type Unit } from '#kernel';
 import type { ReadView } from '#runtime';
-import type { Clearance } from './clearance.ts';
 import {
   COMMUNITY_GROUP,
   definitionOf,

@@ -13,6 +13,7 @@ import {
   type CustodyTables,
   sumMeasure,
 } from '#custody';
+import type { Clearance } from '#defence/defence-log';
 import { findResultTime, protocolStatusView, textsView, type CourseRef } from '#governance';
 import {
   dayOf,
@@ -29,7 +30,6 @@ import {
   type Period,
 } from '#kernel';
 import type { ReadView } from '#runtime';
-import type { Clearance } from './clearance.ts';
 import { groupByTimeCovered, listBarrierCovers, listProtocolCovers, type Cover } from './covers.ts';
 import { sumStock, type StockInUnit, type StockShown } from './custody.queries.ts';
 import type { DashboardQuery } from './dashboard.ts';

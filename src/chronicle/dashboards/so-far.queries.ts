@@ -1,9 +1,8 @@
 // The dashboard's public figures as they stand, which stories quote and live pages count from.
 import { ledgerView, materialCustodyView } from '#custody';
-import { defenceLogView } from '#defence/defence-log';
+import { defenceLogView, type Clearance } from '#defence/defence-log';
 import { ALL_TIME, LAST_DAY, type Period } from '#kernel';
 import type { ReadView } from '#runtime';
-import type { Clearance } from './clearance.ts';
 import { sumStock } from './custody.queries.ts';
 import { countAll, countKept, readRefusals } from './refusals.queries.ts';
 import { readBeginning } from './scope.ts';

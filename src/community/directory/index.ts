@@ -1,5 +1,6 @@
 import type { Registered } from '#runtime';
 import { communityView } from './community.view.ts';
+import { erasureEvents } from './erasure.events.ts';
 
 export * from './community.queries.ts';
 export * from './community.rows.ts';
@@ -19,4 +20,4 @@ export * from './row-schema.ts';
 export * from './second-person.ts';
 export * from './viewer.ts';
 
-export const directoryRegistry: Registered = { views: [communityView] };
+export const directoryRegistry: Registered = { events: [erasureEvents], views: [communityView] };

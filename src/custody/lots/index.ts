@@ -1,5 +1,6 @@
 import type { Registered } from '#runtime';
 import { offerExpiryProcess } from './lapse.process.ts';
+import { mayLeaveInquiry } from './leaving.ts';
 import { lotEvents } from '../lot-state/lot.events.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { requestEvents } from '../lot-state/request.events.ts';
@@ -19,4 +20,5 @@ export const lotsRegistry: Registered = {
   events: [lotEvents, requestEvents, attemptEvents],
   views: [materialCustodyView],
   processes: [offerExpiryProcess],
+  inquiries: [mayLeaveInquiry],
 };

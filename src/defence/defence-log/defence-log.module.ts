@@ -5,13 +5,20 @@ import { EvidenceModule } from '#community/evidence/evidence.module.ts';
 import { DeniedOfferController, RefusedRequestController } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
 import { defenceLogRegistry } from './index.ts';
+import { ProtocolController } from './protocol.controller.ts';
 import { RefusalController } from './refusal.controller.ts';
 
 @Module(
   featureModule({
     imports: [DirectoryModule, EvidenceModule],
     registry: defenceLogRegistry,
-    controllers: [EvidenceController, RefusedRequestController, DeniedOfferController, RefusalController],
+    controllers: [
+      EvidenceController,
+      RefusedRequestController,
+      DeniedOfferController,
+      RefusalController,
+      ProtocolController,
+    ],
   }),
 )
 export class DefenceLogModule {}

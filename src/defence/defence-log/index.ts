@@ -2,6 +2,7 @@ import type { Registered } from '#runtime';
 import { defenceLogView } from './defence-log.view.ts';
 
 export * from '../sabotage/sabotage.queries.ts';
+export * from './clearance.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
 export * from './figures.queries.ts';

@@ -1,4 +1,3 @@
-import { mayLeaveInquiry } from '#custody';
 import type { Registered } from '#runtime';
 import { gateEvents } from './gate.ts';
 import { networkView } from './network.view.ts';
@@ -7,4 +6,4 @@ export { checkAtGate, GATE_GROUNDS, type GateCheck } from './gate-check.ts';
 export * from './network.queries.ts';
 export { networkView } from './network.view.ts';
 
-export const networkRegistry: Registered = { events: [gateEvents], views: [networkView], inquiries: [mayLeaveInquiry] };
+export const networkRegistry: Registered = { events: [gateEvents], views: [networkView] };

@@ -1,5 +1,4 @@
 import type { Registered } from '#runtime';
-import { holdsView } from '#custody';
 import { escalationProcess } from './escalation.process.ts';
 import { responseEvents } from './response.events.ts';
 import { reopenTasksProcess } from './response.process.ts';
@@ -13,6 +12,6 @@ export { responseView } from './response.view.ts';
 
 export const responseRegistry: Registered = {
   events: [responseEvents],
-  views: [responseView, holdsView],
+  views: [responseView],
   processes: [reopenTasksProcess, escalationProcess],
 };

@@ -1,8 +1,7 @@
 import type { Registered } from '#runtime';
-import { erasureEvents } from '#community';
 import { erasuresView } from './erasures.view.ts';
 
 export { erasuresView } from './erasures.view.ts';
 export { deleteEmailFiles } from './letters.ts';
 
-export const erasureRegistry: Registered = { events: [erasureEvents], views: [erasuresView] };
+export const erasureRegistry: Registered = { views: [erasuresView] };

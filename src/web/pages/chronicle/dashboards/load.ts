@@ -1,9 +1,9 @@
 // Reads the dashboard's figures for a page.
+import { clearanceOf } from '#defence/defence-log';
 import { loadShortfalls } from '#web/pages/custody/trade/in-figures.tsx';
 import { dayOf, type AskedPeriod, type Quantity } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import {
-  clearanceOf,
   closePeriod,
   readDashboard,
   showsLosses,

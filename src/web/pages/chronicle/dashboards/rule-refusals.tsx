@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
 import { describeWeighedAmount } from '#web/kit/amount.tsx';
 import {
+  clearanceOf,
   countDeniedOffers,
   countRefusedRequests,
   defenceLogView,
@@ -16,7 +17,6 @@ import { nameInSentence } from '#web/kit/clause.ts';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf } from '#chronicle/dashboards';
 import { countKeptUnder } from '#chronicle/dashboards/refusals.queries.ts';
 import { Linked, linkEntries } from './chart-parts.tsx';
 import { entryLinks } from './links.ts';

@@ -1,6 +1,7 @@
 // What the pages of protocols and barriers say about whether they work: "Is it working?", and the folds with the details.
 import type { ComponentChildren } from 'preact';
 import { readBreachAmounts, sumByUnit } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import { loadBreachesAbout } from '#web/pages/custody/breaches/lists.tsx';
 import { describeQuotaUse, loadQuotas } from '#web/pages/custody/limits/quotas.ts';
 import { courseKey, protocolStatusView, type CourseRef } from '#governance';
@@ -8,13 +9,7 @@ import type { Day } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
 import { withLaterEntries } from '#web/pages/custody/ledger/later.page.tsx';
 import type { Visit } from '#web/visit.ts';
-import {
-  clearanceOf,
-  readSinceTheVote,
-  showsLosses,
-  type BeforeAndAfter,
-  type SinceFirstCovered,
-} from '#chronicle/dashboards';
+import { readSinceTheVote, showsLosses, type BeforeAndAfter, type SinceFirstCovered } from '#chronicle/dashboards';
 import { BeforeAndAfterTile, describeSpans, loadBeforeAndAfter } from './before-and-after.tsx';
 import { queryOf } from './load.ts';
 import { listCaveats } from './rule-caveats.tsx';

@@ -1,6 +1,7 @@
 // The page that compares the stock at the end of two days.
 import { Controller } from '@nestjs/common';
 import { heapsView, ledgerView, listStockChanges, loansView, materialCustodyView } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import { withLaterEntries } from '#web/pages/custody/ledger/later.page.tsx';
 import { type Html } from '#http';
 import { addDays, readsCommunity } from '#kernel';
@@ -10,7 +11,6 @@ import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { sumStock } from '#chronicle/dashboards/custody.queries.ts';
-import { clearanceOf } from '#chronicle/dashboards';
 import { StockChangesPage } from './stock-changes.page.tsx';
 
 const USUAL_DAYS = 30;

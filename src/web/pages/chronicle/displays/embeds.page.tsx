@@ -1,9 +1,10 @@
 // An embedded chart, under its community's name and its period.
 import type { ComponentChildren } from 'preact';
+import { clearanceOf } from '#defence/defence-log';
 import type { Html } from '#http';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, type Dashboard } from '#chronicle/dashboards';
+import type { Dashboard } from '#chronicle/dashboards';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../dashboards/charts.tsx';
 import { describeCustody } from '../dashboards/headline.ts';
 import { formatPeriod } from '../dashboards/time-axis.tsx';

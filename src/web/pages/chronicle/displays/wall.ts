@@ -1,6 +1,7 @@
 // What the wall shows. It hangs in a hall, so it names no person and no storage place, whoever has opened it.
 import type { VNode } from 'preact';
 import { PUBLIC } from '#community';
+import { clearanceOf } from '#defence/defence-log';
 import { recentPeriod } from '#web/pages/defence/defence-log/kept.tsx';
 import { renderAlarmLine } from '#web/pages/defence/incidents/alarm-line.tsx';
 import {
@@ -18,7 +19,7 @@ import { decidedSince, type Decided } from '#web/pages/governance/proposals/deci
 import type { Lookups } from '#web/pages/governance/voting/lookups.ts';
 import { openVotes, type VoteShown } from '#web/pages/governance/voting/open-votes.ts';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, type Dashboard, type MaterialShown, type ProtocolShown } from '#chronicle/dashboards';
+import type { Dashboard, MaterialShown, ProtocolShown } from '#chronicle/dashboards';
 import { loadDashboard } from '../dashboards/load.ts';
 
 /** No card has room for more rows. */

@@ -1,8 +1,9 @@
 // Finds how a report's figures differ from today's books, and from the report before it.
 import { sumByUnit } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import { addDays, dayOf, negated, type Quantity, defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, readPeriodFigures, sumInAllUnits, type PeriodFigures } from '#chronicle/dashboards';
+import { readPeriodFigures, sumInAllUnits, type PeriodFigures } from '#chronicle/dashboards';
 import { documentariesView, listFixedReports, type ReportRow, type DocumentaryTables } from '#chronicle/documentaries';
 import { findFiguresPosition, listMainFigures, listMainTerms } from './figures.ts';
 

@@ -1,8 +1,8 @@
 // A report's figures, as a visitor may see them. Once its period is over, no later entry changes them.
+import { clearanceOf } from '#defence/defence-log';
 import { dayOf, type Day, type Quantity, boundsOfDay } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import {
-  clearanceOf,
   listTerms,
   readDashboard,
   showsLosses,

@@ -1,10 +1,11 @@
 // The figures of a report from before 1.1. It keeps the calculation that it was signed with, and so its net figure.
+import { clearanceOf } from '#defence/defence-log';
 import type { Quantity, Unit } from '#kernel';
 import { FiguresTable } from '#web/kit/figures-table.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { clearanceOf, type Dashboard, type ShownAmounts } from '#chronicle/dashboards';
+import type { Dashboard, ShownAmounts } from '#chronicle/dashboards';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from '../dashboards/charts.tsx';
 import { computeTotals, MASSES, TOTALS, type Masses, type Totals } from '#chronicle/stories';
 import { formatExactFigure, formatRoundedFigure, formatTotalLabel } from '../stories/wording.ts';

@@ -1,6 +1,6 @@
 // The catalogue, and a material's page with the protocols and barriers that cover it.
-import { clearanceOf } from '#chronicle/dashboards';
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import { protocolsCovering, type GovernanceTables, type StandingBarrier } from '#governance';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';

@@ -1,12 +1,12 @@
 // Downloads of the community's figures: a series, a period's dashboard, and the town hall's sheet.
 import {
-  clearanceOf,
   type Dashboard,
   dashboardRejections,
   type MaterialShown,
   splitThefts,
   type Tonnage,
 } from '#chronicle/dashboards';
+import { clearanceOf } from '#defence/defence-log';
 import type { Column, Columns, Row } from '../columns.ts';
 import type { ListSheets } from '../list.ts';
 import { co2eColumns, layOutDashboard, nameMaterialTerms } from './dashboard.ts';
