@@ -2,9 +2,9 @@
 // file is in no backup, which would be as old as the log.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { accessKeyEvents, invitationEvents, personEvents, signInEvents } from '#community';
 import type { EventLog, StoredEvent, Subscription } from '#event-log';
 import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Instant } from '#kernel';
-import { catalogue } from '#registry.ts';
 import type { CommandExecutor } from '#runtime';
 import { retryWhileUnavailable } from '../retry.ts';
 import type { Standing } from '#community/people/standing.service.ts';
@@ -21,15 +21,13 @@ const fileIn = (data: string): string => join(data, 'revoked.jsonl');
 /** Somebody was let back in on a new device, so nothing that they had before may work again. */
 const SHUT_OUT = 'ShutOut';
 
-const COMMANDS = new Map(
-  Object.entries({
-    SignedOut: 'SignOut',
-    TokensEnded: 'EndTokens',
-    IdentityReplaced: SHUT_OUT,
-    AccessKeyRevoked: 'RevokeAccessKey',
-    InvitationRevoked: 'RevokeInvitation',
-  }).map(([event, command]) => [catalogue.describe(event).wire, command]),
-);
+const COMMANDS = new Map([
+  [signInEvents.SignedOut.wire, 'SignOut'],
+  [personEvents.TokensEnded.wire, 'EndTokens'],
+  [personEvents.IdentityReplaced.wire, SHUT_OUT],
+  [accessKeyEvents.AccessKeyRevoked.wire, 'RevokeAccessKey'],
+  [invitationEvents.InvitationRevoked.wire, 'RevokeInvitation'],
+]);
 
 function toLine({ type, time, data }: StoredEvent): string {
   const command = COMMANDS.get(type);

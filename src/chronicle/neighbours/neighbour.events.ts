@@ -57,8 +57,8 @@ export type NeighbourEvent =
 export const neighbourEvents = describeEvents<NeighbourEvent>({
   NeighbourAdded: { wire: 'neighbours.neighbour-added.v1', visibility: 'public' },
   NeighbourRemoved: { wire: 'neighbours.neighbour-removed.v1', visibility: 'public' },
-  NeighbourNewsRead: { wire: 'neighbours.neighbour-news-read.v1', visibility: 'public' },
-  NeighbourWitnessed: { wire: 'neighbours.neighbour-witnessed.v1', visibility: 'public' },
+  NeighbourNewsRead: { wire: 'neighbours.neighbour-news-read.v1', isBookkeeping: true, visibility: 'public' },
+  NeighbourWitnessed: { wire: 'neighbours.neighbour-witnessed.v1', isBookkeeping: true, visibility: 'public' },
   NeighbourHistoryChanged: { wire: 'neighbours.neighbour-history-changed.v1', visibility: 'public' },
   NeighbourMissed: { wire: 'neighbours.neighbour-missed.v1', visibility: 'public' },
   NeighbourReachedAgain: { wire: 'neighbours.neighbour-reached-again.v1', visibility: 'public' },

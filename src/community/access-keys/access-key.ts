@@ -42,7 +42,7 @@ export type AccessKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyUsed
 export const accessKeyEvents = describeEvents<AccessKeyEvent>({
   AccessKeyCreated: { wire: 'community.access-key-created.v1', visibility: 'community' },
   AccessKeyRevoked: { wire: 'community.access-key-revoked.v1', visibility: 'community' },
-  AccessKeyUsed: { wire: 'community.access-key-used.v1', visibility: 'community' },
+  AccessKeyUsed: { wire: 'community.access-key-used.v1', isBookkeeping: true, visibility: 'community' },
 });
 
 /** They must fit on one page, where members can look them over. */

@@ -57,8 +57,8 @@ export const personEvents = describeEvents<PersonEvent>({
     routineOf: ({ person }) => person,
   },
   NameCorrected: { wire: 'community.name-corrected.v1', visibility: ({ person }) => ['community', { person }] },
-  TokenMinted: { wire: 'community.token-minted.v1', visibility: ({ person }) => [{ person }] },
-  TokensEnded: { wire: 'community.tokens-ended.v1', visibility: ({ person }) => [{ person }] },
+  TokenMinted: { wire: 'community.token-minted.v1', isBookkeeping: true, visibility: ({ person }) => [{ person }] },
+  TokensEnded: { wire: 'community.tokens-ended.v1', isBookkeeping: true, visibility: ({ person }) => [{ person }] },
 });
 
 interface Link {

@@ -46,9 +46,9 @@ export type SignInEvent =
 const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person }];
 
 export const signInEvents = describeEvents<SignInEvent>({
-  SignedIn: { wire: 'community.signed-in.v1', visibility: visibleToOwner },
-  SignInRenewed: { wire: 'community.sign-in-renewed.v1', visibility: visibleToOwner },
-  SignedOut: { wire: 'community.signed-out.v1', visibility: visibleToOwner },
+  SignedIn: { wire: 'community.signed-in.v1', isBookkeeping: true, visibility: visibleToOwner },
+  SignInRenewed: { wire: 'community.sign-in-renewed.v1', isBookkeeping: true, visibility: visibleToOwner },
+  SignedOut: { wire: 'community.signed-out.v1', isBookkeeping: true, visibility: visibleToOwner },
 });
 
 export const signInRejections = defineRejections({

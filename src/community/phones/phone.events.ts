@@ -38,12 +38,12 @@ const visibility = ({ person }: OnPhone) => [{ person }];
 const touches = ({ signedInAs }: OnPhone) => [signInStream(signedInAs)];
 
 export const phoneEvents = describeEvents<PhoneEvent>({
-  PhoneShared: { wire: 'community.phone-shared.v1', visibility, touches, withheld: ['pinHash'] },
-  PhoneOwnerChanged: { wire: 'community.phone-owner-changed.v1', visibility, touches },
-  PhoneSharingEnded: { wire: 'community.phone-sharing-ended.v1', visibility, touches },
-  PhoneUnlocked: { wire: 'community.phone-unlocked.v1', visibility },
-  PhoneLocked: { wire: 'community.phone-locked.v1', visibility },
-  PinChanged: { wire: 'community.pin-changed.v1', visibility, withheld: ['pinHash'] },
+  PhoneShared: { wire: 'community.phone-shared.v1', isBookkeeping: true, visibility, touches, withheld: ['pinHash'] },
+  PhoneOwnerChanged: { wire: 'community.phone-owner-changed.v1', isBookkeeping: true, visibility, touches },
+  PhoneSharingEnded: { wire: 'community.phone-sharing-ended.v1', isBookkeeping: true, visibility, touches },
+  PhoneUnlocked: { wire: 'community.phone-unlocked.v1', isBookkeeping: true, visibility },
+  PhoneLocked: { wire: 'community.phone-locked.v1', isBookkeeping: true, visibility },
+  PinChanged: { wire: 'community.pin-changed.v1', isBookkeeping: true, visibility, withheld: ['pinHash'] },
   WrongPinEntered: {
     wire: 'community.wrong-pin-entered.v1',
     visibility: ({ person }) => [{ role: 'steward' }, { person }],

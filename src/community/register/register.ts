@@ -154,7 +154,7 @@ type NumberAlias = Required<Pick<StagedRow, 'person' | 'member'>>;
 
 export const importEvents = describeEvents<ImportEvent>({
   ImportBegun: { wire: 'community.import-begun.v1', visibility: 'officers' },
-  RowsStaged: { wire: 'community.rows-staged.v1', visibility: 'officers' },
+  RowsStaged: { wire: 'community.rows-staged.v1', isBookkeeping: true, visibility: 'officers' },
 });
 
 export const registerEvents = describeEvents<RegisterEvent>({

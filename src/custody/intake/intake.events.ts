@@ -61,7 +61,11 @@ export type IntakeEvent = LoadTakenIn | LoadBrought | TareEvent | MatterEvent;
 const visibleToMembers = () => membersAnd();
 
 export const intakeEvents = describeEvents<IntakeEvent>({
-  LoadTakenIn: { wire: 'custody.load-taken-in.v1', visibility: ({ owner, custodian }) => membersAnd(owner, custodian) },
+  LoadTakenIn: {
+    wire: 'custody.load-taken-in.v1',
+    isBookkeeping: true,
+    visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
+  },
   LoadBrought: { wire: 'custody.load-brought.v1', visibility: visibleToMembers },
   TareRecorded: { wire: 'custody.tare-recorded.v1', visibility: visibleToMembers },
   TareRemoved: { wire: 'custody.tare-removed.v1', visibility: visibleToMembers },

@@ -111,20 +111,22 @@ export type AccountEvent =
 const whoMaySeeAccount = ({ party: of }: { readonly party: PartyId }) => ['community' as const, { party: of }];
 
 export const accountEvents = describeEvents<AccountEvent>({
-  TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: whoMaySeeAccount },
+  TakingReserved: { wire: 'custody.taking-reserved.v1', isBookkeeping: true, visibility: whoMaySeeAccount },
   RationReserved: {
     wire: 'custody.ration-reserved.v1',
+    isBookkeeping: true,
     visibility: ({ party: person }) => [{ role: 'keeper' }, { person }],
   },
-  TakingSettled: { wire: 'custody.taking-settled.v1', visibility: whoMaySeeAccount },
+  TakingSettled: { wire: 'custody.taking-settled.v1', isBookkeeping: true, visibility: whoMaySeeAccount },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',
+    isBookkeeping: true,
     visibility: whoMaySeeAccount,
     touches: ({ party }) => [accountStream(party)],
   },
-  TakingsCarriedOver: { wire: 'custody.takings-carried-over.v1', visibility: 'community' },
-  AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: whoMaySeeAccount },
-  OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: whoMaySeeAccount },
+  TakingsCarriedOver: { wire: 'custody.takings-carried-over.v1', isBookkeeping: true, visibility: 'community' },
+  AttemptNoted: { wire: 'custody.attempt-noted.v1', isBookkeeping: true, visibility: whoMaySeeAccount },
+  OverdueNoted: { wire: 'custody.overdue-noted.v1', isBookkeeping: true, visibility: whoMaySeeAccount },
 });
 
 export const accountRejections = defineRejections({

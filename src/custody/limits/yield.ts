@@ -48,8 +48,8 @@ export type YieldsRevised = Event<
 >;
 
 export const yieldEvents = describeEvents<YieldEvent | YieldsRevised>({
-  YieldEntered: { wire: 'custody.yield-entered.v1', visibility: 'community' },
-  YieldsRevised: { wire: 'custody.yields-revised.v1', visibility: 'community' },
+  YieldEntered: { wire: 'custody.yield-entered.v1', isBookkeeping: true, visibility: 'community' },
+  YieldsRevised: { wire: 'custody.yields-revised.v1', isBookkeeping: true, visibility: 'community' },
 });
 
 export interface Yields {

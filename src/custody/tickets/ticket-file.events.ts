@@ -79,7 +79,7 @@ export type TicketFileEvent =
 const visibleToMembers = () => membersAnd();
 
 export const ticketFileEvents = describeEvents<TicketFileEvent>({
-  TicketsStaged: { wire: 'custody.tickets-staged.v1', visibility: visibleToMembers },
+  TicketsStaged: { wire: 'custody.tickets-staged.v1', isBookkeeping: true, visibility: visibleToMembers },
   TicketFileAccepted: { wire: 'custody.ticket-file-accepted.v1', visibility: visibleToMembers },
   TicketsRecorded: { wire: 'custody.tickets-recorded.v1', visibility: visibleToMembers },
 });

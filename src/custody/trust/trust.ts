@@ -37,7 +37,11 @@ export interface Holdings {
 export type HoldingsEvent = Event<'HoldingsListed', Holdings & { readonly person: string; readonly changedAt: number }>;
 
 export const holdingsEvents = describeEvents<HoldingsEvent>({
-  HoldingsListed: { wire: 'custody.holdings-listed.v1', visibility: ({ person }) => ['community', { person }] },
+  HoldingsListed: {
+    wire: 'custody.holdings-listed.v1',
+    isBookkeeping: true,
+    visibility: ({ person }) => ['community', { person }],
+  },
 });
 
 const trustRejections = defineRejections({

@@ -57,6 +57,8 @@ export interface EventDescription<Data> {
   readonly visibility: Visibility<Data>;
   /** Set it if `visibility` reads more than people's ids, and never admits every member. Handlers then cannot ask for it. */
   readonly isNeverForAllMembers?: true;
+  /** Heartbeats, sign-ins and the service's own steps. The record leaves them out, but the feed has them. */
+  readonly isBookkeeping?: boolean;
   /** Whether a later event of its stream takes back the event at `position`. Only members can then read it. */
   readonly isWithdrawnBy?: (later: Event, position: number) => boolean;
   /** Properties that only the service uses. They are hidden from everybody, including auditors. */

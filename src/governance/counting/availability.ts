@@ -47,8 +47,8 @@ export type AvailabilityEvent =
   | Event<'AvailabilityConfirmed', Heartbeat>;
 
 export const availabilityEvents = describeEvents<AvailabilityEvent>({
-  AvailabilityWatched: { wire: 'governance.availability-watched.v1', visibility: proposalReaders },
-  AvailabilityConfirmed: { wire: 'governance.availability-confirmed.v1', visibility: 'public' },
+  AvailabilityWatched: { wire: 'governance.availability-watched.v1', isBookkeeping: true, visibility: proposalReaders },
+  AvailabilityConfirmed: { wire: 'governance.availability-confirmed.v1', isBookkeeping: true, visibility: 'public' },
 });
 
 /** A period without heartbeats, in log time, and the position of the heartbeat that ended it. */

@@ -39,7 +39,7 @@ export type ContributionEvent = Event<
 >;
 
 export const contributionEvents = describeEvents<ContributionEvent>({
-  ContributionEntered: { wire: 'governance.contribution-entered.v1', visibility: 'community' },
+  ContributionEntered: { wire: 'governance.contribution-entered.v1', isBookkeeping: true, visibility: 'community' },
 });
 
 const contributionRejections = defineRejections({

@@ -9,7 +9,7 @@ export type UndertakingEvent = Event<'UndertakingSettled', { readonly undertakin
 
 export const undertakingEvents = describeEvents<UndertakingEvent>({
   // Private, because the key can reveal who has delegated their vote.
-  UndertakingSettled: { wire: 'governance.undertaking-settled.v1', visibility: () => [] },
+  UndertakingSettled: { wire: 'governance.undertaking-settled.v1', isBookkeeping: true, visibility: () => [] },
 });
 
 export const undertakingSettledEvent = (undertaking: string): UndertakingEvent => ({

@@ -1,7 +1,6 @@
 import type { Registered } from '#runtime';
 import { recordView } from './record.view.ts';
 
-export { groupEntries, type EntryGroup } from './entry-groups.ts';
 export type { BallotRun, RecordQuery, RecordTables } from './record.queries.ts';
 export { REACHES, recordView } from './record.view.ts';
 export {
@@ -10,7 +9,6 @@ export {
   materialSubjectKey,
   protocolSubjectKey,
   parseSubjectCode,
-  isBookkeepingEvent,
   subjectsMentionedIn,
   SUBJECT_PATTERN,
 } from './subjects.ts';

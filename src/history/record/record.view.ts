@@ -3,7 +3,7 @@
 // Storing a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
 import { facts, oneOf, temporal, view } from '#runtime';
-import { isBookkeepingEvent, listSubjectTags } from './subjects.ts';
+import { listSubjectTags } from './subjects.ts';
 
 /**
  * The levels of visibility for an event. An event can also be shown to specific roles, parties or people.
@@ -34,7 +34,7 @@ function audienceIds(audience: Audience): string[] {
 
 export const recordView = view<Event>()({
   name: 'record',
-  // Raise this version also when the audience of an existing event type changes, because the index stores audiences.
+  // Raise this version also when an existing event type gets another `visibility` or `isBookkeeping`.
   version: 5,
   tables: {
     entry: facts({ reach: oneOf<Reach>(), tag: 'text' }, [['reach', 'tag']]),
@@ -49,7 +49,7 @@ export const recordView = view<Event>()({
   project: {
     '*'(event, rows, catalogue) {
       const { type, data, actor } = event;
-      if (isBookkeepingEvent(type)) return;
+      if (catalogue.describe(type).isBookkeeping) return;
       if (type === 'BallotCast')
         return rows.ballot.add({ proposal: (data as { proposal: string }).proposal, by: actor });
       const { case: id, lot } = data as { readonly case?: string; readonly lot?: string };

@@ -1,52 +1,6 @@
-// Decides which events appear in the record, and which subjects an event is about.
+// Decides which subjects an event is about.
 import { CHARTER_STREAM } from '#community';
 import { isUuid, type Recorded } from '#kernel';
-
-/**
- * Events left out of the record: heartbeats, sign-ins and the service's own bookkeeping. They are still listed at
- * `/events`.
- */
-const ROUTINE = new Set([
-  'AccessKeyUsed',
-  'AttemptNoted',
-  'AvailabilityConfirmed',
-  'AvailabilityWatched',
-  'ContributionEntered',
-  'DutiesListed',
-  'HearingsListed',
-  'HoldingsListed',
-  'LoadTakenIn',
-  'NeighbourNewsRead',
-  'NeighbourWitnessed',
-  'NoticeFailed',
-  'NoticeServed',
-  'NoticesSent',
-  'OverdueNoted',
-  'PhoneLocked',
-  'PhoneOwnerChanged',
-  'PhoneShared',
-  'PhoneSharingEnded',
-  'PhoneUnlocked',
-  'PinChanged',
-  'RationReserved',
-  'RowsStaged',
-  'SignedIn',
-  'SignedOut',
-  'SignInRenewed',
-  'TakingCorrected',
-  'TakingReserved',
-  'TakingsCarriedOver',
-  'TakingSettled',
-  'TicketsStaged',
-  'TokenMinted',
-  'TokensEnded',
-  'UndertakingSettled',
-  'UndertakingsListed',
-  'YieldEntered',
-  'YieldsRevised',
-]);
-
-export const isBookkeepingEvent = (type: string): boolean => ROUTINE.has(type);
 
 /**
  * The key under which the record indexes a protocol. Protocols and materials have codes instead of ids, and the prefix

@@ -27,7 +27,7 @@ export interface Duties {
 export type DutiesEvent = Event<'DutiesListed', Duties & { readonly person: string; readonly endedAt: number }>;
 
 export const dutiesEvents = describeEvents<DutiesEvent>({
-  DutiesListed: { wire: 'community.duties-listed.v1', visibility: () => [] },
+  DutiesListed: { wire: 'community.duties-listed.v1', isBookkeeping: true, visibility: () => [] },
 });
 
 export const dutiesDecider = decider<DutiesEvent, null>()({

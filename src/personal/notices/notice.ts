@@ -108,15 +108,21 @@ export const isConfidential = (kind: NoticeKind): boolean => kind === 'delegate-
 const stewardsUnlessConfidential = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
 
 export const noticeEvents = describeEvents<NoticeEvent>({
-  NoticeServed: { wire: 'notices.notice-served.v1', visibility: ({ person }) => [{ role: 'steward' }, { person }] },
+  NoticeServed: {
+    wire: 'notices.notice-served.v1',
+    isBookkeeping: true,
+    visibility: ({ person }) => [{ role: 'steward' }, { person }],
+  },
   NoticeFailed: {
     wire: 'notices.notice-failed.v1',
+    isBookkeeping: true,
     visibility: ({ person, kind }) => [...stewardsUnlessConfidential(kind), { person }],
     isNeverForAllMembers: true,
   },
   // Hidden from members, because `rest` may name people.
   NoticesSent: {
     wire: 'notices.notices-sent.v1',
+    isBookkeeping: true,
     visibility: ({ kind }) => stewardsUnlessConfidential(kind),
     isNeverForAllMembers: true,
   },

@@ -5,9 +5,10 @@ import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded, type Instant } from '#kernel';
 import type { Sentence } from '#messages';
 import type { Replay } from '#web/pages.ts';
-import { groupEntries, type EntryGroup, type BallotRun, type RecordQuery } from '#history/record';
+import type { BallotRun, RecordQuery } from '#history/record';
 import { RecordReader } from '#history/record/record.service.ts';
 import type { Visit } from '#web/visit.ts';
+import { groupEntries, type EntryGroup } from './entry-groups.ts';
 import { createEventDescriber, type DescribeEvent } from './sentences.ts';
 import { RecordNames } from './record-names.ts';
 

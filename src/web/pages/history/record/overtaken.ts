@@ -5,8 +5,8 @@ import { isUuid, type Rejection } from '#kernel';
 import { toPlainText } from '#messages';
 import type { Overtaken } from '#web/overtaken.ts';
 import type { Visit } from '#web/visit.ts';
-import { groupEntries } from '#history/record';
 import { RecordReader } from '#history/record/record.service.ts';
+import { groupEntries } from './entry-groups.ts';
 import { createEventDescriber } from './sentences.ts';
 
 /** The refusals that mean that the matter has moved on. Any other refusal has a reason that the reader needs to know. */

@@ -1,11 +1,10 @@
 // The record has a sentence for every kind of entry. The tours check the sentences against real events.
 import { expect, test } from '@jest/globals';
-import { isBookkeepingEvent } from '#history/record';
 import { catalogue } from '#registry.ts';
 import { wordsIn } from '#web/site/words.ts';
 import { eventTextsOf } from '#web/words/event-texts.ts';
 
-const shown = catalogue.types().filter((type) => !isBookkeepingEvent(type));
+const shown = catalogue.types().filter((type) => !catalogue.describe(type).isBookkeeping);
 
 test.each(['en', 'de', 'pt', 'pt-BR'] as const)('every kind of entry has a whole sentence in %s', (language) => {
   const { recordSentences } = eventTextsOf(wordsIn(language));
