@@ -1,8 +1,9 @@
 // The siphon attempts that count towards shutting a party out. One that was overturned in a dispute does not.
 import { keepRelevantAttempts, type Charter } from '#community';
-import type { Event, Fold, Instant } from '#kernel';
+import type { Fold, Instant } from '#kernel';
 import type { Load } from '#runtime';
 import { attemptLimitsInForce } from '../enforcement/check-transfer.ts';
+import { docketStream, type CaseEvent } from '../lot-state/case.events.ts';
 import { accountStream } from '../lot-state/lot.events.ts';
 import { accountFold, type AccountEvent } from './account.events.ts';
 
@@ -15,8 +16,7 @@ const notedFold: Fold<AccountEvent, Noted> = {
   evolve: (all, { type, data }) => (type === 'AttemptNoted' ? [...all, { attempt: data.attempt, at: data.at }] : all),
 };
 
-/** Disputes build on custody, so their events' type and stream cannot be imported. */
-const overturnedFold: Fold<Event<'CaseRuled', { readonly finding: string }>, boolean> = {
+const overturnedFold: Fold<CaseEvent, boolean> = {
   name: 'overturned-attempt',
   initial: false,
   evolve: (is, { type, data }) => is || (type === 'CaseRuled' && data.finding === 'upheld'),
@@ -28,7 +28,9 @@ export function loadCountedAttempts(party: string, charter: Charter, load: Load)
   if (times.length === 0) return times;
   for (let noted = load(notedFold, accountStream(party)); ;) {
     const kept = new Set(times);
-    const standing = noted.filter(({ attempt, at }) => !kept.has(at) || !load(overturnedFold, `docket-${attempt}`));
+    const standing = noted.filter(
+      ({ attempt, at }) => !kept.has(at) || !load(overturnedFold, docketStream({ subject: attempt })),
+    );
     if (standing.length === noted.length) return times;
     noted = standing;
     times = keepRelevantAttempts(noted.map(({ at }) => at).toSorted(), attemptLimitsInForce(charter));

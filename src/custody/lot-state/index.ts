@@ -1,3 +1,4 @@
+export * from './case.events.ts';
 export * from './facility.ts';
 export * from './lot.events.ts';
 export * from './lot.ts';

@@ -1,6 +1,7 @@
 import type { Registered } from '#runtime';
 import { offerExpiryProcess } from './lapse.process.ts';
 import { mayLeaveInquiry } from './leaving.ts';
+import { caseEvents } from '../lot-state/case.events.ts';
 import { lotEvents } from '../lot-state/lot.events.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
 import { requestEvents } from '../lot-state/request.events.ts';
@@ -17,7 +18,7 @@ export * from './request.ts';
 export * from './transfer.ts';
 
 export const lotsRegistry: Registered = {
-  events: [lotEvents, requestEvents, attemptEvents],
+  events: [lotEvents, requestEvents, attemptEvents, caseEvents],
   views: [materialCustodyView],
   processes: [offerExpiryProcess],
   inquiries: [mayLeaveInquiry],

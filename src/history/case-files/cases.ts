@@ -1,5 +1,5 @@
 // Finds the cases about a lot, a handover or a refusal, so that its file can include them.
-import { caseStream, docketStream, type CaseEvent } from '../cases/index.ts';
+import { caseStream, docketStream, type CaseEvent } from '#custody';
 import type { Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
 import { lotEventsOf } from './material.ts';

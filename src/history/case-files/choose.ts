@@ -1,8 +1,8 @@
 // Selects the log entries for a case file. The "story" entries show what happened, and the others are needed to
 // recompute the outcome. Entries that the reader may not see are left out.
 import type { LoadNow } from '#community';
+import { caseStream } from '#custody';
 import { isAccusation } from '#governance';
-import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer, readsCommunity } from '#kernel';
 import { readStreamEvents, type Inquiry, type WholeLog } from '#runtime';
 import { listCaseOpenings, readCaseEvents } from './cases.ts';

@@ -1,6 +1,6 @@
 // Repeats the draws for a dispute's or a case's judges, from the seed and the candidates in its entries.
+import type { CaseEvent } from '#custody';
 import { fillSeats, type DisputeEvent, type DrawPool } from '#governance';
-import type { CaseEvent } from '../cases/index.ts';
 
 interface Drawn {
   readonly pools: readonly DrawPool[];

@@ -1,6 +1,7 @@
 // Works out what a case file's entries show, such as a vote's result or a lot's owner. The service prints these
 // findings in the file, and a verifier recomputes them.
-import { caseFold, caseStream } from '../cases/index.ts';
+import { caseStream } from '#custody';
+import { caseFold } from '../cases/index.ts';
 import { buildMinutes, createSourceReader, type Minutes } from '#governance';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';

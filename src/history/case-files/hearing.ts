@@ -1,5 +1,6 @@
 // Works out from a dispute's entries who complained, who answered, and how each judge ruled.
-import type { CaseEvent, KnownCase } from '../cases/index.ts';
+import type { CaseEvent } from '#custody';
+import type { KnownCase } from '../cases/index.ts';
 import type { DisputeEvent, Finding } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import { filterEventsByType } from './partial-log.ts';

@@ -1,12 +1,6 @@
 // Finds the rulings on disputes and cases, and checks them against the judges' opinions.
-import {
-  caseFold,
-  caseStream,
-  tallyOpinions,
-  type CaseEvent,
-  type CaseState,
-  type SubjectKind,
-} from '../cases/index.ts';
+import { caseStream, type CaseEvent, type SubjectKind } from '#custody';
+import { caseFold, tallyOpinions, type CaseState } from '../cases/index.ts';
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';

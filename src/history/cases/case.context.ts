@@ -1,10 +1,17 @@
 // Loads the state that the decisions in case.handlers.ts need.
 import { charter, CHARTER_STREAM, evidenceStream, loadViewer } from '#community';
-import { broughtView, correctionsView, remediesFold, remediesStream, salesView } from '#custody';
+import {
+  broughtView,
+  caseStream,
+  correctionsView,
+  docketStream,
+  remediesFold,
+  remediesStream,
+  salesView,
+} from '#custody';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
 import { evidenceFilerFold, type Speaker } from './case.decider.ts';
-import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, type Case } from './case.ts';
 import { listLeftOutOfDraw } from './cases.queries.ts';
 import { casesView } from './cases.view.ts';

@@ -9,6 +9,7 @@ import {
   type EvidenceEvent,
   type PartyId,
 } from '#community';
+import type { CaseEvent, OfCase } from '#custody';
 import { checkNames, disputeRejections, type Candidates, type Holds } from '#governance';
 import {
   accept,
@@ -32,7 +33,6 @@ import type {
   OpenCase,
   WithdrawCase,
 } from './case.commands.ts';
-import type { CaseEvent, OfCase } from './case.events.ts';
 import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
 import type { Matter } from './matter.ts';
 import { caseRejections as rejections, MAX_STATEMENTS } from './rejections.ts';

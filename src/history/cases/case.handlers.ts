@@ -3,7 +3,7 @@ import { charter, CHARTER_STREAM, evidenceStream, membership, memberStream, load
 import { createRoleCheck, drawSecretOf, loadCandidatesAt, loadCandidatesForNames, NO_CANDIDATES } from '#governance';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { loadRoster } from '#custody';
+import { caseStream, docketStream, loadRoster } from '#custody';
 import { listBarred } from './bench.ts';
 import {
   AddCaseStatement,
@@ -35,7 +35,6 @@ import {
   openCaseDecider,
   withdrawCaseDecider,
 } from './case.decider.ts';
-import { caseStream, docketStream } from './case.events.ts';
 import { docketFold, firstNamesFold } from './case.ts';
 import { caseOpinionDecider, closeRemedyDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
 import { loadCaseMatter, toNamedSubject } from './matter.ts';

@@ -1,7 +1,7 @@
 // The automatic steps of a case: drawing its judges, and letting it lapse at its deadline.
+import type { CaseEvent, OfCase } from '#custody';
 import { commandToRun, process } from '#runtime';
 import type { DrawCaseJudges, LapseCase } from './case.commands.ts';
-import type { CaseEvent, OfCase } from './case.events.ts';
 
 const caseIdOf = ({ data }: { readonly data: OfCase }): string => data.case;
 const closings = { CaseRuled: caseIdOf, CaseWithdrawn: caseIdOf, CaseLapsed: caseIdOf };

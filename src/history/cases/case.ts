@@ -1,9 +1,8 @@
 // The state of a case, folded from its events, and the verdict that follows from the judges' opinions.
 import type { Correctable } from '#community';
-import type { Remedy, RemedyEvent } from '#custody';
+import type { CaseEvent, OfCase, Remedy, RemedyEvent, SubjectKind } from '#custody';
 import { answerDeadline, type Finding, type DrawPool } from '#governance';
 import { defined, ignoreUnknown, type Fold, type Instant, type Recorded } from '#kernel';
-import type { CaseEvent, OfCase, SubjectKind } from './case.events.ts';
 
 export const CASE_STATES = ['open', 'upheld', 'rejected', 'withdrawn', 'lapsed'] as const;
 export type CaseState = (typeof CASE_STATES)[number];

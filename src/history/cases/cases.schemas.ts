@@ -1,7 +1,7 @@
 import { PERSONAL_WORDING, wordingsOf } from '#community/wordings/wordings.schemas.ts';
+import { SUBJECT_KINDS } from '#custody';
 import { FINDINGS, JUDGE_ROLES } from '#governance';
 import { instant, objectOf, rowOf, text, uuids, withProperties } from '#http';
-import { SUBJECT_KINDS } from './case.events.ts';
 import { CASE_STATES } from './case.ts';
 import { casesView, type CaseOpinion, type RemedyClosure } from './cases.view.ts';
 

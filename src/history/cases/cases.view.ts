@@ -1,10 +1,9 @@
 // The view of cases, with their statements, judges and outcomes.
 import { wordingColumns, wordingsTable } from '#community';
-import type { RemedyEvent } from '#custody';
+import type { CaseEvent, RemedyEvent, SubjectKind } from '#custody';
 import type { Finding, JudgeRole } from '#governance';
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { json, nullable, oneOf, temporal, view, type RowsOf } from '#runtime';
-import type { CaseEvent, SubjectKind } from './case.events.ts';
 import { heardAfter, type CaseState } from './case.ts';
 
 export interface CaseOpinion {

@@ -12,7 +12,7 @@ import {
   undertakingSettledEvent,
 } from '#governance';
 import { accept, type Act, decider, type Decision, defined, refuse } from '#kernel';
-import { listRemedyClosers, type RemedyEvent, type Roster } from '#custody';
+import { listRemedyClosers, seatKey, type CaseEvent, type RemedyEvent, type Roster } from '#custody';
 import type {
   CloseRemedy,
   DrawCaseJudges,
@@ -21,7 +21,6 @@ import type {
   ReplaceCaseJudge,
   StepAsideFromCase,
 } from './case.commands.ts';
-import { type CaseEvent, seatKey } from './case.events.ts';
 import { listYetToAnswer, caseFold, tallyOpinions, type Case, type KnownCase } from './case.ts';
 import { caseEventFields, decideIfOpen } from './case.decider.ts';
 import { caseRejections as rejections } from './rejections.ts';

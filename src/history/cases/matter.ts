@@ -1,21 +1,21 @@
 // Loads the handover, lot or refusal that a case is about (its "matter"), with the parties and people involved.
 import type { LoadNow } from '#community';
 import {
-  type AnyLotEvent,
-  type AttemptEvent,
   attemptStream,
   borrowerOf,
-  type CorrectionEvent,
   correctionStream,
   isLate,
   lotFold,
   lotStream,
-  type SaleEvent,
   saleIdOf,
   saleStream,
+  type AnyLotEvent,
+  type AttemptEvent,
+  type CorrectionEvent,
+  type SaleEvent,
+  type SubjectKind,
 } from '#custody';
 import { defined, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
-import type { SubjectKind } from './case.events.ts';
 import { stakesInHandover, type Stakes } from './sides.ts';
 
 /** Identifies a subject by one of: `lot` alone, `lot` with `transfer`, or `refusal` alone. */

@@ -1,9 +1,9 @@
 // Processes that list a former member's pledges, tasks and seats, and then release each.
 import type { MembershipEvent } from '#community';
+import { seatKey, type CaseEvent } from '#custody';
 import type { CallEvent } from '#defence/calls-for-help';
 import { responderKey, type ResponseEvent } from '#defence/response';
 import { undertakingKeyOf, type UndertakingEvent, type UndertakingsEvent } from '#governance';
-import { seatKey, type CaseEvent } from '#history/cases';
 import { commandToRun, process } from '#runtime';
 import type { ListDuties } from './duties.commands.ts';
 import { appealKey, type DutiesEvent } from './duties.ts';

@@ -2,9 +2,8 @@
 // becomes obsolete, for example because its vote is over. If an optional notice has no recipients, nothing is written
 // to the log.
 import type { CallEvent } from '#defence/calls-for-help';
-import type { CaseEvent } from '#history/cases';
 import type { CharterEvent, ContactEvent, MembershipEvent, PartyEvent, PersonEvent } from '#community';
-import type { CorrectionEvent, LotEvent } from '#custody';
+import type { CaseEvent, CorrectionEvent, LotEvent } from '#custody';
 import type {
   DisputeEvent,
   MarkEvent,

@@ -2,10 +2,10 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { drawCandidates, type CommunityTables } from '#community';
+import type { CaseEvent } from '#custody';
 import { candidatesIn } from '#governance';
 import { checkNames, drawPanel, findSuccessor, MAX_NAMED, type DrawTerms } from '#governance/disputes/panel.ts';
 import { areDrawsRight } from '#history/case-files/draws.ts';
-import type { CaseEvent } from '#history/cases';
 import { NOON } from '../../support/given.ts';
 
 const people = (prefix: string, count: number) => Array.from({ length: count }, (_, n) => `${prefix}${n}`);

@@ -1,7 +1,7 @@
 // Who is heard in a case, who judges it, and when it is decided.
 import { describe, expect, test } from '@jest/globals';
+import type { CaseEvent } from '#custody';
 import { caseDeadlineProcess, caseDrawProcess } from '#history/cases/case.process.ts';
-import type { CaseEvent } from '#history/cases';
 import { drawJudgesDecider, caseOpinionDecider, lapseCaseDecider } from '#history/cases/judging.decider.ts';
 import {
   openCaseDecider,

@@ -1,13 +1,13 @@
 // Previews a case for somebody who is about to open one: its parties, and who would judge it.
 import { Injectable } from '@nestjs/common';
 import { charter, CHARTER_STREAM, isOurPartyInView, type LoadNow } from '#community';
-import { broughtView } from '#custody';
+import { broughtView, docketStream } from '#custody';
 import { candidatesIn, planPanel, type Bench } from '#governance';
 import { after, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { listBarred, ruleForCases } from '#history/cases/bench.ts';
-import { casesView, docketStream, findStanding, firstNamesFold, listLeftOutOfDraw } from '#history/cases';
+import { casesView, findStanding, firstNamesFold, listLeftOutOfDraw } from '#history/cases';
 import { loadCaseMatter, type Matter, type NamedSubject, type SubjectOrLoad } from '#history/cases/matter.ts';
 
 export interface CaseOutlook {

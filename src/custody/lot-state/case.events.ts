@@ -1,9 +1,10 @@
 // The events of a case about a handover, a lot or a refusal. Members and the parties to the case see them.
+// `history/cases` decides cases. Their events are here because a ruling can overturn a siphon attempt.
 import type { PartyId } from '#community';
-import { membersAnd } from '#custody';
 import type { Finding, JudgeRole, DrawPool } from '#governance';
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Encrypted } from '#runtime';
+import { membersAnd } from './lot.events.ts';
 
 export const caseStream = (id: string): string => `case-${id}`;
 
