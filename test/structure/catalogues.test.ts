@@ -7,8 +7,9 @@ import { englishCatalogue } from '#app/english-catalogue.ts';
 import { declaredRejections } from '#kernel';
 import { LANGUAGES, parsePattern, readCatalogue, type Catalogue, type Language, type ParsedPattern } from '#messages';
 import { wordsIn } from '#web/site/words.ts';
+import { isEventForPrograms, isRejectionForPrograms } from './for-programs.ts';
 
-/** These translate every text. Any other language may be partial. */
+/** These translate every text, except those that only programs cause. Any other language may be partial. */
 const COMPLETE: readonly Language[] = ['de', 'pt', 'pt-BR'];
 const BUILT_IN_TAGS = ['b', 'capital', 'spelled'];
 
@@ -116,9 +117,16 @@ test.each(LANGUAGES.filter((language) => language !== 'en'))(
   (language) => expect(faultsIn(readCatalogue(language))).toEqual([]),
 );
 
+function isForPrograms(key: string): boolean {
+  const event = /\brecordSentences\.(\w+)/.exec(key)?.[1];
+  const rejection = /^refusals\.(\w+)$/.exec(key)?.[1];
+  if (event) return isEventForPrograms(event);
+  return rejection !== undefined && isRejectionForPrograms(rejection);
+}
+
 test.each(COMPLETE)('the catalogue %s is complete', (language) => {
   const catalogue = readCatalogue(language);
-  expect(Object.keys(english).filter((key) => !(key in catalogue))).toEqual([]);
+  expect(Object.keys(english).filter((key) => !(key in catalogue) && !isForPrograms(key))).toEqual([]);
 });
 
 test('the Brazilian catalogue has only the texts that differ from the Portuguese ones', () => {

@@ -1,5 +1,5 @@
-// `npm run record -- [TOUR]`: records the events' schemas, meanings, fingerprint and pins, and the views' hashes. If the
-// frozen logs lack an event or a table, it freezes the log of that tour.
+// `npm run record -- [TOUR]`: records the events' schemas, meanings, fingerprint and pins, the forms, and the views'
+// hashes. If the frozen logs lack an event or a table, it freezes the log of that tour.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
@@ -8,6 +8,7 @@ import * as registry from '#registry.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
 import { generateEventMeanings, MEANINGS_FILE } from '../../scripts/event-schemas/meanings.ts';
 import { fingerprintOf, FORMATS_FILE, readFormats, withFingerprint } from './event-formats.ts';
+import { pinForms } from './forms.ts';
 import { pinEvents } from './promised-events.ts';
 import { discardFrozenLogs, readFrozenLogs } from './view-hashes/frozen-logs.ts';
 import { PINS_FILE, projectLogs, recordPins } from './view-hashes/pins.ts';
@@ -52,6 +53,7 @@ function recordViews(tour: string): void {
 try {
   recordEvents();
   pinEvents();
+  pinForms();
   recordViews(process.argv.slice(2).join(' '));
 } catch (error) {
   console.error(errorMessageOf(error));

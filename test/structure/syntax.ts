@@ -32,8 +32,8 @@ export interface SyntaxNode {
 export const parse = (file: string, text: string): SyntaxNode =>
   parseSync(text, { syntax: 'typescript', decorators: true, tsx: file.endsWith('x') });
 
-export const textOf = (node: string | SyntaxNode | undefined): string | undefined =>
-  typeof node === 'object' && typeof node.value === 'string' ? node.value : undefined;
+export const textOf = (node: string | SyntaxNode | null | undefined): string | undefined =>
+  typeof node === 'object' && typeof node?.value === 'string' ? node.value : undefined;
 
 export const childrenOf = (node: SyntaxNode): SyntaxNode[] =>
   Object.entries(node)

@@ -3,8 +3,9 @@ import type { Words } from '../visit.ts';
 
 export interface EventTexts {
   /**
-   * What a person did, as My page lists it. Every event has an entry. It is null if only the service causes the event,
-   * if another event of the same action has the label, or if the act is secret or too routine to list.
+   * What a person did, as My page lists it. It is null if only the service causes the event, if another event of the
+   * same action has the label, or if the act is secret or too routine to list. An event that only programs cause needs
+   * no entry.
    */
   readonly acts: Readonly<Record<string, string | null>>;
   /** Templates for the record's sentences. */
