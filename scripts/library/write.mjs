@@ -80,13 +80,17 @@ function writeEvents() {
   );
 }
 
+/** This route's body has a class of its own, which is no command's. */
+const commandNameOf = ({ metadata: { command } }) =>
+  command.name === 'NeighbourAddress' ? 'AddNeighbour' : command.name;
+
 function declareCommand(route) {
   const { summary, description, requestBody } = operationOf(route);
   const values = [parametersTypeOf(route), ...(requestBody ? [jsonTypeOf(requestBody)] : [])].join(' & ');
   const comment = commentOn({
     description: `${summary}. ${description} \`${route.method.toUpperCase()} ${route.path}\``,
   });
-  return `${comment}export declare class ${route.metadata.command.name} extends Command<${answerTypeOf(route)}> {\nconstructor(values: ${values}, sender: Sender);\n}`;
+  return `${comment}export declare class ${commandNameOf(route)} extends Command<${answerTypeOf(route)}> {\nconstructor(values: ${values}, sender: Sender);\n}`;
 }
 
 function writeCommands() {
@@ -94,8 +98,8 @@ function writeCommands() {
     'commands.js',
     "import { Call } from './parts.js';",
     commands.map(
-      ({ method, path, metadata }) =>
-        `export class ${metadata.command.name} extends Call { route = '${method.toUpperCase()} ${path}'; }`,
+      (route) =>
+        `export class ${commandNameOf(route)} extends Call { route = '${route.method.toUpperCase()} ${route.path}'; }`,
     ),
   );
   write(

@@ -1,0 +1,35 @@
+import { Controller, Get, Put } from '@nestjs/common';
+import { QueryBus } from '@nestjs/cqrs';
+import { ForLinkedPersons, ForRoles, Read, Viewing, type Viewer } from 'biolithic';
+import { NeedsNoGateKey } from './gate-key.guard.js';
+import { Gate } from './gate.service.js';
+
+@Controller('gate')
+export class GateController {
+  constructor(
+    private readonly gate: Gate,
+    private readonly queries: QueryBus,
+  ) {}
+
+  /** For the screen at the gate. Biolithic does not check this route: our own guard does. */
+  @Get('warnings')
+  warnings(): string[] {
+    return [...this.gate.warnings.values()];
+  }
+
+  /** A steward lets the gate act in her name. She sends her Biolithic token, or is signed in. */
+  @Put('duty')
+  @NeedsNoGateKey()
+  @ForRoles('steward')
+  takeDuty(@Viewing() { person }: Viewer): void {
+    this.gate.onDuty = person;
+  }
+
+  @Get('rules')
+  @NeedsNoGateKey()
+  @ForLinkedPersons()
+  async rules(@Viewing() { person }: Viewer): Promise<string[]> {
+    const { rows } = await this.queries.execute(new Read('/protocols', { as: person }));
+    return rows.map(({ title }) => title);
+  }
+}

@@ -1,0 +1,10 @@
+import { Injectable } from '@nestjs/common';
+
+/** What the gate knows. A real one would keep this in a database. */
+@Injectable()
+export class Gate {
+  /** By the event's position, because an event can arrive again after a crash. */
+  readonly warnings = new Map<number, string>();
+  /** The id of the steward in whose name the gate acts. */
+  onDuty: string | undefined;
+}
