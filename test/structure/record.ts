@@ -1,5 +1,5 @@
-// `npm run record -- [TOUR]`: records the events' schemas, meanings, fingerprint and pins, the forms, and the views'
-// hashes. If the frozen logs lack an event or a table, it freezes the log of that tour.
+// `npm run record -- [TOUR]`: records the events' schemas, meanings, fingerprint and pins, the forms, the package's
+// exports, and the views' hashes. If the frozen logs lack an event or a table, it freezes the log of that tour.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { EVENT_FORMAT } from '#engine/event-log/event-format.ts';
@@ -7,6 +7,7 @@ import { errorMessageOf } from '#kernel';
 import * as registry from '#registry.ts';
 import { generateEventSchemas } from '../../scripts/event-schemas/generate.ts';
 import { generateEventMeanings, MEANINGS_FILE } from '../../scripts/event-schemas/meanings.ts';
+import { pinExports } from '../package/exports.ts';
 import { fingerprintOf, FORMATS_FILE, readFormats, withFingerprint } from './event-formats.ts';
 import { pinForms } from './forms.ts';
 import { pinEvents } from './promised-events.ts';
@@ -54,6 +55,7 @@ try {
   recordEvents();
   pinEvents();
   pinForms();
+  pinExports();
   recordViews(process.argv.slice(2).join(' '));
 } catch (error) {
   console.error(errorMessageOf(error));
