@@ -8,6 +8,7 @@ import { Biolithic } from './biolithic.service.ts';
 import { CallHandler, ReadHandler, RouteCaller } from './buses/call.handlers.ts';
 import { EventRelay } from './buses/event-relay.ts';
 import { Subscribers } from './buses/subscribers.ts';
+import { AppServer } from './engine/app-server.ts';
 import { Engine } from './engine/engine.ts';
 import { Gauges } from './engine/gauges.ts';
 import { HostListening } from './engine/host-listening.ts';
@@ -38,6 +39,7 @@ const parts = [Metrics, ...storeProviders, ...runtimeProviders, ...httpProviders
   imports: [ServiceModule],
   providers: [
     ...parts,
+    AppServer,
     Site,
     Gauges,
     Engine,

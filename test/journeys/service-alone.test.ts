@@ -4,30 +4,34 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { Test } from '@nestjs/testing';
 import request from 'supertest';
-import { readConfig } from '#app/config.ts';
-import { startService, type Service } from '#app/service.ts';
-import { ServiceModule } from '#service.module.ts';
+import { Issuers } from '#app/issuers.ts';
+import { Biolithic, BiolithicModule } from '#app/library/index.ts';
 import { until } from '../support/until.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'biolithic-alone-'));
-let service: Service;
+let app: NestFastifyApplication;
+let biolithic: Biolithic;
 
 beforeAll(async () => {
-  const flags = ['--data', data, '--port', '0', '--clock', 'simulated', '--log-level', 'silent'];
-  // The engine and the seven areas. `npm start` passes `AppModule` instead, which adds the web app.
-  service = await startService(ServiceModule, readConfig(flags, {}));
-  await service.ready;
+  // The engine and the seven areas. `npm start` imports the web app beside them.
+  const imports = [BiolithicModule.forRoot({ data, clock: 'simulated', logLevel: 'silent' })];
+  const module = await Test.createTestingModule({ imports }).compile();
+  app = module.createNestApplication(new FastifyAdapter());
+  await app.listen(0, '127.0.0.1');
+  biolithic = app.get(Biolithic);
 });
 
 afterAll(async () => {
-  await service.close();
+  await app.close();
   rmSync(data, { recursive: true });
 });
 
 /** Every command has a key of its own, so that sending it again is safe. */
 const send = (token: string, method: 'post' | 'put', path: string, body = {}) =>
-  request(service.url)
+  request(app.getHttpServer())
     [method](path)
     .set({ 'Idempotency-Key': randomUUID(), ...(token && { Authorization: `Bearer ${token}` }) })
     .send(body);
@@ -39,7 +43,7 @@ async function post(token: string, path: string, body = {}) {
 }
 
 const get = async (token: string, path: string) =>
-  (await request(service.url).get(path).auth(token, { type: 'bearer' }).expect(200)).body;
+  (await request(app.getHttpServer()).get(path).auth(token, { type: 'bearer' }).expect(200)).body;
 
 /** Returns the new person's token. */
 const acceptInvitation = async ({ invitation, code }: Record<string, string>, name: string): Promise<string> =>
@@ -47,9 +51,8 @@ const acceptInvitation = async ({ invitation, code }: Record<string, string>, na
 
 test('a town votes to keep its glass, refuses an outsider, and can replay it all', async () => {
   // Zara founds the town with two others. Once all three accept the charter, they are its members and stewards.
-  const inAYear = new Date(service.stores.clock.now() + 365 * 86_400_000).toISOString();
-  // On a server, `biolithic token` makes this token and the operator's.
-  const firstFounder = await service.issuer!.firstFounderToken(inAYear);
+  const inAYear = new Date(Date.parse(biolithic.now()) + 365 * 86_400_000).toISOString();
+  const firstFounder = await biolithic.founderToken();
   const {
     id: town,
     token: zara,
@@ -99,10 +102,10 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
 
   // All three vote. The service closes the vote, counts it and enacts the protocol by itself.
   const { opensAt, closesAt } = await get(zara, `/proposals/${proposal}`);
-  await service.passTime(opensAt);
+  await biolithic.passTime(opensAt);
   for (const member of [zara, rosa, oren])
     await send(member, 'put', `/proposals/${proposal}/ballot`, { choice: 'yes' }).expect(200);
-  await service.passTime(closesAt);
+  await biolithic.passTime(closesAt);
   expect(await get(zara, `/proposals/${proposal}`)).toMatchObject({ state: 'enacted' });
 
   // Lucan acts for a company outside the town. His request is refused, and put on record as a siphon attempt.
@@ -137,7 +140,8 @@ test('a town votes to keep its glass, refuses an outsider, and can replay it all
   expect(then).toMatchObject({ protocols: [], lots: [{ material: 'glass', amount: '4960' }] });
 
   // Rebuilt from the log, they give the same answers.
-  const operator = await service.issuer!.operatorToken(inAYear);
+  // On a server, `biolithic token` makes the operator's token.
+  const operator = await app.get(Issuers).signing!.operatorToken(inAYear);
   const views = ['protocol-status', 'material-custody'];
   await send(operator, 'post', '/views/rebuild', { views }).expect(202);
   await until(async () => !(await get(operator, '/views')).rebuild.running);

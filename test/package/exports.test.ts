@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from '@jest/globals';
 import { EVERY_MEMBER } from '#engine/runtime/views';
 import { maySee } from '#kernel';
 import { catalogue } from '#registry.ts';
+import { FORMAT_NOTICED } from '#runtime';
 import { readFrozenLogs } from '../structure/view-hashes/frozen-logs.ts';
 import { ENTRIES, LIBRARY, listExports, readRecordedExports, type Exports } from './exports.ts';
 
@@ -21,8 +22,9 @@ test.each(Object.entries(ENTRIES))('the types of %s declare exactly what it expo
 });
 
 test('an event has a class if, and only if, it can arrive', () => {
-  const stored = Object.values(readFrozenLogs()).flat(2);
-  const events = stored.flatMap(({ type, data }) => catalogue.decode(type, data) ?? []);
+  const events = Object.values(readFrozenLogs())
+    .flat(2)
+    .filter(({ type }) => type !== FORMAT_NOTICED);
   const arriving = new Set(
     events.filter((event) => maySee(EVERY_MEMBER, catalogue.audienceOf(event))).map(({ type }) => type),
   );

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /** A service in the test's process serves the built assets, and the command line runs the build itself. */
-const USES_BUILD = /'#app\/service\.ts'|'#engine\/http\/opening'|\.\.\/(dist|bin)\//;
+const USES_BUILD = /'#app\/(service|library\/index)\.ts'|'#engine\/http\/opening'|\.\.\/(dist|bin)\//;
 const RELATIVE_IMPORT = /^(?:import|export|\}) .*'(\.[^']+\.tsx?)';$/gm;
 
 /** Whether any of the suites uses the build, itself or through what it imports from test/. */

@@ -8,7 +8,6 @@ import { Biolithic, BiolithicModule } from '#app/library/index.ts';
 import { Call, eventClassOf } from '#app/library/parts.ts';
 import type { BiolithicOptions } from '#app/module-options.ts';
 import { Stores } from '#app/stores.ts';
-import '#engine/http/opening';
 import { TestTown } from './town.ts';
 
 // The build writes these classes for the package.

@@ -2,12 +2,13 @@
 // controllers.
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { HttpAdapterHost, ModuleRef } from '@nestjs/core';
+import { ModuleRef } from '@nestjs/core';
 import { CommandHandler, QueryHandler, type ICommandHandler, type IQueryHandler } from '@nestjs/cqrs';
-import type { FastifyInstance, InjectOptions } from 'fastify';
+import type { InjectOptions } from 'fastify';
 import { callAs, listApiRoutes, Refused, toProblem } from '#engine/http/opening';
 import { edgeRejections, malformedField } from '#http';
 import { defined, type Rejection } from '#kernel';
+import { AppServer } from '../engine/app-server.ts';
 import { isReadRoute } from './callable-routes.ts';
 import { Call, Read, type Sender, type Values } from './calls.ts';
 
@@ -30,13 +31,12 @@ function fillPath(path: string, values: Values): { url: string; rest: Values } {
 
 @Injectable()
 export class RouteCaller {
-  constructor(private readonly host: HttpAdapterHost) {}
+  constructor(private readonly server: AppServer) {}
 
   /** @throws Refused */
   async call(request: InjectOptions, { as, onBehalfOf }: Sender): Promise<unknown> {
-    const server = this.host.httpAdapter.getInstance<FastifyInstance>();
     const response = await callAs(as, (authorization) =>
-      server.inject({
+      this.server.fastify.inject({
         ...request,
         headers: { ...request.headers, authorization, ...defined({ 'biolithic-on-behalf-of': onBehalfOf }) },
       }),

@@ -1,13 +1,12 @@
 // Follows the log for Nest's `EventBus`: committed events, in order, and at least once.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { HttpAdapterHost } from '@nestjs/core';
-import type { FastifyInstance } from 'fastify';
 import { EVERY_MEMBER } from '#engine/runtime/views';
 import { followWithRetry, type Checkpoint, type Following, type StoredEvent } from '#event-log';
 import { maySee } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toPublishedEvent, toRecordedEvent } from '#runtime';
+import { AppServer } from '../engine/app-server.ts';
 import { Settings } from '../engine/settings.ts';
 import { Stores } from '../stores.ts';
 import { eventClassOf } from './event-classes.ts';
@@ -39,7 +38,7 @@ export class EventRelay implements OnModuleInit {
   private isStopped: boolean;
 
   constructor(
-    private readonly host: HttpAdapterHost,
+    private readonly server: AppServer,
     private readonly settings: Settings,
     private readonly stores: Stores,
     private readonly subscribers: Subscribers,
@@ -50,9 +49,9 @@ export class EventRelay implements OnModuleInit {
 
   onModuleInit(): void {
     if (this.isStopped) return;
-    const adapter = this.host.httpAdapter;
+    const { adapter, fastify } = this.server;
     // A handler may send a command, which needs the routes.
-    adapter.getInstance<FastifyInstance>().addHook('onReady', async () => void this.begin());
+    fastify.addHook('onReady', async () => void this.begin());
     // Nest's first shutdown hook would be too late: the host's modules get it before ours, and close what handlers use.
     const beforeClose = adapter.beforeClose.bind(adapter);
     adapter.beforeClose = async () => {
@@ -72,7 +71,7 @@ export class EventRelay implements OnModuleInit {
   }
 
   async caughtUp(): Promise<void> {
-    await this.host.httpAdapter.getInstance<FastifyInstance>().ready();
+    await this.server.fastify.ready();
     while (!this.isStopped && (this.position ?? -1) < this.stores.log.head().position) await sleep(5);
   }
 

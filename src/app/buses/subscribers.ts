@@ -35,8 +35,9 @@ export class Subscribers implements OnModuleInit {
     private readonly settings: Settings,
   ) {}
 
+  /** A saga that waits to start again counts too. */
   get areAny(): boolean {
-    return this.bus?.subject$.observed ?? false;
+    return this.bus?.subject$.observed === true || this.beforeEvent.observed;
   }
 
   /** @nestjs/cqrs subscribes them later, at bootstrap. */

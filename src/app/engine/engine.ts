@@ -6,11 +6,9 @@ import {
   type OnApplicationShutdown,
   type OnModuleInit,
 } from '@nestjs/common';
-import { HttpAdapterHost } from '@nestjs/core';
-import type { FastifyInstance } from 'fastify';
 import { Standing } from '#community/people/standing.service.ts';
 import { hasReturnsToUndo, ledgerView } from '#custody';
-import { Feed, FeedReaders, OpenIdIssuer, OwnAdapter } from '#engine/http/opening';
+import { Feed, FeedReaders, OpenIdIssuer } from '#engine/http/opening';
 import { raiseFormatNow, type Subscription } from '#event-log';
 import { rejectionOf } from '#http';
 import { Outbound } from '#outbound';
@@ -25,6 +23,7 @@ import { MailRunner, SendingParts } from '../mail-runner.ts';
 import { OutageWatch } from '../outage-watch.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
 import { Stores } from '../stores.ts';
+import { AppServer } from './app-server.ts';
 
 @Injectable()
 export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
@@ -38,7 +37,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   private stopped: Promise<void> | undefined;
 
   constructor(
-    private readonly host: HttpAdapterHost,
+    private readonly server: AppServer,
     private readonly stores: Stores,
     private readonly parts: SendingParts,
     private readonly obligations: ObligationsRunner,
@@ -65,9 +64,9 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
 
   /** Nothing falls due until people can reach the service. Otherwise a start that finds its port taken could close a vote. */
   onModuleInit(): void {
-    const root = this.host.httpAdapter.getInstance<FastifyInstance>();
+    const root = this.server.fastify;
     root.server.once('listening', () => this.start());
-    if (this.host.httpAdapter instanceof OwnAdapter) return;
+    if (!this.server.belongsToHost) return;
     // A host need not listen: its tests and its own code inject requests.
     root.addHook('onRequest', (_request, _reply, done) => {
       this.start();

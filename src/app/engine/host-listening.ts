@@ -1,20 +1,19 @@
 // Holds a host's `listen` to the rules that the command line checks in its options.
 import { Server as TlsServer } from 'node:tls';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, FastifyListenOptions } from 'fastify';
-import { OwnAdapter } from '#engine/http/opening';
 import { EventRelay } from '../buses/event-relay.ts';
 import { ConfigError, needsPrivateConnection } from '../config.ts';
 import { isLoopback } from '../option-parsers.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
+import { AppServer } from './app-server.ts';
 import { Engine } from './engine.ts';
 import { Settings } from './settings.ts';
 
 @Injectable()
 export class HostListening implements OnModuleInit {
   constructor(
-    private readonly host: HttpAdapterHost,
+    private readonly server: AppServer,
     private readonly settings: Settings,
     private readonly readiness: ServiceReadiness,
     private readonly engine: Engine,
@@ -23,8 +22,8 @@ export class HostListening implements OnModuleInit {
 
   /** Fastify only logs what its `onListen` hook throws, and by then the port is open. */
   onModuleInit(): void {
-    if (this.host.httpAdapter instanceof OwnAdapter) return;
-    const root = this.host.httpAdapter.getInstance<FastifyInstance>();
+    if (!this.server.belongsToHost) return;
+    const root = this.server.fastify;
     const listenUnchecked: (options: FastifyListenOptions) => Promise<string> = root.listen.bind(root);
     const listen = async (options: FastifyListenOptions): Promise<string> => {
       try {

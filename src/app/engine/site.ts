@@ -1,11 +1,10 @@
 // Where the service is reached: the base of its links, and the address that the command line looks up.
-import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { HttpAdapterHost } from '@nestjs/core';
 import type { PublicUrl } from '#http';
 import { recordServiceAddress } from '../service-address.ts';
+import { AppServer } from './app-server.ts';
 import { Settings } from './settings.ts';
 
 /** A wildcard address cannot be used in links. */
@@ -18,7 +17,7 @@ export class Site implements PublicUrl, OnModuleInit {
 
   constructor(
     private readonly settings: Settings,
-    private readonly host: HttpAdapterHost,
+    private readonly server: AppServer,
   ) {}
 
   get url(): string {
@@ -26,7 +25,7 @@ export class Site implements PublicUrl, OnModuleInit {
   }
 
   onModuleInit(): void {
-    const server: Server = this.host.httpAdapter.getHttpServer();
+    const { server } = this.server.fastify;
     server.prependListener('listening', () => {
       const address = server.address();
       if (address && typeof address === 'object') this.announce(address, server instanceof TlsServer);

@@ -3,7 +3,6 @@
 import { Global, Module, type NestModule, type OnModuleInit } from '@nestjs/common';
 import { APP_GUARD, HttpAdapterHost, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { CqrsModule } from '@nestjs/cqrs';
-import type { FastifyInstance } from 'fastify';
 import { BrowserSessions } from './auth/browser-sessions.ts';
 import { AccessGuard } from './auth/guard.ts';
 import { HourlyLimits } from './auth/hourly-limits.ts';
@@ -21,10 +20,8 @@ import { ownControllers } from './own-routes.ts';
 import { Secrets, ServiceClock } from './ports.ts';
 import { provide } from './provide.ts';
 import { UploadQueue } from './requests/upload-queue.ts';
+import { requireFastify } from './require-fastify.ts';
 import { Downloads } from './responses/downloads.ts';
-
-const NEEDS_FASTIFY =
-  'Biolithic needs Fastify. Pass new FastifyAdapter(), from @nestjs/platform-fastify, to NestFactory.create or createNestApplication. The application need not listen.';
 
 const services = [
   AccessGuard,
@@ -56,7 +53,7 @@ export class HttpModule implements NestModule, OnModuleInit {
   /** This is the only hook that runs after the server is created and before its routes are. */
   async configure(): Promise<void> {
     const { app, settings } = this;
-    const server = await this.requireFastify();
+    const server = await requireFastify(this.host, settings.onFailedStart);
     // Nest takes controllers before it has the options, which say whether the clock is simulated.
     if (!findOptional(app, ClockDial))
       for (const { controllers } of this.modules.values()) controllers.delete(ClockController);
@@ -64,15 +61,7 @@ export class HttpModule implements NestModule, OnModuleInit {
     else this.scope = await openHostScope(server, app, settings);
   }
 
-  async onModuleInit(): Promise<void> {
-    // An application context has no server, so Nest has not called `configure`.
-    await this.requireFastify();
+  onModuleInit(): void {
     this.scope?.finish();
-  }
-
-  private async requireFastify(): Promise<FastifyInstance> {
-    if (this.host.httpAdapter?.getType() === 'fastify') return this.host.httpAdapter.getInstance();
-    await this.settings.onFailedStart?.();
-    throw new Error(NEEDS_FASTIFY);
   }
 }

@@ -118,7 +118,7 @@ describe('a failed start closes the log', () => {
     const start = jest.spyOn(app.get(ObligationsRunner), 'start');
     await expect(app.listen(port, '127.0.0.1')).rejects.toMatchObject({ code: 'EADDRINUSE' });
     other.close();
-    expect(isOpen()).toBe(false);
+    await until(() => !isOpen());
     expect(start).not.toHaveBeenCalled();
     await expect(app.listen(0, '127.0.0.1')).rejects.toThrow('Biolithic has stopped');
     await app.close();

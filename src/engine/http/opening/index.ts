@@ -4,6 +4,7 @@ export type { ApiSources } from '../openapi/openapi.ts';
 export { listApiRoutes, listControllerRoutes, type ApiRoute } from '../openapi/api-routes.ts';
 export { openEdge, OwnAdapter, type Edge } from '../edge.ts';
 export { findOptional, RouteSettings } from '../hooks.ts';
+export { requireFastify } from '../require-fastify.ts';
 export { provide } from '../provide.ts';
 export { callAs } from '../auth/in-process.ts';
 export { ForLinkedPersons, ForRoles } from '../auth/host-access.ts';

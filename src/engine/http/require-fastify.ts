@@ -1,0 +1,15 @@
+// Pages, uploads and the feed are written for Fastify, so any other server is refused.
+import type { HttpAdapterHost } from '@nestjs/core';
+import type { FastifyInstance } from 'fastify';
+
+/** @param close runs before the refusal, because Nest runs no shutdown hook after a failed start */
+export async function requireFastify(
+  { httpAdapter }: HttpAdapterHost,
+  close?: () => Promise<void>,
+): Promise<FastifyInstance> {
+  if (httpAdapter?.getType() === 'fastify') return httpAdapter.getInstance();
+  await close?.();
+  throw new Error(
+    'Biolithic needs Fastify. Pass new FastifyAdapter(), from @nestjs/platform-fastify, to NestFactory.create or createNestApplication. The application need not listen.',
+  );
+}
