@@ -1,5 +1,13 @@
 // Biolithic as a Nest module: the engine and the service. The web app is a second import.
-import { ConfigurableModuleBuilder, Global, Module, type DynamicModule, type Provider } from '@nestjs/common';
+import {
+  ConfigurableModuleBuilder,
+  Global,
+  Module,
+  type DynamicModule,
+  type NestModule,
+  type Provider,
+} from '@nestjs/common';
+import { ModulesContainer } from '@nestjs/core';
 import { Metrics } from '#engine/http/opening';
 import { createProjectionController } from '#engine/http/operations/projection.controller.ts';
 import { ownControllers } from '#http';
@@ -10,6 +18,7 @@ import { EventRelay } from './buses/event-relay.ts';
 import { Subscribers } from './buses/subscribers.ts';
 import { AppServer } from './engine/app-server.ts';
 import { Engine } from './engine/engine.ts';
+import { closeIfAHookFails } from './engine/failed-start.ts';
 import { Gauges } from './engine/gauges.ts';
 import { HostListening } from './engine/host-listening.ts';
 import { httpProviders } from './engine/http.providers.ts';
@@ -53,7 +62,14 @@ const parts = [Metrics, ...storeProviders, ...runtimeProviders, ...httpProviders
   ],
   exports: [...parts, Biolithic],
 })
-export class BiolithicModule extends ConfigurableModuleClass {
+export class BiolithicModule extends ConfigurableModuleClass implements NestModule {
+  constructor(
+    private readonly modules: ModulesContainer,
+    private readonly engine: Engine,
+  ) {
+    super();
+  }
+
   /** For the command line, which has checked its options already, and can add projections. */
   static forSettings(settings: Settings): DynamicModule {
     const loaded = (settings.projections ?? []).flatMap(({ file }) => (file instanceof Error ? [] : [file]));
@@ -62,5 +78,10 @@ export class BiolithicModule extends ConfigurableModuleClass {
       controllers: ownControllers(loaded.map(createProjectionController)),
       providers: [{ provide: Settings, useValue: settings }],
     };
+  }
+
+  /** Nest calls this before any startup hook. */
+  configure(): void {
+    closeIfAHookFails(this.modules, () => this.engine.stop());
   }
 }

@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import type { Type } from '@nestjs/common';
 import { CommandBus } from '@nestjs/cqrs';
+import { HttpModule } from '#engine/http/http.module.ts';
 import {
   AdmitProposal,
   DraftProposal,
@@ -46,7 +47,8 @@ describe('the registry', () => {
 test('every feature’s module is part of its area’s', () => {
   const files = globSync('*/*/*.module.ts', { cwd: src }).filter((file) => !file.startsWith('engine/'));
   const importsOf = (module: Type): Type[] => Reflect.getMetadata('imports', module);
-  const listed = importsOf(ServiceModule).flatMap((area) => importsOf(area).map(({ name }) => `${area.name} ${name}`));
+  const areas = importsOf(ServiceModule).filter((module) => module !== HttpModule);
+  const listed = areas.flatMap((area) => importsOf(area).map(({ name }) => `${area.name} ${name}`));
   const declared = files.map((file) => {
     const name = /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1];
     return `${file.charAt(0).toUpperCase()}${file.slice(1, file.indexOf('/'))}Module ${name}`;

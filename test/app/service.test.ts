@@ -218,8 +218,7 @@ test('the example lists the people that visitors can sign in as', async () => {
       given,
     );
     const known = (): ExampleCast => service.edge.app.get(ExampleCast, { strict: false });
-    if (given) expect(known().cast).toEqual(example.cast);
-    else expect(known).toThrow('could not find');
+    expect(known()).toBe(given);
     await service.close();
   }
   rmSync(data, { recursive: true, force: true });

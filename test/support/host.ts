@@ -12,7 +12,6 @@ import { TestTown } from './town.ts';
 
 // The build writes these classes for the package.
 export const PartyRegistered = eventClassOf('PartyRegistered');
-export const MaterialRegistered = eventClassOf('MaterialRegistered');
 
 export class RegisterParty extends Call {
   readonly route = 'POST /parties';

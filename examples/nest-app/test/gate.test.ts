@@ -79,10 +79,10 @@ async function voteToKeepCopper(): Promise<void> {
   await commands.execute(new command.AdmitProposal({ proposal, textRevision: 1 }, steward));
   await commands.execute(new command.FreezeProposal({ proposal, textRevision: 1 }, steward));
   const { opensAt, closesAt } = await queries.execute(new Read('/proposals/{proposal}', { proposal, ...as }));
-  await biolithic.passTime(opensAt!);
+  await biolithic.passTime(String(opensAt));
   for (const { person } of founders)
     await commands.execute(new command.CastBallot({ proposal, choice: 'yes' }, { as: person }));
-  await biolithic.passTime(closesAt!);
+  await biolithic.passTime(String(closesAt));
 }
 
 async function inviteOutsider(): Promise<void> {

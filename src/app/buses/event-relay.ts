@@ -54,10 +54,7 @@ export class EventRelay implements OnModuleInit {
     fastify.addHook('onReady', async () => void this.begin());
     // Nest's first shutdown hook would be too late: the host's modules get it before ours, and close what handlers use.
     const beforeClose = adapter.beforeClose.bind(adapter);
-    adapter.beforeClose = async () => {
-      await this.stop();
-      await beforeClose();
-    };
+    Object.assign(adapter, { beforeClose: () => this.stop().then(beforeClose) });
   }
 
   /** Lets the current event finish. The rest arrive at the next start. */

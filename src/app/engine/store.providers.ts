@@ -1,5 +1,4 @@
 // Provides the stores: the log, views, keys and evidence.
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ModulesContainer } from '@nestjs/core';
 import { Metrics, provide } from '#engine/http/opening';
 import { OwnProjections } from '#engine/runtime/views';
@@ -8,6 +7,7 @@ import { Blobs, Inquiries, LogReader, Secrets, ServiceClock, ViewKeeping, Views 
 import { PublishedFiles } from '#runtime';
 import { listEventLogWarnings } from '../config.ts';
 import { openStores, Stores, type StoresObserver } from '../stores.ts';
+import { whenAllAreCreated } from './failed-start.ts';
 import { Settings } from './settings.ts';
 
 const KEY_REPLACED =
@@ -25,21 +25,6 @@ const createObserver = ({ config: { namespace }, logger }: Settings, metrics: Me
       : logger.warn({ stream: linksStreamOf(namespace), reason }, 'events are not being linked'),
 });
 
-/** Resolves once Nest has created everything in the application, and rejects as soon as it fails to. */
-async function whenAllAreCreated(modules: ModulesContainer): Promise<void> {
-  for (const kind of ['providers', 'injectables', 'controllers'] as const) {
-    // Nest begins with each kind when it has finished the one before.
-    await nextTurn();
-    const outcomes = [...modules.values()].flatMap((module) =>
-      [...module[kind].values()].map(async ({ settlementSignal }) => {
-        const error = await settlementSignal?.asPromise();
-        if (error) throw error;
-      }),
-    );
-    await Promise.all(outcomes);
-  }
-}
-
 async function open(settings: Settings, metrics: Metrics, modules: ModulesContainer): Promise<Stores> {
   const { config, logger, clock, projections } = settings;
   for (const warning of listEventLogWarnings(config)) logger.warn(warning);
@@ -49,7 +34,6 @@ async function open(settings: Settings, metrics: Metrics, modules: ModulesContai
     },
   );
   settings.onOpened?.(stores);
-  // Nest runs no shutdown hook if any provider fails, ours or a host's.
   void whenAllAreCreated(modules).catch(() => stores.close());
   return stores;
 }

@@ -87,8 +87,8 @@ describe('a failed start closes the log', () => {
 
   @Controller()
   class Broken {
-    constructor(_: Biolithic) {
-      throw new Error('no database');
+    constructor(biolithic: Biolithic) {
+      throw new Error(`no database at ${biolithic.now()}`);
     }
   }
 
@@ -100,6 +100,14 @@ describe('a failed start closes the log', () => {
     await until(() => !isOpen());
   });
 
+  test.each(['onModuleInit', 'onApplicationBootstrap'])('when %s of the host fails', async (hook) => {
+    const database = { provide: 'Database', useValue: { [hook]: () => Promise.reject(new Error('no database')) } };
+    const { app } = await createHost(directory.path, { providers: [database] });
+    await expect(app.init()).rejects.toThrow('no database');
+    expect(isOpen()).toBe(false);
+    await app.close();
+  });
+
   test('when the host has a route of ours, and says which', async () => {
     @Controller('lots')
     class Lots {
@@ -109,6 +117,7 @@ describe('a failed start closes the log', () => {
     const { app } = await createHost(directory.path, { controllers: [Lots] });
     await expect(app.init()).rejects.toThrow('GET /lots is declared twice');
     await until(() => !isOpen());
+    await app.close();
   });
 
   test('when the port is taken, before any deadline has fired', async () => {
