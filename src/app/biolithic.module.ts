@@ -7,7 +7,6 @@ import {
   type NestModule,
   type Provider,
 } from '@nestjs/common';
-import { ModulesContainer } from '@nestjs/core';
 import { Metrics } from '#engine/http/opening';
 import { createProjectionController } from '#engine/http/operations/projection.controller.ts';
 import { ownControllers } from '#http';
@@ -18,13 +17,13 @@ import { EventRelay } from './buses/event-relay.ts';
 import { Subscribers } from './buses/subscribers.ts';
 import { AppServer } from './engine/app-server.ts';
 import { Engine } from './engine/engine.ts';
-import { closeIfAHookFails } from './engine/failed-start.ts';
 import { Gauges } from './engine/gauges.ts';
 import { HostListening } from './engine/host-listening.ts';
 import { httpProviders } from './engine/http.providers.ts';
 import { runtimeProviders } from './engine/runtime.providers.ts';
 import { Settings } from './engine/settings.ts';
 import { Site } from './engine/site.ts';
+import { Startup } from './engine/startup.ts';
 import { storeProviders } from './engine/store.providers.ts';
 import { toSettings, type BiolithicOptions } from './module-options.ts';
 
@@ -48,6 +47,7 @@ const parts = [Metrics, ...storeProviders, ...runtimeProviders, ...httpProviders
   imports: [ServiceModule],
   providers: [
     ...parts,
+    Startup,
     AppServer,
     Site,
     Gauges,
@@ -63,10 +63,7 @@ const parts = [Metrics, ...storeProviders, ...runtimeProviders, ...httpProviders
   exports: [...parts, Biolithic],
 })
 export class BiolithicModule extends ConfigurableModuleClass implements NestModule {
-  constructor(
-    private readonly modules: ModulesContainer,
-    private readonly engine: Engine,
-  ) {
+  constructor(private readonly startup: Startup) {
     super();
   }
 
@@ -82,6 +79,6 @@ export class BiolithicModule extends ConfigurableModuleClass implements NestModu
 
   /** Nest calls this before any startup hook. */
   configure(): void {
-    closeIfAHookFails(this.modules, () => this.engine.stop());
+    this.startup.watchHooks();
   }
 }

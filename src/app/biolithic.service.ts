@@ -42,7 +42,7 @@ export class Biolithic {
   /** Returns a token for `POST /community`, valid for a day. */
   async founderToken(): Promise<string> {
     const { signing } = this.issuers;
-    if (!signing) throw new Error('the first founder comes with a token of another issuer');
+    if (!signing) throw new Error('with an external issuer, get the founder’s token from it');
     return signing.firstFounderToken(after(this.now(), { days: 1 }));
   }
 

@@ -1,4 +1,4 @@
-import { Controller, Get, Put } from '@nestjs/common';
+import { Controller, Get } from '@nestjs/common';
 import { QueryBus } from '@nestjs/cqrs';
 import { ForLinkedPersons, ForRoles, Read, Viewing, type Viewer } from 'biolithic';
 import { NeedsNoGateKey } from './gate-key.guard.js';
@@ -17,12 +17,12 @@ export class GateController {
     return [...this.gate.warnings.values()];
   }
 
-  /** A steward lets the gate act in her name. She sends her Biolithic token, or is signed in. */
-  @Put('duty')
+  /** Tells a steward the id to put in GATE_STEWARD. She sends her Biolithic token, or is signed in. */
+  @Get('steward')
   @NeedsNoGateKey()
   @ForRoles('steward')
-  takeDuty(@Viewing() { person }: Viewer): void {
-    this.gate.onDuty = person;
+  steward(@Viewing() { person }: Viewer): string {
+    return person;
   }
 
   @Get('rules')

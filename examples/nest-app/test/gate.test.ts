@@ -112,7 +112,7 @@ beforeAll(async () => {
   await foundTown();
   await voteToKeepCopper();
   await inviteOutsider();
-  await http().put('/gate/duty').set(bearer(zara)).expect(200);
+  process.env.GATE_STEWARD = (await http().get('/gate/steward').set(bearer(zara)).expect(200)).body.data;
 });
 
 afterAll(async () => {
@@ -153,9 +153,9 @@ test('the rules can be read as they are, and as they were', async () => {
   expect(rows).toEqual([]);
 });
 
-test('only a steward can take the duty', async () => {
-  await http().put('/gate/duty').expect(401);
-  await http().put('/gate/duty').set(bearer(lucan)).expect(403);
+test('a route for stewards is closed to others', async () => {
+  await http().get('/gate/steward').expect(401);
+  await http().get('/gate/steward').set(bearer(lucan)).expect(403);
 });
 
 test('our guard and interceptor leave Biolithic’s API and pages alone', async () => {
@@ -176,5 +176,5 @@ test('Swagger UI shows the core file', async () => {
   const { body } = await http().get('/openapi-core.json').expect(200);
   expect(body.paths).toHaveProperty(['/protocols']);
   const own = await http().get('/swagger-json').expect(200);
-  expect(Object.keys(own.body.paths)).toEqual(['/gate/warnings', '/gate/duty', '/gate/rules']);
+  expect(Object.keys(own.body.paths)).toEqual(['/gate/warnings', '/gate/steward', '/gate/rules']);
 });

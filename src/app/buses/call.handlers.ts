@@ -1,6 +1,5 @@
 // Carries out a host's commands and reads. They are injected into their routes, because some rules live in guards and
 // controllers.
-import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { CommandHandler, QueryHandler, type ICommandHandler, type IQueryHandler } from '@nestjs/cqrs';
@@ -41,8 +40,12 @@ export class RouteCaller {
         headers: { ...request.headers, authorization, ...defined({ 'biolithic-on-behalf-of': onBehalfOf }) },
       }),
     );
-    if (response.statusCode >= 400) throw new Refused(response.json());
-    return response.json();
+    const type = String(response.headers['content-type']);
+    if (type.startsWith('application/problem+json')) throw new Refused(response.json());
+    if (response.statusCode < 300 && type.startsWith('application/json')) return response.json();
+    throw new Error(
+      `${request.url} was answered with ${response.statusCode} before it reached Biolithic. Your middleware or a Fastify hook must let it pass: it comes from 127.0.0.1.`,
+    );
   }
 }
 
@@ -50,12 +53,13 @@ export class RouteCaller {
 export class CallHandler implements ICommandHandler<Call> {
   constructor(private readonly routes: RouteCaller) {}
 
-  async execute({ route, values, sender, constructor }: Call): Promise<unknown> {
+  async execute({ route, values, sender, idempotencyKey }: Call): Promise<unknown> {
     const [method, path] = route.split(' ') as ['POST' | 'PUT' | 'PATCH' | 'DELETE', string];
     const { url, rest } = fillPath(path, values);
-    // With the name in it, one key can serve all the commands that a saga sends for an event.
-    const key = sender?.key === undefined ? randomUUID() : `${constructor.name}:${encodeURIComponent(sender.key)}`;
-    return this.routes.call({ method, url, payload: rest, headers: { 'idempotency-key': key } }, sender ?? {});
+    return this.routes.call(
+      { method, url, payload: rest, headers: { 'idempotency-key': idempotencyKey } },
+      sender ?? {},
+    );
   }
 }
 

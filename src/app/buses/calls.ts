@@ -1,4 +1,5 @@
 // What a host sends on Nest's buses. Each names one of our routes.
+import { randomUUID } from 'node:crypto';
 import { Command, Query } from '@nestjs/cqrs';
 
 export interface Sender {
@@ -14,6 +15,7 @@ export type Values = Readonly<Record<string, unknown>>;
 export abstract class Call extends Command<unknown> {
   /** Such as `PUT /proposals/{proposal}/ballot`. */
   abstract readonly route: string;
+  readonly #ownKey = randomUUID();
 
   constructor(
     /** The body, and the parameters of the path. */
@@ -21,6 +23,12 @@ export abstract class Call extends Command<unknown> {
     readonly sender: Sender & { readonly key?: string | number | undefined },
   ) {
     super();
+  }
+
+  /** With the name in it, one key can serve commands of several classes. Without a key, only this instance is a repeat. */
+  get idempotencyKey(): string {
+    const key = this.sender?.key;
+    return key === undefined ? this.#ownKey : `${this.constructor.name}:${encodeURIComponent(key)}`;
   }
 }
 

@@ -8,10 +8,12 @@ import { catalogue } from '#registry.ts';
 import { toPublishedEvent, toRecordedEvent } from '#runtime';
 import { AppServer } from '../engine/app-server.ts';
 import { Settings } from '../engine/settings.ts';
+import { Startup } from '../engine/startup.ts';
 import { Stores } from '../stores.ts';
+import type { BusEvent } from './delivery.ts';
 import { eventClassOf } from './event-classes.ts';
 import { readRelayPosition, writeRelayPosition } from './relay-position.ts';
-import { Subscribers, type BusEvent } from './subscribers.ts';
+import { Subscribers } from './subscribers.ts';
 
 /** A crash repeats the events of at most this time, in ms. */
 const SAVE_EVERY = 1_000;
@@ -35,20 +37,26 @@ export class EventRelay implements OnModuleInit {
   private following: Following | undefined;
   private delivering: Promise<void> | undefined;
   private saving: NodeJS.Timeout | undefined;
-  private isStopped: boolean;
+  private readonly stopping = new AbortController();
 
   constructor(
     private readonly server: AppServer,
     private readonly settings: Settings,
     private readonly stores: Stores,
     private readonly subscribers: Subscribers,
+    private readonly startup: Startup,
   ) {
-    this.isStopped = !settings.publishesEvents;
+    if (!settings.publishesEvents) this.stopping.abort();
     this.stored = settings.publishesEvents ? readRelayPosition(settings.config.data) : undefined;
+  }
+
+  private get isStopped(): boolean {
+    return this.stopping.signal.aborted;
   }
 
   onModuleInit(): void {
     if (this.isStopped) return;
+    this.startup.closeOnFailure(() => this.stop());
     const { adapter, fastify } = this.server;
     // A handler may send a command, which needs the routes.
     fastify.addHook('onReady', async () => void this.begin());
@@ -60,7 +68,7 @@ export class EventRelay implements OnModuleInit {
   /** Lets the current event finish. The rest arrive at the next start. */
   async stop(): Promise<void> {
     if (this.isStopped) return;
-    this.isStopped = true;
+    this.stopping.abort();
     this.following?.close();
     clearInterval(this.saving);
     await this.delivering?.catch(() => undefined);
@@ -80,8 +88,11 @@ export class EventRelay implements OnModuleInit {
         () => sleep(0),
         () => sleep(RETRY_AFTER, undefined, { ref: false }),
       );
+    const head = log.head().position;
+    // A host's hook that sends a command gets the server ready early, before all handlers are.
+    await this.startup.whenHooksAreDone();
     if (this.isStopped) return;
-    this.position = this.findStart();
+    this.position = this.findStoredPosition() ?? head;
     this.save();
     this.saving = setInterval(() => this.save(), SAVE_EVERY).unref();
     this.following = followWithRetry(
@@ -92,14 +103,14 @@ export class EventRelay implements OnModuleInit {
     );
   }
 
-  private findStart(): number {
-    const { stored, stores } = this;
-    if (!stored || !this.subscribers.areAny) return stores.log.head().position;
+  private findStoredPosition(): number | undefined {
+    const { stored, stores, settings } = this;
+    if (!stored || !this.subscribers.exist) return undefined;
     if (stores.log.chainAt(stored.position) === stored.chain) return stored.position;
-    this.settings.logger.warn(
-      'handlers were following another log, as before a restore: they get the events from now on',
+    settings.logger.warn(
+      'the saved position belongs to another log, as after a restore: handlers get the events from now on',
     );
-    return stores.log.head().position;
+    return undefined;
   }
 
   private async deliver(events: readonly StoredEvent[]): Promise<void> {
@@ -107,15 +118,15 @@ export class EventRelay implements OnModuleInit {
       if (this.isStopped) return;
       // After a failure, the whole batch comes again.
       if (stored.position <= (this.position ?? 0)) continue;
-      const event = this.subscribers.areAny ? toBusEvent(stored) : undefined;
-      if (event) await this.subscribers.publish(event);
+      const event = this.subscribers.exist ? toBusEvent(stored) : undefined;
+      if (event && !(await this.subscribers.publish(event, this.stopping.signal))) return;
       this.position = stored.position;
     }
   }
 
   private save(): void {
     const { position, settings } = this;
-    if (position === undefined || position === this.savedPosition || !this.subscribers.areAny) return;
+    if (position === undefined || position === this.savedPosition || !this.subscribers.exist) return;
     try {
       writeRelayPosition(settings.config.data, { position, chain: this.stores.log.chainAt(position) ?? '' });
       this.savedPosition = position;

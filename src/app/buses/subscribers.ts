@@ -1,34 +1,25 @@
-// Publishes one event to a host's handlers and sagas, and waits for what they do with it. Nest's `EventBus` waits for
+// Publishes an event to a host's handlers and sagas, and tracks what they do with it. Nest's `EventBus` waits for
 // nothing, and has no hook for that, so their methods are wrapped.
-import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
 import { CommandBus, EventBus } from '@nestjs/cqrs';
 import { defer, retry, Subject, type Observable } from 'rxjs';
 import { HttpModule } from '#engine/http/http.module.ts';
-import { errorMessageOf } from '#kernel';
 import { Settings } from '../engine/settings.ts';
+import { Delivery, hostLogger, type BusEvent } from './delivery.ts';
 
 /** The metadata keys of `@EventsHandler` and `@Saga`, which @nestjs/cqrs does not export. */
 const EVENTS_HANDLER = '__eventsHandler__';
 const SAGAS = '__saga__';
 
-/** How long the next event waits for a handler, in ms. */
-const MAX_WAIT = 30_000;
-
-export interface BusEvent {
-  readonly position: number;
-}
-
 type Saga = (events: EventBus) => Observable<unknown>;
 
 @Injectable()
 export class Subscribers implements OnModuleInit {
-  private readonly logger = new Logger('Biolithic');
   private readonly beforeEvent = new Subject<void>();
   private bus: EventBus | undefined;
-  private latest: BusEvent | undefined;
   /** Set while an event is being published, which is synchronous. */
-  private work: Promise<unknown>[] | undefined;
+  private current: Delivery | undefined;
 
   constructor(
     private readonly modules: ModulesContainer,
@@ -36,7 +27,7 @@ export class Subscribers implements OnModuleInit {
   ) {}
 
   /** A saga that waits to start again counts too. */
-  get areAny(): boolean {
+  get exist(): boolean {
     return this.bus?.subject$.observed === true || this.beforeEvent.observed;
   }
 
@@ -56,20 +47,22 @@ export class Subscribers implements OnModuleInit {
     }
   }
 
-  /** Resolves when the handlers, and the commands that sagas have sent, are done or have failed. */
-  async publish(event: BusEvent): Promise<void> {
-    const work: Promise<unknown>[] = [];
+  /**
+   * Resolves when the handlers, and the commands that sagas have sent, are done or have failed.
+   * @returns false if the event must come again at the next start
+   */
+  publish(event: BusEvent, stopping: AbortSignal): Promise<boolean> {
+    const delivery = new Delivery(event, stopping);
     this.beforeEvent.next();
-    this.latest = event;
-    this.work = work;
+    this.current = delivery;
     try {
       // A host's own publisher may be asynchronous.
       const published = this.bus?.publish(event);
-      if (published) this.watch('The publisher', () => published);
+      if (published) void delivery.run('The publisher', () => published);
     } finally {
-      this.work = undefined;
+      this.current = undefined;
     }
-    if (work.length > 0) await this.waitFor(work, event);
+    return delivery.finish();
   }
 
   /** A host that imports `CqrsModule` itself has buses of its own, and listens on those. Either has every handler. */
@@ -95,44 +88,23 @@ export class Subscribers implements OnModuleInit {
   private keepAlive(sagas: Record<string, Saga>, name: string): void {
     const saga = sagas[name]?.bind(sagas);
     const restart = (error: unknown): Observable<void> => {
-      this.report(`The saga ${name}`, this.latest, error);
+      this.current?.report(`The saga ${name}`, error);
+      hostLogger.error(`The saga ${name} has thrown, and starts again.`, Object(error).stack);
       return this.beforeEvent;
     };
     if (saga) sagas[name] = (events) => defer(() => saga(events)).pipe(retry({ delay: restart }));
   }
 
   /** If the event that is being published has caused this call, the next one waits for it. */
-  private watch<T>(name: string, call: () => T): T {
-    const { work, latest } = this;
-    if (!work) return call();
-    // What the call does in turn is its own affair.
-    this.work = undefined;
+  private watch<T>(name: string, call: () => T): T | Promise<Awaited<T>> {
+    const { current } = this;
+    if (!current) return call();
+    // Nested calls are not tracked.
+    this.current = undefined;
     try {
-      const result = call();
-      work.push(Promise.resolve(result).catch((error: unknown) => this.report(name, latest, error)));
-      return result;
-    } catch (error) {
-      this.report(name, latest, error);
-      throw error;
+      return current.run(name, call);
     } finally {
-      this.work = work;
+      this.current = current;
     }
   }
-
-  private async waitFor(work: readonly Promise<unknown>[], event: BusEvent): Promise<void> {
-    const { promise: isLate, resolve } = Promise.withResolvers<true>();
-    const timer = setTimeout(resolve, MAX_WAIT, true);
-    if ((await Promise.race([Promise.all(work), isLate])) === true)
-      this.logger.warn(
-        `A handler of ${describe(event)} has not finished in ${MAX_WAIT / 1000} s. The next event goes ahead.`,
-      );
-    clearTimeout(timer);
-  }
-
-  /** Nest logs the error too, with its stack, but does not say which event caused it. */
-  private report(name: string, event: BusEvent | undefined, error: unknown): void {
-    this.logger.error(`${name} has failed${event ? ` on ${describe(event)}` : ''}: ${errorMessageOf(error)}`);
-  }
 }
-
-const describe = (event: BusEvent): string => `${event.constructor.name} at position ${event.position}`;

@@ -3,13 +3,13 @@ import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
 import { OwnAdapter, requireFastify } from '#engine/http/opening';
-import { Stores } from '../stores.ts';
+import { Startup } from './startup.ts';
 
 @Injectable()
 export class AppServer implements OnModuleInit {
   constructor(
     private readonly host: HttpAdapterHost,
-    private readonly stores: Stores,
+    private readonly startup: Startup,
   ) {}
 
   get adapter(): HttpAdapterHost['httpAdapter'] {
@@ -27,6 +27,6 @@ export class AppServer implements OnModuleInit {
 
   /** Nest calls this before the hooks of the providers that inject it. */
   async onModuleInit(): Promise<void> {
-    await requireFastify(this.host, this.stores.close);
+    await requireFastify(this.host, this.startup.abort);
   }
 }

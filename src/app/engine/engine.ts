@@ -24,6 +24,7 @@ import { OutageWatch } from '../outage-watch.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
 import { Stores } from '../stores.ts';
 import { AppServer } from './app-server.ts';
+import { Startup } from './startup.ts';
 
 @Injectable()
 export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
@@ -50,11 +51,13 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     private readonly readers: FeedReaders,
     private readonly outbound: Outbound,
     standing: Standing,
+    startup: Startup,
     @Optional() private readonly backups?: BackupRunner,
     @Optional() private readonly clockKeeper?: ClockKeeper,
     @Optional() private readonly openIdIssuer?: OpenIdIssuer,
   ) {
     const restore = readRestoreMarker(parts.config.data);
+    startup.closeOnFailure(() => this.stop());
     const watching = this.reached.promise.then(() => this.startWatching());
     this.restoreRecorded = restore && watching.then(() => recordRestore({ ...parts, standing }, restore));
     this.ready = watching.then(() => this.startRunners());
@@ -97,7 +100,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   }
 
   /** Stops everything and closes the stores. Idempotent. */
-  stop(): Promise<void> {
+  private stop(): Promise<void> {
     return (this.stopped ??= this.shutDown());
   }
 

@@ -2,13 +2,12 @@
 import { Server as TlsServer } from 'node:tls';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { FastifyInstance, FastifyListenOptions } from 'fastify';
-import { EventRelay } from '../buses/event-relay.ts';
 import { ConfigError, needsPrivateConnection } from '../config.ts';
 import { isLoopback } from '../option-parsers.ts';
 import { ServiceReadiness } from '../service-readiness.ts';
 import { AppServer } from './app-server.ts';
-import { Engine } from './engine.ts';
 import { Settings } from './settings.ts';
+import { Startup } from './startup.ts';
 
 @Injectable()
 export class HostListening implements OnModuleInit {
@@ -16,8 +15,7 @@ export class HostListening implements OnModuleInit {
     private readonly server: AppServer,
     private readonly settings: Settings,
     private readonly readiness: ServiceReadiness,
-    private readonly engine: Engine,
-    private readonly relay: EventRelay,
+    private readonly startup: Startup,
   ) {}
 
   /** Fastify only logs what its `onListen` hook throws, and by then the port is open. */
@@ -32,8 +30,7 @@ export class HostListening implements OnModuleInit {
         return await listenUnchecked(options);
       } catch (error) {
         // Our threads would keep the process alive, and the log locked.
-        await this.relay.stop();
-        await this.engine.stop();
+        await this.startup.abort();
         throw error;
       }
     };
@@ -51,6 +48,6 @@ export class HostListening implements OnModuleInit {
     // Fastify gives its requests `ips` only if it trusts a proxy.
     const isPrivate = root.server instanceof TlsServer || root.hasRequestDecorator('ips');
     if (isPrivate || !needsPrivateConnection(config)) return undefined;
-    return `listening on ${address} without HTTPS would expose people's tokens: give FastifyAdapter the option https, or name the proxy that ends it in trustProxy; or give BiolithicModule allowLocalIssuer, where nobody can listen in`;
+    return `listening on ${address} without HTTPS would expose people's tokens: give FastifyAdapter the option https, or name the proxy that terminates TLS in trustProxy; or, if the network is private, give BiolithicModule allowLocalIssuer`;
   }
 }

@@ -30,6 +30,7 @@ import { readCommunityStatus, readCommunityTimeZone } from './charter-facts.ts';
 import { Engine } from './engine.ts';
 import { Settings } from './settings.ts';
 import { Site } from './site.ts';
+import { Startup } from './startup.ts';
 
 const createRouteSettings = (
   { config, logger, log, clock, clockWatch, executor }: SendingParts,
@@ -38,6 +39,7 @@ const createRouteSettings = (
   { hints }: ApiReference,
   staleness: OutageWatch,
   metrics: Metrics,
+  startup: Startup,
 ): RouteSettings => ({
   bodyLimit: config.bodyLimit,
   allowOrigins: config.allowOrigins,
@@ -53,7 +55,7 @@ const createRouteSettings = (
   clockWatch,
   heldUntil: engine.restoreRecorded,
   onProblem: (name) => metrics.countRejection(name),
-  onFailedStart: () => engine.stop(),
+  onFailedStart: startup.abort,
 });
 
 function createReadiness(
@@ -68,7 +70,11 @@ function createReadiness(
 }
 
 export const httpProviders = [
-  provide(RouteSettings, [SendingParts, Settings, Engine, ApiReference, OutageWatch, Metrics], createRouteSettings),
+  provide(
+    RouteSettings,
+    [SendingParts, Settings, Engine, ApiReference, OutageWatch, Metrics, Startup],
+    createRouteSettings,
+  ),
   provide(PublicUrl, [Site], (site) => site),
   provide(
     Standing,

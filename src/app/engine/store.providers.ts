@@ -1,5 +1,4 @@
 // Provides the stores: the log, views, keys and evidence.
-import { ModulesContainer } from '@nestjs/core';
 import { Metrics, provide } from '#engine/http/opening';
 import { OwnProjections } from '#engine/runtime/views';
 import { linksStreamOf, toDiskError } from '#event-log';
@@ -7,8 +6,8 @@ import { Blobs, Inquiries, LogReader, Secrets, ServiceClock, ViewKeeping, Views 
 import { PublishedFiles } from '#runtime';
 import { listEventLogWarnings } from '../config.ts';
 import { openStores, Stores, type StoresObserver } from '../stores.ts';
-import { whenAllAreCreated } from './failed-start.ts';
 import { Settings } from './settings.ts';
+import { Startup } from './startup.ts';
 
 const KEY_REPLACED =
   'What the old key signed or encrypted can no longer be checked or read. Stop the service now, copy this file back from a backup, and delete the .replaced file beside it';
@@ -25,7 +24,7 @@ const createObserver = ({ config: { namespace }, logger }: Settings, metrics: Me
       : logger.warn({ stream: linksStreamOf(namespace), reason }, 'events are not being linked'),
 });
 
-async function open(settings: Settings, metrics: Metrics, modules: ModulesContainer): Promise<Stores> {
+async function open(settings: Settings, metrics: Metrics, startup: Startup): Promise<Stores> {
   const { config, logger, clock, projections } = settings;
   for (const warning of listEventLogWarnings(config)) logger.warn(warning);
   const stores = await openStores(config, createObserver(settings, metrics), clock, projections).catch(
@@ -34,12 +33,13 @@ async function open(settings: Settings, metrics: Metrics, modules: ModulesContai
     },
   );
   settings.onOpened?.(stores);
-  void whenAllAreCreated(modules).catch(() => stores.close());
+  startup.closeOnFailure(stores.close);
+  startup.watchCreation();
   return stores;
 }
 
 export const storeProviders = [
-  provide(Stores, [Settings, Metrics, ModulesContainer], open),
+  provide(Stores, [Settings, Metrics, Startup], open),
   provide(LogReader, [Stores], ({ log }) => log),
   provide(ServiceClock, [Stores], ({ clock }) => clock),
   provide(Inquiries, [Stores], ({ inquiries }) => inquiries),

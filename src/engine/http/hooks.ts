@@ -43,7 +43,7 @@ export abstract class RouteSettings {
   /** Requests wait for this, and fail if it does. */
   abstract readonly heldUntil?: Promise<void> | undefined;
   abstract readonly onProblem: (name: string) => void;
-  /** Called if the routes cannot be set up, because Nest runs no shutdown hook then. */
+  /** Called if the server is not Fastify, because Nest runs no shutdown hook then. */
   abstract readonly onFailedStart?: () => Promise<void>;
 }
 

@@ -3,7 +3,6 @@
 import type { IncomingMessage } from 'node:http';
 import { ExecutionContextHost } from '@nestjs/core/helpers/execution-context-host.js';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
-import { errorCodeOf } from '#kernel';
 import { installHooks, type RouteSettings } from './hooks.ts';
 import { listRoutes, type Providers } from './openapi/api-routes.ts';
 import { toRequestLogger } from './operations/logger.ts';
@@ -13,7 +12,7 @@ import { edgeRejections } from './problems/rejections.ts';
 import { moveExtensionToAcceptHeader, pathBeforeExtension } from './requests/extension.ts';
 import { representation } from './requests/representation.ts';
 
-/** Call `finish` once Nest has registered all routes. */
+/** Call `finish` once Nest has declared all routes. It registers ours. */
 export interface HostScope {
   finish(): void;
 }
@@ -63,35 +62,35 @@ function negotiateContent(root: FastifyInstance, routes: Routes): void {
   } as Parameters<FastifyInstance['addConstraintStrategy']>[0]);
 }
 
+const describeRoute = ({ method, url }: RouteOptions): string => `${String(method)} ${url}`;
+
+/** The same for two routes that differ only in the names of their parameters. */
+const shapeOf = (route: RouteOptions): string => describeRoute(route).replaceAll(/:\w+/g, ':');
+
 /** Nest registers every route on the root instance, and has no hook to choose another. */
 function divertRoutes(root: FastifyInstance, scope: FastifyInstance, settings: RouteSettings): HostScope {
   const { route: register } = root;
-  let links: RouteOptions | undefined;
-  const add = (to: FastifyInstance, options: RouteOptions): FastifyInstance => {
-    try {
-      return register.call(to, options);
-    } catch (error) {
-      void settings.onFailedStart?.();
-      if (errorCodeOf(error) !== 'FST_ERR_DUPLICATED_ROUTE') throw error;
-      const route = `${String(options.method)} ${options.url}`;
-      throw new Error(`${route} is declared twice. If Biolithic has it too, move yours, or call app.setGlobalPrefix`, {
-        cause: error,
-      });
-    }
-  };
+  const ours: RouteOptions[] = [];
+  const hosts = new Map<string, RouteOptions>();
   root.route = function (this: FastifyInstance, options: RouteOptions) {
     const url = options.config?.[OWN_PATH];
-    if (url === undefined) return add(this, options);
-    const own = { ...options, url, bodyLimit: settings.bodyLimit };
-    if (url !== '/' || options.constraints?.['representation'] !== undefined) return add(scope, own);
-    links = own;
-    return this;
+    if (url !== undefined) {
+      ours.push({ ...options, url, bodyLimit: settings.bodyLimit });
+      return this;
+    }
+    hosts.set(shapeOf(options), options);
+    return register.call(this, options);
   } as FastifyInstance['route'];
   return {
     finish() {
       root.route = register;
-      // Every new Nest application has `GET /`, so our list of links there gives way.
-      if (links && !root.hasRoute({ method: 'GET', url: '/' })) scope.route(links);
+      for (const route of ours) {
+        const other = hosts.get(shapeOf(route));
+        if (other && route.url !== '/')
+          throw new Error(`Biolithic has ${describeRoute(other)} too. Move your route, or call app.setGlobalPrefix.`);
+        // Every new Nest application has `GET /`, so our list of links there gives way. Our first page stays.
+        if (!other || route.constraints?.['representation'] !== undefined) scope.route(route);
+      }
     },
   };
 }

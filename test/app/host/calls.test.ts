@@ -1,5 +1,6 @@
 // A host's commands and reads go through Nest's buses, under the same rules as over HTTP.
 import { randomUUID } from 'node:crypto';
+import type { ServerResponse } from 'node:http';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Controller, Get } from '@nestjs/common';
 import { QueryBus } from '@nestjs/cqrs';
@@ -25,13 +26,20 @@ class Shop {
   }
 }
 
+const redirect = (_: unknown, response: ServerResponse) =>
+  response.writeHead(301, { location: 'https://town.example' }).end();
+
 const directory = temporaryDirectory();
 let host: Host;
 let town: TestTown;
 let asZara: { as: string };
 
 beforeAll(async () => {
-  host = await startHost(directory.path, { controllers: [Shop], options: { rateLimit: 5 } });
+  host = await startHost(directory.path, {
+    controllers: [Shop],
+    options: { rateLimit: 5 },
+    setUp: (app) => app.use('/lots', redirect),
+  });
   town = await host.foundTown();
   asZara = { as: town.zara.id };
 });
@@ -100,6 +108,10 @@ test('a key makes a command take effect once, and serves other commands too', as
 test('a burst, as of a saga that catches up, meets no rate limit', async () => {
   const burst = Array.from({ length: 120 }, () => read('/materials', asZara));
   expect(await Promise.all(burst)).toHaveLength(120);
+});
+
+test('middleware that answers in our place is named as the cause', async () => {
+  await expect(read('/lots', asZara)).rejects.toThrow('/lots was answered with 301 before it reached Biolithic');
 });
 
 test.each([undefined, '', '..'])('a path parameter of %j leads to no other route', async (party) => {

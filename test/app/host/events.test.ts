@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Injectable } from '@nestjs/common';
-import { CqrsModule, EventBus, EventsHandler, ofType, Saga } from '@nestjs/cqrs';
+import { CommandBus, CqrsModule, EventBus, EventsHandler, ofType, QueryBus, Saga } from '@nestjs/cqrs';
 import { map, type Observable } from 'rxjs';
+import { Read } from '#app/library/index.ts';
 import { eventClassOf } from '#app/library/parts.ts';
 import { findLockHolder } from '#event-log';
 import { ViewKeeping } from '#http';
+import { ClockWatch } from '#runtime';
 import {
   createHost,
   PartyRegistered,
@@ -154,7 +156,7 @@ test('a handler that throws is logged with the position, and stops nothing', asy
   expect(seen).toHaveLength(2);
   expect(warnings.filter((line) => line.includes('position'))).toEqual(
     seen.flatMap(({ position }) =>
-      ['at once', 'later'].map((why) => `Handler has failed on PartyRegistered at position ${position}: ${why}`),
+      ['at once', 'later'].map((why) => `Handler failed on PartyRegistered at position ${position}: ${why}`),
     ),
   );
 });
@@ -177,8 +179,8 @@ test('a saga goes on after it has thrown, and after its command was refused', as
   await register('Throws', 'Refused', 'Works');
   expect((await town.zara.reads('/materials')).body.rows).toMatchObject([{ name: 'Works' }]);
   expect(warnings.filter((line) => line.includes('position'))).toEqual([
-    expect.stringMatching(/^The saga addMaterial has failed on PartyRegistered at position \d+: a bug$/),
-    expect.stringMatching(/^RegisterMaterial has failed on PartyRegistered at position \d+: MalformedRequest/),
+    expect.stringMatching(/^The saga addMaterial failed on PartyRegistered at position \d+: a bug$/),
+    expect.stringMatching(/^RegisterMaterial failed on PartyRegistered at position \d+: MalformedRequest/),
   ]);
 });
 
@@ -193,6 +195,56 @@ test('a host with a CqrsModule of its own gets each event once, on its own bus',
   await restart({ imports: [CqrsModule.forRoot()], providers: [Listener, namesInto(names)] });
   await register('Meridian');
   expect(names).toEqual(['on the bus', 'Meridian']);
+});
+
+test('missed events wait for the last startup hook, even if an earlier one reads', async () => {
+  const steps: string[] = [];
+  @Injectable()
+  class Seeds {
+    constructor(private readonly queries: QueryBus) {}
+
+    async onApplicationBootstrap() {
+      await this.queries.execute(new Read('/materials', { as: town.zara.id }));
+      await sleep(50);
+      steps.push('seeded');
+    }
+  }
+  await restart({ providers: [namesInto([])] });
+  await register();
+  await restart();
+  await register('Missed');
+  await restart({ imports: [CqrsModule], providers: [Seeds, namesInto(steps)] });
+  await register();
+  expect(steps).toEqual(['seeded', 'Missed']);
+});
+
+test('a command that finds the service unavailable is tried again, also after a restart, and later events wait', async () => {
+  let isClockWrong = true;
+  @EventsHandler(PartyRegistered)
+  class AddsMaterial {
+    constructor(
+      private readonly commands: CommandBus,
+      private readonly watch: ClockWatch,
+    ) {}
+
+    handle({ data: { name }, actor, position }: PartyEvent) {
+      this.watch.resumeFrom({ at: Date.now() + (isClockWrong ? 400 * 86_400_000 : 0) });
+      const material = { material: name.toLowerCase(), name, productClass: 'metal' };
+      return this.commands.execute(new RegisterMaterial(material, { as: actor, key: position }));
+    }
+  }
+  await restart({ providers: [namesInto([])] });
+  await register();
+  await restart();
+  await register('Copper', 'Tin');
+  for (let start = 0; start < 2; start += 1) {
+    const { warnings } = await restart({ providers: [AddsMaterial] });
+    await until(() => warnings.length > 0);
+    expect(warnings).toEqual([expect.stringMatching(/^AddsMaterial waits on PartyRegistered .*ClockUntrusted/)]);
+  }
+  isClockWrong = false;
+  await register();
+  expect((await town.zara.reads('/materials')).body.rows).toMatchObject([{ name: 'Copper' }, { name: 'Tin' }]);
 });
 
 test('with publishesEvents off, nothing arrives and nothing is stored', async () => {

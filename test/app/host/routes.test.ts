@@ -64,6 +64,21 @@ class Shop {
   }
 }
 
+class Listing {
+  @Get()
+  list() {
+    return [];
+  }
+}
+
+@Controller('shelves')
+@ForLinkedPersons()
+class Shelves extends Listing {}
+
+@Controller('safes')
+@ForRoles('arbiter')
+class Safes extends Listing {}
+
 const signed = ({ token }: Townsperson) => ({ Authorization: `Bearer ${token}` });
 
 describe('a plain host with the web app', () => {
@@ -77,7 +92,7 @@ describe('a plain host with the web app', () => {
     const stream = new Writable({ write: (line, _, done) => void ((requestLog += line), done()) });
     host = await startHost(directory.path, {
       imports: [BiolithicWebModule],
-      controllers: [Shop],
+      controllers: [Shop, Shelves, Safes],
       options: { allowOrigins: 'https://town.example' },
       adapter: new FastifyAdapter({ logger: { stream } }),
     });
@@ -143,6 +158,11 @@ describe('a plain host with the web app', () => {
     await http().get('/window').set(signed(mara)).expect(200);
     await http().get('/window').expect(401).expect('www-authenticate', 'Bearer');
     await http().get('/window').set('Authorization', 'InProcess guess').expect(401);
+  });
+
+  test('controllers that inherit a route each keep their own rule', async () => {
+    await http().get('/shelves').set(signed(town.zara)).expect(200);
+    await http().get('/safes').set(signed(town.zara)).expect(403);
   });
 
   test('such a route is closed while the clock is in doubt, as ours are', async () => {

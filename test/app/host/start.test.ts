@@ -7,6 +7,7 @@ import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
 import { markAsPractice } from '#app/directory-marks.ts';
 import { Biolithic, BIOLITHIC_OPTIONS, BiolithicModule } from '#app/library/index.ts';
+import { BiolithicWebModule } from '#app/library/web.ts';
 import { toSettings } from '#app/module-options.ts';
 import { findServiceAddress } from '#app/service-address.ts';
 import { findLockHolder } from '#event-log';
@@ -108,15 +109,15 @@ describe('a failed start closes the log', () => {
     await app.close();
   });
 
-  test('when the host has a route of ours, and says which', async () => {
-    @Controller('lots')
+  test.each(['lots/:id', 'sign-in'])('when the host has our route or page %s, and says which', async (path) => {
+    @Controller(path)
     class Lots {
       @Get()
       list() {}
     }
-    const { app } = await createHost(directory.path, { controllers: [Lots] });
-    await expect(app.init()).rejects.toThrow('GET /lots is declared twice');
-    await until(() => !isOpen());
+    const { app } = await createHost(directory.path, { imports: [BiolithicWebModule], controllers: [Lots] });
+    await expect(app.init()).rejects.toThrow(`Biolithic has GET /${path} too`);
+    expect(isOpen()).toBe(false);
     await app.close();
   });
 

@@ -75,7 +75,7 @@ function identityIfAuthor(
 
 @Injectable()
 export class AccessGuard implements CanActivate {
-  private readonly granted = new Map<unknown, Access | undefined>();
+  private readonly granted = new Map<object, Map<object, Access | undefined>>();
 
   constructor(
     private readonly tokens: TokenVerifier,
@@ -274,14 +274,15 @@ export class AccessGuard implements CanActivate {
     if (!this.limit.take(who)) throw edgeRejections.TooManyRequests();
   }
 
+  /** Cached by class too, because a host's controllers can inherit one handler and have different rules. */
   private accessOf(context: ExecutionContext): Access | undefined {
-    const handler = context.getHandler();
-    if (this.granted.has(handler)) return this.granted.get(handler);
-    const access = (Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, context.getClass())) as
-      | Access
-      | undefined;
-    this.granted.set(handler, access);
-    return access;
+    const controller = context.getClass();
+    return this.granted
+      .getOrInsertComputed(controller, () => new Map())
+      .getOrInsertComputed(
+        context.getHandler(),
+        (handler) => Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, controller),
+      );
   }
 }
 
