@@ -7,7 +7,7 @@ import {
   type NestModule,
   type Provider,
 } from '@nestjs/common';
-import { Metrics } from '#engine/http/opening';
+import { Metrics, provide } from '#engine/http/opening';
 import { createProjectionController } from '#engine/http/operations/projection.controller.ts';
 import { ownControllers } from '#http';
 import { ServiceModule } from '#service.module.ts';
@@ -32,6 +32,11 @@ export const BIOLITHIC_OPTIONS = 'BIOLITHIC_OPTIONS';
 
 const settingsFromOptions: Provider = { provide: Settings, inject: [BIOLITHIC_OPTIONS], useFactory: toSettings };
 
+/** `forRoot` and `forRootAsync` replace it. */
+const missingSettings = provide(Settings, [], () => {
+  throw new Error("Import BiolithicModule once, with its options: BiolithicModule.forRoot({ data: './data' })");
+});
+
 const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<BiolithicOptions>({
   optionsInjectionToken: BIOLITHIC_OPTIONS,
 })
@@ -46,6 +51,7 @@ const parts = [Metrics, ...storeProviders, ...runtimeProviders, ...httpProviders
 @Module({
   imports: [ServiceModule],
   providers: [
+    missingSettings,
     ...parts,
     Startup,
     AppServer,

@@ -1,5 +1,6 @@
 // The options of `BiolithicModule`. They are the command line's flags in camel case, and the same code checks them.
 import { createLogger } from '#engine/http/opening';
+import { findSimilarName } from '#kernel';
 import { ConfigError, readConfig } from './config.ts';
 import type { Settings } from './engine/settings.ts';
 import { OPTIONS, type Option } from './options.ts';
@@ -31,9 +32,15 @@ export const MODULE_OPTIONS: ReadonlyMap<string, Option<unknown>> = new Map(
     .filter(([name]) => !(name in LEFT_OUT)),
 );
 
+function describeUnknown(name: string): string {
+  const meant = findSimilarName(name, MODULE_OPTIONS.keys());
+  const advice = LEFT_OUT[name] ?? (meant && `did you mean ${meant}?`);
+  return `there is no option ${name}${advice ? `: ${advice}` : ''}`;
+}
+
 function toFlag(name: string, value: BiolithicOptions[string]): string[] {
   const option = MODULE_OPTIONS.get(name);
-  if (!option) throw new ConfigError([`there is no option ${name}${name in LEFT_OUT ? `: ${LEFT_OUT[name]}` : ''}`]);
+  if (!option) throw new ConfigError([describeUnknown(name)]);
   return value === undefined ? [] : [`--${option.flag}=${value}`];
 }
 

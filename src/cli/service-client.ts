@@ -120,7 +120,7 @@ export class ServiceClient {
     const reason = 'code' in cause ? String(cause.code) : cause.message;
     return new Failure(
       'ServiceNotReached',
-      `no service answers at ${this.url} (${reason}). Start one with: biolithic start, or say where it is with --url`,
+      `no service answers at ${this.url} (${reason}). Start one with: biolithic start, or start the application that imports it, or say where it is with --url`,
       EXIT.unreachable,
     );
   }

@@ -6,7 +6,7 @@ import { CommandHandler, QueryHandler, type ICommandHandler, type IQueryHandler 
 import type { InjectOptions } from 'fastify';
 import { callAs, listApiRoutes, Refused, toProblem } from '#engine/http/opening';
 import { edgeRejections, malformedField } from '#http';
-import { defined, type Rejection } from '#kernel';
+import { defined, isUuid, type Rejection } from '#kernel';
 import { AppServer } from '../engine/app-server.ts';
 import { isReadRoute } from './callable-routes.ts';
 import { Call, Read, type Sender, type Values } from './calls.ts';
@@ -26,6 +26,11 @@ function fillPath(path: string, values: Values): { url: string; rest: Values } {
     return encodeURIComponent(text);
   });
   return { url, rest };
+}
+
+/** This is a mistake in the host's code, and no refusal that it could pass on. */
+function assertIsPersonId(as: unknown, call: string): void {
+  if (!isUuid(as)) throw new TypeError(`${call} needs a person’s id in "as", not ${JSON.stringify(as)}`);
 }
 
 @Injectable()
@@ -53,13 +58,11 @@ export class RouteCaller {
 export class CallHandler implements ICommandHandler<Call> {
   constructor(private readonly routes: RouteCaller) {}
 
-  async execute({ route, values, sender, idempotencyKey }: Call): Promise<unknown> {
+  async execute({ route, values, sender, idempotencyKey, constructor }: Call): Promise<unknown> {
+    assertIsPersonId(sender?.as, constructor.name);
     const [method, path] = route.split(' ') as ['POST' | 'PUT' | 'PATCH' | 'DELETE', string];
     const { url, rest } = fillPath(path, values);
-    return this.routes.call(
-      { method, url, payload: rest, headers: { 'idempotency-key': idempotencyKey } },
-      sender ?? {},
-    );
+    return this.routes.call({ method, url, payload: rest, headers: { 'idempotency-key': idempotencyKey } }, sender);
   }
 }
 
@@ -75,6 +78,7 @@ export class ReadHandler implements IQueryHandler<Read> {
   async execute({ path, options: { as, onBehalfOf, ...values } }: Read): Promise<unknown> {
     this.paths ??= new Set(listApiRoutes(this.app).flatMap((route) => (isReadRoute(route) ? route.path : [])));
     if (!this.paths.has(path)) throw toRefused(edgeRejections.NoSuchRoute({ path }));
+    if (as !== undefined) assertIsPersonId(as, `Read ${path}`);
     const { url, rest } = fillPath(path, values);
     const query = Object.fromEntries(Object.entries(defined(rest)).map(([name, value]) => [name, toText(value)]));
     return this.routes.call({ url, query }, { as, onBehalfOf });

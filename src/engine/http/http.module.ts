@@ -3,6 +3,7 @@
 import { Global, Module, type NestModule, type OnModuleInit } from '@nestjs/common';
 import { APP_GUARD, HttpAdapterHost, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { CqrsModule } from '@nestjs/cqrs';
+import type { FastifyInstance } from 'fastify';
 import { BrowserSessions } from './auth/browser-sessions.ts';
 import { AccessGuard } from './auth/guard.ts';
 import { HourlyLimits } from './auth/hourly-limits.ts';
@@ -53,7 +54,8 @@ export class HttpModule implements NestModule, OnModuleInit {
   /** This is the only hook that runs after the server is created and before its routes are. */
   async configure(): Promise<void> {
     const { app, settings } = this;
-    const server = await requireFastify(this.host, settings.onFailedStart);
+    await requireFastify(this.host, settings.onFailedStart);
+    const server = this.host.httpAdapter.getInstance<FastifyInstance>();
     // Nest takes controllers before it has the options, which say whether the clock is simulated.
     if (!findOptional(app, ClockDial))
       for (const { controllers } of this.modules.values()) controllers.delete(ClockController);

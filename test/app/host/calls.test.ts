@@ -86,9 +86,17 @@ test('a controller that lets a refusal pass sends it with its status', async () 
   expect((await request(host.url).get('/stock').expect(401)).body.name).toBe('TokenRequired');
 });
 
-test.each([SYSTEM_ACTOR, OPERATOR, randomUUID(), ''])('nobody acts or reads as "%s"', async (as) => {
-  expect(await refusalOf(send(new RegisterParty(outsider('Nobody’s'), { as })))).toMatchObject({ name: 'NotLinked' });
-  expect(await refusalOf(read('/parties', { as }))).toMatchObject({ name: 'NotLinked' });
+test.each([SYSTEM_ACTOR, OPERATOR, 'Zara', ''])('nobody acts or reads as "%s"', async (as) => {
+  await expect(send(new RegisterParty(outsider('Nobody’s'), { as }))).rejects.toThrow(
+    'RegisterParty needs a person’s id',
+  );
+  await expect(read('/parties', { as })).rejects.toThrow('needs a person’s id');
+});
+
+test('a command needs a sender whom the community knows', async () => {
+  await expect(send(new RegisterParty(outsider('Nobody’s'), {}))).rejects.toThrow('in "as", not undefined');
+  const refusal = await refusalOf(send(new RegisterParty(outsider('A stranger’s'), { as: randomUUID() })));
+  expect(refusal.name).toBe('NotLinked');
 });
 
 test('nobody acts for a party that they do not represent', async () => {

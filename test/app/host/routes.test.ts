@@ -53,8 +53,8 @@ class Shop {
 
   @Get('till')
   @ForRoles('steward')
-  till(@Viewing() { person }: Viewer) {
-    return { person };
+  till(@Viewing() viewer: Viewer) {
+    return viewer;
   }
 
   @Get('window')
@@ -152,7 +152,10 @@ describe('a plain host with the web app', () => {
 
   test('a route that asks for a role is checked against the log', async () => {
     const mara = await town.member('Mara');
-    await http().get('/till').set(signed(town.zara)).expect(200, { person: town.zara.id });
+    await http()
+      .get('/till')
+      .set(signed(town.zara))
+      .expect(200, { person: town.zara.id, member: true, roles: ['member', 'steward'], parties: [] });
     await http().get('/till?key=its-own').set(signed(town.zara)).expect(200);
     expect((await http().get('/till').set(signed(mara)).expect(403)).body.name).toBe('RoleRequired');
     await http().get('/window').set(signed(mara)).expect(200);
@@ -238,6 +241,7 @@ describe('a host with a prefix, versions, compression, and a global guard, inter
 
   test('applies them to its own routes', async () => {
     await request(host.url).get('/api/v1').expect(418);
+    await request(host.url).post('/api/v1/orders').type('json').send('{').expect(418);
     await request(host.url).get('/api/v1').set('Shop-Key', 'yes').expect(200, { data: 'Hello World!' });
   });
 

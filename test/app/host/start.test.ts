@@ -45,8 +45,12 @@ describe('the options', () => {
     await real.close();
   });
 
+  test('cannot be left out', async () => {
+    await expect(Test.createTestingModule({ imports: [BiolithicModule] }).compile()).rejects.toThrow('forRoot');
+  });
+
   test.each([
-    [{ dta: './data' }, 'BiolithicModule: there is no option dta'],
+    [{ publicURL: '' }, 'BiolithicModule: there is no option publicURL: did you mean publicUrl?'],
     [{ port: 80 }, 'BiolithicModule: there is no option port: give that to app.listen'],
     [{ keepBackups: -1 }, /^BiolithicModule: keepBackups: must be .*, not "-1"$/],
     [{ eventLog: 'esdb://localhost:2113' }, /share secrets and evidence between them and say shared$/],

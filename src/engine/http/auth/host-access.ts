@@ -1,10 +1,18 @@
 // Access rules for a host's own routes. Only a route that has one is checked.
-import { applyDecorators, Injectable, UseGuards, type CanActivate, type ExecutionContext } from '@nestjs/common';
+import {
+  applyDecorators,
+  createParamDecorator,
+  Injectable,
+  UseGuards,
+  type CanActivate,
+  type ExecutionContext,
+} from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { RouteSettings } from '../hooks.ts';
 import { rejectionOf, setRefusalHeaders, toProblem } from '../problems/problem.ts';
 import { Refused } from '../problems/refused.ts';
 import * as access from './access.ts';
+import { CALLER } from './caller.ts';
 import { AccessGuard } from './guard.ts';
 
 @Injectable()
@@ -35,3 +43,12 @@ export const ForRoles = (...roles: readonly string[]) =>
   applyDecorators(access.ForRoles(...roles), UseGuards(HostRouteGuard));
 
 export const ForLinkedPersons = () => applyDecorators(access.ForLinkedPersons(), UseGuards(HostRouteGuard));
+
+/** Gives only the promised part of the viewer. */
+export const Viewing = createParamDecorator((_: unknown, context: ExecutionContext) => {
+  const caller = context.switchToHttp().getRequest<FastifyRequest>()[CALLER];
+  const route = `${context.getClass().name}.${context.getHandler().name}`;
+  if (!caller) throw new Error(`@Viewing() needs @ForRoles or @ForLinkedPersons on ${route}`);
+  const { person, member, roles, parties } = caller.viewer;
+  return { person, member, roles, parties };
+});

@@ -7,7 +7,7 @@ export { findOptional, RouteSettings } from '../hooks.ts';
 export { requireFastify } from '../require-fastify.ts';
 export { provide } from '../provide.ts';
 export { callAs } from '../auth/in-process.ts';
-export { ForLinkedPersons, ForRoles } from '../auth/host-access.ts';
+export { ForLinkedPersons, ForRoles, Viewing } from '../auth/host-access.ts';
 export { Refused } from '../problems/refused.ts';
 export { toProblem } from '../problems/problem.ts';
 export { Feed } from '../feed/feed.ts';
