@@ -1,21 +1,13 @@
 // What is only for programs, and so needs no label and no translation: a command that has a route but no form, and the
 // events and rejections that nothing else causes.
-import type { Type } from '@nestjs/common';
-import { MetadataScanner } from '@nestjs/core';
-import { bindingsOf, routeMetadata } from '#http';
+import { listServiceRoutes } from '#app/engine/api-sources.ts';
+import { bindingsOf } from '#http';
 import { ServiceModule } from '#service.module.ts';
 import { createWriterFinder } from './event-writers.ts';
 import { hasForm } from './forms.ts';
 import { readSources, SERVICE } from './syntax.ts';
 
-const listed = (module: Type, list: 'imports' | 'controllers'): Type[] => Reflect.getMetadata(list, module) ?? [];
-
-const routes = listed(ServiceModule, 'imports')
-  .flatMap((area) => listed(area, 'imports'))
-  .flatMap((feature) => listed(feature, 'controllers'))
-  .flatMap(({ prototype }) =>
-    new MetadataScanner().getAllMethodNames(prototype).map((name) => routeMetadata(prototype[name])),
-  );
+const routes = listServiceRoutes().map(({ metadata }) => metadata);
 
 const commands = new Set(bindingsOf(ServiceModule).flatMap((binding) => binding.commands.map(({ name }) => name)));
 
