@@ -47,10 +47,12 @@ describe('the document', () => {
       'get /notes/forgotten/route',
       'get /notes/{note}',
       'get /openapi.json',
+      'get /views',
       'post /notes',
       'post /notes/clear',
       'post /notes/pictures',
       'post /notes/{note}/hide',
+      'post /views/rebuild',
     ]);
   });
 
