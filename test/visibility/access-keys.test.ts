@@ -210,8 +210,8 @@ test('it learns who holds the stock and who was refused, but of no person and no
   const key = { id: '', token: custodyKey };
   const holdings = await reads(key, '/holdings');
   expect(holdings['rows']).toEqual([
-    expect.objectContaining({ amount: '100', owner: community, custodian: community }),
-    expect.objectContaining({ amount: '100', owner: null, custodian: null, names: {} }),
+    expect.objectContaining({ quantity: { amount: '100', unit: 'KGM' }, owner: community, custodian: community }),
+    expect.objectContaining({ quantity: { amount: '100', unit: 'KGM' }, owner: null, custodian: null, names: {} }),
   ]);
   expect(await reads(mira, '/holdings')).toEqual(holdings);
   expect(await reads(key, '/siphon-attempts')).toMatchObject({ rows: [{ party: meridian, actor: null }] });

@@ -13,6 +13,7 @@ import {
   objectOf,
   orNull,
   Paging,
+  quantity,
   Reading,
   Rejects,
   text,
@@ -21,7 +22,7 @@ import {
   Views,
   withProperties,
 } from '#http';
-import { UNITS, withMembersSight, type Viewer } from '#kernel';
+import { inBaseUnit, quantityOf, withMembersSight, type Viewer } from '#kernel';
 import { mapPage } from '#runtime';
 import { DocsFrom } from '#validation';
 import { listOurLots } from '../material-custody/lots.queries.ts';
@@ -36,19 +37,23 @@ class HoldingListing extends IntersectionType(PickType(LotQuery, ['material'] as
 const NAMED = ['owner', 'custodian'] as const;
 
 /** Only the community and registered parties have a row in `holder`. Any other id is a person's. */
-function toHolding(
-  { holder }: CustodyTables,
-  { key: lot, material, amount, unit, owner, custodian, heldFrom }: LotRow,
-) {
+function toHolding({ holder }: CustodyTables, row: LotRow) {
+  const { key: lot, material, owner, custodian, heldFrom } = row;
   const unlessPerson = (id: string) => (holder.get(id) ? id : null);
-  return { lot, material, amount, unit, owner: unlessPerson(owner), custodian: unlessPerson(custodian), heldFrom };
+  return {
+    lot,
+    material,
+    quantity: inBaseUnit(quantityOf(row)),
+    owner: unlessPerson(owner),
+    custodian: unlessPerson(custodian),
+    heldFrom,
+  };
 }
 
 const HOLDING = objectOf<ReturnType<typeof toHolding>>({
   lot: uuid(),
   material: text(),
-  amount: text(),
-  unit: { enum: UNITS },
+  quantity: quantity('How much the lot contains, in kilograms, litres or pieces.'),
   owner: orNull(uuid(), 'Id of the community or facility that owns the lot. Null if a person does.'),
   custodian: orNull(uuid(), 'Id of the community or party that holds the lot. Null if a person does.'),
   heldFrom: instant(LOT_COLUMNS.heldFrom),

@@ -146,7 +146,8 @@ test('the holdings add up to the balances, the dashboard’s stock and the lots 
       ]),
     );
   const balances = await readBalances();
-  expect(sum(await rowsOf('/holdings?limit=500'))).toEqual(balances);
+  const holdings = await rowsOf<Pick<Balance, 'material' | 'quantity'>>('/holdings?limit=500');
+  expect(sum(holdings.map(({ material, quantity }) => ({ material, ...quantity })))).toEqual(balances);
   expect(sum(await rowsOf('/lots?ours=true&limit=500'))).toEqual(balances);
   expect(sum(chains.map(({ lot }) => lot).filter(({ owner }) => owner !== town.dealer))).toEqual(balances);
   const dashboard = await town.reads<{ custody: { materials: Record<string, string>[] } }>(town.mara, '/dashboard');

@@ -144,12 +144,12 @@ export class Columns {
 
   /**
    * Columns for the row's own `amount` and `unit`. Masses go in a `Kilograms` column, whichever unit they were entered
-   * in.
+   * in. With a `property`, the quantity is read from there.
    */
-  amount(): Column[] {
+  amount(property?: string): Column[] {
     const { units } = this.words.spreadsheets;
     return this.columnsByUnit(
-      (row) => row,
+      (row) => (property === undefined ? row : row[property]),
       (unit) => units[unit],
     );
   }

@@ -364,10 +364,11 @@ export const CUSTODY_LISTS: ListSheets = {
   },
   '/holdings': {
     title: 'lots',
+    amountIn: 'quantity',
     columns: (make) => [
       make.lot(),
       make.material(),
-      ...make.amount().map(summed),
+      ...make.amount('quantity').map(summed),
       make.name('owner'),
       make.name('custodian'),
       make.date('heldFrom'),

@@ -13,6 +13,8 @@ export interface ListSheet {
   readonly leading?: (make: Columns) => readonly Column[];
   /** Extra columns for values that are nested inside the rows. In a CSV file they come last. */
   readonly nested?: (make: Columns) => readonly Column[];
+  /** The property with the row's own quantity. In a CSV file it gets the headings of an amount. */
+  readonly amountIn?: string;
   /** The workbook's rows, if the page has another order than the API. */
   readonly order?: (make: Columns, pages: WholeList['pages']) => Table['rows'] | Promise<Table['rows']>;
   /** What else the workbook's first sheet does differently. */
@@ -51,14 +53,14 @@ export function blankValueFor({ type, properties, anyOf, oneOf, $ref }: JsonSche
 const listPropertyNames = (rows: readonly Row[]): string[] => [...new Set(rows.flatMap((row) => Object.keys(row)))];
 
 /** Columns for every quantity in the rows, in base units, followed by the list's own nested columns. */
-export function quantityAndNestedColumns(make: Columns, { nested, isOwn }: ListSheet): Column[] {
+export function quantityAndNestedColumns(make: Columns, { nested, isOwn, amountIn }: ListSheet): Column[] {
   if (isOwn) return [];
   const properties = listPropertyNames(make.samples);
   return [
     ...(properties.includes('amount') && properties.includes('unit') ? make.amount() : []),
     ...properties
       .filter((name) => make.samples.some((row) => isQuantity(row[name])))
-      .flatMap((name) => make.quantity(name)),
+      .flatMap((name) => (name === amountIn ? make.amount(name) : make.quantity(name))),
     ...(nested?.(make) ?? []),
   ];
 }
