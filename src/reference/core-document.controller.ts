@@ -1,4 +1,4 @@
-// The small OpenAPI document, with what councils, dashboards and disputes need.
+// The small OpenAPI document, with what councils, keepers, dashboards and disputes need.
 import { Controller, Get, Header } from '@nestjs/common';
 import { Answers, ApiDocument, Describes, OPENAPI_DOCUMENT, Public } from '#http';
 
@@ -11,6 +11,10 @@ const CORE = {
     ['ProposalController.draft', 'ProposalController.submit', 'ProposalController.admit', 'ProposalController.freeze'],
     ['ProposalController.list', 'ProposalController.one', 'BallotController.cast', 'ClockController.move'],
     ['MaterialController.register', 'RequestController.ask', 'SabotageController.report', 'SabotageController.list'],
+    // Keepers
+    ['PartyController.register', 'PartyController.invite', 'PlaceController.register', 'IntakeController.takeIn'],
+    ['TradeController.sell', 'LotController.offer', 'LotController.accept'],
+    ['BreachController.report', 'BreachController.confirm'],
     // Dashboards
     ['AccessKeysController.create', 'ProtocolController.list', 'LotController.list', 'EventsController.follow'],
     ['BalanceController.all', 'HoldingController.list', 'RefusedRequestController.siphonAttempts'],
@@ -35,7 +39,7 @@ export class CoreDocumentController {
   @Public()
   @Describes(
     'Get the OpenAPI document of the core',
-    'It has what councils, dashboards and disputes need, from founding on.',
+    'It has what councils, keepers, dashboards and disputes need, from founding on.',
   )
   @Answers('OpenApiDocument', OPENAPI_DOCUMENT)
   @Header('content-type', 'application/json; charset=utf-8')

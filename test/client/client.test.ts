@@ -30,13 +30,20 @@ afterAll(async () => {
   await service?.close();
 });
 
-test('the core has 39 operations and 16 events, each as the whole document has it', () => {
+const countOperations = ({ paths }: { paths: Record<string, object> }): number =>
+  Object.values(paths).flatMap((methods) => Object.keys(methods)).length;
+
+test('the core stays small: it has at most 50 operations', () => {
+  expect(countOperations(JSON.parse(documents.core))).toBeLessThanOrEqual(50);
+});
+
+test('the core has 48 operations and 16 events, each as the whole document has it', () => {
   const [core, whole] = [JSON.parse(documents.core), JSON.parse(documents.whole)];
   const { FeedEvent, EventType, ...schemas } = core.components.schemas;
-  expect(Object.values(core.paths).flatMap((methods) => Object.keys(methods as object))).toHaveLength(39);
+  expect(countOperations(core)).toBe(48);
   expect([FeedEvent.oneOf.length, EventType.oneOf.length]).toEqual([16, 16]);
   expect(whole).toMatchObject({ paths: core.paths, components: { ...core.components, schemas } });
-  expect(documents.core.length).toBeLessThan(documents.whole.length / 5);
+  expect(documents.core.length).toBeLessThan(documents.whole.length / 4);
 });
 
 test.each(['core', 'whole'] as const)(
@@ -121,16 +128,20 @@ test('the tour votes a protocol in, has a siphon attempt refused, and charts a y
   expect(await ended).toEqual([0, null]);
 });
 
-test('a client of the core founds a community, holds a vote, and reads stock, holdings and a chain of custody', async () => {
+test('a client of the core takes in a load, sells it, has a siphon attempt refused, and reads the chain of custody', async () => {
   const empty = await startTestService({ argv: ['--clock', 'simulated'] });
   try {
     const env = { URL: empty.url, TOKEN: await empty.founderToken(), OPERATOR: await empty.operatorToken() };
     const { stdout } = await promisify(execFile)(process.execPath, [pathOf('./custody.ts')], { env });
     expect(stdout.trimEnd().split('\n')).toEqual([
+      'Refused by: not-meridian',
       'In stock: 300',
-      'Rivermouth holds 300',
+      'A member holds 300',
+      'Siphon attempt by Meridian',
       'Rivermouth taken-in',
       'Dealer handed-over allowed No lead for Meridian',
+      'Rivermouth taken-in',
+      'Meridian handed-over breach No lead for Meridian',
     ]);
   } finally {
     await empty.close();

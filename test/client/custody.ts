@@ -17,7 +17,7 @@ async function ok<T>(request: Promise<{ data?: T; error?: unknown }>): Promise<T
   return data;
 }
 
-function join(name: string, { invitation, code }: components['schemas']['FounderInvitation']) {
+function join(name: string, { invitation, code }: { invitation: string; code: string }) {
   const params = { header: newKey(), path: { invitation } };
   return ok(connect().POST('/invitations/{invitation}/acceptance', { params, body: { code, name } }));
 }
@@ -39,7 +39,7 @@ const founded = await ok(
 );
 const zara = connect(founded.token);
 const founders = [zara];
-for (const invitation of founded.invitations) founders.push(connect((await join('Founder', invitation)).token));
+for (const invited of founded.invitations) founders.push(connect((await join('Founder', invited)).token));
 for (const founder of founders) await ok(founder.POST('/charter/acceptance', { params: { header: newKey() } }));
 const { token, person } = await join('Kaito', await ok(zara.POST('/invitations', { params: { header: newKey() } })));
 const admission = { params: { header: newKey(), path: { person } } };
@@ -52,15 +52,10 @@ await ok(
   kaito.POST('/materials', { params: { header: newKey() }, body: { material, name: 'Lead', productClass: 'metal' } }),
 );
 
-/** A keeper's work is not in the core. This does it without the client, and returns the id of what it created. */
-async function keep(path: string, body: object, as = token): Promise<string> {
-  const headers = { ...newKey(), Authorization: `Bearer ${as}`, 'Content-Type': 'application/json' };
-  const response = await fetch(baseUrl + path, { method: 'POST', headers, body: JSON.stringify(body) });
-  if (!response.ok) throw new Error(await response.text());
-  return (await response.json()).id;
-}
-const dealer = await keep('/parties', { kind: 'external', name: 'Dealer' }, founded.token);
-const meridian = await keep('/parties', { kind: 'external', name: 'Meridian' }, founded.token);
+const register = (name: string) =>
+  ok(zara.POST('/parties', { params: { header: newKey() }, body: { kind: 'external', name } }));
+const dealer = (await register('Dealer')).id;
+const { id: meridian, time } = await register('Meridian');
 
 // They vote that Meridian gets no lead.
 const proposal = await ok(
@@ -88,12 +83,54 @@ const vote = await ok(zara.GET('/proposals/{proposal}', { params: { path, query:
 await ok(connect(OPERATOR).POST('/clock', { body: { to: vote.closesAt ?? '' } }));
 
 // Kaito takes in two loads, and sells one.
-const load = { material, method: 'weighed', location: 'Yard', provenance: 'Old roofs', model: 'segregated' };
-const takeIn = (amount: string) =>
-  keep('/lots', { ...load, owner: founded.id, custodian: founded.id, quantity: { amount, unit: 'KGM' } });
-await takeIn('300');
-const lot = await takeIn('100');
-await keep('/sales', { to: dealer, lines: [{ lot }] });
+const community = founded.id;
+const yard = await ok(
+  kaito.POST('/places', { params: { header: newKey() }, body: { name: 'Yard', party: community } }),
+);
+const load = { material, owner: community, custodian: community, place: yard.id, provenance: 'Old roofs' };
+const takeIn = (quantity: components['schemas']['StatedQuantity']) =>
+  ok(kaito.POST('/intakes', { params: { header: newKey() }, body: { ...load, quantity } }));
+const kept = (await takeIn({ amount: '0.3', unit: 'TNE' })).id;
+const lot = (await takeIn({ amount: '100', unit: 'KGM' })).id;
+await ok(kaito.POST('/sales', { params: { header: newKey() }, body: { to: dealer, lines: [{ lot }] } }));
+
+// Meridian's agent asks for the other load. That is a siphon attempt.
+const invitation = await ok(
+  zara.POST('/parties/{party}/invitations', {
+    params: { header: newKey(), path: { party: meridian } },
+    body: { scope: ['requests'], until: new Date(Date.parse(time) + 30 * 86_400_000).toISOString() },
+  }),
+);
+const agent = connect((await join('Lucan', invitation)).token);
+const { error } = await agent.POST('/requests', {
+  params: { header: { ...newKey(), 'Biolithic-On-Behalf-Of': meridian } },
+  body: { party: meridian, lot: kept, purpose: 'Resale' },
+});
+if (error?.name === 'DeniedByProtocol') console.log('Refused by:', error.details.clauses[0]?.protocol);
+
+// A third load leaves for Meridian all the same. Kaito reports it, and Zara confirms.
+const gone = await takeIn({ amount: '20', unit: 'KGM' });
+const breach = await ok(
+  kaito.POST('/breaches', {
+    params: { header: newKey() },
+    body: { to: meridian, lines: [{ lot: gone.id }], occurredAt: gone.time },
+  }),
+);
+await ok(zara.POST('/breaches/{breach}/confirmation', { params: { header: newKey(), path: { breach: breach.id } } }));
+
+// Kaito hands the load that is left to Zara, for safekeeping.
+const offer = await ok(
+  kaito.POST('/lots/{lot}/offers', {
+    params: { header: newKey(), path: { lot: kept } },
+    body: { to: founded.person, passes: 'custody' },
+  }),
+);
+await ok(
+  zara.POST('/lots/{lot}/offers/{transfer}/acceptance', {
+    params: { header: newKey(), path: { lot: kept, transfer: offer.id } },
+    body: {},
+  }),
+);
 
 // A dashboard reads what we have, and who holds it.
 const key = await ok(
@@ -106,10 +143,14 @@ const dashboard = connect(key.secret);
 const query = { waitFor: key.position };
 for (const { quantity } of (await ok(dashboard.GET('/balances', { params: { query } }))).rows)
   console.log('In stock:', quantity.amount);
-for (const { names, amount } of (await ok(dashboard.GET('/holdings', { params: { query } }))).rows)
-  console.log(names.custodian, 'holds', amount);
+for (const { names, quantity } of (await ok(dashboard.GET('/holdings', { params: { query } }))).rows)
+  console.log(names.custodian ?? 'A member', 'holds', quantity.amount);
+for (const { names } of (await ok(dashboard.GET('/siphon-attempts', { params: { query } }))).rows)
+  console.log('Siphon attempt by', names.party);
 
-// A member asks who held the other load, and under which rule.
-const chain = await ok(zara.GET('/lots/{lot}/custody', { params: { path: { lot }, query } }));
-for (const { names, how, handover } of chain.rows)
-  console.log(names.custodian, how, ...(handover ? [handover.finding, handover.inForce[0]?.title] : []));
+// A member asks who held the loads that left, and under which rule.
+for (const left of [lot, gone.id]) {
+  const chain = await ok(zara.GET('/lots/{lot}/custody', { params: { path: { lot: left }, query } }));
+  for (const { names, how, handover } of chain.rows)
+    console.log(names.custodian, how, ...(handover ? [handover.finding, handover.inForce[0]?.title] : []));
+}

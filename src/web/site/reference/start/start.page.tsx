@@ -121,8 +121,8 @@ const TypedClient = () => (
     <p>Stay in the same shell, so that your program gets the tokens. The generator needs version 5 of TypeScript.</p>
     <pre>{GENERATE}</pre>
     <p>
-      <a href="/openapi-core.json">That file</a> has the routes to found a community, vote, read stock and custody, and
-      dispute. For any other, use{' '}
+      <a href="/openapi-core.json">That file</a> has the routes to found a community, vote, take in and sell loads, read
+      stock and custody, and dispute. For any other, use{' '}
       <a href="/openapi.json">
         <code>/openapi.json</code>
       </a>
