@@ -13,6 +13,7 @@ import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
 import { installBodyParsers } from './requests/body.ts';
 import { holdRequests, refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
 import { installFormParsers } from './requests/form-body.ts';
+import { lowerIdsOfRequests } from './requests/id-case.ts';
 import { lineUpPages } from './requests/page-line.ts';
 import { warnOfUntrustedProxy } from './requests/proxy-warning.ts';
 import { setTimeline, type Timeline } from './requests/reading.ts';
@@ -71,6 +72,7 @@ export async function installHooks(
   server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);
   installFormParsers(server);
+  lowerIdsOfRequests(server);
   installResponseHook(server, pages, (route) => rowSchemaOf(app, route), app.get(Downloads, { strict: false }));
   announceStaleness(server, settings.staleness);
   logRequests(server, logger);

@@ -10,6 +10,7 @@ import { ForAccessKeys } from '../auth/access-keys.ts';
 import { ForLinkedPersons } from '../auth/access.ts';
 import { Viewing } from '../auth/caller.ts';
 import { Answers, Describes, Rejects, rowOf } from '../openapi/describe.ts';
+import { KeepsQueryAsWritten, lowerIds } from '../requests/id-case.ts';
 import { Listing, Paging, Reading } from '../requests/reading.ts';
 import { notFound, timeDependentAnswer } from '../responses/answer.ts';
 
@@ -34,6 +35,17 @@ const FILTER_RULES: Readonly<Record<string, () => PropertyDecorator[]>> = {
   boolean: () => [Transform(({ value }) => BOOLEANS.get(value) ?? value), IsBoolean()],
 };
 
+type Where = Readonly<Record<string, string | number | boolean>>;
+
+/** A column may hold ids or free text. What looks like an id in capitals is free text if a row has it that way. */
+function lowerIdsUnlessStored(where: Where, hasRow: (where: Where) => boolean): Where {
+  const filters = Object.entries(where).map(([column, value]) => {
+    const lowered = typeof value === 'string' ? lowerIds(value) : value;
+    return [column, lowered === value || hasRow({ [column]: value }) ? value : lowered];
+  });
+  return Object.fromEntries(filters);
+}
+
 export function createProjectionController(file: OwnFile): Class {
   const { name, query } = file;
   const view = toOwnView(file);
@@ -53,6 +65,7 @@ export function createProjectionController(file: OwnFile): Class {
     constructor(private readonly projections: OwnProjections) {}
 
     @Get(PROJECTIONS_PATH + name)
+    @KeepsQueryAsWritten()
     @ForLinkedPersons()
     @applyDecorators(...(query.readKeys ? [ForAccessKeys('read'), Rejects('RowsHoldIds')] : []))
     @Describes(`List the rows of the projection ${name}`, description)
@@ -67,7 +80,8 @@ export function createProjectionController(file: OwnFile): Class {
         if (views.status()[0]?.state === 'failed') throw projectionRejections.RowsNotUpdated();
       });
       const rows = tables[query.table] ?? notFound('table', query.table);
-      const page = rows.find({ where: defined(where), ...defined({ after, limit }) });
+      const hasRow = (one: Where): boolean => rows.find({ where: one, limit: 1 }).rows.length > 0;
+      const page = rows.find({ where: lowerIdsUnlessStored(defined(where), hasRow), ...defined({ after, limit }) });
       if (isKey && ANY_ID.test(JSON.stringify([where, page]))) throw projectionRejections.RowsHoldIds();
       // An edit changes the rows without a new event, so a position cannot tell that they are the same.
       return timeDependentAnswer(position, page);

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isForbiddenName, takesFile } from './body.ts';
 import { ANY_FORM } from './file-content.ts';
+import { lowerIds } from './id-case.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { AUTHOR_HEADER } from '../auth/shared-phone.ts';
 
@@ -126,7 +127,9 @@ export const pinFieldOf = (request: FastifyRequest, name: (typeof PIN_FIELDS)[nu
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
 export function applyFormToRequest(request: FastifyRequest, sent: readonly (readonly [string, string])[]): Fields {
   request[PINS] ??= new Map(sent.filter(isPinField));
-  const entries = applyAnswers(sent.filter((field) => !isPinField(field)));
+  const answered = applyAnswers(sent.filter((field) => !isPinField(field)));
+  // A field's name can hold an id, as in `present.<id>`. The values are lowered when their command is validated.
+  const entries = answered.map(([name, text]): readonly [string, string] => [lowerIds(name), text]);
   // An empty field is left, so that a form that is kept knows to ask for the new PIN again.
   if (request[PINS].has('new-pin')) entries.push(['new-pin', '']);
   request[TYPED] = entries;

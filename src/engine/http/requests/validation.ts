@@ -1,10 +1,11 @@
 // Validates requests with class-validator through Nest's pipe. All problems are listed in one MalformedRequest
 // rejection.
 import { ValidationPipe } from '@nestjs/common';
-import { getMetadataStorage, useContainer, type ValidationError } from 'class-validator';
+import { getMetadataStorage, useContainer, type ValidationError, type ValidatorOptions } from 'class-validator';
 import type { Rejection } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
 import { CONSTRAINT, findConstraint, type Constraint } from './constraints.ts';
+import { lowerDeclaredIds, lowerRefusedIds } from './id-case.ts';
 
 export interface PropertyProblem {
   /** Path of the property: `quantity.amount`; '' for the whole body. */
@@ -78,9 +79,17 @@ useContainer({
   },
 });
 
+class IdLoweringPipe extends ValidationPipe {
+  protected override async validate(instance: object, options?: ValidatorOptions): Promise<ValidationError[]> {
+    lowerDeclaredIds(instance);
+    const errors = await super.validate(instance, options);
+    return lowerRefusedIds(errors) ? super.validate(instance, options) : errors;
+  }
+}
+
 /** Creates a pipe that validates its input as an instance of the class. */
 export const createValidationPipe = (expectedType: new () => object): ValidationPipe =>
-  new ValidationPipe({
+  new IdLoweringPipe({
     expectedType,
     validateCustomDecorators: true,
     transform: true,
