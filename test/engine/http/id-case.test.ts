@@ -1,6 +1,9 @@
 // An id in capitals is the same id, wherever a request has it. Free text and secrets keep their case.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import Fastify from 'fastify';
+import { FORM, installFormParsers } from '#engine/http/requests/form-body.ts';
+import { lowerIdsOfRequests } from '#engine/http/requests/id-case.ts';
 import { routesOf, type ApiDescription } from '../../support/openapi.ts';
 import { writeProjections } from '../../support/own-projection.ts';
 import { browserOf } from '../../support/plain-browser.ts';
@@ -37,7 +40,10 @@ function newLoad(more: object = {}) {
 }
 
 beforeAll(async () => {
-  town = await openTownWithYard({ argv: writeProjections(files.path, { 'tickets.js': TICKETS }) });
+  town = await openTownWithYard({
+    rules: { delegation: { allowed: true, topics: [] } },
+    argv: writeProjections(files.path, { 'tickets.js': TICKETS }),
+  });
   glass = await town.material('Glass');
   lot = await town.makes(town.kim, 'POST /intakes', newLoad({ ticket: TICKET, provenance: TICKET }));
   proposal = await town.proposal('home', [
@@ -139,6 +145,33 @@ test('free text that is a UUID keeps its case, in a body and in a search', async
   expect(await town.reads(town.kim, `/lots/${taken}`)).toMatchObject({ owner: town.community, provenance: TICKET });
   const browser = await browserOf(town.service, town.kim.id);
   expect((await browser.open(`/search?q=${TICKET}`)).html).toContain(`value="${TICKET}"`);
+});
+
+test('a route gets secrets as they were sent, and ids in lower case, also in the names of a form’s fields', async () => {
+  const server = Fastify();
+  installFormParsers(server);
+  lowerIdsOfRequests(server);
+  server.post('/:lot/:secret', { config: { [FORM]: 'fields' } }, ({ params, query, body, headers }) => ({
+    ...params,
+    ...query,
+    body,
+    party: headers['biolithic-on-behalf-of'],
+  }));
+  const response = await server.inject({
+    method: 'POST',
+    url: `/${TICKET}/${TICKET}.aB?key=${TICKET}&lots=${TICKET}&lots=${TICKET}`,
+    headers: { 'content-type': 'application/x-www-form-urlencoded' },
+    payload: `notes.${TICKET}=${TICKET}&on-behalf-of=${TICKET}`,
+  });
+  const id = TICKET.toLowerCase();
+  expect(response.json()).toEqual({
+    lot: id,
+    secret: `${TICKET}.aB`,
+    key: TICKET,
+    lots: [id, id],
+    body: { notes: { [id]: TICKET } },
+    party: id,
+  });
 });
 
 test('an Idempotency-Key in another case is another key', async () => {
