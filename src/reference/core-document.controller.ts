@@ -15,10 +15,12 @@ const CORE = {
     ['PartyController.register', 'PartyController.invite', 'PlaceController.register', 'IntakeController.takeIn'],
     ['TradeController.sell', 'LotController.offer', 'LotController.accept'],
     ['BreachController.report', 'BreachController.confirm'],
+    // Sensors
+    ['DevicesController.raise'],
     // Dashboards
     ['AccessKeysController.create', 'ProtocolController.list', 'LotController.list', 'EventsController.follow'],
     ['BalanceController.all', 'HoldingController.list', 'RefusedRequestController.siphonAttempts'],
-    ['DashboardsController.dashboard', 'DashboardsController.series'],
+    ['DashboardsController.dashboard', 'DashboardsController.series', 'IncidentsController.list'],
     // Disputes
     ['LotController.one', 'CustodyChainController.read', 'CasesController.open', 'CasesController.one'],
     ['DisputeController.open', 'DisputeController.list', 'CheckingController.recount'],

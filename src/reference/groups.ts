@@ -219,6 +219,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'IncidentsController.list',
         'IncidentsController.one',
         'IncidentsController',
+        'DevicesController',
         'ResponseController',
         'HoldsController',
       ],

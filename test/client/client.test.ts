@@ -37,10 +37,10 @@ test('the core stays small: it has at most 50 operations', () => {
   expect(countOperations(JSON.parse(documents.core))).toBeLessThanOrEqual(50);
 });
 
-test('the core has 48 operations and 16 events, each as the whole document has it', () => {
+test('the core has 50 operations and 16 events, each as the whole document has it', () => {
   const [core, whole] = [JSON.parse(documents.core), JSON.parse(documents.whole)];
   const { FeedEvent, EventType, ...schemas } = core.components.schemas;
-  expect(countOperations(core)).toBe(48);
+  expect(countOperations(core)).toBe(50);
   expect([FeedEvent.oneOf.length, EventType.oneOf.length]).toEqual([16, 16]);
   expect(whole).toMatchObject({ paths: core.paths, components: { ...core.components, schemas } });
   expect(documents.core.length).toBeLessThan(documents.whole.length / 4);

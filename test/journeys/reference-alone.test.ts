@@ -49,7 +49,7 @@ test('the whole document lists every type of event', async () => {
 });
 
 test('the core lacks only the download of a case file', async () => {
-  expect(routesOf(await get('/openapi-core.json'))).toHaveLength(47);
+  expect(routesOf(await get('/openapi-core.json'))).toHaveLength(49);
 });
 
 describe('a refusal’s hint', () => {

@@ -1,4 +1,4 @@
-// Tries a screen link and a read key on every route of the router, pages and forms included.
+// Tries a screen link, a read key and a device's key on every route of the router, pages and forms included.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { strFromU8, unzipSync } from 'fflate';
@@ -23,6 +23,7 @@ let routes: readonly ApiRoute[];
 let screen: string;
 let read: string;
 let custodyKey: string;
+let defenceKey: string;
 let place: string;
 let logged = '';
 
@@ -67,6 +68,7 @@ beforeAll(async () => {
     (await town.does(town.zara, 'POST /access-keys', { kind, name: 'Library', ...more })).body['secret'] as string;
   [screen, read] = [await create('screen'), await create('read')];
   custodyKey = await create('read', { readsCustody: true });
+  defenceKey = await create('read', { readsDefence: true });
   routes = listRoutes(town.service.service.edge.app);
 });
 afterAll(() => town.close());
@@ -219,6 +221,44 @@ test('it learns who holds the stock and who was refused, but of no person and no
   for (const path of ['/holdings', '/siphon-attempts'])
     expect([path, privateWordsIn(await readInEveryFormat(path, '', custodyKey))]).toEqual([path, []]);
   await town.refuses('MembersOnly', merle, 'GET /holdings');
+});
+
+test('a key that reads defence opens two more lists than a read key, and nothing else', async () => {
+  const plain = await routesOpenedBy(read, '', bearing(read));
+  const opened = await routesOpenedBy(defenceKey, '', bearing(defenceKey));
+  expect(opened).toEqual([...plain, 'get /incidents', 'get /sabotage'].toSorted());
+  const screenLink = { kind: 'screen', name: 'Hall', readsDefence: true };
+  await town.refuses('OnlyReadKeysReadDefence', town.zara, 'POST /access-keys', screenLink);
+});
+
+test('it learns kinds, states and times, but of no person, place or statement, in any format', async () => {
+  const { mira, works, reads } = town;
+  const key = { id: '', token: defenceKey };
+  const time = expect.stringMatching(/^\d{4}-/);
+  const incident = { kind: 'sabotage', state: 'open', openedAt: time };
+  expect(await reads(key, '/incidents?state=open')).toMatchObject({ rows: [incident, incident] });
+  const { rows } = (await reads(mira, '/sabotage')) as { rows: { key: string; state: string; reportedAt: string }[] };
+  expect(rows).toHaveLength(2);
+  expect(await reads(key, '/sabotage')).toMatchObject({
+    rows: rows.map(({ key: id, state, reportedAt }) => ({ key: id, state, reportedAt })),
+  });
+  const { name } = await reads(mira, `/parties/${works}`);
+  for (const path of ['/incidents', '/sabotage']) {
+    const text = await readInEveryFormat(path, '', defenceKey);
+    const others = [works, name as string, 'is cut'].filter((word) => new RegExp(`\\b${word}\\b`).test(text));
+    expect([path, ...privateWordsIn(text), ...others]).toEqual([path]);
+  }
+  await town.refuses('AccessKeyNotAllowed', key, `GET /sabotage?facility=${works}`);
+});
+
+test('a device’s key opens its own route, and no other route or page, even beside a steward’s cookie', async () => {
+  const { cookie } = await browserOf(town.service, town.zara.id);
+  const device = (await town.does(town.zara, 'POST /devices', { site: place, name: 'Sensor' })).body['secret'] as string;
+  const embeds = EMBEDS.map((path) => `get ${path} as a page`);
+  expect(await routesOpenedBy(device, '', { ...bearing(device), cookie })).toEqual([...embeds, 'post /device-alarms']);
+  for (const path of EMBEDS)
+    expect((await get(path, { ...bearing(device), ...PAGE })).text).toBe((await get(path, PAGE)).text);
+  expect(await routesOpenedBy(device, `?wall&key=${device}`, { cookie })).toEqual([]);
 });
 
 test('a visitor who asks right after a key gets a visitor’s answer', async () => {

@@ -9,4 +9,6 @@ export const isReadRoute = (route: ApiRoute): boolean =>
   isCallable(route) && route.method === 'get' && route.metadata.reading === true;
 
 export const isCommandRoute = (route: ApiRoute): boolean =>
-  isCallable(route) && route.metadata.acting === true && ['linked', 'roles'].includes(route.access?.to ?? '');
+  isCallable(route) &&
+  route.metadata.acting === true &&
+  ['linked', 'roles', 'devices'].includes(route.access?.to ?? '');

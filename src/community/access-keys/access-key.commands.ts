@@ -1,12 +1,13 @@
 import { IsBoolean, IsIn, IsISO8601, IsUUID } from 'class-validator';
-import { ACCESS_KEY_KINDS, type AccessKeyKind, type Day } from '#kernel';
+import type { Day } from '#kernel';
 import { Doc, IsText, NeedsPin, Optional } from '#validation';
+import { READING_KINDS, type ReadingKind } from './access-key.ts';
 
 @NeedsPin('access')
 export class CreateAccessKey {
   @Doc('`screen` for a link that opens the wall, or `read` for a bearer key that reads the figures.')
-  @IsIn(ACCESS_KEY_KINDS)
-  readonly kind!: AccessKeyKind;
+  @IsIn(READING_KINDS)
+  readonly kind!: ReadingKind;
 
   @Doc('Where it is used, such as "Library foyer". Members can read this.')
   @IsText(100)
@@ -16,6 +17,11 @@ export class CreateAccessKey {
   @Optional()
   @IsBoolean()
   readonly readsCustody?: boolean;
+
+  @Doc('Whether a read key also opens `/incidents` and `/sabotage`, without people, places or statements.')
+  @Optional()
+  @IsBoolean()
+  readonly readsDefence?: boolean;
 }
 
 export class RevokeAccessKey {

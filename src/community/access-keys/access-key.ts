@@ -1,4 +1,4 @@
-// Screen links and read keys. A steward makes one, but it belongs to the community, and works until a steward revokes it.
+// Screen links, read keys and devices' keys. A steward makes one, but it belongs to the community, and works until a steward revokes it.
 import {
   accept,
   ACCESS_KEY_PREFIX,
@@ -25,17 +25,21 @@ export const ACCESS_KEYS_STREAM = 'access-keys';
 /** Uses have their own streams, so that looking up a key does not get slower over the years. */
 export const accessKeyUseStream = ({ accessKey, day }: NoteAccessKeyUse): string => `key-use-${accessKey}-${day}`;
 
-interface AccessKey {
+export interface AccessKey {
   readonly accessKey: string;
   readonly kind: AccessKeyKind;
   readonly name: string;
   readonly secretHash: string;
   /** Set if a read key may also read who holds our stock, and the siphon attempts. */
   readonly readsCustody?: true;
+  /** Set if a read key may also read incidents and sabotage reports, without people, places or statements. */
+  readonly readsDefence?: true;
+  /** For a device's key: the id of the place or facility where it raises the alarm. */
+  readonly site?: string;
 }
 
 export type AccessKeyCreated = Event<'AccessKeyCreated', AccessKey>;
-type AccessKeyRevoked = Event<'AccessKeyRevoked', Omit<AccessKey, 'secretHash' | 'readsCustody'>>;
+export type AccessKeyRevoked = Event<'AccessKeyRevoked', Pick<AccessKey, 'accessKey' | 'kind' | 'name'>>;
 type AccessKeyUsed = Event<'AccessKeyUsed', { readonly accessKey: string; readonly day: Day }>;
 export type AccessKeyEvent = AccessKeyCreated | AccessKeyRevoked | AccessKeyUsed;
 
@@ -55,6 +59,7 @@ export const accessKeyRejections = defineRejections({
     'Revoke one that is no longer used.',
   ],
   OnlyReadKeysReadCustody: [422, 'a screen link cannot read who holds the stock', 'Create a read key for that.'],
+  OnlyReadKeysReadDefence: [422, 'a screen link cannot list incidents and sabotage', 'Create a read key for that.'],
   NoSuchAccessKey: [
     404,
     'this screen link or read key does not exist, or has already been revoked',
@@ -71,11 +76,23 @@ export function deriveAccessKeySecret(signingKey: Uint8Array, accessKey: string)
   return ACCESS_KEY_PREFIX + code.toString('hex', 0, 16);
 }
 
+/** The kinds that `CreateAccessKey` makes. A device's key is made by `defence/incidents`, which knows its place. */
+export const READING_KINDS = ['screen', 'read'] as const;
+export type ReadingKind = (typeof READING_KINDS)[number];
+
 export const screenLinkPath = (secret: string): string => `/?wall&key=${secret}`;
 
-interface Context {
+export interface KeyContext {
   readonly membership: Membership;
   readonly secretOf: (accessKey: string) => string;
+}
+
+export function toKeyCreatedEvent(
+  key: Omit<AccessKey, 'accessKey' | 'secretHash'>,
+  { newId, secretOf }: KeyContext & Act,
+): AccessKeyCreated {
+  const accessKey = newId();
+  return { type: 'AccessKeyCreated', data: { accessKey, ...key, secretHash: hashSecretCode(secretOf(accessKey)) } };
 }
 
 /** Its state is the keys that have not been revoked. */
@@ -87,23 +104,17 @@ export const accessKeysDecider = decider<AccessKeyCreated | AccessKeyRevoked, re
     return type === 'AccessKeyCreated' ? [...keys, data] : ignoreUnknown(keys, type);
   },
   decide: {
-    CreateAccessKey(
-      { kind, name, readsCustody }: CreateAccessKey,
-      keys,
-      { membership, newId, secretOf }: Context & Act,
-    ) {
-      if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+    CreateAccessKey({ kind, name, readsCustody, readsDefence }: CreateAccessKey, keys, context: KeyContext & Act) {
+      if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
       if (readsCustody && kind !== 'read') return refuse(accessKeyRejections.OnlyReadKeysReadCustody());
-      if (keys.length >= MAX_KEYS) return refuse(accessKeyRejections.TooManyAccessKeys());
-      const accessKey = newId();
-      const secretHash = hashSecretCode(secretOf(accessKey));
-      return accept({
-        type: 'AccessKeyCreated',
-        data: { accessKey, kind, name, secretHash, ...(readsCustody && { readsCustody }) },
-      });
+      if (readsDefence && kind !== 'read') return refuse(accessKeyRejections.OnlyReadKeysReadDefence());
+      if (keys.filter((key) => key.kind !== 'device').length >= MAX_KEYS)
+        return refuse(accessKeyRejections.TooManyAccessKeys());
+      const rights = { ...(readsCustody && { readsCustody }), ...(readsDefence && { readsDefence }) };
+      return accept(toKeyCreatedEvent({ kind, name, ...rights }, context));
     },
 
-    RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership, actor }: Context & Act) {
+    RevokeAccessKey({ accessKey }: RevokeAccessKey, keys, { membership, actor }: KeyContext & Act) {
       // The service repeats a revocation that a restore has lost.
       if (actor !== SYSTEM_ACTOR && !holdsRole(membership, 'steward'))
         return refuse(communityRejections.StewardRequired());

@@ -33,9 +33,11 @@ import { accessKeysView } from './access-keys.view.ts';
 
 const ACCESS_KEY = objectOf<ListedAccessKey>({
   accessKey: uuid(),
-  kind: { enum: ACCESS_KEY_KINDS, description: '`screen` for a screen link, or `read` for a read key.' },
+  kind: { enum: ACCESS_KEY_KINDS, description: 'A screen link, a read key or a device’s key.' },
   name: text('Where it is used.'),
   readsCustody: flag('Whether it also opens `/holdings` and `/siphon-attempts`.'),
+  readsDefence: flag('Whether it also opens `/incidents` and `/sabotage`.'),
+  site: orNull(uuid(), 'For a device’s key: id of its place or facility.'),
   createdBy: uuid('Id of the steward who created it.'),
   createdAt: instant('When it was created.'),
   lastUsedAt: orNull(
@@ -46,7 +48,7 @@ const ACCESS_KEY = objectOf<ListedAccessKey>({
 
 /** The response to creating an access key. It is the only response that contains the secret. */
 export class AccessKeyAnswer extends Acknowledgement {
-  @Doc('The secret. For a read key, send it as a bearer token.')
+  @Doc('The secret. Unless it is a screen link’s, send it as a bearer token.')
   @IsString()
   readonly secret: string;
 
@@ -81,7 +83,7 @@ export class AccessKeysController {
   )
   @Creates()
   @Answers(AccessKeyAnswer)
-  @Rejects('StewardRequired', 'OnlyReadKeysReadCustody', 'TooManyAccessKeys')
+  @Rejects('StewardRequired', 'OnlyReadKeysReadCustody', 'OnlyReadKeysReadDefence', 'TooManyAccessKeys')
   async create(@Command(CreateAccessKey) command: CreateAccessKey, @Acting() acting: Acting): Promise<AccessKeyAnswer> {
     const ack = await this.commands.run(command, acting);
     const { accessKey, kind } = ack.dataOf<AccessKeyCreated>('AccessKeyCreated');
@@ -92,7 +94,7 @@ export class AccessKeysController {
   @Get()
   @ForRoles('member', 'auditor')
   @Describes(
-    'List screen links and read keys',
+    'List screen links, read keys and devices’ keys',
     'Those that have not been revoked, oldest first, without their secrets.',
   )
   @Answers('AccessKey', ACCESS_KEY, 'list')
@@ -105,7 +107,7 @@ export class AccessKeysController {
   @Delete(':accessKey')
   @ForLinkedPersons()
   @Describes(
-    'Revoke a screen link or a read key',
+    'Revoke a screen link, a read key or a device’s key',
     'For stewards. It stops working at once, and on other replicas as soon as they have the event.',
   )
   @Rejects('StewardRequired', 'NoSuchAccessKey')

@@ -1,4 +1,4 @@
-// Lists the community's screen links and read keys.
+// Lists the community's access keys.
 import type { Instant } from '#kernel';
 import type { ReaderOf, Row } from '#runtime';
 import type { accessKeysView } from './access-keys.view.ts';
@@ -15,9 +15,9 @@ export const listAccessKeys = (
 ): ListedAccessKey[] =>
   Array.from(
     tables.credential.scan(),
-    ({ key: accessKey, kind, name, readsCustody, createdBy, createdAt, lastUsedAt: logged }) => {
+    ({ key: accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt: logged }) => {
       const seen = recentUses?.get(accessKey);
       const lastUsedAt = seen !== undefined && seen > (logged ?? '') ? seen : logged;
-      return { accessKey, kind, name, readsCustody, createdBy, createdAt, lastUsedAt };
+      return { accessKey, kind, name, readsCustody, readsDefence, site, createdBy, createdAt, lastUsedAt };
     },
   );

@@ -1,28 +1,35 @@
-// The screen links and read keys that have not been revoked. The view has nothing of their secrets.
+// The access keys that have not been revoked. The view has nothing of their secrets.
 import { instantOf, type AccessKeyKind } from '#kernel';
 import { oneOf, temporal, view } from '#runtime';
 import type { AccessKeyEvent } from './access-key.ts';
 
 export const accessKeysView = view<AccessKeyEvent>()({
   name: 'access-keys',
-  version: 2,
+  version: 3,
   tables: {
     /** `lastUsedAt` is the first use on the last day on which the key was used. */
     credential: temporal({
       kind: oneOf<AccessKeyKind>(),
       name: 'text',
       readsCustody: 'boolean',
+      readsDefence: 'boolean',
+      site: 'text?',
       createdBy: 'text',
       createdAt: 'instant',
       lastUsedAt: 'instant?',
     }),
   },
   project: {
-    AccessKeyCreated: ({ data: { accessKey, kind, name, readsCustody = false }, actor, time }, rows) =>
+    AccessKeyCreated: (
+      { data: { accessKey, kind, name, readsCustody = false, readsDefence = false, site = null }, actor, time },
+      rows,
+    ) =>
       rows.credential.open(accessKey, {
         kind,
         name,
         readsCustody,
+        readsDefence,
+        site,
         createdBy: actor,
         createdAt: instantOf(time),
         lastUsedAt: null,

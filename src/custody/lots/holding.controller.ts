@@ -68,7 +68,7 @@ export class HoldingController {
 
   @Get()
   @ForLinkedPersons()
-  @ForAccessKeys('read', { readsCustody: true })
+  @ForAccessKeys('read', 'readsCustody')
   @Describes(
     'List the lots of our stock, with their owners and holders',
     'For members and auditors. The rows add up to `/balances`. They name no person and no place: `/lots` has those.',

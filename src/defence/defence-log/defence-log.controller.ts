@@ -46,7 +46,7 @@ export class RefusedRequestController {
 
   @Get('siphon-attempts')
   @ForLinkedPersons()
-  @ForAccessKeys('read', { readsCustody: true })
+  @ForAccessKeys('read', 'readsCustody')
   @Describes(
     'List siphon attempts',
     'The refused requests of outside parties, newest first. Members see them all, and a party sees its own. ' +

@@ -2,7 +2,7 @@
 import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
-import type { Alarm, IncidentEvent, IncidentKind, Site } from './incident.events.ts';
+import type { Alarm, IncidentEvent, Site } from './incident.events.ts';
 import { ESCALATION_LIMIT, type EscalatingAlarm, type Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 
@@ -21,12 +21,14 @@ export interface Scene {
   readonly open: Incident;
 }
 
-export function isRepeat(open: Incident, kind: IncidentKind, now: Instant): boolean {
-  const last = open.status === 'open' ? open.alertedAt[kind] : undefined;
+/** A person's alarm never repeats a device's: people may have taken that for a fault. */
+export function isRepeat(open: Incident, { kind, device }: Pick<Alarm, 'kind' | 'device'>, now: Instant): boolean {
+  if (open.status !== 'open' || (device === undefined && open.alertedByDevice?.[kind])) return false;
+  const last = open.alertedAt[kind];
   return last !== undefined && now < after(last, QUIET_PERIOD);
 }
 
-type Details = Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf'>;
+type Details = Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf' | 'device' | 'reading'>;
 
 /** Damage can wait, anybody can tap a locked phone, and a report without a date may be about last week. */
 function decideReach(details: Details, occurredAt: Instant | undefined, now: Instant): Pick<Alarm, 'escalatesTo'> {
@@ -42,7 +44,7 @@ export function toAlarmEvent(
   { site, contacts, open }: Scene,
   { actor, now }: Act,
 ): IncidentEvent {
-  const repeats = isRepeat(open, details.kind, now);
+  const repeats = isRepeat(open, details, now);
   const reach = decideReach(details, occurredAt, now);
   // A repeat alerts nobody now. It still goes further if the alarm that it repeats does not go as far.
   const goesAsFar = ({ kind, escalatesTo, at }: EscalatingAlarm): boolean =>

@@ -51,6 +51,10 @@ export interface Alarm extends Site {
   readonly tappedAt?: Instant;
   /** Set if a locked shared phone sent the alarm: its owner, or else another member on it. `by` is then the phone's id. */
   readonly lockedPhoneOf?: string;
+  /** The name of the device that raised the alarm, if one did. `by` is then the id of its key. */
+  readonly device?: string;
+  /** What that device has measured, in words. */
+  readonly reading?: string;
   /** The id of the sabotage report that raised the alarm, if any. */
   readonly sabotage?: string;
   /** How far the alarm goes if nobody answers. Without it, it goes no further. */

@@ -17,7 +17,7 @@ export type IncidentState = (typeof INCIDENT_STATES)[number];
 /** Nothing goes further once an alarm is this old. So neither an outage nor a restore wakes anybody for an old one. */
 export const ESCALATION_LIMIT = { hours: 1 };
 
-export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by'> {
+export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by' | 'device' | 'reading'> {
   readonly escalatesTo: EscalationStep;
   /** When it arrived. `raisedAt` is earlier if a phone sent it late. */
   readonly at: Instant;
@@ -38,9 +38,11 @@ export interface KnownIncident extends Site {
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
+  /** For each kind, whether it was a device that last alerted them. */
+  readonly alertedByDevice?: Readonly<Partial<Record<IncidentKind, boolean>>>;
   /** The alarms that go further if nobody answers: of each kind, the latest and those of the hour before it. */
   readonly escalating: readonly EscalatingAlarm[];
-  /** Whether a sabotage report or another member's alarm has named its place, which can then no longer be changed. */
+  /** Whether a sabotage report, a device or another member's alarm has named its place, which can then no longer be changed. */
   readonly isPlaceConfirmed: boolean;
   /** Each correction of its place. */
   readonly moves: readonly { readonly at: Instant; readonly position: number }[];
@@ -50,6 +52,7 @@ export interface KnownIncident extends Site {
   readonly partOf?: string | undefined;
   /** The incidents that have become part of this one, including any that were moved away again. */
   readonly joinedBy: readonly string[];
+  readonly closedAt?: Instant;
   /** Who closed it, and how often the note was corrected. Undefined while it is open. */
   readonly closing?: Correctable & { readonly by: string };
 }
@@ -61,11 +64,14 @@ export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...n
 type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
 
 function addEscalating(before: readonly EscalatingAlarm[], alarm: Alarm, time: number) {
-  const { kind, by, lockedPhoneOf, escalatesTo, tappedAt } = alarm;
+  const { kind, by, lockedPhoneOf, escalatesTo, tappedAt, device, reading } = alarm;
   if (!escalatesTo) return before;
   const at = instantOf(time);
   const others = before.filter((one) => one.kind !== kind || at < after(one.at, ESCALATION_LIMIT));
-  return [...others, { kind, by: lockedPhoneOf ?? by, escalatesTo, at, raisedAt: tappedAt ?? at }];
+  return [
+    ...others,
+    { kind, by: lockedPhoneOf ?? by, escalatesTo, at, raisedAt: tappedAt ?? at, ...defined({ device, reading }) },
+  ];
 }
 
 function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number, position: number): KnownIncident {
@@ -78,6 +84,7 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
     raisers: passedOn ? state.raisers : union(state.raisers, [by]),
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
+    ...(!repeats && { alertedByDevice: { ...state.alertedByDevice, [kind]: alarm.device !== undefined } }),
     escalating: addEscalating(state.escalating, alarm, time),
     moves: correctsPlace ? [...state.moves, { at: instantOf(time), position }] : state.moves,
     isPlaceConfirmed: state.isPlaceConfirmed || confirmsPlace,
@@ -94,8 +101,8 @@ function relocate(
 
 function evolve(state: Incident, { type, data, time, position }: Recorded<IncidentEvent>): Incident {
   if (type === 'IncidentOpened') {
-    const { incident, kind, by, contacts, place, facility, location, sabotage } = data;
-    const site = { ...defined({ place, facility, location }), isPlaceConfirmed: sabotage !== undefined };
+    const { incident, kind, by, contacts, place, facility, location, sabotage, device } = data;
+    const site = { ...defined({ place, facility, location }), isPlaceConfirmed: (sabotage ?? device) !== undefined };
     const alarms = { kinds: [kind], lastAlarmAt: instantOf(time), alertedAt: { [kind]: instantOf(time) } };
     const escalating = addEscalating([], data, time);
     return {
@@ -104,6 +111,7 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
       kind,
       ...site,
       ...alarms,
+      ...(device !== undefined && { alertedByDevice: { [kind]: true } }),
       escalating,
       raisers: [by],
       contacts,
@@ -127,7 +135,7 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
       return { ...state, kinds: union(state.kinds, ['sabotage']), raisers, isPlaceConfirmed: true };
     }
     case 'IncidentClosed':
-      return { ...state, status: data.outcome, closing: { by: data.by, corrections: 0 } };
+      return { ...state, status: data.outcome, closedAt: instantOf(time), closing: { by: data.by, corrections: 0 } };
     case 'ClosingNoteCorrected': {
       const { closing } = state;
       return closing ? { ...state, closing: { ...closing, corrections: closing.corrections + 1 } } : state;

@@ -10,6 +10,7 @@ import {
   Command,
   Commands,
   Describes,
+  ForAccessKeys,
   ForLinkedPersons,
   Listing,
   notFound,
@@ -22,7 +23,8 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { defined, type Viewer } from '#kernel';
+import { defined, withMembersSight, type Viewer } from '#kernel';
+import { mapPage } from '#runtime';
 import { Doc, Optional } from '#validation';
 import {
   AddIncidentNote,
@@ -48,8 +50,9 @@ import {
   listIncidentThefts,
   findAlarmPlan,
   maySeeIncidents,
+  toIncidentForKey,
 } from './incidents.queries.ts';
-import { emergencyNumberShown, incidentInFull, incidentRow, planRow } from './incidents.schemas.ts';
+import { emergencyNumberShown, incidentInFull, listedIncident, planRow } from './incidents.schemas.ts';
 import { incidentsView } from './incidents.view.ts';
 
 class IncidentListing extends Paging {
@@ -202,15 +205,17 @@ export class IncidentsController {
 
   @Get()
   @ForLinkedPersons()
+  @ForAccessKeys('read', 'readsDefence')
   @Describes('List incidents', 'Newest first. Only members see them.')
-  @Answers('Incident', incidentRow, 'page')
+  @Answers('Incident', listedIncident, 'page')
   async list(
     @Reading() at: Reading,
     @Listing(IncidentListing) { cursor, limit, state }: IncidentListing,
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(incidentsView, at);
-    return answer(position, listIncidents(tables, viewer, defined({ state }), defined({ after: cursor, limit })));
+    const page = listIncidents(tables, withMembersSight(viewer), defined({ state }), defined({ after: cursor, limit }));
+    return answer(position, viewer.accessKey ? mapPage(page, toIncidentForKey) : page);
   }
 
   @Get('plans/:site')

@@ -32,6 +32,24 @@ export const listIncidents = (
 ): Page<IncidentRow> =>
   maySeeIncidents(viewer) ? tables.incident.find({ where, order: 'newest', ...asked }) : { rows: [] };
 
+/** What a read key gets: the kind, the state and the times. The rest could name a person or a place. */
+export const toIncidentForKey = ({
+  key,
+  since,
+  kind,
+  kinds,
+  state,
+  openedAt,
+  closedAt,
+  partOf,
+  isAccident,
+}: IncidentRow) =>
+  ({
+    ...{ key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident },
+    ...{ scene: null, place: null, facility: null, location: null, movedAt: null },
+    ...{ by: null, closedBy: null, cause: null, lost: null, change: null },
+  }) satisfies Record<keyof IncidentRow, unknown>;
+
 /** If so, closing this one is no all-clear for its place. An older one that nobody has closed does not count. */
 export const hasNewerOpenIncident = ({ incident }: IncidentTables, { scene, openedAt }: IncidentRow): boolean =>
   incident.find({ where: { scene, state: 'open' } }).rows.some((other) => other.openedAt >= openedAt);

@@ -6,7 +6,7 @@ import { INCIDENT_STATES } from './incident.ts';
 import type { IncidentTheft } from './incidents.queries.ts';
 import { incidentsView } from './incidents.view.ts';
 
-export const incidentRow = rowOf(incidentsView.tables.incident, {
+const INCIDENT_FIELDS = {
   key: { format: 'uuid', description: 'The incident’s id.' },
   kind: { enum: INCIDENT_KINDS, description: 'The kind of its first alarm.' },
   kinds: {
@@ -18,7 +18,7 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
   place: 'Id of the place; null if the alarm named none, or a facility that has none.',
   facility: 'Id of the facility, if the alarm was raised at one.',
   location: 'The name of the place or facility at the time; null if the alarm named none.',
-  by: 'Id of the member who raised the first alarm, or of the locked shared phone that sent it.',
+  by: 'Id of the member who raised the first alarm, or of the locked shared phone or the device’s key that sent it.',
   state: { enum: INCIDENT_STATES, description: 'Whether it is open, closed, or closed as a false alarm.' },
   openedAt: 'When the first alarm arrived.',
   closedAt: 'When it was closed; null while it is open.',
@@ -31,13 +31,27 @@ export const incidentRow = rowOf(incidentsView.tables.incident, {
     'They close together.',
   isAccident: 'Whether it was closed as an accident.',
   movedAt: 'The log position at which its place was last corrected, if it was. Earlier answers no longer count.',
+};
+
+const incidentRow = rowOf(incidentsView.tables.incident, INCIDENT_FIELDS);
+
+const forPeople = (description: string) => ({
+  type: ['string', 'null'],
+  description: `${description} Null only for a read key.`,
+});
+
+export const listedIncident = rowOf(incidentsView.tables.incident, INCIDENT_FIELDS, {
+  scene: forPeople(INCIDENT_FIELDS.scene),
+  by: forPeople(INCIDENT_FIELDS.by),
 });
 
 const alarmRow = rowOf(incidentsView.tables.alarm, {
   key: 'A unique key for this row.',
   incident: 'The incident’s id.',
   kind: { enum: INCIDENT_KINDS, description: 'The kind of alarm.' },
-  by: 'Id of the member who raised it.',
+  by: 'Id of the member who raised it, or of the device’s key.',
+  device: 'The name of the device that raised it, if one did.',
+  reading: 'What that device has measured, if it said.',
   contacts: uuids('Ids of the contacts to alert. If none can be reached, all keepers and stewards are alerted.'),
   repeats: 'Whether nobody was alerted again: the same alarm had gone out in the last ten minutes, or `isReportOnly`.',
   isReportOnly: 'Whether this is no alarm, but a sabotage report that was made from the incident.',

@@ -46,6 +46,8 @@ const tables = {
       location: 'text?',
       passedOn: 'boolean',
       lockedPhoneOf: 'text?',
+      device: 'text?',
+      reading: 'text?',
       isReportOnly: 'boolean',
     },
     [['incident'], ['sabotage']],
@@ -86,11 +88,13 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
     tappedAt = null,
     location = null,
     lockedPhoneOf = null,
+    device = null,
+    reading = null,
   } = data;
   const repeats = type === 'AlarmJoined' && data.repeats;
   const passedOn = type === 'AlarmJoined' && data.passedOn === true;
   const row = { incident, kind, by, contacts, repeats, sabotage, tappedAt, location, passedOn, lockedPhoneOf };
-  rows.alarm.open(String(position), { ...row, isReportOnly: false, at: instantOf(time) });
+  rows.alarm.open(String(position), { ...row, device, reading, isReportOnly: false, at: instantOf(time) });
 }
 
 type NoteEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentClosed' | 'ClosingNoteCorrected' }>>;
@@ -103,7 +107,7 @@ function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>
 
 export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()({
   name: 'incidents',
-  version: 7,
+  version: 8,
   tables,
   project: {
     IncidentOpened(event, rows) {
@@ -130,7 +134,15 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
     IncidentReportAdded({ data, position, time }, rows) {
       const { incident } = data;
       const { kinds, location } = rows.incident.require(incident);
-      const silent = { contacts: [], repeats: true, tappedAt: null, passedOn: false, lockedPhoneOf: null };
+      const silent = {
+        contacts: [],
+        repeats: true,
+        tappedAt: null,
+        passedOn: false,
+        lockedPhoneOf: null,
+        device: null,
+        reading: null,
+      };
       const row = { ...data, ...silent, location, isReportOnly: true, at: instantOf(time) };
       rows.incident.change(incident, { kinds: union(kinds, ['sabotage']) });
       rows.alarm.open(String(position), { ...row, kind: 'sabotage' });

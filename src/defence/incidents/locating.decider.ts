@@ -52,7 +52,7 @@ export const locateIncidentDecider = decider<IncidentEvent | PlaceEvent, Inciden
           ...located,
           kind,
           contacts,
-          repeats: !isMove && isRepeat(open, kind, now),
+          repeats: !isMove && isRepeat(open, { kind }, now),
           passedOn: true,
           ...(isMove && { correctsPlace: true, ...defined({ wasPartOf: state.partOf }) }),
         },

@@ -20,6 +20,17 @@ export const incidentRejections = defineRejections({
     'this incident has joined another one at the same place',
     'Close that one, and both will end.',
   ],
+  TooManyDevices: [
+    409,
+    'the community has reached the limit of 1,000 devices',
+    'Revoke the key of one that is no longer used.',
+  ],
+  NoSuchDevice: [403, 'this is not a device’s key, or it has been revoked', 'Ask a steward for a new one.'],
+  AlarmAlreadyRaised: [
+    409,
+    'this device has raised the same alarm already',
+    'It can raise it again an hour after that incident has been closed.',
+  ],
   NoSuchIncident: [404, 'this incident could not be found', 'Check the link, or look for it in the list of incidents.'],
   IncidentOver: [409, 'this incident has been closed', 'If something is wrong again, raise a new alarm.'],
   EmptyNote: [422, 'the note is empty', 'Write something or add a photo.'],

@@ -19,7 +19,7 @@ import { responseStream, type AlarmEscalated, type ResponseEvent } from './respo
 /** Each wait starts at the step before, so that an outage never sends two steps at once. */
 export const WAIT_BEFORE = { officers: { minutes: 5 }, members: { minutes: 10 } } as const;
 
-/** An answer covers repeats for this long after it. So does a step, or a sensor would repeat it every ten minutes. */
+/** An answer covers repeats for this long after it. So does a step, or repeated alarms would bring it every ten minutes. */
 const COVER = { hours: 1 };
 
 type Step = Pick<AlarmEscalated['data'], 'kind' | 'to' | 'escalatesTo'> & { readonly at: Instant };
@@ -160,8 +160,8 @@ export const listNextSteps = (escalation: Escalation, now: Instant): NextStep[] 
     .toSorted((a, b) => a.due.localeCompare(b.due));
 
 function toEscalatedEvent({ incident: { incident, contacts, location }, alarm, to }: NextStep): AlarmEscalated {
-  const { kind, escalatesTo, by, raisedAt } = alarm;
-  const data = { incident, kind, to, escalatesTo, by, contacts, ...defined({ location }), raisedAt };
+  const { kind, escalatesTo, by, raisedAt, device, reading } = alarm;
+  const data = { incident, kind, to, escalatesTo, by, contacts, ...defined({ location, device, reading }), raisedAt };
   return { type: 'AlarmEscalated', data };
 }
 

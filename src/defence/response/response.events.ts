@@ -69,8 +69,11 @@ export type AlarmEscalated = Event<
     readonly to: EscalationStep;
     /** The last step that this alarm can take. */
     readonly escalatesTo: EscalationStep;
-    /** Who raised the alarm. For a locked phone, its owner. */
+    /** Who raised the alarm. For a locked phone, its owner, and for a device, its key. */
     readonly by: string;
+    /** The name of that device, and what it has measured. */
+    readonly device?: string;
+    readonly reading?: string;
     /** The contacts of the incident's site. */
     readonly contacts: readonly string[];
     readonly location?: string;

@@ -8,6 +8,8 @@ import {
   Commands,
   Creates,
   Describes,
+  edgeRejections,
+  ForAccessKeys,
   ForLinkedPersons,
   Listing,
   notFound,
@@ -19,9 +21,10 @@ import {
   Viewing,
   Views,
 } from '#http';
-import type { Viewer } from '#kernel';
+import { withMembersSight, type Viewer } from '#kernel';
+import { mapPage } from '#runtime';
 import { timeZoneOf } from '../day-counts/index.ts';
-import { findSabotageReport, listSabotageReports } from './sabotage.queries.ts';
+import { findSabotageReport, listSabotageReports, toReportForKey } from './sabotage.queries.ts';
 import { Statements } from './statements.service.ts';
 import { defenceLogView } from '../defence-log/defence-log.view.ts';
 import { reportPage, reportRow, SabotageListing } from './sabotage.schemas.ts';
@@ -146,6 +149,7 @@ export class SabotageController {
 
   @Get()
   @ForLinkedPersons()
+  @ForAccessKeys('read', 'readsDefence')
   @Describes(
     'List sabotage reports',
     'Newest first. For members and the facility’s representatives. With `from` or `to`, reports are selected and ' +
@@ -158,10 +162,13 @@ export class SabotageController {
     @Listing(SabotageListing) { cursor, ...filter }: SabotageListing,
     @Viewing() viewer: Viewer,
   ) {
+    // The filter would tell a key where a report was made.
+    if (viewer.accessKey && filter.facility !== undefined) throw edgeRejections.AccessKeyNotAllowed({ kind: 'read' });
     const { position, tables } = await this.views.read(defenceLogView, at);
     const period = parsePeriod(filter, timeZoneOf(tables));
     const reader = await this.statements.readerFor(viewer);
-    return answer(position, listSabotageReports(tables, viewer, reader, { ...filter, period, after: cursor }));
+    const page = listSabotageReports(tables, withMembersSight(viewer), reader, { ...filter, period, after: cursor });
+    return answer(position, viewer.accessKey ? mapPage(page, toReportForKey) : page);
   }
 
   @Get(':sabotage')

@@ -65,6 +65,17 @@ export function listSabotageReports(
   }));
 }
 
+/** What a read key gets: the state and the times. The rest could name a person or a place. */
+export function toReportForKey(row: SabotageRow) {
+  const { key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses } = row;
+  const { occurredAt, reportedAt, confirmedAt, correctedAt } = row;
+  return {
+    ...{ key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses },
+    ...{ occurredAt, reportedAt, confirmedAt, correctedAt },
+    ...{ reporter: null, statement: null, evidence: [], facility: null, place: null, location: null },
+  } satisfies Record<keyof SabotageRow, unknown>;
+}
+
 export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>
   countEntries(tables, selectSabotage(viewer, filter));
 

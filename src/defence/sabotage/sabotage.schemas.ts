@@ -35,7 +35,10 @@ const DECRYPTED_STATEMENT = {
     description: 'The person’s statement; null if there is none, or it was withdrawn or erased.',
   },
 };
-export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, DECRYPTED_STATEMENT);
+export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, {
+  ...DECRYPTED_STATEMENT,
+  reporter: { type: ['string', 'null'], description: `${REPORT_FIELDS.reporter} Null only for a read key.` },
+});
 export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
   ...DECRYPTED_STATEMENT,
   corroborators: {

@@ -8,7 +8,7 @@ import type { Appended, AppendRequest, LogReader, StoredEvent } from './event-lo
  * Raise this in every release that stores a new type of event, or a new property or value in an old one. Format 1 is
  * everything before 1.0.
  */
-export const EVENT_FORMAT = 9;
+export const EVENT_FORMAT = 10;
 
 export const LOG_OPENED_TYPE = 'log.opened.v1';
 export const FORMAT_RAISED_TYPE = 'log.format-raised.v1';

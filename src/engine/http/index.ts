@@ -48,6 +48,7 @@
 export {
   type Access,
   ForCrowds,
+  ForDevices,
   ForIdentified,
   ForLinkedPersons,
   ForOperator,

@@ -12,8 +12,8 @@ export const OPERATOR = 'operator';
 export const ROLES = ['member', 'steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'] as const;
 export type Role = (typeof ROLES)[number];
 
-/** A screen link opens the wall, and a read key reads the figures. */
-export const ACCESS_KEY_KINDS = ['screen', 'read'] as const;
+/** A screen link opens the wall, a read key reads the figures, and a device's key raises the alarm. */
+export const ACCESS_KEY_KINDS = ['screen', 'read', 'device'] as const;
 export type AccessKeyKind = (typeof ACCESS_KEY_KINDS)[number];
 
 /** How the secret of an access key starts, which tells it from a person's token. */

@@ -41,6 +41,9 @@ export interface Facts {
   readonly movedTo?: string;
   /** The kind of alarm. `title` is then its place. */
   readonly alarm?: IncidentKind;
+  /** The name of the device that raised the alarm, and what it has measured. */
+  readonly device?: string;
+  readonly reading?: string;
   /** What the incident of an alarm or an ending is named after. */
   readonly incident?: NamedIncident;
   /** Set if an incident was closed while a newer one is open at its place. */

@@ -62,13 +62,13 @@ export function describeAlarm(
   incident: NamedIncident,
   movedTo: string | undefined,
 ): Facts {
-  const { title = '', alarm, at = since, escalatedTo, correctsPlace } = facts;
+  const { title = '', alarm, at = since, escalatedTo, correctsPlace, device, reading } = facts;
   return {
     ...(correctsPlace && { note: 'placeCorrected' }),
     ...(escalatedTo && { note: 'unanswered' }),
     title: movedTo ?? title,
     incident,
-    ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm) }),
+    ...defined({ alarm: INCIDENT_KINDS.find((kind) => kind === alarm), device, reading }),
     at,
     path: `/incidents/${subject}`,
   };
@@ -78,14 +78,15 @@ export function findAlarmRecipients(
   { subject, since, facts = {} }: PendingNotice,
   tables: ReachTables & Pick<CalloutTables, 'community' | 'responses'>,
 ): Omit<AddressedNotice, 'facts'> {
-  const { by = '', contacts = '', escalatedTo, passedOn, wasPartOf } = facts;
+  const { by = '', contacts = '', escalatedTo, passedOn, wasPartOf, device } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   const concerns = (person: string) => isMember(tables, person);
   // They are listed, so that the record has those whom nothing reached.
   if (escalatedTo === 'members')
     return { persons: Array.from(tables.community.member.scan(), ({ key }) => key), concerns };
   // The raiser hears of it too, and so notices if the tap was a slip.
-  if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), by]), concerns };
+  const raisers = device === undefined ? [by] : [];
+  if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), ...raisers]), concerns };
   const alerted = peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since));
   const answered = passedOn ? [subject, wasPartOf ?? []].flat() : [];
   const helpers = answered.flatMap((one) => listHelpers(tables.responses, one)).filter((person) => person !== by);

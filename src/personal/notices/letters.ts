@@ -40,6 +40,15 @@ export interface SiteInfo {
   readonly url: string;
 }
 
+function describeWhatIsWrong(
+  phrases: ReturnType<typeof letterWordsIn>,
+  { alarm = 'other', device, reading }: Pick<Facts, 'alarm' | 'device' | 'reading'>,
+): string {
+  const what = phrases.alarms[alarm];
+  if (device === undefined) return what;
+  return phrases.fromDevice({ what, device: toSubjectLine(device), reading: reading && toSubjectLine(reading) });
+}
+
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
@@ -68,7 +77,7 @@ export function composeNoticeText(
     mark: mark ? paperWordsIn(language).table.marks[mark] : '',
     place: toSubjectLine(movedTo ?? ''),
     alarm: alarm.incident ? nameIncident(language, alarm.incident) : '',
-    what: phrases.alarms[alarm.alarm ?? 'other'],
+    what: describeWhatIsWrong(phrases, alarm),
   });
   const body = note ? `${text} ${phrases.notes[note]}` : text;
   const agenda = decides ? ['', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];

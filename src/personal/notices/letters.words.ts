@@ -1,6 +1,6 @@
 // The wording of emails and alerts: plain text with no personal details of other people.
 import type { IncidentKind } from '#defence/incidents';
-import { pair, translatable } from '#messages';
+import { message, pair, translatable } from '#messages';
 import type { NoticeKind } from './notice.ts';
 
 export const letterWordsIn = translatable('letters', {
@@ -229,6 +229,9 @@ export const letterWordsIn = translatable('letters', {
     other: 'Something is wrong',
     sabotage: 'Suspected sabotage',
   } satisfies Record<IncidentKind, string>,
+  fromDevice: message<{ what: string; device: string; reading?: string | undefined }>(
+    '{what}, reported by the device “{device}”{hasReading, select, true {: “{reading}”} other {}}',
+  ),
   more: 'Details:',
   /** The next four are footers, which say why the reader got the email and how to stop getting more. */
   binding: 'We have to tell you about decisions that affect your rights. You cannot unsubscribe from these emails.',

@@ -17,7 +17,7 @@ import type {
 import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
 import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
 import type { AlarmEscalated } from '#defence/response';
-import { instantOf, msOf, type Instant } from '#kernel';
+import { defined, instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
 import {
   lapseNoticeKey,
@@ -59,7 +59,7 @@ const scheduleVoteNotices = (event: OfVote) => [
 /**
  * Schedules the notice for an alarm. Each kind of alarm in an incident gets its own notice. So if somebody reports an
  * injury during an open break-in, people are notified again. An alarm that is passed on to a place's people gets its
- * own too, or finishing the first notice would discharge it unsent.
+ * own too, or finishing the first notice would discharge it unsent. So does a device's, which a person's may follow at once.
  */
 export function scheduleAlarmNotice(
   event: Happened & {
@@ -68,17 +68,20 @@ export function scheduleAlarmNotice(
   },
 ): Scheduled<'alarm'> {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
+  const { device, reading } = event.data;
   const facts = {
     title: location,
     alarm: kind,
     by,
     contacts: contacts.join(),
     at: tappedAt,
+    ...defined({ device, reading }),
     ...(passedOn && { passedOn: 'yes' }),
     ...(event.data.correctsPlace && { correctsPlace: 'yes' }),
     ...(event.data.wasPartOf && { wasPartOf: event.data.wasPartOf }),
   };
-  const key = noticeKey('alarm', passedOn ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
+  const hasOwnNotice = passedOn || device !== undefined;
+  const key = noticeKey('alarm', hasOwnNotice ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
 /** An alarm that nobody answered is passed on to more people. */

@@ -7,7 +7,7 @@ import { Injectable } from '@nestjs/common';
 import { CommandBus, CqrsModule, EventBus, EventsHandler, ofType, QueryBus, Saga } from '@nestjs/cqrs';
 import { map, type Observable } from 'rxjs';
 import { Read } from '#app/library/index.ts';
-import { eventClassOf } from '#app/library/parts.ts';
+import { Call, eventClassOf } from '#app/library/parts.ts';
 import { findLockHolder } from '#event-log';
 import { ViewKeeping } from '#http';
 import { ClockWatch } from '#runtime';
@@ -182,6 +182,35 @@ test('a saga goes on after it has thrown, and after its command was refused', as
     expect.stringMatching(/^The saga addMaterial failed on PartyRegistered at position \d+: a bug$/),
     expect.stringMatching(/^RegisterMaterial failed on PartyRegistered at position \d+: MalformedRequest/),
   ]);
+});
+
+test('a saga raises the alarm as a device, which can do nothing else, and nothing once it is revoked', async () => {
+  class RaiseAlarmFromDevice extends Call {
+    readonly route = 'POST /device-alarms';
+  }
+  let device = '';
+  @Injectable()
+  class Sagas {
+    @Saga()
+    raise = (events: Observable<PartyEvent>) =>
+      events.pipe(
+        ofType(PartyRegistered as new () => PartyEvent),
+        map(({ data: { name }, position }) => new RaiseAlarmFromDevice({ kind: name }, { as: device, key: position })),
+      );
+  }
+  await restart();
+  const site = await town.party('facility', 'Digester');
+  device = (await town.zara.posts('/devices', { site, name: 'Gate' })).body.id;
+  const { commands, queries } = await restart({ providers: [Sagas] });
+  await register('leak');
+  expect((await town.zara.reads('/incidents')).body.rows).toMatchObject([{ by: device, facility: site }]);
+
+  const glass = { material: 'glass', name: 'Glass', productClass: 'glass' };
+  await expect(commands.execute(new RegisterMaterial(glass, { as: device }))).rejects.toThrow('NotLinked');
+  await expect(queries.execute(new Read('/incidents', { as: device }))).rejects.toThrow('NotLinked');
+  await town.does(town.zara, `DELETE /access-keys/${device}`);
+  for (const as of [device, town.zara.id])
+    await expect(commands.execute(new RaiseAlarmFromDevice({ kind: 'heat' }, { as }))).rejects.toThrow('NoSuchDevice');
 });
 
 test('a host with a CqrsModule of its own gets each event once, on its own bus', async () => {

@@ -50,5 +50,12 @@ export const incidents: YardTour = {
     });
     await reads(zara, `/incidents/${incident}`);
     await reads(zara, '/incidents?state=closed');
+
+    const { id, secret } = (await does(zara, 'POST /devices', { site, name: 'Gas sensor' })).body;
+    const device = { id: id as string, token: secret as string };
+    const leak = (await does(device, 'POST /device-alarms', { kind: 'leak', reading: 'Methane at 4.2%' })).body;
+    await does(device, 'POST /device-alarms', { kind: 'heat', reading: '71 °C' });
+    await town.refuses('AlarmAlreadyRaised', device, 'POST /device-alarms', { kind: 'leak' });
+    await does(kim, `POST /incidents/${leak['incident']}/closure`, { cause: 'A loose hose.', change: 'Clamp it.' });
   },
 };

@@ -2,23 +2,22 @@
 // for its kind. A read key also reads the data that a visitor may. Every other route refuses a key.
 import type { FastifyRequest } from 'fastify';
 import type { AccessKeyKind } from '#kernel';
-import { describeRoute } from '../openapi/metadata.ts';
+import { describeRoute, type KeyRight } from '../openapi/metadata.ts';
 import { asksForPage } from '../requests/representation.ts';
 
 /**
  * Also opens a read to access keys of this kind, whatever its access rule says about people. The viewer is then a
  * visitor with `accessKey` set. The response must have no person's id or name, ballot, evidence or storage place.
- * With `readsCustody`, only a key that was made with that right opens it.
+ * With a right, only a key that was made with that right opens it.
  */
 export const ForAccessKeys =
-  (kind: AccessKeyKind, { readsCustody = false } = {}): MethodDecorator =>
+  (kind: AccessKeyKind, keyRight?: KeyRight): MethodDecorator =>
   (target, name) =>
-    describeRoute(target, name, { accessKeys: kind, readsCustody });
+    describeRoute(target, name, { accessKeys: kind, keyRight });
 
-export interface KnownAccessKey {
+export interface KnownAccessKey extends Readonly<Partial<Record<KeyRight, true>>> {
   readonly accessKey: string;
   readonly kind: AccessKeyKind;
-  readonly readsCustody?: true;
 }
 
 /** The community's access keys. */
@@ -31,12 +30,13 @@ export abstract class AccessKeys {
 
 export interface PresentedKey {
   readonly secret: string;
-  /** What it is presented as: a screen link is in the query, and a read key is a bearer token. */
-  readonly as: AccessKeyKind;
+  /** A screen link is in the query. The other kinds are bearer tokens. */
+  readonly isInQuery: boolean;
 }
 
-/** Whether a request is one that a key of this kind can make: a screen reads today's wall, and a program reads data. */
+/** Whether a key of this kind can make the request: a screen reads today's wall, a program data, and a device posts. */
 export function suitsKind(request: FastifyRequest, kind: AccessKeyKind): boolean {
+  if (kind === 'device') return request.method === 'POST';
   if (request.method !== 'GET' && request.method !== 'HEAD') return false;
   if (kind === 'read') return !asksForPage(request);
   const { query } = request;
@@ -46,7 +46,7 @@ export function suitsKind(request: FastifyRequest, kind: AccessKeyKind): boolean
 
 /** The secret in the `key` parameter, if there is one. Of several, the first counts. */
 export function presentedScreenLink({ query: { key } }: FastifyRequest): PresentedKey | undefined {
-  return key === undefined ? undefined : { secret: String([key].flat()[0]), as: 'screen' };
+  return key === undefined ? undefined : { secret: String([key].flat()[0]), isInQuery: true };
 }
 
 /** Takes the secret of a screen link out of `request.url`, so that no link, form or logged error can repeat it. */

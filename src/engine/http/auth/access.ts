@@ -6,6 +6,7 @@ export type Access =
   | { readonly to: 'identified' }
   | { readonly to: 'linked' }
   | { readonly to: 'operator' }
+  | { readonly to: 'devices' }
   | { readonly to: 'roles'; readonly roles: readonly string[] };
 
 export const ACCESS = 'biolithic:access';
@@ -24,5 +25,7 @@ export const ForIdentified = () => grant({ to: 'identified' });
 export const ForLinkedPersons = () => grant({ to: 'linked' });
 /** Open to people who currently hold one of the roles. */
 export const ForRoles = (...roles: readonly string[]) => grant({ to: 'roles', roles });
+/** Open only to a device's key, whose id is then the command's actor. */
+export const ForDevices = () => grant({ to: 'devices' });
 /** Open only to the operator, who runs the service. */
 export const ForOperator = () => grant({ to: 'operator' });

@@ -1,8 +1,9 @@
 // The caller of a request: their identity, from the token, and their roles, from the log.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { isUuid, type AccessKeyKind, type Viewer } from '#kernel';
+import { isUuid, type Viewer } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
+import type { KnownAccessKey } from './access-keys.ts';
 import type { CallerStanding } from './standing.ts';
 
 /** The issuer of an identity that comes from a sign-in cookie. Its subject is the sign-in's id. */
@@ -33,7 +34,7 @@ export class Caller {
   /** The id of the party that the caller is acting for, once their right to do so has been checked. */
   readonly onBehalfOf: string | undefined;
   private readonly standing: CallerStanding;
-  private readonly accessKey: AccessKeyKind | undefined;
+  private readonly key: KnownAccessKey | undefined;
   private seen: Viewer | undefined;
 
   /** @throws Rejection NotRepresentative (403) if the person may not act for that party */
@@ -41,9 +42,9 @@ export class Caller {
     identity: Identity | undefined,
     standing: CallerStanding,
     onBehalfOf: string | readonly string[] | undefined,
-    accessKey?: AccessKeyKind,
+    key?: KnownAccessKey,
   ) {
-    this.accessKey = accessKey;
+    this.key = key;
     this.identity = identity;
     this.standing = standing;
     if (onBehalfOf !== undefined && onBehalfOf !== identity?.person) {
@@ -55,9 +56,14 @@ export class Caller {
 
   /** Computed on first use, because most commands do not need it. */
   get viewer(): Viewer {
-    const { accessKey, identity, standing } = this;
-    this.seen ??= accessKey ? { ...standing.viewerOf(undefined), accessKey } : standing.viewerOf(identity?.person);
+    const { key, identity, standing } = this;
+    this.seen ??= key ? { ...standing.viewerOf(undefined), accessKey: key.kind } : standing.viewerOf(identity?.person);
     return this.seen;
+  }
+
+  /** Who acts: a person, or a device's key. Undefined for anybody else. */
+  get actor(): string | undefined {
+    return this.key?.kind === 'device' ? this.key.accessKey : this.identity?.person;
   }
 
   /** The id of the browser's sign-in. Undefined for a visitor, or a caller who uses a token. */

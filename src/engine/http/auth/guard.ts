@@ -1,5 +1,6 @@
 // The access guard. It identifies the caller, checks the route's access rule and applies rate limits. Routes are closed
 // by default.
+import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { Inject, Injectable, Optional, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -39,7 +40,7 @@ function presentedKeyOf(request: FastifyRequest): PresentedKey | undefined {
   const link = presentedScreenLink(request);
   if (link) return link;
   const secret = BEARER.exec(request.headers.authorization ?? '')?.[1];
-  return secret?.startsWith(ACCESS_KEY_PREFIX) ? { secret, as: 'read' } : undefined;
+  return secret?.startsWith(ACCESS_KEY_PREFIX) ? { secret, isInQuery: false } : undefined;
 }
 
 /**
@@ -141,22 +142,34 @@ export class AccessGuard implements CanActivate {
     return this.phones?.identify(cookie, request, reply);
   }
 
-  /** Handles a request with a screen link or a read key. On other public routes than its own, a read key is a visitor. */
-  private async admitKey(context: ExecutionContext, { secret, as }: PresentedKey): Promise<boolean> {
+  /** Handles a request with an access key. On other public routes than its own, a read key is a visitor. */
+  private async admitKey(context: ExecutionContext, { secret, isInQuery }: PresentedKey): Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     hideScreenLink(request);
-    const { accessKey, kind, readsCustody } =
-      this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
+    const key = this.keys?.find(secret) ?? (await this.findKeyAfterCatchUp(request, secret));
+    const { accessKey, kind } = key;
     this.enforceRateLimit(accessKey);
-    const route = routeMetadata(context.getHandler());
-    const isMarked = route.accessKeys === kind && (readsCustody || !route.readsCustody);
-    const isOpen = isMarked || (kind === 'read' && this.accessOf(context)?.to === 'public');
-    if (!isOpen || as !== kind || !suitsKind(request, kind)) throw edgeRejections.AccessKeyNotAllowed({ kind });
-    setCaller(
-      request,
-      new Caller(undefined, this.standing, request.headers['biolithic-on-behalf-of'], isMarked ? kind : undefined),
-    );
+    const { accessKeys, keyRight } = routeMetadata(context.getHandler());
+    const isMarked = accessKeys === kind && (keyRight === undefined || key[keyRight] === true);
+    const openTo = this.accessOf(context)?.to;
+    const isOpen = isMarked || (kind === 'read' && openTo === 'public') || (kind === 'device' && openTo === 'devices');
+    if (!isOpen || isInQuery !== (kind === 'screen') || !suitsKind(request, kind))
+      throw edgeRejections.AccessKeyNotAllowed({ kind });
+    if (kind === 'device') {
+      // The note of its use must not delay the alarm.
+      void this.keys?.noteUse(accessKey);
+      return this.admitDevice(request, accessKey);
+    }
+    const onBehalfOf = request.headers['biolithic-on-behalf-of'];
+    setCaller(request, new Caller(undefined, this.standing, onBehalfOf, isMarked ? key : undefined));
     await this.keys?.noteUse(accessKey);
+    return true;
+  }
+
+  private admitDevice(request: FastifyRequest, accessKey: string): true {
+    // A simple device can only send fixed headers. It needs no key of this kind, since its repeats write nothing.
+    request.headers['idempotency-key'] ??= randomUUID();
+    setCaller(request, new Caller(undefined, this.standing, undefined, { accessKey, kind: 'device' }));
     return true;
   }
 
@@ -197,6 +210,8 @@ export class AccessGuard implements CanActivate {
       if (access.to !== 'public') throw edgeRejections.TokenRequired();
       return this.authorise(request, access, undefined);
     }
+    // The decider checks that this is a device's key.
+    if (access.to === 'devices') return this.admitDevice(request, person);
     const identity = { issuer: 'in-process', subject: person, id: person, person, expiresAt: Infinity };
     return this.retryAfterCatchUp(() => {
       // This also keeps out the service and the operator.
@@ -263,6 +278,7 @@ export class AccessGuard implements CanActivate {
     const caller = new Caller(identity, this.standing, request.headers['biolithic-on-behalf-of']);
     if (access.to === 'linked' && !this.standing.isLinked((identity as Identity).person))
       throw edgeRejections.NotLinked();
+    if (access.to === 'devices') throw edgeRejections.DeviceKeyRequired();
     if (access.to === 'operator' && identity?.person !== OPERATOR) throw edgeRejections.OperatorOnly();
     if (access.to === 'roles' && !caller.hasAnyRole(access.roles))
       throw edgeRejections.RoleRequired({ roles: access.roles });

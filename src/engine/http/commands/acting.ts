@@ -86,10 +86,10 @@ export const recordedPositionOf = (request: FastifyRequest): number | undefined 
 const actingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Acting => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
   const caller = callerOf(request);
-  const { identity, onBehalfOf } = caller;
+  const { actor = NOBODY, onBehalfOf } = caller;
   const ifPosition = parseIfMatch(request.headers['if-match']);
   const phone = phoneOf(request);
-  return createActing(identity?.person ?? NOBODY, parseIdempotencyKey(request.headers['idempotency-key']), {
+  return createActing(actor, parseIdempotencyKey(request.headers['idempotency-key']), {
     ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
     ...(ifPosition === undefined ? {} : { ifPosition }),
     ...(isDryRun(request.headers[DRY_RUN_HEADER]) ? { dryRun: caller.viewer } : {}),

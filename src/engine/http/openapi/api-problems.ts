@@ -55,6 +55,7 @@ const BY_ACCESS: Record<Access['to'], readonly string[]> = {
   identified: ['TokenRequired'],
   linked: ['TokenRequired', 'NotLinked'],
   operator: ['TokenRequired', 'OperatorOnly'],
+  devices: ['TokenRequired', 'DeviceKeyRequired'],
   roles: ['TokenRequired', 'RoleRequired'],
 };
 

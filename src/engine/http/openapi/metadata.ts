@@ -2,6 +2,9 @@
 import 'reflect-metadata';
 import type { AccessKeyKind } from '#kernel';
 
+/** What a read key reads only if a steward has ticked it. */
+export type KeyRight = 'readsCustody' | 'readsDefence';
+
 export interface RouteMetadata {
   command?: new () => object;
   acting?: boolean;
@@ -21,8 +24,8 @@ export interface RouteMetadata {
   evenWhenLocked?: boolean;
   /** The kind of access key that opens the route. */
   accessKeys?: AccessKeyKind;
-  /** Whether that key also needs the right to read custody. */
-  readsCustody?: boolean;
+  /** The right that this key also needs. */
+  keyRight?: KeyRight | undefined;
   rejects?: readonly string[];
   takesFile?: boolean;
   /** Whether an upload route supports dry runs. By default it does not. */

@@ -43,11 +43,12 @@ const ACCESS_WORDS: Record<Access['to'], (access: Access) => string> = {
   identified: () => 'Requires a valid token.',
   linked: () => 'Requires the token of a person known to this community.',
   operator: () => 'Requires the operator’s token, from `biolithic token --operator`.',
+  devices: () => 'Requires a device’s key, from `POST /devices`.',
   roles: (access) => `Requires one of these roles: ${'roles' in access ? access.roles.join(', ') : ''}.`,
 };
 
-const describeReadKey = ({ readsCustody }: RouteMetadata): string =>
-  `A read key${readsCustody ? ' with `readsCustody`' : ''} opens it too, without anything about people or storage places.`;
+const describeReadKey = ({ keyRight }: RouteMetadata): string =>
+  `A read key${keyRight ? ` with \`${keyRight}\`` : ''} opens it too, without anything about people or storage places.`;
 
 const DESCRIPTION =
   'Governance and custody for communities that reclaim waste and mean to keep it. ' +
@@ -92,6 +93,7 @@ export function describeApi({
     components: {
       securitySchemes: {
         bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
+        deviceKey: { type: 'http', scheme: 'bearer', description: 'A device’s key from `POST /devices`.' },
         readKey: { type: 'http', scheme: 'bearer', description: 'A read key from `POST /access-keys`.' },
       },
       responses: { DryRun: dryRun },
@@ -119,10 +121,12 @@ function describeOperation(
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
     security: [
       ...(access && access.to !== 'public' ? [] : [{}]),
-      { bearer: [] },
+      access?.to === 'devices' ? { deviceKey: [] } : { bearer: [] },
       ...(takesReadKey || (access?.to === 'public' && method === 'get') ? [{ readKey: [] }] : []),
     ],
-    parameters: describeParameters(pathNames, metadata, command, schemas),
+    parameters: describeParameters(pathNames, metadata, command, schemas).map((parameter) =>
+      access?.to === 'devices' && parameter.in === 'header' ? { ...parameter, required: false } : parameter,
+    ),
     requestBody: describeRequestBody(pathNames, metadata, command, schemas),
     responses: mergeResponses(
       describeSuccessResponses(route, schemas),

@@ -77,15 +77,16 @@ export const edgeRejections = defineRejections({
   ],
   InvalidAccessKey: [
     401,
-    'this screen link or read key has been revoked, or was not copied correctly',
+    'this key or screen link has been revoked, or was not copied correctly',
     'Ask a steward for a new one.',
   ],
   AccessKeyNotAllowed: [
     403,
-    'a screen link or read key does not open this',
-    'A screen link opens only the wall. A read key is sent as a bearer token, and reads only public data and ' +
+    'a device’s key, screen link or read key does not open this',
+    'A device’s key only raises the alarm. A screen link opens only the wall. A read key is sent as a bearer token, and reads only public data and ' +
       'what /docs marks for it.',
   ],
+  DeviceKeyRequired: [403, 'this needs a device’s key', 'A steward can create one on the page of the device’s place.'],
   ForeignOrigin: [
     403,
     'this form did not come from one of our pages',

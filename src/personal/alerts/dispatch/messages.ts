@@ -58,9 +58,12 @@ const WEBHOOK_TYPES: Readonly<Partial<Record<AlertKind, string>>> = {
   'call-ended': 'call_for_help.ended',
 };
 
-function webhookDetailsOf(kind: AlertKind, { title, at, alarm, isFalseAlarm, isAnotherOpen, parts }: Facts): object {
+function webhookDetailsOf(
+  kind: AlertKind,
+  { title, at, alarm, device, reading, isFalseAlarm, isAnotherOpen, parts }: Facts,
+): object {
   const incident = defined({ kind: alarm, location: title || undefined });
-  if (kind === 'alarm') return { ...incident, raisedAt: at };
+  if (kind === 'alarm') return { ...incident, raisedAt: at, ...defined({ device, reading }) };
   if (kind === 'incident-closed')
     return { ...incident, falseAlarm: isFalseAlarm === true, ...defined({ parts, anotherOpen: isAnotherOpen }) };
   return isEnding(kind) ? { title } : { title, until: at };

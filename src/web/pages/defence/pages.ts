@@ -17,6 +17,7 @@ import {
   planForm,
   emergencyNumberForm,
 } from './incidents/incident.forms.ts';
+import { DevicePages } from './incidents/devices.controller.ts';
 import { IncidentPages } from './incidents/incidents.controller.ts';
 import { LocationPages } from './incidents/location.controller.ts';
 import { TheftPages, theftLinkForms } from './incidents/theft.controller.ts';
@@ -39,6 +40,7 @@ export const defencePages = {
     GatheringPages,
     ...gatheringForms,
     AlarmPages,
+    DevicePages,
     IncidentPages,
     LocationPages,
     TheftPages,

@@ -129,7 +129,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
     content: [lots],
   },
 
-  overview: { section: 'defence', path: '/defence', covers: ['alarm'], isFor: isMemberOrParty },
+  overview: { section: 'defence', path: '/defence', covers: ['alarm', 'devices'], isFor: isMemberOrParty },
   incidents: {
     section: 'defence',
     path: '/incidents',

@@ -12,19 +12,19 @@ import {
   SeeOther,
   type Html,
 } from '#http';
-import { ACCESS_KEY_KINDS, maySee } from '#kernel';
+import { maySee } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { shareableOriginOf } from '../people/shareable-origin.ts';
 import { CreateAccessKey, RevokeAccessKey } from '#community/access-keys/access-key.commands.ts';
-import { accessKeyRejections, type AccessKeyCreated } from '#community/access-keys/access-key.ts';
+import { accessKeyRejections, READING_KINDS, type AccessKeyCreated } from '#community/access-keys/access-key.ts';
 import { listAccessKeys, type ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
 import { CommunityKeys } from '#community/access-keys/access-keys.service.ts';
 import { accessKeysView } from '#community/access-keys/access-keys.view.ts';
 import { ElsewherePage } from './elsewhere.page.tsx';
-import { NewKeyPage, RevocationPage, SecretPage } from './key.page.tsx';
+import { listPathOf, NewKeyPage, RevocationPage, SecretPage } from './key.page.tsx';
 
 const PATH = '/access-keys';
 
@@ -50,14 +50,18 @@ export class AccessKeyPages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (!maySee(visit.viewer, ['community'])) throw edgeRejections.RoleRequired({ roles: ['member'] });
     const origin = shareableOriginOf(visit.origin, this.site);
-    const main = ElsewherePage({ visit, origin, keys: await this.list(visit) });
+    const main = ElsewherePage({
+      visit,
+      origin,
+      keys: (await this.list(visit)).filter(({ kind }) => kind !== 'device'),
+    });
     return this.pages.show(visit, { title: visit.words.accessKeys.title, scripts: ['copy-text'], main });
   }
 
   @Page('new/:kind')
   async newKey(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { kind: asked = '' } = visit.params;
-    const kind = ACCESS_KEY_KINDS.find((one) => one === asked) ?? notFound('kind of access key', asked);
+    const kind = READING_KINDS.find((one) => one === asked) ?? notFound('kind of access key', asked);
     const title = visit.words.accessKeys[kind].create;
     return redirectFromForm(visit) ?? this.pages.show(visit, { title, main: NewKeyPage({ visit, kind }) });
   }
@@ -71,14 +75,14 @@ export class AccessKeyPages {
     @Visiting() visit: Visit,
   ): Promise<Html> {
     const done = await this.commands.run(command, acting);
-    const { accessKey, kind, name } = done.dataOf<AccessKeyCreated>('AccessKeyCreated');
+    const { accessKey, name } = done.dataOf<AccessKeyCreated>('AccessKeyCreated');
     const origin = shareableOriginOf(visit.origin, this.site);
     return this.pages.show(visit, {
       title: visit.words.accessKeys.title,
       scripts: ['copy-text'],
       // A live update would replace the secret with the empty form.
       refreshesItself: true,
-      main: SecretPage({ visit, kind, name, origin, secret: this.keys.secretOf(accessKey) }),
+      main: SecretPage({ visit, kind: command.kind, name, origin, secret: this.keys.secretOf(accessKey) }),
     });
   }
 
@@ -93,8 +97,13 @@ export class AccessKeyPages {
 
   @Form(':accessKey/revocation', 'revocation')
   @ForLinkedPersons()
-  revoke(@Command(RevokeAccessKey) command: RevokeAccessKey, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, `${PATH}#keys`);
+  async revoke(
+    @Command(RevokeAccessKey) command: RevokeAccessKey,
+    @Acting() acting: Acting,
+    @Visiting() visit: Visit,
+  ): Promise<SeeOther> {
+    const key = (await this.list(visit)).find(({ accessKey }) => accessKey === command.accessKey);
+    return this.forms.carryOut(command, acting, key ? listPathOf(key) : `${PATH}#keys`);
   }
 
   private async list(visit: Visit): Promise<ListedAccessKey[]> {

@@ -1,11 +1,12 @@
 // Show elsewhere: the wall on a screen, charts on a website, figures in a tool, and the keys that exist.
 import { publicityOf } from '#community';
-import type { AccessKeyKind, Instant } from '#kernel';
+import type { Instant } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { List, ListItem } from '#web/kit/list.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import type { ReadingKind } from '#community/access-keys/access-key.ts';
 import type { Visit } from '#web/visit.ts';
 import { Copyable } from '../people/copyable.tsx';
 import type { ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
@@ -31,15 +32,16 @@ function describeLastUse(visit: Visit, at: Instant | null): string {
 
 export const describeKey = (
   visit: Visit,
-  { kind, readsCustody, createdBy, createdAt, lastUsedAt }: ListedAccessKey,
+  { kind, readsCustody, readsDefence, createdBy, createdAt, lastUsedAt }: ListedAccessKey,
 ): string =>
   [
     visit.words.accessKeys[kind].createdBy({ name: visit.name(createdBy), day: visit.say.day(createdAt) }),
     ...(readsCustody ? [visit.words.accessKeys.read.readsCustody] : []),
+    ...(readsDefence ? [visit.words.accessKeys.read.readsDefence] : []),
     describeLastUse(visit, lastUsedAt),
   ].join(' ');
 
-function CreateButton({ visit, kind }: { readonly visit: Visit; readonly kind: AccessKeyKind }) {
+function CreateButton({ visit, kind }: { readonly visit: Visit; readonly kind: ReadingKind }) {
   return <ButtonLink href={`/access-keys/new/${kind}`}>{visit.words.accessKeys[kind].create}</ButtonLink>;
 }
 
@@ -112,22 +114,20 @@ function ToolSection({ visit }: Pick<Props, 'visit'>) {
   );
 }
 
-function KeysSection({ visit, keys }: Omit<Props, 'origin'>) {
+export function KeyList({ visit, keys }: Omit<Props, 'origin'>) {
   const words = visit.words.accessKeys;
   return (
-    <Section id="keys" title={words.existing}>
-      <List>
-        {keys.map((key) => (
-          <ListItem title={key.name} detail={describeKey(visit, key)}>
-            {visit.actsAs('steward') && (
-              <a href={`/access-keys/${key.accessKey}/revocation`} aria-label={words.revokeOne({ name: key.name })}>
-                {words.revoke}
-              </a>
-            )}
-          </ListItem>
-        ))}
-      </List>
-    </Section>
+    <List>
+      {keys.map((key) => (
+        <ListItem title={key.name} detail={describeKey(visit, key)}>
+          {visit.actsAs('steward') && (
+            <a href={`/access-keys/${key.accessKey}/revocation`} aria-label={words.revokeOne({ name: key.name })}>
+              {words.revoke}
+            </a>
+          )}
+        </ListItem>
+      ))}
+    </List>
   );
 }
 
@@ -145,7 +145,11 @@ export function ElsewherePage({ visit, origin, keys }: Props) {
         </div>
         <div>
           <ToolSection visit={visit} />
-          {keys.length > 0 && <KeysSection visit={visit} keys={keys} />}
+          {keys.length > 0 && (
+            <Section id="keys" title={words.existing}>
+              <KeyList visit={visit} keys={keys} />
+            </Section>
+          )}
         </div>
       </div>
     </>

@@ -1,6 +1,5 @@
 // The pages of one screen link or read key: create it, see its secret, revoke it.
 import type { ComponentChildren } from 'preact';
-import type { AccessKeyKind } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Checkbox, ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
@@ -9,13 +8,13 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Copyable } from '../people/copyable.tsx';
 import { LocalOnlyWarning } from '../people/link.tsx';
-import { screenLinkPath } from '#community/access-keys/access-key.ts';
+import { screenLinkPath, type ReadingKind } from '#community/access-keys/access-key.ts';
 import type { ListedAccessKey } from '#community/access-keys/access-keys.queries.ts';
 import { describeKey } from './elsewhere.page.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly kind: AccessKeyKind;
+  readonly kind: ReadingKind;
 }
 
 interface SecretProps {
@@ -28,13 +27,14 @@ interface FrameProps {
   readonly visit: Visit;
   readonly title: string;
   readonly detail: string;
+  readonly back?: { readonly href: string; readonly title: string } | undefined;
   readonly children: ComponentChildren;
 }
 
-const KeyFrame = ({ visit, title, detail, children }: FrameProps) => (
+export const KeyFrame = ({ visit, title, detail, back, children }: FrameProps) => (
   <div class="slim">
     <p class="when">
-      <a href="/access-keys">{visit.words.accessKeys.title}</a>
+      <a href={back?.href ?? '/access-keys'}>{back?.title ?? visit.words.accessKeys.title}</a>
     </p>
     <Headline detail={detail}>
       <b>{title}</b>
@@ -51,12 +51,20 @@ export function NewKeyPage({ visit, kind }: Props) {
       <PostForm action={`/access-keys/new/${kind}`}>
         <Field visit={visit} name="name" label={words.name} hint={words.nameHint} autocomplete="off" required />
         {kind === 'read' && (
-          <Checkbox
-            visit={visit}
-            name="readsCustody:boolean"
-            {...visit.words.accessKeys.read.custody}
-            checked={false}
-          />
+          <>
+            <Checkbox
+              visit={visit}
+              name="readsCustody:boolean"
+              {...visit.words.accessKeys.read.custody}
+              checked={false}
+            />
+            <Checkbox
+              visit={visit}
+              name="readsDefence:boolean"
+              {...visit.words.accessKeys.read.defence}
+              checked={false}
+            />
+          </>
         )}
         <p class="consequence">{visit.words.accessKeys.lasts}</p>
         <div class="acts">
@@ -114,15 +122,21 @@ export function SecretPage({ kind, name, ...shown }: Props & SecretProps & { rea
   );
 }
 
+/** A device's key is listed at its place. */
+export const listPathOf = ({ site }: ListedAccessKey): string =>
+  site === null ? '/access-keys#keys' : `/devices/${site}`;
+
 export function RevocationPage({ visit, shown }: { readonly visit: Visit; readonly shown: ListedAccessKey }) {
   const words = visit.words.accessKeys;
+  const back =
+    shown.site === null ? undefined : { href: listPathOf(shown), title: visit.words.incidents.devices.title };
   return (
-    <KeyFrame visit={visit} title={words.confirm({ name: shown.name })} detail={describeKey(visit, shown)}>
+    <KeyFrame visit={visit} back={back} title={words.confirm({ name: shown.name })} detail={describeKey(visit, shown)}>
       <ErrorSummary visit={visit} />
       <p class="consequence">{words[shown.kind].revoking}</p>
       <div class="acts">
         <ActionButton action={`/access-keys/${shown.accessKey}/revocation`}>{words.revoke}</ActionButton>
-        <a href="/access-keys">{words.keep}</a>
+        <a href={back?.href ?? '/access-keys'}>{words.keep}</a>
       </div>
     </KeyFrame>
   );

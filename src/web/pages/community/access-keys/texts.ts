@@ -47,6 +47,11 @@ export const accessKeys = {
       label: 'Also let it read who holds our stock, and the siphon attempts',
       hint: 'It shows no person and no storage place. But a facility’s name can say where valuables lie, so keep such a key off public websites.',
     },
+    defence: {
+      label: 'Also let it read incidents and sabotage reports',
+      hint: 'It shows their kind, state and times, but no people, places or statements.',
+    },
+    readsDefence: 'It also reads incidents and sabotage reports.',
     readsCustody: 'It also reads who holds our stock, and the siphon attempts.',
     ready: message<{ name: string }>('Here is the read key for “{name}”'),
     use: 'Give it to your tool as its bearer token.',
@@ -57,6 +62,10 @@ export const accessKeys = {
     createdBy: message<{ name: string; day: string }>('Read key, created by {name} on {day}.'),
     revoking:
       'Every tool that uses this key is refused from now on. You cannot undo this, but you can create a new key.',
+  },
+  device: {
+    createdBy: message<{ name: string; day: string }>('Key created by {name} on {day}.'),
+    revoking: 'The device can no longer raise the alarm. You cannot undo this, but you can create a new key.',
   },
   lasts: 'It belongs to the community, and works until a steward revokes it.',
   shownOnce: 'Copy it now, because it is shown only once. If it gets lost, revoke it and create another.',

@@ -36,13 +36,14 @@ const FirstSteps = ({ visit, row, site, number }: Props) => (
 function IncidentHeadline(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
   const { incidents: words } = visit.words;
-  const phoneOf = props.alarms.find(({ by }) => by === row.by)?.lockedPhoneOf;
+  const first = props.alarms.find(({ by }) => by === row.by);
+  const phoneOf = first?.lockedPhoneOf;
+  const when = visit.formatDayAndTime(row.openedAt);
   const detail = (
     <>
-      {words.list[phoneOf ? 'raisedFrom' : 'raisedBy']({
-        name: visit.name(phoneOf ?? row.by),
-        when: visit.formatDayAndTime(row.openedAt),
-      })}{' '}
+      {first?.device
+        ? words.list.raisedByDevice({ device: first.device, when, reading: first.reading ?? undefined })
+        : words.list[phoneOf ? 'raisedFrom' : 'raisedBy']({ name: visit.name(phoneOf ?? row.by), when })}{' '}
       {sitesToChoose && (
         <a href="#where">
           <b>{words.location.title}</b>

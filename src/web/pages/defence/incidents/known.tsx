@@ -32,9 +32,10 @@ export interface KnownProps {
 /** Who did what, without a full stop. */
 export function describeAlarm(
   visit: Visit,
-  { by, kind, sabotage, location, passedOn, lockedPhoneOf }: AlarmRow,
+  { by, kind, sabotage, location, passedOn, lockedPhoneOf, device, reading }: AlarmRow,
 ): string {
   const { known: words, kinds } = visit.words.incidents;
+  if (device !== null) return words.fromDevice({ device, what: kinds[kind], reading: reading ?? undefined });
   const name =
     lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
   if (sabotage !== null) return words.reported({ name });
@@ -47,13 +48,13 @@ type AlarmSeries = AlarmRow & { readonly count: number; readonly last: AlarmRow 
 /** After a longer pause, the same alarm is news again. */
 const SERIES_PAUSE = { hours: 1 };
 
-/** A sensor's repeats are one entry. */
+/** Somebody's repeats are one entry. */
 export function joinRepeats(alarms: readonly AlarmRow[]): AlarmSeries[] {
   const all: (AlarmRow & { count: number; last: AlarmRow })[] = [];
   const running = new Map<string, (typeof all)[number]>();
   for (const alarm of alarms) {
     const { key, incident, by, kind, location, sabotage, passedOn, tappedAt } = alarm;
-    const same = (sabotage ?? tappedAt ?? passedOn) ? key : [incident, by, kind, location].join();
+    const same = (sabotage ?? tappedAt ?? alarm.device ?? passedOn) ? key : [incident, by, kind, location].join();
     const series = running.get(same);
     if (series && alarm.at < after(series.last.at, SERIES_PAUSE))
       Object.assign(series, { count: series.count + 1, last: alarm });

@@ -79,10 +79,28 @@ export const incidents = {
     consequence:
       'The alarm goes out again for the place that you choose, and joins any incident that is open there. Anybody who is on their way is told.',
   },
+  devices: {
+    title: 'Devices',
+    at: message<{ place: string }>('Devices at {place}'),
+    about: 'A sensor or another device can raise the alarm here, in its own name. Its key opens nothing else.',
+    none: 'No device has a key here yet.',
+    askSteward: 'A steward can give a device its key.',
+    add: 'Add a device',
+    name: 'What is the device?',
+    nameHint: 'For example: Gas sensor on tank 2. Its alarms carry this name.',
+    create: 'Create its key',
+    ready: message<{ name: string }>('Here is the key for “{name}”'),
+    use: 'Give it to the device as its bearer token.',
+    command: 'What the device sends',
+    isReal: 'This command raises a real alarm. Tell the others before you try it, and then close it as a false alarm.',
+  },
   known: {
     title: 'What we know',
     lockedPhone: message<{ name: string }>('Somebody on {name}’s locked phone'),
     raised: message<{ name: string; what: string }>('{name} raised the alarm: {what}'),
+    fromDevice: message<{ device: string; what: string; reading?: string | undefined }>(
+      'The device “{device}” raised the alarm: {what}{hasReading, select, true { (“{reading}”)} other {}}',
+    ),
     reported: message<{ name: string }>('{name} reported sabotage'),
     located: message<{ name: string; place: string }>('{name} said where it is: {place}'),
     late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
@@ -223,6 +241,9 @@ export const incidents = {
     since: message<{ when: string }>('Since {when}.'),
     closed: 'Closed',
     raisedFrom: message<{ name: string; when: string }>('Raised from {name}’s locked phone, {when}.'),
+    raisedByDevice: message<{ device: string; when: string; reading?: string | undefined }>(
+      'Raised by the device “{device}”, {when}{hasReading, select, true {: “{reading}”} other {}}.',
+    ),
     raisedBy: message<{ name: string; when: string }>('Raised by {name}, {when}.'),
     older: 'Older incidents',
     allOpen: 'See all open incidents',
