@@ -21,7 +21,7 @@ import type { ReadView } from '#runtime';
 import { createEstimate, sumCo2e } from './co2e.ts';
 import type { CustodyShown, CustodyTotals, Masses, MaterialCo2e, ShownAmounts, Withheld } from './dashboard.ts';
 import { readHolders } from './holders.queries.ts';
-import { periodBefore } from './periods.ts';
+import { cutAtToday, periodBefore } from './periods.ts';
 import { createProtectionLookup } from './protection.ts';
 import type { Scope } from './scope.ts';
 import { computeShares, total } from './shares.ts';
@@ -144,7 +144,8 @@ export async function readCustody(
     clearance.everything && period.to >= today ? readHolders(read) : () => ({ holders: null, lent: null }),
   ]);
   const sums = sumMaterials(ledger, steps, scope);
-  const materials = await withCo2e(read, scope, period, joinSteps(sums).toSorted(largestFirst));
+  const soFar = cutAtToday(period, today) ?? period;
+  const materials = await withCo2e(read, scope, soFar, joinSteps(sums).toSorted(largestFirst));
   const unit = (material !== undefined && materials[0]?.unit) || 'KGM';
   const before = periodBefore(period);
   const sumIntakeBefore = () => sumMeasure(ledger, 'takenIn', [before], { material, unit }).flat()[0]?.amount ?? '0';

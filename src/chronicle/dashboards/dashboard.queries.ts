@@ -10,12 +10,24 @@ import { compareBeforeAndAfter } from './before-and-after.ts';
 import { readCustody, readCustodyTotals } from './custody.queries.ts';
 import type { Comparison, Dashboard, DashboardQuery, SabotageShown, VotesShown } from './dashboard.ts';
 import { turnoutOf } from './measures.ts';
-import { findEarlierPeriod } from './periods.ts';
+import { findEarlierPeriod, hasBegun } from './periods.ts';
 import { selectCourses } from './protection.ts';
 import { counted, countKept, countRefusals, readRefusals, sum } from './refusals.queries.ts';
 import { readScope, type Scope } from './scope.ts';
 
 const LATEST_SABOTAGE = 5;
+
+const NO_FIGURES = {
+  custody: null,
+  protocols: [],
+  keptFromOutsiders: null,
+  siphonAttempts: null,
+  blockedOffers: null,
+  reportedAttempts: null,
+  votes: null,
+  sabotageReports: null,
+  comparison: null,
+};
 
 function showVotes(bySteps: readonly VoteCount[]): VotesShown {
   const all = (what: keyof VoteCount): number => sum(bySteps.map((step) => step[what]));
@@ -57,6 +69,8 @@ async function readComparison(read: ReadView, scope: Scope, shown: Dashboard): P
 
 async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
   const { period, today, timeZone, foundedOn, recordsFrom, step, steps, material = null } = scope;
+  const about = { ...period, timeZone, today, foundedOn, recordsFrom, material, step, steps };
+  if (!hasBegun(about)) return { ...about, ...NO_FIGURES };
   const { everything, totals, decisions } = scope.clearance;
   const [people, governance, defence, siphoning] = await Promise.all([
     read(communityView),
@@ -78,14 +92,7 @@ async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
   }));
   const isWhole = material === null;
   return {
-    ...period,
-    timeZone,
-    today,
-    foundedOn,
-    recordsFrom,
-    material,
-    step,
-    steps,
+    ...about,
     custody: totals ? await readCustody(read, scope, courses) : null,
     protocols,
     ...refusals.totals,

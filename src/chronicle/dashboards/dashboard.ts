@@ -1,5 +1,6 @@
 // What a dashboard shows for a period. This is the JSON of `/dashboard`; the page, the wall, embedded charts and reports
-// draw it. It never has a person's id or name, a ballot, evidence or a storage place. What the reader may not see is null.
+// draw it. It never has a person's id or name, a ballot, evidence or a storage place. What the reader may not see is null,
+// and so is every figure of a period that has not begun.
 import type { Amounts, MaterialFigures } from '#custody';
 import type { Clearance } from '#defence/defence-log';
 import type { ProtocolCourse, VoteCount } from '#governance';
@@ -50,7 +51,7 @@ export interface Co2eEstimate {
 
 /** With several parts, `factor` is the mean of theirs, weighted by what they count. */
 export interface MaterialCo2e extends Co2eEstimate {
-  /** The period, divided on the days on which a factor begins. */
+  /** The period up to today, divided on the days on which a factor begins. */
   readonly parts: readonly (Period & Co2eEstimate)[];
 }
 
@@ -176,7 +177,7 @@ export interface Dashboard extends Period {
   /** The one material that it is for. Figures that have no material are then null. */
   readonly material: string | null;
   readonly step: Step;
-  /** The period, divided for charts. Every `…BySteps` follows this list. */
+  /** The steps of the period that have begun. Every `…BySteps` follows this list. */
   readonly steps: readonly Period[];
   readonly custody: CustodyShown | null;
   /** Those that were proposed or in force at some time in the period: in force first, then under way, then ended. */

@@ -114,14 +114,14 @@ export class DashboardsController {
   @Describes(
     'Get a time series, such as stock, intake or siphon attempts',
     `Returns one \`measure\` for each day, week, month, quarter or year, ready to chart. ${PERIOD} ` +
-      `Steps in which nothing happened are included. ${PUBLICITY}`,
+      `Steps in which nothing happened are included, but not those that have not begun. ${PUBLICITY}`,
   )
   @Answers('Series', seriesSchema)
   @Rejects(...BAD_PERIOD, 'MeasureNotKeptThatWay', 'FigureNotPublic', 'SeriesTooLong')
   async series(@Reading() at: Reading, @Listing(SeriesListing) listing: SeriesListing, @Viewing() viewer: Viewer) {
-    const { position, read, period, clearance } = await this.open(at, listing, viewer);
+    const { position, read, period, today, clearance } = await this.open(at, listing, viewer);
     const { measure, step = 'month', by, material, unit, protocol, party } = listing;
-    const query = { measure, period, step, by, material, unit, protocol, party };
+    const query = { measure, period, today, step, by, material, unit, protocol, party };
     assertMayRead(query, clearance);
     return timeDependentAnswer(position, { rows: await readSeries(read, query) });
   }
@@ -131,7 +131,7 @@ export class DashboardsController {
   @ForAccessKeys('read')
   @Describes(
     'Get protocol status and material custody for a period',
-    `${PERIOD} ${PUBLICITY} Withheld figures are null.`,
+    `${PERIOD} ${PUBLICITY} Withheld figures are null, and so are those of a period that has not begun.`,
   )
   @Answers('Dashboard', dashboardSchema)
   @Rejects(...BAD_PERIOD, 'TooManyYears')

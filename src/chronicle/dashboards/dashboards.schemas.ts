@@ -35,10 +35,10 @@ export const seriesSchema = objectOf<{ rows: unknown }>({
         'The code or id of the material, protocol or party. Null without `by`. Blocked offers to members and facilities are in the group `community`, which has the community’s name.',
       ),
       name: textOrNull('The group’s name.'),
-      amount: text('An exact decimal.'),
+      amount: textOrNull('An exact decimal. Null for the turnout of a step without votes.'),
       unit: { enum: [...UNITS, null], description: 'Kilograms, litres or pieces. Null for counts and turnout.' },
     }),
-    'One row for each step, group and unit. A refusal under several protocols counts in each of their groups.',
+    'One row for each step, group and unit, up to today or the day of `asOf`. A refusal under several protocols counts in each of their groups.',
   ),
 });
 
@@ -126,7 +126,7 @@ const material = objectOf<MaterialShown>({
       avoided: textOrNull('The sum of its parts.'),
       parts: listOf(
         objectOf<MaterialCo2e['parts'][number]>({ ...period, ...estimate }),
-        'The period, divided on the days on which a factor begins.',
+        'The period up to today, divided on the days on which a factor begins.',
       ),
     }),
     'Its part of the estimate of CO₂e avoided. Null if withheld.',
@@ -247,7 +247,7 @@ const votes = objectOf<VotesShown>({
   eligible: count('The number of people on their rolls, added up over all votes.'),
   voted: count('How many of those voted.'),
   turnout: share('`voted / eligible`. Null without votes.'),
-  turnoutBySteps: listOf({ type: ['number', 'null'] }, 'The turnout in each step.'),
+  turnoutBySteps: listOf({ type: ['number', 'null'] }, 'The turnout in each step. Null without votes.'),
 });
 
 const sabotage = objectOf<SabotageShown>({
@@ -274,7 +274,7 @@ export const dashboardSchema = objectOf<Dashboard>({
   step: { enum: STEPS, description: 'The length of a step.' },
   steps: listOf(
     objectOf<Period>(period),
-    'The steps that the period is divided into for charts. Every list by step is in the same order.',
+    'The steps of the period that have begun. Every list by step is in the same order.',
   ),
   custody: orNull(custody, 'The material figures.'),
   protocols: listOf(protocol, 'The protocols and barriers that were proposed or in force during the period.'),
@@ -302,6 +302,6 @@ export const tonnageSchema = objectOf<Tonnage>({
     objectOf({ material: text('Its code.'), name: text('Its name.'), ...tonnes }),
     'The weighed materials that moved.',
   ),
-  total: { ...objectOf(tonnes), description: 'Their sums.' },
+  total: orNull(objectOf(tonnes), 'Their sums. Null if the period has not begun.'),
   unweighed: listOf(text('A name.'), 'The materials that are left out, because they are counted in litres or pieces.'),
 });

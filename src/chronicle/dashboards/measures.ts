@@ -46,13 +46,16 @@ export interface Part extends Partial<Record<Dimension, readonly string[]>> {
 interface Definition {
   readonly dimensions: readonly Dimension[];
   readonly needs: keyof Clearance;
-  /** Each step's parts. They name their party only if `byParty` is set. Only material measures apply `filter`. */
+  /**
+   * Each step's parts, or null for a rate of nothing. They name their party only if `byParty` is set. Only material
+   * measures apply `filter`.
+   */
   readonly read: (
     read: ReadView,
     steps: readonly Period[],
     byParty: boolean,
     filter: FigureFilter,
-  ) => Promise<Part[][]>;
+  ) => Promise<(Part[] | null)[]>;
 }
 
 /** The group of the blocked offers to members and facilities. */
@@ -101,14 +104,15 @@ const refusals = (count: typeof countSiphonAttempts): Definition => ({
 
 const undivided = (
   needs: keyof Clearance,
-  count: (read: ReadView, steps: readonly Period[]) => Promise<number[]>,
+  count: (read: ReadView, steps: readonly Period[]) => Promise<(number | null)[]>,
 ): Definition => ({
   dimensions: [],
   needs,
-  read: async (read, steps) => (await count(read, steps)).map((amount) => [{ amount: String(amount) }]),
+  read: async (read, steps) =>
+    (await count(read, steps)).map((amount) => (amount === null ? null : [{ amount: String(amount) }])),
 });
 
-const ofVotes = (figure: (votes: VoteCount) => number): Definition =>
+const ofVotes = (figure: (votes: VoteCount) => number | null): Definition =>
   undivided('decisions', async (read, steps) => {
     const timeZone = readCommunity(await read(communityView))?.timeZone ?? 'UTC';
     return countVotes(await read(protocolStatusView), steps, timeZone).map(figure);
@@ -124,7 +128,7 @@ const COUNTS: Readonly<Record<Exclude<Measure, MaterialMeasure>, Definition>> = 
     countSabotageReports(await read(defenceLogView), steps),
   ),
   votes: ofVotes(({ votes }) => votes),
-  turnout: ofVotes((votes) => turnoutOf(votes) ?? 0),
+  turnout: ofVotes(turnoutOf),
 };
 
 export const definitionOf = (measure: Measure): Definition =>

@@ -29,6 +29,12 @@ export const isSamePeriod = (a: Period, b: Period | null | undefined): boolean =
 
 export const isOver = ({ to, today }: Pick<Dashboard, 'to' | 'today'>): boolean => to < today;
 
+export const hasBegun = ({ from, today }: Pick<Dashboard, 'from' | 'today'>): boolean => from <= today;
+
+/** The period without the days that are still to come. Undefined if it has not begun. */
+export const cutAtToday = ({ from, to }: Period, today: Day): Period | undefined =>
+  hasBegun({ from, today }) ? { from, to: to < today ? to : today } : undefined;
+
 const MAX_COLUMNS: readonly (readonly [Step, number])[] = [
   ['day', 31],
   ['week', 27],

@@ -5,7 +5,7 @@ import type { Clearance } from '#defence/defence-log';
 import { addDays, dayOf, divideIntoSteps, msOf, type Day, type Period, type Step } from '#kernel';
 import type { ReadView } from '#runtime';
 import type { DashboardQuery } from './dashboard.ts';
-import { chooseStep } from './periods.ts';
+import { chooseStep, hasBegun } from './periods.ts';
 
 export interface Scope extends DashboardQuery {
   readonly timeZone: string;
@@ -14,6 +14,7 @@ export interface Scope extends DashboardQuery {
   /** Like `recordsFrom`, but only if old sales were entered too. Imported tickets alone say nothing about sales. */
   readonly salesFrom: Day;
   readonly step: Step;
+  /** Only those that have begun. */
   readonly steps: readonly Period[];
 }
 
@@ -37,5 +38,6 @@ export async function readScope(read: ReadView, query: DashboardQuery): Promise<
   const hasOlderSales =
     ledger && recordsFrom < foundedOn && sumMeasure(ledger, 'passedOn', [older], {}).flat().length > 0;
   const salesFrom = hasOlderSales ? recordsFrom : foundedOn;
-  return { ...query, timeZone, foundedOn, recordsFrom, salesFrom, step, steps: divideIntoSteps(period, step) };
+  const steps = divideIntoSteps(period, step).filter(({ from }) => hasBegun({ from, today }));
+  return { ...query, timeZone, foundedOn, recordsFrom, salesFrom, step, steps };
 }

@@ -15,11 +15,13 @@ import {
   type Measure,
   type Part,
 } from './measures.ts';
+import { cutAtToday } from './periods.ts';
 import { dashboardRejections, MAX_ROWS } from './rejections.ts';
 
 export interface SeriesQuery extends Partial<Record<Dimension, string | undefined>> {
   readonly measure: Measure;
   readonly period: Period;
+  readonly today: Day;
   readonly step: Step;
   readonly by?: Dimension | undefined;
   readonly unit?: Unit | undefined;
@@ -29,13 +31,14 @@ export interface SeriesRow {
   readonly start: Day;
   readonly group: string | null;
   readonly name: string | null;
-  readonly amount: string;
+  /** Null for a rate of nothing. */
+  readonly amount: string | null;
   readonly unit: Unit | null;
 }
 
 /** One line of a chart, with an amount for each step. */
 interface Line extends Pick<SeriesRow, 'group' | 'unit'> {
-  readonly amountAt: (step: number) => string;
+  readonly amountAt: (step: number) => string | null;
 }
 
 const usesDimension = (query: SeriesQuery, dimension: Dimension): boolean =>
@@ -79,7 +82,7 @@ function sumByLine(query: SeriesQuery, parts: readonly Part[]) {
   const filters = DIMENSIONS.filter((one) => query[one] !== undefined);
   const isWanted = (part: Part): boolean =>
     part.amount !== '0' && filters.every((one) => part[one]?.some((value) => value === query[one]));
-  const sums = new Map<string, Pick<SeriesRow, 'group' | 'unit' | 'amount'>>();
+  const sums = new Map<string, Pick<SeriesRow, 'group' | 'unit'> & Pick<Part, 'amount'>>();
   for (const { amount, unit = null, ...part } of parts.filter(isWanted)) {
     for (const group of query.by ? (part[query.by] ?? []) : [null]) {
       const key = `${group} ${unit}`;
@@ -97,15 +100,21 @@ async function readLines(read: ReadView, query: SeriesQuery, steps: readonly Per
   const isByParty = usesDimension(query, 'party');
   const parts = await definitionOf(measure).read(read, steps, isByParty, query);
   const people = isByParty ? await read(communityView) : undefined;
-  const sums = mapSteps(parts, (step) =>
-    sumByLine(query, people ? step.map((part) => joinDoubles(people, part)) : step),
+  const sums = mapSteps(
+    parts,
+    (step) => step && sumByLine(query, people ? step.map((part) => joinDoubles(people, part)) : step),
   );
-  const lines = new Map([...new Set(sums)].flatMap((step) => Array.from(step)));
+  const lines = new Map([...new Set(sums)].flatMap((step) => Array.from(step ?? [])));
+  const zeroAt = (step: number) => (sums[step] ? '0' : null);
   if (lines.size === 0 && !by)
-    return [{ group: null, unit: isMaterialMeasure(measure) ? onlyUnit : null, amountAt: () => '0' }];
+    return [{ group: null, unit: isMaterialMeasure(measure) ? onlyUnit : null, amountAt: zeroAt }];
   return [...lines]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, { group, unit }]) => ({ group, unit, amountAt: (step) => sums[step]?.get(key)?.amount ?? '0' }));
+    .map(([key, { group, unit }]) => ({
+      group,
+      unit,
+      amountAt: (step) => sums[step]?.get(key)?.amount ?? zeroAt(step),
+    }));
 }
 
 /** With more steps than this, the period is read as a whole first, so that a refusal costs little. */
@@ -129,11 +138,14 @@ async function findStepThatFits(read: ReadView, query: SeriesQuery): Promise<Ste
 }
 
 /**
- * Does no access control: call `assertMayRead` first.
+ * Has no rows for steps that have not begun. Does no access control: call `assertMayRead` first.
  * @throws Rejection SeriesTooLong
  */
-export async function readSeries(read: ReadView, query: SeriesQuery): Promise<SeriesRow[]> {
-  const { period, step, by } = query;
+export async function readSeries(read: ReadView, asked: SeriesQuery): Promise<SeriesRow[]> {
+  const { step, by, today } = asked;
+  const period = cutAtToday(asked.period, today);
+  if (!period) return [];
+  const query = { ...asked, period };
   const lines = await readLinesThatFit(read, query, step);
   if (!lines)
     throw dashboardRejections.SeriesTooLong({ most: MAX_ROWS, stepThatFits: await findStepThatFits(read, query) });

@@ -8,13 +8,14 @@ export type Tonnes = Readonly<Record<(typeof TONNAGE_MEASURES)[number], string>>
 
 export interface Tonnage extends Period {
   readonly materials: readonly (Tonnes & { readonly material: string; readonly name: string })[];
-  readonly total: Tonnes;
+  /** Null if the period has not begun. */
+  readonly total: Tonnes | null;
   /** The names of the materials that moved, but are counted in litres or pieces. */
   readonly unweighed: readonly string[];
 }
 
-function toTonnes(amounts: ShownAmounts | null): Tonnes {
-  const tonnesOf = (measure: keyof Tonnes) => convert({ amount: amounts?.[measure] ?? '0', unit: 'KGM' }, 'TNE').amount;
+function toTonnes(amounts: ShownAmounts): Tonnes {
+  const tonnesOf = (measure: keyof Tonnes) => convert({ amount: amounts[measure] ?? '0', unit: 'KGM' }, 'TNE').amount;
   return { takenIn: tonnesOf('takenIn'), passedOn: tonnesOf('passedOn'), disposed: tonnesOf('disposed') };
 }
 
@@ -27,7 +28,7 @@ export function toTonnage({ from, to, custody }: Dashboard): Tonnage {
     materials: moved
       .filter(({ unit }) => unit === 'KGM')
       .map((one) => ({ material: one.material, name: one.name, ...toTonnes(one) })),
-    total: toTonnes(custody),
+    total: custody && toTonnes(custody),
     unweighed: moved.filter(({ unit }) => unit !== 'KGM').map(({ name }) => name),
   };
 }

@@ -205,7 +205,7 @@ export function inJson({ custody, keptFromOutsiders }: Dashboard): Sighting[] {
 }
 
 export const inSeries = (rows: readonly SeriesRow[], measure: string): Sighting[] =>
-  rows.map(({ name: material, amount, unit }) => exact(measure, amount, { material, unit }));
+  rows.map(({ name: material, amount, unit }) => exact(measure, amount!, { material, unit }));
 
 export const inQuotes = (quotes: readonly ResolvedQuote[]): Sighting[] =>
   quotes.flatMap(({ original }) => {

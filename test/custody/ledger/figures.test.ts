@@ -305,7 +305,7 @@ describe('in a random history', () => {
           rows.push({ ...row, measure });
       }
       const sumOf = (some: typeof rows) =>
-        sumByName(some.map((row) => [`${row.group} ${row.unit} ${row.measure}`, toBillionths(row.amount)]));
+        sumByName(some.map((row) => [`${row.group} ${row.unit} ${row.measure}`, toBillionths(row.amount!)]));
       expect(steps.map(({ from }) => sumOf(rows.filter(({ start }) => start === from)))).toEqual(
         steps.map((one) => without(/stockAtStart/, expectedFigures(effects, one))),
       );

@@ -5,7 +5,7 @@ import { maySee, type Period, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '#chronicle/dashboards';
 import { entryLinks } from './links.ts';
-import { isPartial, percent } from './time-axis.tsx';
+import { countAxisSteps, isPartial, percent } from './time-axis.tsx';
 import { formatAmount } from './wording.ts';
 
 export interface ChartProps {
@@ -90,7 +90,8 @@ const SHORTEST_COLUMN = 2;
 export function Spark({ dashboard, values, paint, isStock, range = findRange(values) }: SparkProps) {
   const numbers = values.map(Number);
   const { top, bottom } = range;
-  if (!numbers.some(Boolean) || numbers.length < 2) return null;
+  const length = countAxisSteps(dashboard);
+  if (!numbers.some(Boolean) || length < 2) return null;
   const scale = (value: number): number => Math.round((value / (top - bottom)) * 30);
   const heightOf = (value: number): number => Math.sign(value) * Math.max(scale(Math.abs(value)), SHORTEST_COLUMN);
   const { whole = [], partial } = Object.groupBy(
@@ -100,7 +101,7 @@ export function Spark({ dashboard, values, paint, isStock, range = findRange(val
   const draw = (columns: typeof whole): string =>
     columns.map(({ index, value }) => `M${index} ${scale(top)}v${-heightOf(value)}`).join('');
   return (
-    <svg class={`spark ${paint}`} viewBox={`-.5 0 ${numbers.length} 31`} preserveAspectRatio="none" aria-hidden="true">
+    <svg class={`spark ${paint}`} viewBox={`-.5 0 ${length} 31`} preserveAspectRatio="none" aria-hidden="true">
       <path class="zero" d={`M-.38 ${scale(top) + 0.5}h${numbers.length}`} />
       <path d={draw(whole)} />
       {partial && <path class="partial" d={draw(partial)} />}

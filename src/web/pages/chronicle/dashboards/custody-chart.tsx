@@ -5,7 +5,7 @@ import { findRuleLink, findVersionAt } from '#web/kit/rules.ts';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { listNotableReceived, type Masses, type ProtocolShown } from '#chronicle/dashboards';
 import { Amount, AsTable, Legend, linkAmount, type ChartProps } from './chart-parts.tsx';
-import { dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
+import { countAxisSteps, dayIn, formatPeriod, isPartial, percent, placeOf, TimeAxis } from './time-axis.tsx';
 import { formatAlike, withMinus } from './wording.ts';
 
 /** Each start needs a line of text above the columns. */
@@ -125,7 +125,8 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
   const top = farthest('up');
   const height = farthest('up') + farthest('down');
   const yOf = (amount: number): string => percent(height === 0 ? 1 : (top - amount) / height);
-  const xOf = (steps: number): string => percent(steps / bySteps.length);
+  const length = countAxisSteps(dashboard);
+  const xOf = (steps: number): string => percent(steps / length);
   const label = (amount: number): string =>
     withMinus(visit.say.decimal(Number((amount / perUnit).toFixed(2)) || amount / perUnit, 2));
   function drawSide(step: Period, index: number, side: 'up' | 'down') {
@@ -174,7 +175,7 @@ function Columns({ bySteps, perUnit, ...props }: ColumnsProps) {
     return [shapes, figure];
   }
   return (
-    <svg class="columns-plot" data-room={[6, 14, 31].find((most) => bySteps.length <= most) ?? 'none'}>
+    <svg class="columns-plot" data-room={[6, 14, 31].find((most) => length <= most) ?? 'none'}>
       <line class="baseline" x2="100%" y1={yOf(0)} y2={yOf(0)} />
       {dashboard.steps.map((step, index) => [drawSide(step, index, 'up'), drawSide(step, index, 'down')])}
     </svg>

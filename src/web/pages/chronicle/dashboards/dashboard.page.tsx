@@ -12,7 +12,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { PrintButton } from '#web/kit/print-button.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { mayWrite } from '#chronicle/media';
-import { isOver, type Dashboard } from '#chronicle/dashboards';
+import { hasBegun, isOver, type Dashboard } from '#chronicle/dashboards';
 import type { ChartProps } from './chart-parts.tsx';
 import { CustodyChart, hasWeightMoved, ProtocolTimeline } from './charts.tsx';
 import { ComparisonChoice } from './comparison.tsx';
@@ -66,8 +66,10 @@ function listActions({ visit, dashboard }: ChartProps) {
 }
 
 /** The line under the headline. */
-function explainScope({ visit, dashboard: { custody, material } }: ChartProps) {
+function explainScope({ visit, dashboard }: ChartProps) {
   const { page } = visit.words.dashboards;
+  const { custody, material } = dashboard;
+  if (!hasBegun(dashboard)) return page.empty.noMaterial;
   if (!custody) return page.forMembers;
   if (visit.query['via'] === 'totals') return page.quotesDiffer;
   if (material === null) return undefined;
@@ -84,7 +86,7 @@ function Missing({ visit, dashboard }: ChartProps) {
   const lacksProtocols = dashboard.protocols.length === 0;
   const lacksMaterial = dashboard.custody !== null && !hasMaterial(dashboard);
   if (!lacksProtocols && !lacksMaterial) return null;
-  if (visit.isPast || isOver(dashboard) || dashboard.from > dashboard.today)
+  if (visit.isPast || isOver(dashboard) || !hasBegun(dashboard))
     return (
       <p class="soft">
         {lacksProtocols && (dashboard.material === null ? empty.noProtocols : empty.noneOnIt)}{' '}

@@ -6,6 +6,7 @@ import { describeExactAmount } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 import {
+  hasBegun,
   leavesOutUnits,
   showsLosses,
   sumInAllUnits,
@@ -74,6 +75,7 @@ export function summariseIntake(visit: Visit, custody: CustodyShown) {
 export function describeCustody(visit: Visit, dashboard: Dashboard, isLasting = false): Sentence {
   const { headline } = visit.words.dashboards;
   const { custody, material } = dashboard;
+  if (!hasBegun(dashboard)) return [formatPeriod(visit, dashboard)];
   const when = describeWhen(visit, dashboard, isLasting);
   if (!custody) return headline.protocols({ when, count: countInForce(dashboard) });
   const name = material === null ? undefined : materialInWords(visit, material);

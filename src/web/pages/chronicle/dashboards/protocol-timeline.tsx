@@ -9,7 +9,7 @@ import { AsTable, Dots, Legend, Linked, linkEntries, type ChartProps } from './c
 import { KeptInRow, KeptParts } from './kept.tsx';
 import { entryLinks } from './links.ts';
 import { foldRow, MoreRows } from './long-list.tsx';
-import { dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
+import { countAxisSteps, dayIn, formatPeriod, percent, placeOf, TimeAxis } from './time-axis.tsx';
 import { nameMaterials, describeLeftAgainst } from './wording.ts';
 
 interface Props extends ChartProps {
@@ -87,7 +87,7 @@ const listAmendmentDays = (dashboard: Dashboard, { phases }: Row): Day[] =>
     .filter((day) => isInPeriod(day, dashboard));
 
 function Track({ dashboard, protocol, most }: ChartProps & { readonly protocol: Row; readonly most: number }) {
-  const { length } = dashboard.steps;
+  const length = countAxisSteps(dashboard);
   const spansOf = (kind: Phase['kind']) =>
     protocol.phases.flatMap((phase) => (phase.kind === kind && spanOf(dashboard, phase)) || []);
   const bar = (kind: string, { from, to }: { from: number; to: number }) => (

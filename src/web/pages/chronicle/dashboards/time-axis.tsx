@@ -1,5 +1,15 @@
-// The time axis that the charts share. Every step has the same width.
-import { countDays, dayOf, msOf, stepAround, type Day, type Instant, type Period } from '#kernel';
+// The time axis that the charts share. Every step has the same width, and those that have not begun stay empty.
+import {
+  countDays,
+  countSteps,
+  dayOf,
+  divideIntoSteps,
+  msOf,
+  stepAround,
+  type Day,
+  type Instant,
+  type Period,
+} from '#kernel';
 import { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Dashboard } from '#chronicle/dashboards';
@@ -15,12 +25,17 @@ const calendarOf = ({ say }: Visit): Formats => new Formats(say.language, 'UTC',
 
 export const dayIn = ({ timeZone }: Dashboard, at: Instant): Day => dayOf(msOf(at), timeZone);
 
-/** Where a day starts on the axis, from 0 to 1. A day outside the period is at the nearer end. */
-export function placeOf({ steps, from }: Dashboard, day: Day): number {
+/** How many steps the axis has room for. */
+export const countAxisSteps = (dashboard: Dashboard): number => countSteps(dashboard, dashboard.step);
+
+/** Where a day starts on the axis, from 0 to 1. A day outside the steps that have begun is at their nearer end. */
+export function placeOf(dashboard: Dashboard, day: Day): number {
+  const { steps, from } = dashboard;
+  const length = countAxisSteps(dashboard);
   const index = steps.findIndex(({ to }) => day <= to);
   const step = steps[index];
-  if (!step) return 1;
-  return day < from ? 0 : (index + (countDays({ from: step.from, to: day }) - 1) / countDays(step)) / steps.length;
+  if (!step) return steps.length / length;
+  return day < from ? 0 : (index + (countDays({ from: step.from, to: day }) - 1) / countDays(step)) / length;
 }
 
 export function isWhole({ from, to }: Period, step: 'month' | 'year'): boolean {
@@ -50,7 +65,9 @@ export function isPartial({ step, today }: Dashboard, { from, to }: Period): boo
 }
 
 /** The labels for a wide or a narrow axis, by the index of their step. */
-function labelSteps(visit: Visit, { steps, step }: Dashboard, width: keyof typeof ROOM): [number, string][] {
+function labelSteps(visit: Visit, dashboard: Dashboard, width: keyof typeof ROOM): [number, string][] {
+  const { step } = dashboard;
+  const steps = divideIntoSteps(dashboard, step);
   const calendar = calendarOf(visit);
   const starts = steps.map(({ from }, index): [number, number] => [index, Date.parse(from)]);
   if (step === 'month' && steps.length <= ROOM.wide) {
@@ -71,7 +88,7 @@ export const TimeAxis = ({ visit, dashboard }: { readonly visit: Visit; readonly
     {(['wide', 'narrow'] as const).map((width) => (
       <g class={`if-${width}`}>
         {labelSteps(visit, dashboard, width).map(([index, label]) => (
-          <text x={percent((index + 0.5) / dashboard.steps.length)} y="70%">
+          <text x={percent((index + 0.5) / countAxisSteps(dashboard))} y="70%">
             {label}
           </text>
         ))}

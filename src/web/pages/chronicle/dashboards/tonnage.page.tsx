@@ -24,7 +24,7 @@ export function TonnagePage({ visit, tonnage, ...picked }: Props) {
       </ButtonLink>
     </>
   );
-  const sum = { ...total, name: all.custody.brought.total };
+  const sum = total && { ...total, name: all.custody.brought.total };
   // Nothing is rounded, so that a column adds up, and all figures have the same decimals, so that they line up.
   const places = materials.flatMap((row) => TONNAGE_MEASURES.map((one) => row[one].split('.')[1]?.length ?? 0));
   const about = {
@@ -39,7 +39,7 @@ export function TonnagePage({ visit, tonnage, ...picked }: Props) {
       </Headline>
       <PeriodPicker visit={visit} {...picked} />
       <section>
-        {materials.length === 0 ? (
+        {!sum || materials.length === 0 ? (
           <p>{page.empty.noMaterial}</p>
         ) : (
           <FiguresTable<Tonnes & { readonly name: string }>

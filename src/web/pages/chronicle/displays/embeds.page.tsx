@@ -38,7 +38,7 @@ export function showProtocolsEmbed(visit: Visit, dashboard: Dashboard): Html {
 
 export function showCustodyEmbed(visit: Visit, dashboard: Dashboard): Html {
   const { displays, dashboards } = visit.words;
-  const instead = dashboard.custody
+  const instead = clearanceOf(visit.viewer).totals
     ? !hasWeightMoved({ visit, dashboard }) && displays.embeds.nothingMoved
     : displays.embeds.totalsWithheld({ name: visit.community?.name ?? '' });
   if (instead) return showEmbed(visit, dashboard, dashboards.custody.title, <p class="instead">{instead}</p>);

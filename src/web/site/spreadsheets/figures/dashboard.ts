@@ -18,6 +18,7 @@ import { describeMissingFactors } from '#web/pages/chronicle/dashboards/co2e.tsx
 import { explainEarlierRecords } from '#web/pages/chronicle/dashboards/comparison.tsx';
 import { loadDashboardShortfalls } from '#web/pages/chronicle/dashboards/load.ts';
 import { sumByUnit } from '#custody';
+import { clearanceOf } from '#defence/defence-log';
 import { nameLosses } from '#web/pages/custody/trade/in-figures.tsx';
 import { listInForce } from '#governance';
 import type { WholeList } from '#http';
@@ -197,7 +198,7 @@ function tabulateSteps({ words }: Visit, dashboard: Dashboard, columns: readonly
   };
 }
 
-function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, timeZone, today }: Dashboard): Table {
+function tabulateProtocols(visit: Visit, { protocols, siphonAttempts, timeZone, today }: Dashboard): Table {
   const { titles, headings, figures } = visit.words.spreadsheets;
   const column = columnOf<ProtocolShown>;
   const toDay = (at: Instant | null | undefined) => at && dayOf(msOf(at), timeZone);
@@ -226,7 +227,7 @@ function tabulateProtocols(visit: Visit, { protocols, custody, siphonAttempts, t
     ],
     rows: protocols,
     notes: [
-      ...(custody ? [] : [visit.words.documentaries.report.withheld]),
+      ...(clearanceOf(visit.viewer).totals ? [] : [visit.words.documentaries.report.withheld]),
       figures.statusOn({ day: formatReportDay(visit, today) }),
       ...(siphonAttempts ? [figures.underSeveral] : []),
     ],
