@@ -112,7 +112,7 @@ export { trusteesView, votesAwaitingKey, type AwaitedKey, type TrusteeTables } f
 export type { UnsealingEvent } from './privacy/unsealing.ts';
 export type { Certificate, Counted, Extended } from './proposal-state/certificate.ts';
 export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
-export { generateTitle } from './proposal-state/generated-titles.ts';
+export { generateTitle, hasGeneratedTitle, type NameOf } from './proposal-state/generated-titles.ts';
 export { isAccusation, isVoterOrSubject } from './proposal-state/involvement.ts';
 export { PENDING_STATES, type ProposalState } from './proposal-state/machine.ts';
 export {
@@ -126,9 +126,11 @@ export {
   singleMeasuresOf,
   type ElectionMethod,
   type Measure,
+  type Option,
   type ProposedText,
   type SingleMeasure,
 } from './proposal-state/measure.ts';
+export { titleLookup, withCandidatesNamed } from './proposal-state/option-labels.ts';
 export { winnersOf } from './proposal-state/seats.ts';
 export type { ProposalEvent } from './proposal-state/proposal.events.ts';
 export {

@@ -1,5 +1,5 @@
 // A notice that is ready to send: who gets it, and the values for its text.
-import type { Certificate, TableMark } from '#governance';
+import type { Certificate, Option, TableMark } from '#governance';
 import type { IncidentKind, NamedIncident } from '#defence/incidents';
 import type { Instant } from '#kernel';
 
@@ -11,6 +11,8 @@ export interface Facts {
   readonly at?: Instant;
   /** Set for the result of a vote. */
   readonly certificate?: Certificate;
+  /** The options of that vote, titled as on the ballot. */
+  readonly options?: readonly Option[];
   /** Set if the vote is a show of hands. `at` is then the start of the session. */
   readonly byHands?: true;
   /** The titles of the proposals that a session can decide in the room. */

@@ -1,6 +1,6 @@
 // Composes a notice's subject and text in the reader's language.
 import { nameIncident } from '#defence/incidents';
-import { describeVoteResult, paperWordsIn } from '#governance';
+import { describeVoteResult, paperWordsIn, titleLookup, type Certificate } from '#governance';
 import { formatDeadlineInWords, formatTimeInWords, msOf, type Instant } from '#kernel';
 import type { Language } from '#messages';
 import type { Facts } from './addressed-notice.ts';
@@ -33,6 +33,11 @@ const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
 const formatLastDay = (end: Instant, timeZone: string, language: Language): string =>
   new Date(msOf(end) - 1).toLocaleDateString(language, { timeZone, dateStyle: 'full' });
 
+function describeResult(language: Language, certificate: Certificate, options: Facts['options'] = []): string {
+  const titleOf = titleLookup(options, paperWordsIn(language).annex.noChange);
+  return describeVoteResult(language, certificate, (code) => toSubjectLine(titleOf(code)));
+}
+
 export interface SiteInfo {
   /** An IANA time zone name. */
   readonly timeZone: string;
@@ -52,7 +57,7 @@ function describeWhatIsWrong(
 /** A notice's subject and text, without the links and footer that an email adds. */
 export function composeNoticeText(
   kind: NoticeKind,
-  { title, at, certificate, byHands, isFinal, isOverdue, movedTo, note, mark, decides, ...alarm }: Facts,
+  { title, at, certificate, options, byHands, isFinal, isOverdue, movedTo, note, mark, decides, ...alarm }: Facts,
   language: Language,
   timeZone: string,
   code = '',
@@ -72,7 +77,7 @@ export function composeNoticeText(
     title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,
     day: kind === 'loan-due' && at !== undefined ? formatLastDay(at, timeZone, language) : '',
-    result: certificate === undefined ? '' : describeVoteResult(language, certificate),
+    result: certificate === undefined ? '' : describeResult(language, certificate, options),
     code,
     mark: mark ? paperWordsIn(language).table.marks[mark] : '',
     place: toSubjectLine(movedTo ?? ''),

@@ -206,13 +206,15 @@ export class NoticeMailer {
       views.read(noticesView, at),
       views.read(sessionsView, at),
     ]);
+    const nameOf = (person: string): string | undefined => {
+      const name = community.tables.person.get(person)?.name;
+      return name ? this.parts.secrets.open(name) : undefined;
+    };
     return {
       community: community.tables,
       // Put people's names into generated proposal titles. That is safe, because emails about proposals go to members.
-      governance: withNamesInTitles(governance.tables, (person) => {
-        const name = community.tables.person.get(person)?.name;
-        return name ? this.parts.secrets.open(name) : undefined;
-      }),
+      governance: withNamesInTitles(governance.tables, nameOf),
+      nameOf,
       custody: custody.tables,
       loans: loans.tables,
       delegations: delegations.tables,

@@ -294,6 +294,33 @@ describe('a notice', () => {
     expect(vote('result', CLOSES, CLOSES)).toBeUndefined();
   });
 
+  const resolution = { kind: 'resolution' } as const;
+  const auditor = { kind: 'grant-role', role: 'auditor', person: NOOR } as const;
+  test.each([
+    ['an option by its title', 'A\nbaler', resolution, 'A baler'],
+    ['a candidate by name', 'Somebody becomes an auditor', auditor, 'Noor'],
+    ['a candidate by the title that the proposer wrote', 'Our treasurer', auditor, 'Our treasurer'],
+  ])('of a result names %s', (_, title, measure, said) => {
+    const other = measure.kind === 'grant-role' ? { ...measure, person: ZARA } : measure;
+    const options = [
+      { option: 'option-1', title: 'Another', prose: 'No.', measure: other },
+      { option: 'option-2', title, prose: 'Yes.', measure },
+    ];
+    const choice = { kind: 'choose-one', method: 'approval', tie: 'status-quo', options } as const;
+    const election = { method: 'approval', options: ['option-1', 'option-2'], approvals: [1, 6], elected: 'option-2' };
+    const result = certified(6, 1, 'passed');
+    const past = [
+      ...invoting.with(0, drafted(ILMARI, 1, { ...text, measure: choice })),
+      pollsClosed,
+      votingClosed(9),
+      { ...result, data: { ...result.data, ballots: 7, election } },
+    ];
+    const nameOf = (person: string) => (person === NOOR ? 'Noor' : 'Zara');
+    const told = addressNotice({ kind: 'result', subject: P, since: CLOSES }, { ...tables(...past), nameOf }, CLOSES);
+    const email = told && composeNoticeEmail('result', told.facts, 'en', { timeZone: 'UTC', url: '' });
+    expect(email?.text).toContain(`elected: ${said})`);
+  });
+
   test('is dropped when it is a week late, unless somebody’s rights depend on it', () => {
     const late = after(NOON, { days: 8 });
     const of = (kind: NoticeKind) =>

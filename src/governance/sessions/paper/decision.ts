@@ -47,7 +47,7 @@ function describeResult(
   const counts =
     'election' in certificate
       ? words.decision.ballots({ ballots: certificate.ballots, abstain: certificate.abstain })
-      : describeCounts(certificate, words);
+      : describeCounts(certificate, words, minutedLabelLookup(voice, measure));
   const voted = (isForCouncil(certificate) ? words.table.result : words.decision.voted)({
     day: voice.day(time),
     counts,

@@ -24,7 +24,7 @@ export function minutedLabelLookup({ nameOf, words: { annex } }: Voice, measure:
 export function describeCounts(
   certificate: Certificate,
   { counts }: PaperWords,
-  titleOf = (code: string) => code,
+  titleOf: (code: string) => string,
 ): string {
   if ('election' in certificate) {
     const { ballots, abstain, election } = certificate;
@@ -39,7 +39,7 @@ export function describeCounts(
 export function describeVoteResult(
   language: Language,
   certificate: Certificate,
-  titleOf?: (code: string) => string,
+  titleOf: (code: string) => string,
 ): string {
   const words = paperWordsIn(language);
   return `${words.outcome[toldOutcomeOf(certificate)]} (${describeCounts(certificate, words, titleOf)})`;
