@@ -156,9 +156,8 @@ test.each(PERIODS)('from %s to %s, each figure is its loads, and all add up to w
     expect(sums.map((sum) => `${cellOf(sum)} ${sum.amount} ${sum.loads}`).toSorted()).toEqual(
       [...cells].map(([cell, some]) => `${cell} ${total(some)} ${some.length}`).toSorted(),
     );
-    expect((await town.reads<Dashboard>(town.mara, `/dashboard?${query}`)).custody?.takenIn).toBe(
-      String(total(counted)),
-    );
+    const { custody, today } = await town.reads<Dashboard>(town.mara, `/dashboard?${query}`);
+    expect(custody?.takenIn).toBe(from <= today ? String(total(counted)) : undefined);
     for (const sum of sums) {
       const whose = sum.member ? `member=${sum.member}` : `source=${encodeURIComponent(sum.source!)}`;
       expect((await readLots(`${query}&${whose}&material=${sum.material}`)).toSorted()).toEqual(

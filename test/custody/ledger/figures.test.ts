@@ -19,6 +19,7 @@ import type { MovementRow } from '#custody/ledger/movements.queries.ts';
 import {
   addDays,
   ALL_TIME,
+  dayOf,
   divideIntoSteps,
   FIRST_DAY,
   isInPeriod,
@@ -151,7 +152,8 @@ describe('in a random history', () => {
       const [who, request, body] = acts[first % acts.length]!;
       await town.tries(who, request, body);
     }
-    await town.passes({});
+    // A period has figures only once it has begun.
+    await town.passes({ days: 60 });
     follow();
   });
 
@@ -296,8 +298,9 @@ describe('in a random history', () => {
 
   test.each(['day', 'week', 'quarter'] as const)('`/series` has the figures of each %s', async (step) => {
     const effects = effectsUpTo();
+    const today = dayOf(Date.parse(town.in({})), 'Europe/Lisbon');
     for (const period of periods.slice(0, 3)) {
-      const steps = divideIntoSteps(period, step);
+      const steps = divideIntoSteps(period, step).filter(({ from }) => from <= today);
       const rows: (SeriesRow & { readonly measure: string })[] = [];
       for (const measure of MATERIAL_MEASURES) {
         const path = `/series?measure=${measure}&by=material&step=${step}&from=${period.from}&to=${period.to}`;

@@ -283,7 +283,8 @@ test.each([
     expect((await readLines(query)).toSorted()).toEqual(
       counted.map(({ lot, day, sent }) => `${lot} ${day} ${sent}`).toSorted(),
     );
-    const { custody } = await town.reads<Dashboard>(town.mara, `/dashboard?${query}`);
+    const { custody, today } = await town.reads<Dashboard>(town.mara, `/dashboard?${query}`);
+    if (from > today) continue;
     expect(custody).toMatchObject({
       passedOn: String(sum(outside, keptOf)),
       received: '0',
