@@ -22,7 +22,7 @@ export { delegationRegistry } from './delegation/index.ts';
 export { summariseDelegatedVotes } from './delegation/loads.ts';
 export { amendmentsAwaiting, type AmendmentTables, type AwaitedAmendment } from './deliberation/amendments.queries.ts';
 export { amendmentsView } from './deliberation/amendments.view.ts';
-export { listAttachments } from './deliberation/attachments.queries.ts';
+export { currentAttachmentIds, listAttachments } from './deliberation/attachments.queries.ts';
 export {
   COMMENTS_PER_PAGE,
   listAppealsForSteward,
@@ -131,6 +131,7 @@ export {
   type SingleMeasure,
 } from './proposal-state/measure.ts';
 export { titleLookup, withCandidatesNamed } from './proposal-state/option-labels.ts';
+export { expectedPrivacyOf } from './proposal-state/privacy.ts';
 export { winnersOf } from './proposal-state/seats.ts';
 export type { ProposalEvent } from './proposal-state/proposal.events.ts';
 export {

@@ -26,6 +26,17 @@ export function TextDiff({ visit, from, to }: { readonly visit: Visit; readonly 
   return dir ? <span dir={dir}>{passages}</span> : <>{passages}</>;
 }
 
+/** For a short value, which is easier to read whole: the old one, and the new one below it. */
+export function ValueDiff({ visit, from, to }: Parameters<typeof TextDiff>[0]) {
+  return (
+    <>
+      {from && <TextDiff visit={visit} from={from} to="" />}
+      {from && to && <br />}
+      {to && <TextDiff visit={visit} from="" to={to} />}
+    </>
+  );
+}
+
 /** Explains the marks. Screen readers do not need it. */
 export function TextDiffKey({ visit }: { readonly visit: Visit }) {
   const { lost, gained } = visit.words.decisions.amendments;

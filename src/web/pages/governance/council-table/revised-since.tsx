@@ -2,9 +2,9 @@
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { TextChanges } from '../deliberation/amendment.page.tsx';
+import { readFieldSources } from '../proposals/text-fields.ts';
 import { textsView } from '#governance/deliberation/texts.view.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
-import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 
 /** Only for members. A proposal that was written after the meeting began is compared with its first text. */
 export async function renderRevisedSince(visit: Visit, row: ProposalRow, heldAt: Instant) {
@@ -14,9 +14,9 @@ export async function renderRevisedSince(visit: Visit, row: ProposalRow, heldAt:
   const [before, last] = [all.at(-later.length - 1), later.at(-1)];
   if (!before || !last) return null;
   const { revised, revisedAt } = visit.words.tableRecord;
-  const tables = await visit.read(protocolStatusView);
+  const sources = await readFieldSources(visit);
   return (
-    <TextChanges visit={visit} tables={tables} title={revised({ title: row.title })} before={before} after={last}>
+    <TextChanges sources={sources} title={revised({ title: row.title })} before={before} after={last}>
       <p>{revisedAt({ times: visit.say.list(later.map(({ writtenAt }) => visit.say.dayAndTime(writtenAt))) })}</p>
     </TextChanges>
   );

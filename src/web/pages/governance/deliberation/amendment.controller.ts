@@ -9,10 +9,9 @@ import type { Visit } from '#web/visit.ts';
 import { findAmendment } from '#governance/deliberation/amendments.queries.ts';
 import { amendmentsView } from '#governance/deliberation/amendments.view.ts';
 import { findVisibleRevision } from '#governance/deliberation/texts.queries.ts';
-import { textsView } from '#governance/deliberation/texts.view.ts';
 import { findVisibleProposal } from '#governance/protocol-status/protocol-status.queries.ts';
-import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '#governance/deliberation/amendment.commands.ts';
+import { readFieldSources } from '../proposals/text-fields.ts';
 import { renderRevisionWarning } from '../sessions/emergency-offer.page.tsx';
 import { AmendmentPage } from './amendment.page.tsx';
 
@@ -31,11 +30,8 @@ export class AmendmentPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { viewer } = visit;
     const { proposal = '', amendment: id = '' } = visit.params;
-    const [tables, amendments, texts] = await Promise.all([
-      visit.read(protocolStatusView),
-      visit.read(amendmentsView),
-      visit.read(textsView),
-    ]);
+    const [sources, amendments] = await Promise.all([readFieldSources(visit), visit.read(amendmentsView)]);
+    const { tables, texts } = sources;
     const row = findVisibleProposal(tables, viewer, proposal);
     const amendment = findAmendment(amendments, tables, this.secrets, { proposal, amendment: id });
     const before = amendment && findVisibleRevision(texts, viewer, proposal, amendment.against);
@@ -44,7 +40,7 @@ export class AmendmentPages {
     return this.pages.show(visit, {
       title: row.title,
       alone: true,
-      main: AmendmentPage({ visit, tables, row, amendment, before, warning }),
+      main: AmendmentPage({ visit, sources, row, amendment, before, warning }),
     });
   }
 

@@ -1,8 +1,7 @@
 // Shows amendments to a proposal: what each would change, and the proposer's response.
-import { isDeepStrictEqual } from 'node:util';
 import type { ComponentChildren } from 'preact';
 import { ActionButton } from '#web/kit/action-button.tsx';
-import { TextDiff, TextDiffKey } from '#web/kit/difference.tsx';
+import { TextDiff, TextDiffKey, ValueDiff } from '#web/kit/difference.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
@@ -10,9 +9,14 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AmendmentShown } from '#governance/deliberation/amendments.queries.ts';
 import type { RevisionRow } from '#governance/deliberation/texts.queries.ts';
-import { singleMeasuresOf, type Measure } from '#governance/proposal-state/measure.ts';
-import type { GovernanceTables, ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
-import { describeMeasureEffects } from '../proposals/effect.ts';
+import { regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
+import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
+import {
+  describeTextFields,
+  listChangedFields,
+  type ComparedText,
+  type FieldSources,
+} from '../proposals/text-fields.ts';
 
 function describeAmendmentState(
   {
@@ -89,63 +93,41 @@ export function AmendmentsSection({ visit, row, amendments, next }: AmendmentLis
 export interface AmendmentPageProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  readonly tables: GovernanceTables;
+  readonly sources: FieldSources;
   readonly amendment: AmendmentShown;
   /** The revision that the amendment would change. */
   readonly before: RevisionRow;
   readonly warning: ComponentChildren;
 }
 
-/** The settings that determine how a proposal is voted on. */
-function votingSettingsOf({ topic, privacy, requires, measure }: AmendmentShown | RevisionRow) {
-  return [topic, privacy, requires, measure.kind === 'choose-one' && [measure.method, measure.tie]];
-}
-
-const barrierReasonsOf = (measure: Measure): string =>
-  singleMeasuresOf(measure)
-    .flatMap((way) => (way.kind === 'raise-barrier' ? way.reasons : []))
-    .join('\n');
-
-interface TextChangesProps extends Pick<AmendmentPageProps, 'visit' | 'tables' | 'before'> {
+interface TextChangesProps extends Pick<AmendmentPageProps, 'sources' | 'before'> {
   readonly title: string;
-  readonly after: AmendmentShown | RevisionRow;
+  readonly after: ComparedText;
   readonly children?: ComponentChildren;
 }
 
 /** How an amendment, or a later revision, differs from a revision. */
-export function TextChanges({ visit, tables, title, before, after, children }: TextChangesProps) {
-  const {
-    words: {
-      decisions: { amendments: words, proposing },
-    },
-  } = visit;
-  const describeEffects = (measure: Measure): string => describeMeasureEffects(visit, measure, tables).join('\n');
-  const { council } = visit.words;
-  const describePrivacy = (privacy: string | null): string =>
-    Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
-  const parts = [
-    [proposing.title, before.title, after.title],
-    [proposing.why, before.prose, after.prose],
-    [words.does, describeEffects(before.measure), describeEffects(after.measure)],
-    [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(after.measure)],
-    [words.topic, before.topic ?? '', after.topic ?? ''],
-    [visit.words.charter.rules.privacy, describePrivacy(before.privacy), describePrivacy(after.privacy)],
-    [council.who, council.bodies[before.decidedBy][0], council.bodies[after.decidedBy][0]],
-  ] as const;
-  const shown = parts.filter(([, from, to]) => from !== to);
-  const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(after));
+export function TextChanges({ sources, title, before, after, children }: TextChangesProps) {
+  const { visit } = sources;
+  const describe = (text: ComparedText) => {
+    const named = regenerateTitles(text, (person) => visit.nameOf(person), visit.say.language);
+    return describeTextFields(named, sources);
+  };
   return (
     <Section class="amended" title={title}>
       {children}
-      {shown.map(([label, from, to]) => (
+      {listChangedFields(describe(before), describe(after)).map(({ label, replaces, text, isLong }) => (
         <>
           <h3 class="soft">{label}</h3>
           <UserText class="big">
-            <TextDiff visit={visit} from={from} to={to} />
+            {isLong ? (
+              <TextDiff visit={visit} from={replaces} to={text} />
+            ) : (
+              <ValueDiff visit={visit} from={replaces} to={text} />
+            )}
           </UserText>
         </>
       ))}
-      {isMore && <p>{words.more}</p>}
       <TextDiffKey visit={visit} />
     </Section>
   );
@@ -200,6 +182,8 @@ export function AmendmentPage(seen: AmendmentPageProps) {
     say,
     viewer,
   } = visit;
+  // An amendment keeps the attached files.
+  const after = { ...amendment, attachments: seen.before.attachments };
   const [first, rest] = words.headline({ name: visit.name(amendment.author) });
   return (
     <>
@@ -219,7 +203,7 @@ export function AmendmentPage(seen: AmendmentPageProps) {
           <AmendmentActions {...seen} />
         </div>
         <div>
-          <TextChanges {...seen} title={visit.words.decisions.amendments.changes} after={amendment} />
+          <TextChanges {...seen} title={visit.words.decisions.amendments.changes} after={after} />
         </div>
       </div>
     </>

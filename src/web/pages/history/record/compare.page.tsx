@@ -1,5 +1,6 @@
 // What changed in a proposal, a protocol, a lot or the charter between two days, and the entries in between.
 import { narrowToChange } from '#web/pages/community/charter/text-change.tsx';
+import { listChangedFields } from '#web/pages/governance/proposals/text-fields.ts';
 import { TextDiff, TextDiffKey } from '#web/kit/difference.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { Pager } from '#web/kit/pager.tsx';
@@ -38,9 +39,7 @@ function ChangedFacts({ visit, seen: { isNew, before, after } }: Props) {
   const { compare } = visit.words.record;
   const seesAll = readsCommunity(visit.viewer);
   if (!after.facts) return <p>{compare.notYet({ seesAll })}</p>;
-  const changed = after.facts
-    .map(([label, text = '', isLong], index) => ({ label, text, isLong, replaces: before.facts?.[index]?.[1] ?? '' }))
-    .filter(({ text, replaces }) => text !== replaces);
+  const changed = listChangedFields(before.facts ?? [], after.facts);
   const was = compare.moment(before.moment);
   const is = compare.moment(after.moment);
   const showChange = (change: (typeof changed)[number]) => {

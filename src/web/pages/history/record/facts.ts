@@ -1,13 +1,22 @@
 // Describes a proposal, a protocol, a lot or the charter at one point in time, as texts that can be compared.
-import { communityView, readCommunity, type Clause } from '#community';
+import { communityView, FOUNDING_RULES, readCommunity, type Clause } from '#community';
 import { RULE_GROUPS } from '#web/pages/community/charter/charter.page.tsx';
 import { describeCharterRule } from '#web/pages/community/charter/sentences.ts';
 import { lotById, materialCustodyView, loanOfLot, loansView } from '#custody';
-import { findVisibleProposal, listAttachments, protocolStatusView, textsView } from '#governance';
+import {
+  currentAttachmentIds,
+  expectedPrivacyOf,
+  findVisibleProposal,
+  protocolStatusView,
+  textsView,
+} from '#governance';
 import { quantityOf } from '#kernel';
 import { parseSubjectCode } from '#history/record';
-import { describeAttachment } from '#web/pages/governance/deliberation/attachments.tsx';
-import { writtenProseOf, describeMeasureEffects } from '#web/pages/governance/proposals/effect.ts';
+import {
+  describeTextFields,
+  readFieldSources,
+  type FieldInWords,
+} from '#web/pages/governance/proposals/text-fields.ts';
 import { describeProposalState } from '#web/pages/governance/proposals/state.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -16,11 +25,8 @@ import { formatLotName } from '#web/pages/custody/lots/naming.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Subject } from './subjects.ts';
 
-/** A long text is compared word by word. */
-type Fact = readonly [label: string, text: string | undefined, isLong?: 'long'];
-
 /** Each kind of subject always has the same facts, in the same order. */
-export type Facts = readonly Fact[];
+export type Facts = readonly FieldInWords[];
 
 /** Returns undefined if the subject did not exist yet, or the reader may not see it at that position. */
 type FactsOf = (visit: Visit, about: string) => Promise<Facts | undefined>;
@@ -29,22 +35,22 @@ const formatOptionalTime = ({ say }: Visit, at: string | null): string | undefin
   at === null ? undefined : `${say.full(at)}, ${say.time(at)}`;
 
 const loadProposalFacts: FactsOf = async (visit, id) => {
-  const tables = await visit.read(protocolStatusView);
+  const sources = await readFieldSources(visit);
+  const { tables, texts } = sources;
   const row = findVisibleProposal(tables, visit.viewer, id);
   if (!row) return undefined;
   const certificate = row.certificate;
-  const files = listAttachments(await visit.read(textsView), visit, id);
+  // Calling the vote records the default privacy, which changes nothing for the voters.
+  const privacy = expectedPrivacyOf(row, visit.community?.rules ?? FOUNDING_RULES);
+  const text = { ...row, proposal: id, privacy, attachments: currentAttachmentIds(texts, id) };
   const { result, facts } = visit.words.record.compare;
   return [
-    [facts.title, row.title],
-    [facts.state, describeProposalState(visit, row, tables)],
-    [facts.text, writtenProseOf(visit, row), 'long'],
-    [facts.says, describeMeasureEffects(visit, row.measure, tables).join(' '), 'long'],
-    [facts.files, files.map((file) => describeAttachment(visit, file)).join(', ')],
-    [facts.roll, row.rollSize?.toString()],
-    [facts.closes, formatOptionalTime(visit, row.closesAt)],
-    [facts.result, certificate && 'yes' in certificate ? result(certificate) : undefined],
-    [facts.disputes, row.disputes ? String(row.disputes) : undefined],
+    { label: facts.state, text: describeProposalState(visit, row, tables) },
+    ...describeTextFields(text, sources),
+    { label: facts.roll, text: row.rollSize?.toString() },
+    { label: facts.closes, text: formatOptionalTime(visit, row.closesAt) },
+    { label: facts.result, text: certificate && 'yes' in certificate ? result(certificate) : undefined },
+    { label: facts.disputes, text: row.disputes ? String(row.disputes) : undefined },
   ];
 };
 
@@ -60,12 +66,12 @@ const loadProtocolFacts: FactsOf = async (visit, about) => {
     some.map((clause) => clauseInWords(visit, clause)).join(' ');
   const { inForce, notInForce, facts } = visit.words.record.compare;
   return [
-    [facts.title, text.title],
-    [facts.state, row ? inForce : notInForce],
-    [facts.text, text.prose, 'long'],
-    [facts.says, describeClauses(clauses), 'long'],
-    [facts.suspended, describeClauses(clauses.filter(({ id }) => suspended.has(id)))],
-    [facts.ends, formatOptionalTime(visit, row?.until ?? null)],
+    { label: facts.title, text: text.title },
+    { label: facts.state, text: row ? inForce : notInForce },
+    { label: facts.text, text: text.prose, isLong: true },
+    { label: facts.says, text: describeClauses(clauses), isLong: true },
+    { label: facts.suspended, text: describeClauses(clauses.filter(({ id }) => suspended.has(id))) },
+    { label: facts.ends, text: formatOptionalTime(visit, row?.until ?? null) },
   ];
 };
 
@@ -76,15 +82,15 @@ const loadLotFacts: FactsOf = async (visit, id) => {
   const { facts } = visit.words.record.compare;
   return (
     row && [
-      [facts.material, visit.materialName(row.material)],
-      [facts.amount, formatExactQuantity(visit, quantityOf(row))],
-      [facts.owner, visit.capitalisedName(row.owner)],
-      [facts.custodian, visit.capitalisedName(row.custodian)],
-      [visit.words.custody.loans.steps.lent, loan && describeLoan(visit, loan)],
-      [facts.location, row.location],
-      [facts.source, row.provenance || undefined],
-      [facts.offeredTo, row.offeredTo === null ? undefined : visit.capitalisedName(row.offeredTo)],
-      [facts.mergedInto, row.mergedInto === null ? undefined : formatLotName(visit, row.mergedInto)],
+      { label: facts.material, text: visit.materialName(row.material) },
+      { label: facts.amount, text: formatExactQuantity(visit, quantityOf(row)) },
+      { label: facts.owner, text: visit.capitalisedName(row.owner) },
+      { label: facts.custodian, text: visit.capitalisedName(row.custodian) },
+      { label: visit.words.custody.loans.steps.lent, text: loan && describeLoan(visit, loan) },
+      { label: facts.location, text: row.location },
+      { label: facts.source, text: row.provenance || undefined },
+      { label: facts.offeredTo, text: row.offeredTo === null ? undefined : visit.capitalisedName(row.offeredTo) },
+      { label: facts.mergedInto, text: row.mergedInto === null ? undefined : formatLotName(visit, row.mergedInto) },
     ]
   );
 };
@@ -95,8 +101,8 @@ const loadCharterFacts: FactsOf = async (visit) => {
   const { charter } = visit.words;
   const settings = Object.values(RULE_GROUPS)
     .flat()
-    .map((rule): Fact => [charter.rules[rule], describeCharterRule(visit, community.rules, rule)]);
-  return [[charter.text.title, community.charterText, 'long'], ...settings];
+    .map((rule) => ({ label: charter.rules[rule], text: describeCharterRule(visit, community.rules, rule) }));
+  return [{ label: charter.text.title, text: community.charterText, isLong: true }, ...settings];
 };
 
 export const FACTS: Readonly<Record<NonNullable<Subject['kind']>, FactsOf>> = {
