@@ -67,9 +67,10 @@ async function playRareActs([a = 0, b = 0]: readonly number[], amount: number): 
 /** Publishes a story that quotes every total, and reports on two periods that are over. */
 async function publish(since: string, [a = 0, b = 0]: readonly number[]): Promise<Moment> {
   const { zara, makes, does } = town;
+  const story = await makes(zara, 'POST /stories', { title: 'Figures', text: 'So far.' });
+  // The position is of today, so every day of the reports has begun as of it.
   const position = await town.passes({});
   const day = dayOf(msOf(town.in({})), ZONE);
-  const story = await makes(zara, 'POST /stories', { title: 'Figures', text: 'So far.' });
   const totals = [
     { subject: 'keptFromOutsiders' },
     ...PUBLIC.flatMap((subject) => [{ subject }, { subject, material: codes['Bicycles'], unit: 'H87' }]),
