@@ -35,7 +35,9 @@ inBrowser('a sensor', (browser) => {
 
     await home(oren);
     expect((await raise(key, 'leak')).status).toBe(200);
-    await follow(oren, /Leak or gas/);
+    await sees(oren, /Digester/);
+    await inspect(oren, 'sensor-today');
+    await oren.getByRole('main').locator('a[href^="/incidents/"]').first().click();
     await sees(oren, /Raised by the device .*Gas sensor on tank 2.*Methane at 4\.2%/);
     await inspect(oren, 'sensor-incident');
 

@@ -253,7 +253,9 @@ test('it learns kinds, states and times, but of no person, place or statement, i
 
 test('a device’s key opens its own route, and no other route or page, even beside a steward’s cookie', async () => {
   const { cookie } = await browserOf(town.service, town.zara.id);
-  const device = (await town.does(town.zara, 'POST /devices', { site: place, name: 'Sensor' })).body['secret'] as string;
+  const device = (await town.does(town.zara, 'POST /devices', { site: place, name: 'Sensor' })).body[
+    'secret'
+  ] as string;
   const embeds = EMBEDS.map((path) => `get ${path} as a page`);
   expect(await routesOpenedBy(device, '', { ...bearing(device), cookie })).toEqual([...embeds, 'post /device-alarms']);
   for (const path of EMBEDS)

@@ -9,7 +9,9 @@ export const accessKeys: CastTour = {
   async walk({ zara, oren, mira, does, refuses }) {
     await refuses('StewardRequired', mira, 'POST /access-keys', { kind: 'read', name: 'My own charts' });
     await does(zara, 'POST /access-keys', { kind: 'screen', name: 'Library foyer' });
-    const { id, secret } = (await does(zara, 'POST /access-keys', { kind: 'read', name: 'Grafana', readsDefence: true })).body;
+    const { id, secret } = (
+      await does(zara, 'POST /access-keys', { kind: 'read', name: 'Grafana', readsDefence: true })
+    ).body;
     const key = { id: id as string, token: secret as string };
     await does(key, 'GET /materials');
     await does(key, 'GET /incidents');

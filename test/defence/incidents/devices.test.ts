@@ -36,7 +36,11 @@ const raises = async (device = sensor, alarm: object = LEAK) =>
 const isRefused = (alarm: object = LEAK) => town.refuses('AlarmAlreadyRaised', sensor, 'POST /device-alarms', alarm);
 const textOf = async (path: string) => (await (await browserOf(town.service, town.mara.id)).open(path)).text;
 const emailed = () => listEmailed(mail, 'Alarm: ').length;
-const lastEmail = () => mail.taken.at(-1)!.message.replaceAll(/=\r?\n/g, '').replaceAll(/\s+/g, ' ');
+const lastEmail = () =>
+  mail.taken
+    .at(-1)!
+    .message.replaceAll(/=\r?\n/g, '')
+    .replaceAll(/\s+/g, ' ');
 
 test('only a steward gives a device its key, and only for one of our places', async () => {
   await town.refuses('StewardRequired', town.kim, 'POST /devices', { site: town.place, name: 'Mine' });
