@@ -237,7 +237,7 @@ test('it learns kinds, states and times, but of no person, place or statement, i
   const time = expect.stringMatching(/^\d{4}-/);
   const incident = { kind: 'sabotage', state: 'open', openedAt: time };
   expect(await reads(key, '/incidents?state=open')).toMatchObject({ rows: [incident, incident] });
-  const { rows } = (await reads(mira, '/sabotage')) as { rows: { key: string; state: string; reportedAt: string }[] };
+  const { rows } = await reads<{ rows: Record<string, unknown>[] }>(mira, '/sabotage');
   expect(rows).toHaveLength(2);
   expect(await reads(key, '/sabotage')).toMatchObject({
     rows: rows.map(({ key: id, state, reportedAt }) => ({ key: id, state, reportedAt })),

@@ -33,22 +33,13 @@ export const listIncidents = (
   maySeeIncidents(viewer) ? tables.incident.find({ where, order: 'newest', ...asked }) : { rows: [] };
 
 /** What a read key gets: the kind, the state and the times. The rest could name a person or a place. */
-export const toIncidentForKey = ({
-  key,
-  since,
-  kind,
-  kinds,
-  state,
-  openedAt,
-  closedAt,
-  partOf,
-  isAccident,
-}: IncidentRow) =>
-  ({
-    ...{ key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident },
-    ...{ scene: null, place: null, facility: null, location: null, movedAt: null },
-    ...{ by: null, closedBy: null, cause: null, lost: null, change: null },
-  }) satisfies Record<keyof IncidentRow, unknown>;
+export function toIncidentForKey(row: IncidentRow) {
+  const { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident } = row;
+  const shown = { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident };
+  const places = { scene: null, place: null, facility: null, location: null, movedAt: null };
+  const peopleAndWords = { by: null, closedBy: null, cause: null, lost: null, change: null };
+  return { ...shown, ...places, ...peopleAndWords } satisfies Record<keyof IncidentRow, unknown>;
+}
 
 /** If so, closing this one is no all-clear for its place. An older one that nobody has closed does not count. */
 export const hasNewerOpenIncident = ({ incident }: IncidentTables, { scene, openedAt }: IncidentRow): boolean =>

@@ -69,11 +69,10 @@ export function listSabotageReports(
 export function toReportForKey(row: SabotageRow) {
   const { key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses } = row;
   const { occurredAt, reportedAt, confirmedAt, correctedAt } = row;
-  return {
-    ...{ key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses },
-    ...{ occurredAt, reportedAt, confirmedAt, correctedAt },
-    ...{ reporter: null, statement: null, evidence: [], facility: null, place: null, location: null },
-  } satisfies Record<keyof SabotageRow, unknown>;
+  const standing = { key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses };
+  const times = { occurredAt, reportedAt, confirmedAt, correctedAt };
+  const withheld = { reporter: null, statement: null, evidence: [], facility: null, place: null, location: null };
+  return { ...standing, ...times, ...withheld } satisfies Record<keyof SabotageRow, unknown>;
 }
 
 export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>
