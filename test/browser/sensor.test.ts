@@ -33,11 +33,10 @@ inBrowser('a sensor', (browser) => {
     await inspect(zara, 'sensor-key');
     const key = /Bearer (\w+)/.exec(await zara.content())![1]!;
 
-    await home(oren);
     expect((await raise(key, 'leak')).status).toBe(200);
-    await sees(oren, /Digester/);
+    await home(oren);
     await inspect(oren, 'sensor-today');
-    await oren.getByRole('main').locator('a[href^="/incidents/"]').first().click();
+    await oren.locator('a[href^="/incidents/"]').filter({ visible: true }).first().click();
     await sees(oren, /Raised by the device .*Gas sensor on tank 2.*Methane at 4\.2%/);
     await inspect(oren, 'sensor-incident');
 

@@ -30,7 +30,8 @@ function fillPath(path: string, values: Values): { url: string; rest: Values } {
 
 /** This is a mistake in the host's code, and no refusal that it could pass on. */
 function assertIsPersonId(as: unknown, call: string): void {
-  if (!isUuid(as)) throw new TypeError(`${call} needs a person’s id in "as", not ${JSON.stringify(as)}`);
+  if (typeof as !== 'string' || !isUuid(as.toLowerCase()))
+    throw new TypeError(`${call} needs a person’s id in "as", not ${JSON.stringify(as)}`);
 }
 
 @Injectable()
@@ -39,7 +40,7 @@ export class RouteCaller {
 
   /** @throws Refused */
   async call(request: InjectOptions, { as, onBehalfOf }: Sender): Promise<unknown> {
-    const response = await callAs(as, (authorization) =>
+    const response = await callAs(as?.toLowerCase(), (authorization) =>
       this.server.fastify.inject({
         ...request,
         headers: { ...request.headers, authorization, ...defined({ 'biolithic-on-behalf-of': onBehalfOf }) },

@@ -30,22 +30,32 @@ export function isRepeat(open: Incident, { kind, device }: Pick<Alarm, 'kind' | 
 
 type Details = Pick<Alarm, 'incident' | 'kind' | 'tappedAt' | 'sabotage' | 'lockedPhoneOf' | 'device' | 'reading'>;
 
+interface Circumstances {
+  /** When the sabotage happened, if its report says. */
+  readonly occurredAt?: Instant | undefined;
+  /** Whether it comes from a device that has just raised a false alarm. */
+  readonly isDoubted?: boolean | undefined;
+}
+
 /** Damage can wait, anybody can tap a locked phone, and a report without a date may be about last week. */
-function decideReach(details: Details, occurredAt: Instant | undefined, now: Instant): Pick<Alarm, 'escalatesTo'> {
+function decideReach(
+  details: Details,
+  { occurredAt, isDoubted }: Circumstances,
+  now: Instant,
+): Pick<Alarm, 'escalatesTo'> {
   if (now >= after(details.tappedAt ?? occurredAt ?? now, ESCALATION_LIMIT)) return {};
   const isUndated = details.kind === 'sabotage' && occurredAt === undefined;
-  const sparesMembers = details.kind === 'damage' || details.lockedPhoneOf !== undefined || isUndated;
+  const sparesMembers = details.kind === 'damage' || details.lockedPhoneOf !== undefined || isUndated || isDoubted;
   return { escalatesTo: sparesMembers ? 'officers' : 'members' };
 }
 
-/** @param occurredAt when the sabotage happened, if its report says */
 export function toAlarmEvent(
-  { occurredAt, ...details }: Details & { readonly occurredAt?: Instant | undefined },
+  { occurredAt, isDoubted, ...details }: Details & Circumstances,
   { site, contacts, open }: Scene,
   { actor, now }: Act,
 ): IncidentEvent {
   const repeats = isRepeat(open, details, now);
-  const reach = decideReach(details, occurredAt, now);
+  const reach = decideReach(details, { occurredAt, isDoubted }, now);
   // A repeat alerts nobody now. It still goes further if the alarm that it repeats does not go as far.
   const goesAsFar = ({ kind, escalatesTo, at }: EscalatingAlarm): boolean =>
     kind === details.kind && now < after(at, QUIET_PERIOD) && [reach.escalatesTo, 'members'].includes(escalatesTo);

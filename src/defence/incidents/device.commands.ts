@@ -1,4 +1,5 @@
 // Commands for devices that raise the alarm.
+import { Transform } from 'class-transformer';
 import { IsIn, IsUUID } from 'class-validator';
 import { Doc, IsText, NeedsPin, Optional } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
@@ -20,6 +21,8 @@ export class RaiseAlarmFromDevice {
   readonly kind!: AlarmKind;
 
   @Doc('What the device has measured, in words, such as "Methane at 4.2%".')
+  // Neither a bare number nor an empty reading may block an alarm.
+  @Transform(({ value }: { value: unknown }) => (typeof value === 'number' ? String(value) : value || undefined))
   @Optional()
   @IsText(500)
   readonly reading?: string;

@@ -9,7 +9,7 @@ import {
   type AccessKeyRevoked,
   type KeyContext,
 } from '#community';
-import { accept, after, decider, defined, refuse, type Act, type Instant } from '#kernel';
+import { accept, after, decider, defined, refuse, type Act, type Duration, type Instant } from '#kernel';
 import { toAlarmEvent, type Scene } from './alarm.decider.ts';
 import type { CreateDeviceKey, RaiseAlarmFromDevice } from './device.commands.ts';
 import type { IncidentEvent, IncidentKind } from './incident.events.ts';
@@ -20,6 +20,9 @@ const MAX_DEVICES = 1_000;
 
 /** A sensor may take this long to settle after its cause is gone. */
 const REST_AFTER_CLOSING = { hours: 1 };
+
+/** For this long after a false alarm, the device may be stuck, and its next one does not go to all members. */
+const DOUBT_AFTER_FALSE_ALARM = { hours: 24 };
 
 export const deviceStream = (accessKey: string): string => `device-alarms-${accessKey}`;
 
@@ -48,10 +51,8 @@ interface Context extends Act {
   readonly latest: Incident;
 }
 
-function isStillKnown(incident: Incident, now: Instant): boolean {
-  if (incident.status === 'absent') return false;
-  return incident.closedAt === undefined || now < after(incident.closedAt, REST_AFTER_CLOSING);
-}
+const isOpenOrClosedWithin = (incident: Incident, period: Duration, now: Instant): boolean =>
+  incident.status !== 'absent' && (incident.closedAt === undefined || now < after(incident.closedAt, period));
 
 export const deviceAlarmDecider = decider<IncidentEvent, LatestIncidents>()({
   name: 'device-alarms',
@@ -65,8 +66,9 @@ export const deviceAlarmDecider = decider<IncidentEvent, LatestIncidents>()({
     RaiseAlarmFromDevice({ kind, reading }: RaiseAlarmFromDevice, _: LatestIncidents, context: Context) {
       const { device, latest, now } = context;
       if (!device) return refuse(incidentRejections.NoSuchDevice());
-      if (isStillKnown(latest, now)) return refuse(incidentRejections.AlarmAlreadyRaised());
-      const details = { incident: context.newId(), kind, device: device.name, ...defined({ reading }) };
+      if (isOpenOrClosedWithin(latest, REST_AFTER_CLOSING, now)) return refuse(incidentRejections.AlarmAlreadyRaised());
+      const isDoubted = latest.status === 'false-alarm' && isOpenOrClosedWithin(latest, DOUBT_AFTER_FALSE_ALARM, now);
+      const details = { incident: context.newId(), kind, device: device.name, ...defined({ reading }), isDoubted };
       return accept(toAlarmEvent(details, device.scene, context));
     },
   },

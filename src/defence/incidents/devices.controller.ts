@@ -17,6 +17,7 @@ import {
   Rejects,
   uuid,
 } from '#http';
+import type { Event } from '#kernel';
 import { CreateDeviceKey, RaiseAlarmFromDevice } from './device.commands.ts';
 import type { Alarm } from './incident.events.ts';
 
@@ -58,7 +59,7 @@ export class DevicesController {
   @Describes(
     'Raise the alarm from a device',
     'It is raised at the device’s place, in its name, and goes on like a member’s. Another of the same kind is refused ' +
-      'while that incident is open, and for an hour after it was closed.',
+      'while that incident is open, and for an hour after it was closed. So send it every minute while the reading is bad.',
   )
   @Answers('RaisedAlarm', raisedAlarm)
   @Rejects('NoSuchDevice', 'AlarmAlreadyRaised')
@@ -68,6 +69,7 @@ export class DevicesController {
   ): Promise<RaisedAlarm> {
     // The event names the place's contacts, whom a device must not learn.
     const { events, position } = await this.commands.run(command, acting);
-    return { incident: (events[0]?.data as Alarm).incident, position };
+    const { data } = events[0] as Event<string, Alarm>;
+    return { incident: data.incident, position };
   }
 }

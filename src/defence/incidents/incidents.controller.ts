@@ -206,7 +206,7 @@ export class IncidentsController {
   @Get()
   @ForLinkedPersons()
   @ForAccessKeys('read', 'readsDefence')
-  @Describes('List incidents', 'Newest first. Only members see them.')
+  @Describes('List incidents', 'Newest first. For members.')
   @Answers('Incident', listedIncident, 'page')
   async list(
     @Reading() at: Reading,

@@ -37,7 +37,7 @@ export function toIncidentForKey(row: IncidentRow) {
   const { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident } = row;
   const shown = { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident };
   const places = { scene: null, place: null, facility: null, location: null, movedAt: null };
-  const peopleAndWords = { by: null, closedBy: null, cause: null, lost: null, change: null };
+  const peopleAndWords = { by: null, device: null, closedBy: null, cause: null, lost: null, change: null };
   return { ...shown, ...places, ...peopleAndWords } satisfies Record<keyof IncidentRow, unknown>;
 }
 

@@ -19,6 +19,7 @@ const INCIDENT_FIELDS = {
   facility: 'Id of the facility, if the alarm was raised at one.',
   location: 'The name of the place or facility at the time; null if the alarm named none.',
   by: 'Id of the member who raised the first alarm, or of the locked shared phone or the device’s key that sent it.',
+  device: 'The name of the device that raised the first alarm, if one did. A read key gets null.',
   state: { enum: INCIDENT_STATES, description: 'Whether it is open, closed, or closed as a false alarm.' },
   openedAt: 'When the first alarm arrived.',
   closedAt: 'When it was closed; null while it is open.',

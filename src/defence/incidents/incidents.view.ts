@@ -18,6 +18,7 @@ const tables = {
       facility: 'text?',
       location: 'text?',
       by: 'text',
+      device: 'text?',
       state: oneOf<IncidentState>(),
       openedAt: 'instant',
       closedAt: 'instant?',
@@ -111,7 +112,7 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
   tables,
   project: {
     IncidentOpened(event, rows) {
-      const { incident, kind, by, place = null, facility = null, location = null } = event.data;
+      const { incident, kind, by, device = null, place = null, facility = null, location = null } = event.data;
       const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null, movedAt: null };
       const open = {
         state: 'open',
@@ -122,7 +123,15 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
         change: null,
         isAccident: false,
       } as const;
-      rows.incident.open(incident, { kind, kinds: [kind], by, openedAt: instantOf(event.time), ...site, ...open });
+      rows.incident.open(incident, {
+        kind,
+        kinds: [kind],
+        by,
+        device,
+        openedAt: instantOf(event.time),
+        ...site,
+        ...open,
+      });
       addAlarm(event, rows);
     },
     AlarmJoined(event, rows) {

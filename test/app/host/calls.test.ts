@@ -67,6 +67,7 @@ test('a command is recorded in the person’s name, and a read gives what HTTP g
   const now = await read('/parties/{party}', { party, ...asZara });
   expect(now).toEqual((await town.zara.reads(`/parties/${party}`)).body);
   expect(now).toMatchObject({ name: 'Meridian' });
+  expect(await read('/parties/{party}', { party: party.toUpperCase(), as: asZara.as.toUpperCase() })).toEqual(now);
   expect(await read('/parties/{party}', { party, asOf: position, ...asZara })).toMatchObject({ name: 'Meridain' });
   expect(await read('/parties', { asOf: new Date(0), kind: undefined, ...asZara })).toMatchObject({ rows: [] });
 });

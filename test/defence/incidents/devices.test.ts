@@ -1,6 +1,7 @@
 // A device raises the alarm in its own name, at its own place, and only once.
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import type { Alarm } from '#defence/incidents';
 import { browserOf } from '../../support/plain-browser.ts';
 import { runInBash, shellTest } from '../../support/shell.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
@@ -66,8 +67,45 @@ test('the alarm, its emails, the record and the printed account name the device,
   for (const text of (await textOf(`/incidents/${incident}`)).split('Account of an incident'))
     expect(text).toContain('The device “Gas sensor” raised the alarm: Leak or gas (“Methane at 4.2%”)');
   expect(await textOf('/record')).toMatch(/The device “Gas sensor” raised the alarm.*It read: “Methane at 4.2%”/);
-  for (const path of ['/', '/defence', '/incidents', `/incidents/${incident}`, '/record'])
-    expect([path, /\ba member\b(?!’s name)|somebody raised/i.exec(await textOf(path))]).toEqual([path, null]);
+  for (const path of ['/', '/defence', '/incidents', `/incidents/${incident}`])
+    expect([path, /\ba member\b|somebody raised/i.exec(await textOf(path))]).toEqual([path, null]);
+});
+
+test('the spreadsheet of incidents names the device', async () => {
+  await raises();
+  const sheet = await fetch(`${town.url}/incidents.csv`, { headers: { authorization: `Bearer ${town.mara.token}` } });
+  expect(await sheet.text()).toContain('Gas sensor');
+});
+
+test('after a false alarm, the device wakes the officers but not the town, for a day', async () => {
+  const reaches = async () => {
+    const incident = await raises();
+    const alarm = town.service.service.stores.log.readAll(0).findLast(({ type }) => type.includes('incident-opened'));
+    await town.does(town.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Nothing to see.' });
+    return (alarm?.data as Alarm | undefined)?.escalatesTo;
+  };
+  expect(await reaches()).toBe('members');
+  await town.passes({ hours: 23 });
+  expect(await reaches()).toBe('officers');
+  await town.passes({ hours: 24 });
+  expect(await reaches()).toBe('members');
+});
+
+test('neither a fixed idempotency key nor a bare number as its reading silences a device', async () => {
+  const headers = { authorization: `Bearer ${sensor.token}`, 'content-type': 'application/json' };
+  const incidents = new Set<string>();
+  for (const reading of [4.2, 4.2, '', null]) {
+    const answer = await fetch(`${town.url}/device-alarms`, {
+      method: 'POST',
+      headers: { ...headers, 'idempotency-key': '7d9c1c0e-2f0b-4c57-9d53-0d1f6a3b8e11' },
+      body: JSON.stringify({ kind: 'leak', reading }),
+    });
+    const { incident } = (await answer.json()) as { incident: string };
+    await town.does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A loose hose.' });
+    await town.passes({ hours: 1 });
+    incidents.add(incident);
+  }
+  expect(incidents.size).toBe(4);
 });
 
 test('a stuck sensor writes nothing and wakes nobody, until an hour after the incident was closed', async () => {

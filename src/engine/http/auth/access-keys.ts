@@ -4,6 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import type { AccessKeyKind } from '#kernel';
 import { describeRoute, type KeyRight } from '../openapi/metadata.ts';
 import { asksForPage } from '../requests/representation.ts';
+import type { CallersKey } from './caller.ts';
 
 /**
  * Also opens a read to access keys of this kind, whatever its access rule says about people. The viewer is then a
@@ -15,10 +16,7 @@ export const ForAccessKeys =
   (target, name) =>
     describeRoute(target, name, { accessKeys: kind, keyRight });
 
-export interface KnownAccessKey extends Readonly<Partial<Record<KeyRight, true>>> {
-  readonly accessKey: string;
-  readonly kind: AccessKeyKind;
-}
+export type KnownAccessKey = CallersKey & Readonly<Partial<Record<KeyRight, true>>>;
 
 /** The community's access keys. */
 export abstract class AccessKeys {

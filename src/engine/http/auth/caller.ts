@@ -1,10 +1,14 @@
 // The caller of a request: their identity, from the token, and their roles, from the log.
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { isUuid, type Viewer } from '#kernel';
+import { isUuid, type AccessKeyKind, type Viewer } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
-import type { KnownAccessKey } from './access-keys.ts';
 import type { CallerStanding } from './standing.ts';
+
+export interface CallersKey {
+  readonly accessKey: string;
+  readonly kind: AccessKeyKind;
+}
 
 /** The issuer of an identity that comes from a sign-in cookie. Its subject is the sign-in's id. */
 export const BROWSER_ISSUER = 'browser';
@@ -34,7 +38,7 @@ export class Caller {
   /** The id of the party that the caller is acting for, once their right to do so has been checked. */
   readonly onBehalfOf: string | undefined;
   private readonly standing: CallerStanding;
-  private readonly key: KnownAccessKey | undefined;
+  private readonly key: CallersKey | undefined;
   private seen: Viewer | undefined;
 
   /** @throws Rejection NotRepresentative (403) if the person may not act for that party */
@@ -42,7 +46,7 @@ export class Caller {
     identity: Identity | undefined,
     standing: CallerStanding,
     onBehalfOf: string | readonly string[] | undefined,
-    key?: KnownAccessKey,
+    key?: CallersKey,
   ) {
     this.key = key;
     this.identity = identity;

@@ -156,6 +156,8 @@ export class AccessGuard implements CanActivate {
     if (!isOpen || isInQuery !== (kind === 'screen') || !suitsKind(request, kind))
       throw edgeRejections.AccessKeyNotAllowed({ kind });
     if (kind === 'device') {
+      // A simple device sends fixed headers, and a fixed key would silence it. Its repeats write nothing anyway.
+      request.headers['idempotency-key'] = randomUUID();
       // The note of its use must not delay the alarm.
       void this.keys?.noteUse(accessKey);
       return this.admitDevice(request, accessKey);
@@ -167,8 +169,6 @@ export class AccessGuard implements CanActivate {
   }
 
   private admitDevice(request: FastifyRequest, accessKey: string): true {
-    // A simple device can only send fixed headers. It needs no key of this kind, since its repeats write nothing.
-    request.headers['idempotency-key'] ??= randomUUID();
     setCaller(request, new Caller(undefined, this.standing, undefined, { accessKey, kind: 'device' }));
     return true;
   }

@@ -60,11 +60,12 @@ function endingColumn(make: Columns, property: 'state' | 'outcome'): Column {
 
 function incidentColumns(make: Columns): Column[] {
   const { kinds, close } = make.visit.words.incidents;
+  const reporter = make.name('reporter', 'by');
   return [
     make.date('at', ({ openedAt }) => openedAt),
     make.joined<IncidentKind>('kind', (kind) => kinds[kind], 'kinds'),
     make.text('location'),
-    make.name('reporter', 'by'),
+    { ...reporter, of: (row) => (typeof row['device'] === 'string' ? row['device'] : reporter.of(row)) },
     endingColumn(make, 'state'),
     make.date('closedAt'),
     ...(['cause', 'lost', 'change'] as const).map((name) => ({

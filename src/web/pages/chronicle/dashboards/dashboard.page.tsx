@@ -69,7 +69,7 @@ function listActions({ visit, dashboard }: ChartProps) {
 function explainScope({ visit, dashboard }: ChartProps) {
   const { page } = visit.words.dashboards;
   const { custody, material } = dashboard;
-  if (!hasBegun(dashboard)) return page.empty.noMaterial;
+  if (!hasBegun(dashboard)) return page.empty.notBegun;
   if (!custody) return page.forMembers;
   if (visit.query['via'] === 'totals') return page.quotesDiffer;
   if (material === null) return undefined;

@@ -57,6 +57,7 @@ const page = {
     protocols: 'Once a protocol is proposed, you will see its vote, how long it has been in force and what it refused.',
     material: 'Once a keeper has taken in material, you will see how much came, who holds it and how much went out.',
     noMaterial: 'No material was recorded for these days.',
+    notBegun: 'These days have not begun.',
     noProtocols: 'No protocol was proposed or in force on these days.',
     noneOnIt: 'No protocol on this material was proposed or in force on these days.',
     propose: 'Propose a protocol',

@@ -61,6 +61,18 @@ function IncidentHeadline(props: Props) {
   );
 }
 
+/** An incident that nobody closes mutes its devices, and closing one does not stop a faulty device. */
+function DeviceNote({ visit, row, site, alarms }: Props) {
+  if (visit.isPast || !site || alarms.every(({ device }) => device === null)) return null;
+  const { devices: words } = visit.words.incidents;
+  return (
+    <p class="soft">
+      {row.state === 'open' && `${words.muted} `}
+      {words.ifFaulty} <a href={`/devices/${site.key}`}>{words.at({ place: site.name })}</a>
+    </p>
+  );
+}
+
 export function IncidentPage(props: Props) {
   const { visit, row, sitesToChoose } = props;
   const { incidents: words, defence } = visit.words;
@@ -93,6 +105,7 @@ export function IncidentPage(props: Props) {
           <div>
             {live(isOpen && props.reports)}
             {live(props.aside)}
+            {live(<DeviceNote {...props} />)}
             <section class="fold folds">
               {live([done, <KnownFold {...props} />])}
               {/* Not updated, because that would lose a photo that is being attached. */}

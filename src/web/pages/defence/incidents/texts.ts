@@ -92,7 +92,10 @@ export const incidents = {
     ready: message<{ name: string }>('Here is the key for “{name}”'),
     use: 'Give it to the device as its bearer token.',
     command: 'What the device sends',
-    isReal: 'This command raises a real alarm. Tell the others before you try it, and then close it as a false alarm.',
+    isReal:
+      'This command raises a real alarm. Tell the others before you try it, and then close it as a false alarm. The device can raise the same alarm again an hour later.',
+    muted: 'A device cannot raise the same alarm again until an hour after this incident is closed.',
+    ifFaulty: 'If the device is faulty, a steward can revoke its key.',
   },
   known: {
     title: 'What we know',

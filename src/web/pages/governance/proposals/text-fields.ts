@@ -2,7 +2,7 @@
 import { FOUNDING_RULES } from '#community';
 import { holdsView } from '#custody';
 import { readsCommunity } from '#kernel';
-import { clauseInWords, humaniseCode } from '#web/kit/clause.ts';
+import { clauseInWords, humaniseCode, protocolInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 import { findAttachment } from '#governance/deliberation/attachments.queries.ts';
 import type { RevisionRow } from '#governance/deliberation/texts.queries.ts';
@@ -62,7 +62,6 @@ type EffectField =
   | 'partyKind'
   | 'person'
   | 'place'
-  | 'protocol'
   | 'purpose'
   | 'replaces'
   | 'replacesHolders'
@@ -95,6 +94,10 @@ const FIELDS: Readonly<Record<Field, (text: ComparedText, sources: FieldSources)
     label: visit.words.record.compare.facts.says,
     text: describeMeasureEffects(visit, measure, tables).join('\n'),
     isLong: true,
+  }),
+  protocol: ({ measure }, { visit }) => ({
+    label: visit.words.decisions.fields.protocol,
+    text: describeEach(measure, (one) => ('protocol' in one ? protocolInWords(visit, one.protocol) : undefined)),
   }),
   reasons: ({ measure }, { visit }) => ({
     label: visit.words.decisions.proposing.measures.reasons.label,

@@ -69,6 +69,7 @@ export const decisions = {
   },
   fields: {
     origin: 'Adopted from',
+    protocol: 'Protocol',
     byDefault: message<{ privacy: string }>('{privacy} (the charter’s default)'),
     noTopic: 'No topic',
     requires: 'Depends on',
