@@ -248,6 +248,9 @@ test('it learns kinds, states and times, but of no person, place or statement, i
     const others = [works, name as string, 'is cut'].filter((word) => new RegExp(`\\b${word}\\b`).test(text));
     expect([path, ...privateWordsIn(text), ...others]).toEqual([path]);
   }
+  expect(await reads(key, '/dashboard')).toMatchObject({
+    sabotageReports: { latest: [{ facility: null }, { facility: null }] },
+  });
   await town.refuses('AccessKeyNotAllowed', key, `GET /sabotage?facility=${works}`);
 });
 

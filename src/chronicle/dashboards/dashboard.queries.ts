@@ -4,7 +4,7 @@ import { ledgerView, matchesFilter, readBreachAmounts, sumByUnit } from '#custod
 import { countSabotageReports, defenceLogView, listSabotageReportsIn, type DefenceTables } from '#defence/defence-log';
 import { countReportedAttempts, siphoningView } from '#defence/siphoning';
 import { countVotes, listProtocolCourses, protocolStatusView, type VoteCount } from '#governance';
-import { isInPeriod, type Period } from '#kernel';
+import { isInPeriod } from '#kernel';
 import type { ReadView } from '#runtime';
 import { compareBeforeAndAfter } from './before-and-after.ts';
 import { readCustody, readCustodyTotals } from './custody.queries.ts';
@@ -38,12 +38,11 @@ function showVotes(bySteps: readonly VoteCount[]): VotesShown {
 function showSabotage(
   defence: DefenceTables,
   people: CommunityTables,
-  period: Period,
-  steps: readonly Period[],
+  { period, steps, clearance }: Scope,
 ): SabotageShown {
   const latest = listSabotageReportsIn(defence, period, LATEST_SABOTAGE).map((report) => ({
     sabotage: report.key,
-    facility: report.facility && (people.party.get(report.facility)?.name ?? null),
+    facility: (clearance.names && report.facility && people.party.get(report.facility)?.name) || null,
     at: report.occurredAt ?? report.reportedAt,
     isOpen: report.outcome === null,
     isFalseAlarm: report.outcome === 'false-alarm',
@@ -98,7 +97,7 @@ async function readFigures(read: ReadView, scope: Scope): Promise<Dashboard> {
     ...refusals.totals,
     reportedAttempts: everything && isWhole ? counted(countReportedAttempts(siphoning, steps)) : null,
     votes: decisions && isWhole ? showVotes(countVotes(governance, steps, timeZone)) : null,
-    sabotageReports: everything && isWhole ? showSabotage(defence, people, period, steps) : null,
+    sabotageReports: everything && isWhole ? showSabotage(defence, people, scope) : null,
     comparison: null,
   };
 }

@@ -151,7 +151,7 @@ export interface SabotageShown extends Counted {
   /** The period's latest reports, newest first. */
   readonly latest: readonly {
     readonly sabotage: string;
-    /** The facility's name. Null if it happened anywhere else. */
+    /** The facility's name. Null if it happened anywhere else, and for a read key. */
     readonly facility: string | null;
     readonly at: Instant;
     readonly isOpen: boolean;

@@ -255,7 +255,7 @@ const sabotage = objectOf<SabotageShown>({
   latest: listOf(
     objectOf<SabotageShown['latest'][number]>({
       sabotage: uuid('The report’s id.'),
-      facility: textOrNull('The facility’s name. Null if it happened anywhere else.'),
+      facility: textOrNull('The facility’s name. Null if it happened anywhere else, and for a read key.'),
       at: instant('When it happened.'),
       isOpen: flag('Whether its incident is still open.'),
       isFalseAlarm: flag('Whether its incident was closed as a false alarm.'),

@@ -28,7 +28,7 @@ export const nameInSentence = (words: Visit['words'], name: string): string =>
 export const materialInWords = (visit: Visit, code: string): string =>
   nameInSentence(visit.words, visit.materialName(code) ?? humaniseCode(code));
 
-const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? humaniseCode(code);
+export const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? humaniseCode(code);
 
 export function formatDuration({ words }: Visit, duration: Duration): string {
   const parts = (['days', 'hours', 'minutes', 'seconds'] as const).flatMap((unit) =>

@@ -149,8 +149,9 @@ test('one steward revokes one key, and its alarms keep its name', async () => {
   const incident = await raises();
   await town.does(town.zara, `DELETE /access-keys/${sensor.id}`);
   await town.refuses('InvalidAccessKey', sensor, 'POST /device-alarms', { kind: 'heat' });
-  await raises(other, { kind: 'heat' });
-  expect(await textOf(`/incidents/${incident}`)).toContain('Raised by the device “Gas sensor”');
+  await raises(other, { kind: 'heat', reading: '80 °C' });
+  const headline = /Raised by the device “Gas sensor”.{0,50}\. The device “Heat sensor” raised the alarm: .*?80 °C/;
+  expect(await textOf(`/incidents/${incident}`)).toMatch(headline);
 });
 
 shellTest('the manual’s line raises the alarm', async () => {

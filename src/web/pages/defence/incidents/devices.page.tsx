@@ -5,7 +5,7 @@ import { Section } from '#web/kit/section.tsx';
 import { KeyList } from '#web/pages/community/access-keys/elsewhere.page.tsx';
 import { KeyFrame } from '#web/pages/community/access-keys/key.page.tsx';
 import { Copyable } from '#web/pages/community/people/copyable.tsx';
-import { LocalOnlyWarning } from '#web/pages/community/people/link.tsx';
+import { isLocalOrigin } from '#web/pages/community/people/shareable-origin.ts';
 import type { Visit } from '#web/visit.ts';
 import type { AlarmSite } from './sites.ts';
 
@@ -57,12 +57,16 @@ export function DeviceKeyPage({ visit, site, name, origin, secret }: KeyProps) {
   const command = `curl "${origin}/device-alarms" -H "Authorization: Bearer ${secret}" --json '{"kind": "leak", "reading": "Methane at 4.2%"}'`;
   return (
     <KeyFrame visit={visit} back={back} title={words.ready({ name })} detail={shownOnce}>
-      <LocalOnlyWarning visit={visit} url={origin} />
       <section>
         <p>{words.use}</p>
         <Copyable visit={visit} text={secret} label={read.copy} />
       </section>
       <Section title={words.command}>
+        {isLocalOrigin(origin) && (
+          <p class="wrong">
+            {words.hereAlone} {visit.words.joining.link.online({ file: 'docs/online.md' })}
+          </p>
+        )}
         <p>{words.isReal}</p>
         <Copyable visit={visit} variant="secondary" text={command} label={read.copyCommand} />
       </Section>

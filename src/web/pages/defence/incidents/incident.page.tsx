@@ -3,7 +3,7 @@ import { toChildArray, type ComponentChildren } from 'preact';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
-import { KnownFold, NoteFold, type KnownProps } from './known.tsx';
+import { describeAlarm, KnownFold, NoteFold, type KnownProps } from './known.tsx';
 import { LocationForm } from './location.page.tsx';
 import { IncidentOutcomeSection, type OutcomeProps } from './outcome.tsx';
 import type { AlarmSite } from './sites.ts';
@@ -33,17 +33,24 @@ const FirstSteps = ({ visit, row, site, number }: Props) => (
   </section>
 );
 
+/** Whoever comes to help must see what was measured. The timeline has all of it. */
+const LATER_READINGS = 3;
+
 function IncidentHeadline(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
   const { incidents: words } = visit.words;
   const first = props.alarms.find(({ by }) => by === row.by);
   const phoneOf = first?.lockedPhoneOf;
+  const laterReadings = props.alarms
+    .filter((alarm) => alarm !== first && alarm.reading !== null)
+    .slice(-LATER_READINGS);
   const when = visit.formatDayAndTime(row.openedAt);
   const detail = (
     <>
       {first?.device
         ? words.list.raisedByDevice({ device: first.device, when, reading: first.reading ?? undefined })
         : words.list[phoneOf ? 'raisedFrom' : 'raisedBy']({ name: visit.name(phoneOf ?? row.by), when })}{' '}
+      {laterReadings.map((alarm) => `${describeAlarm(visit, alarm)}. `)}
       {sitesToChoose && (
         <a href="#where">
           <b>{words.location.title}</b>

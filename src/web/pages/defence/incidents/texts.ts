@@ -94,6 +94,7 @@ export const incidents = {
     command: 'What the device sends',
     isReal:
       'This command raises a real alarm. Tell the others before you try it, and then close it as a false alarm. The device can raise the same alarm again an hour later.',
+    hereAlone: 'No device can reach the service yet, since it is only available on this computer.',
     muted: 'A device cannot raise the same alarm again until an hour after this incident is closed.',
     ifFaulty: 'If the device is faulty, a steward can revoke its key.',
   },
