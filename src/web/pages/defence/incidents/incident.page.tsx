@@ -73,10 +73,12 @@ function DeviceNote({ visit, row, site, alarms }: Props) {
   if (visit.isPast || !site || alarms.every(({ device }) => device === null)) return null;
   const { devices: words } = visit.words.incidents;
   return (
-    <p class="soft">
-      {row.state === 'open' && `${words.muted} `}
-      {words.ifFaulty} <a href={`/devices/${site.key}`}>{words.at({ place: site.name })}</a>
-    </p>
+    <section>
+      <p>
+        {row.state === 'open' && `${words.muted} `}
+        {words.ifFaulty} <a href={`/devices/${site.key}`}>{words.at({ place: site.name })}</a>
+      </p>
+    </section>
   );
 }
 
