@@ -16,7 +16,8 @@ import type { AccountEvent } from '../limits/account.events.ts';
 import { freedByReturn } from '../limits/freeing.ts';
 import type { LotId } from '../lot-state/lot.events.ts';
 import type { HeldLot } from '../lot-state/lot.ts';
-import { explainedPartOf } from '../lot-state/late-entry.ts';
+import { firstCountAfter, lostAndFound } from '../lot-state/standing-counts.ts';
+import type { Movement } from '../movements/movement.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
 import { findArrivalDetails, correctedChanges, currentChangeOf, type Entry, type Step, type Trail } from './history.ts';
@@ -26,22 +27,8 @@ export const absoluteQuantity = (change: Quantity): Quantity => (isNegative(chan
 export const entryCauseOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): EntryCause =>
   cause === 'taken' && isPositive(change) ? 'recovered' : cause;
 
-const negativePartOf = (difference: Quantity): Quantity =>
-  isNegative(difference) ? difference : { ...difference, amount: '0' };
-
-/**
- * The bookings that change the loss or find recorded by a count or weighing. A large enough change turns a loss into a
- * find, or the reverse.
- */
-function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
-  const difference = currentChangeOf(trail, measurement);
-  const lost = subtract(negativePartOf(add(difference, change)), negativePartOf(difference));
-  const both = [
-    { cause: 'lost', change: lost },
-    { cause: 'found', change: subtract(change, lost) },
-  ] as const;
-  return both.filter((one) => one.change.amount !== '0');
-}
+const lostAndFoundBookings = (trail: Trail, weighing: Entry, change: Quantity): Booking[] =>
+  lostAndFound(currentChangeOf(trail, weighing), change);
 
 /** The bookings that undo all that was lost or found on the receiver's scale. The trail starts at the arrival. */
 export function differenceReversalBookings(trail: Trail): Booking[] {
@@ -57,72 +44,44 @@ function bookingsForEntry(trail: Trail, change: Quantity): Booking[] {
   return lostAndFoundBookings(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
 }
 
-/**
- * A late entry (one recorded after a count, for something that happened before it) explains part of the difference that
- * the count found. Returns how much that part changes when the entry is corrected.
- */
-function changeInExplainedAmount(trail: Trail, change: Quantity): Quantity {
-  const { entry, explained } = trail;
-  if (!explained) return { ...change, amount: '0' };
-  const grows = isNegative(change) === isNegative(entry.change);
-  // The late entries may add up to more than the count's difference. A reduction uses up that excess first, and only
-  // the remainder leaves part of the difference unexplained again.
-  return grows
-    ? explainedPartOf(explained.rest, change)
-    : add(change, explainedPartOf(explained.excess, negated(change)));
-}
-
-/**
- * The part of a correction that changes the lot's later amounts. It leaves out any part that only changes how much of a
- * stock count's difference the entry explains.
- */
-export const amountCarriedForward = (trail: Trail, change: Quantity): Quantity =>
-  subtract(change, changeInExplainedAmount(trail, change));
-
 /** The handovers that recorded a wrong amount: those after the entry and before the next measurement. */
-export const affectedHandovers = ({ since, measurement }: Trail) =>
+export const affectedHandovers = ({ since, measurement, counted }: Trail) =>
   since
     .filter((step) => step.kind === 'handed-over')
-    .filter(({ position }) => position < (measurement?.position ?? Infinity));
+    .filter(({ position }) => position < (measurement?.position ?? Infinity))
+    .filter(({ occurredAt, position }) => !counted || firstCountAfter([counted.count], occurredAt, position));
 
-/**
- * The bookings that carry out a correction. If the lot has been measured since the entry, its amount stays the same,
- * and the loss or find at that measurement changes instead.
- */
-export function correctionBookings(trail: Trail, change: Quantity): Booking[] {
-  const { entry, measurement, explained, end } = trail;
-  const referenceToCorrectedEntry = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({
-    corrects: position,
-    ...(lot === end ? {} : { load: lot }),
-  });
+/** What a count takes back of a change: all of it, except what brings the books closer to the counted amount. */
+function amountTakenBack(change: Quantity, gap: Quantity | undefined): Quantity {
+  if (!gap || isNegative(gap) === isNegative(change)) return negated(change);
+  const rest = add(change, gap);
+  return isNegative(rest) === isNegative(change) ? negated(rest) : { ...change, amount: '0' };
+}
+
+/** Books a correction. If the lot has been measured since, its amount stays, and the loss or find there changes. */
+export function bookCorrection(movement: Movement, trail: Trail, change: Quantity, fields: Partial<Booking>): void {
+  const { entry, measurement, counted, via, end } = trail;
+  const on = (lot: LotId) => (lot === end ? {} : { load: lot, via });
   const passedOn = affectedHandovers(trail)
     .map(({ position }) => position)
     .filter((position) => position > entry.position);
-  const passed = passedOn.length > 0 ? { passedOn } : {};
-  const more = changeInExplainedAmount(trail, change);
-  const explains = explained && { position: explained.position, change: more };
   const own = bookingsForEntry(trail, change).map((one) => ({
     ...one,
-    ...referenceToCorrectedEntry(entry),
-    ...passed,
-    ...defined({ explains }),
+    corrects: entry.position,
+    ...on(entry.lot),
+    ...(passedOn.length > 0 && { passedOn }),
   }));
-  const others: Booking[] = measurement
-    ? lostAndFoundBookings(trail, measurement, subtract(more, change)).map((one) => ({
+  const others = measurement
+    ? lostAndFoundBookings(trail, measurement, negated(change)).map((one) => ({
         ...one,
-        ...referenceToCorrectedEntry(measurement),
+        corrects: measurement.position,
+        ...on(measurement.lot),
       }))
     : [];
-  if (explained && more.amount !== '0') {
-    others.push({
-      cause: isNegative(entry.change) ? 'lost' : 'found',
-      change: negated(more),
-      ...referenceToCorrectedEntry(explained),
-      ...passed,
-    });
-  }
   // Book additions first, so that the lot's amount never drops below zero.
-  return isNegative(change) ? [...others, ...own] : [...own, ...others];
+  const all = (isNegative(change) ? [...others, ...own] : [...own, ...others]).map((one) => ({ ...one, ...fields }));
+  const settled = counted && { ...counted, change: amountTakenBack(change, counted.gap), fields: on(counted.lot.lot) };
+  movement.bookAgainst(end, all, settled);
 }
 
 /** Whether the receiver still holds the lot, and the corrected arrival is no more than was offered. */
@@ -152,7 +111,7 @@ export function affectedHandoversByAccount(trail: Trail) {
 }
 
 export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
-  const carried = inBaseUnit(amountCarriedForward(trail, change));
+  const carried = inBaseUnit(change);
   const { position, change: entered } = trail.entry;
   const correctedBy = subtract(correctedChanges(trail).get(position) ?? entered, entered);
   return affectedHandoversByAccount(trail).map(({ frees, ...taking }) => {
@@ -183,10 +142,10 @@ function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step
   return isPositive(surplus) ? bookings.filter((step) => step.corrects === undefined && isPositive(step.change)) : [];
 }
 
-/** How much less than nothing the correction would leave in the lot. Undefined if there is enough. */
-export function amountMissingFor(trail: Trail, lot: HeldLot, change: Quantity): Quantity | undefined {
-  const left = add(lot.quantity, amountCarriedForward(trail, change));
-  return !trail.measurement && isNegative(left) ? convert(negated(left), lot.quantity.unit) : undefined;
+/** How much less than nothing the correction would leave on any day. Undefined if there is enough. */
+export function amountMissingFor({ least }: Trail, lot: HeldLot, change: Quantity): Quantity | undefined {
+  const left = least && isNegative(change) && add(least, change);
+  return left && isNegative(left) ? convert(negated(left), lot.quantity.unit) : undefined;
 }
 
 /** The later steps that block the correction, or undefined if it can be made. */

@@ -20,12 +20,12 @@ import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from 
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
+import { goBack } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import {
   toBlockingAct,
-  correctionBookings,
-  amountCarriedForward,
+  bookCorrection,
   amountMissingFor,
   entryCauseOf,
   takingCorrectionEvents,
@@ -62,6 +62,7 @@ export interface TrailContext extends IntakeContext {
 export interface CorrectionContext extends TrailContext, Correctors {
   /** The party that held the lot when the entry was made. For an arrival, the receiver. */
   readonly heldBy: Holder;
+  readonly robbed: HeldLot | undefined;
   /** Makes the receiver's ration count the corrected arrival, instead of what was sent. */
   readonly shortfallEnd: readonly AccountEvent[];
 }
@@ -92,7 +93,7 @@ function whyConfirmationIsNeeded(
   // Also compare with the original amount, so that many small corrections cannot add up to a large one.
   if ([was, absoluteQuantity(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from))))
     return 'large';
-  if (outflowsSinceEntry(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained)
+  if (outflowsSinceEntry(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.counted)
     return 'relied-on';
   if (sidelined.includes(actor)) return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
@@ -147,10 +148,9 @@ function assertCorrectionPossible(change: Quantity, context: CorrectionContext):
 /** Throws if the protocols forbid the amount that a correction adds to the lot now holding the material. */
 export function assertIncreaseAllowed(change: Quantity, context: TrailContext): void {
   const { trail, lot } = context;
-  const more = amountCarriedForward(trail, change);
-  if (!isPositive(more) || trail.measurement) return;
+  if (!isPositive(change) || trail.measurement || trail.counted) return;
   if (!canHold(context.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
-  const violations = checkIncrease(more, context);
+  const violations = checkIncrease(change, context);
   if (violations) throw toRejection(violations);
 }
 
@@ -190,12 +190,15 @@ export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionCo
   const change = changeToReach(quantity, trail);
   assertCorrectionPossible(change, context);
   const movement = new Movement(context, [lot]);
-  for (const booking of correctionBookings(trail, change)) {
-    movement.book(lot.lot, { ...booking, ...defined({ reason }), partOf: { kind: 'correction', id } });
-  }
+  bookCorrection(movement, trail, change, { ...defined({ reason }), partOf: { kind: 'correction', id } });
+  const { robbed } = context;
+  const { occurredAt } = trail.entry;
+  const back = new Movement(context, [movement.lot(lot.lot), robbed ?? []].flat(), occurredAt);
+  if (robbed && isPositive(change)) goBack(back, lot.lot, robbed.lot, occurredAt, context.newId('not stolen'));
   return [
     correctionMadeEvent(terms, context),
     ...movement.events,
+    ...back.events,
     ...takingCorrectionEvents(trail, change),
     ...context.shortfallEnd,
   ];

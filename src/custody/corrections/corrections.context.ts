@@ -10,7 +10,7 @@ import { lotFold } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
 import type { CorrectionContext, TrailContext } from './correction.ts';
-import { entryPartyOf, findArrivalDetails, loadTrail } from './history.ts';
+import { entryPartyOf, findArrivalDetails, loadRobbedHeap, loadTrail } from './history.ts';
 import { correctionRejections } from './rejections.ts';
 import { loadAccountSummary } from '../limits/account.ts';
 import { loadCorrectors } from '../lot-state/remedy.ts';
@@ -49,5 +49,8 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const arrival = findArrivalDetails(context.trail);
   const shortfallEnd = isOthersWord && arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
   const correctors = loadCorrectors(target.proposedBy ?? act.actor, [target.lot], load, arrival ? 'sale' : 'entry');
-  return { ...context, ...correctors, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
+  const robbed = loadRobbedHeap(context.trail, load);
+  // Guards the lot that carries back what was not stolen.
+  if (robbed) load(lotFold, lotStream(act.newId('not stolen')));
+  return { ...context, ...correctors, robbed, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
 }

@@ -1,6 +1,6 @@
 // The part of a lot's history that corrections need: its entries, and the later steps that depend on them.
-import type { PartyId } from '#community';
-import { add, instantOf, negated, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import { charter, CHARTER_STREAM, type PartyId } from '#community';
+import { add, instantOf, negated, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
 import {
   lotStream,
@@ -11,6 +11,9 @@ import {
   type TransferId,
 } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { firstCountAfter, type StandingCount } from '../lot-state/standing-counts.ts';
+import { leastHeld, loadDailyStock } from '../movements/daily-stock.ts';
+import { gapAt } from '../movements/lot-book.ts';
 import type { Booking, Cause } from '../lot-state/movement.events.ts';
 import { statesEqualWeight } from '../lot-state/buyers-weight.ts';
 
@@ -36,7 +39,6 @@ export interface Entry extends StepHeader {
   /** The weight on arrival. Set if the entry is a difference found on arrival, or a correction of that weight. */
   readonly weighed?: Booking['reweighed'];
   readonly passedOn?: Booking['passedOn'];
-  readonly explains?: Booking['explains'];
   readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[] | undefined;
 }
 
@@ -66,21 +68,19 @@ interface Steps {
   readonly earlier: Steps | undefined;
 }
 
+type Start = Pick<Entry, 'position' | 'occurredAt'> & { readonly explains?: Booking['explains'] };
+
 interface History {
   readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  /**
-   * A late entry is recorded after a stock count but happened before it, so it explains part of the count's difference.
-   * This is the amount by which the lot's late entries exceed that difference, keyed by the log position of the count's
-   * booking.
-   */
-  readonly excess?: Readonly<Record<number, Quantity>> | undefined;
+  /** The heap that the lot was split off. */
+  readonly parent?: LotId;
   /** The log positions of the handovers that were cancelled. */
   readonly cancelled?: readonly number[];
   /** The transfers for which a keeper entered a buyer's weight that equals the offer. */
   readonly stated?: readonly TransferId[];
-  readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
+  readonly merged?: Start & { readonly into: LotId };
 }
 
 /** The log position of the entry that a step corrects or, if it corrects none, its own. */
@@ -104,7 +104,6 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
         left,
         reweighed,
         passedOn,
-        explains,
         occurredAt = instantOf(time),
       } = data;
       const weighed = partOf?.kind === 'transfer' ? { transfer: partOf.id, arrived: left } : reweighed;
@@ -118,7 +117,6 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
         corrects,
         weighed,
         passedOn,
-        explains,
         occurredAt,
       };
     }
@@ -153,24 +151,15 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
   }
 }
 
-function updateLateEntryExcess(before: History['excess'], { type, data }: AnyLotEvent): History['excess'] {
-  if ((type !== 'LotMerged' && type !== 'QuantityBooked') || !data.explains) return before;
-  const { position, change: explained } = data.explains;
-  const earlier = before?.[position];
-  const beyond = subtract(type === 'LotMerged' ? data.quantity : data.change, explained);
-  return { ...before, [position]: earlier ? add(earlier, beyond) : beyond };
-}
-
 const historyFold: Fold<AnyLotEvent, History> = {
   name: 'lot-history',
   initial: { lot: lotFold.initial },
   evolve(before, event) {
     const lot = evolveLot(before.lot, event);
     if (lot.status === 'absent') return before;
-    const changedLot = event.type === 'LotMerged' ? event.data.into : event.data.lot;
-    const excess = changedLot === lot.lot ? updateLateEntryExcess(before.excess, event) : before.excess;
-    if (event.data.lot !== lot.lot) return { ...before, lot, excess };
-    const history = { ...before, lot, excess, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
+    if (event.data.lot !== lot.lot)
+      return { ...before, lot, ...(before.lot.status === 'absent' && { parent: event.data.lot }) };
+    const history = { ...before, lot, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
     if (event.type === 'LotMerged') {
       const { into, explains, occurredAt = instantOf(event.time) } = event.data;
       return { ...history, merged: { into, position: event.position, occurredAt, explains } };
@@ -214,10 +203,9 @@ function toCorrectableEntry(step: Step, corrections: readonly Entry[]): Entry | 
 
 /** The part of a trail spent in one lot: the steps since the entry's material came into that lot. */
 interface Leg {
-  readonly lot: LotId;
-  readonly start: Pick<Entry, 'position' | 'occurredAt' | 'explains'>;
+  readonly lot: HeldLot;
+  readonly start: Start;
   readonly steps: readonly Step[];
-  readonly excess: History['excess'];
 }
 
 /** Whether a handover that booked no difference has a weight of its own all the same. */
@@ -229,46 +217,43 @@ function hasOwnWeight({ stated, position }: Handover, steps: readonly Step[]): b
   return bookings.some(({ corrects }) => corrects === position);
 }
 
-function findMeasurement({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
+function findWeighing({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
   const found = steps.find((step) => {
     if (step.kind === 'handed-over') return step.position > start.position && hasOwnWeight(step, corrections);
-    if (!('cause' in step) || step.corrects !== undefined) return false;
-    // Ignore a count that was entered late if it took place before the material came into this lot.
-    return step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= start.occurredAt);
+    return 'cause' in step && step.corrects === undefined && step.partOf?.kind === 'transfer';
   });
   return found && toCorrectableEntry(found, corrections);
 }
 
-/**
- * If the entry was recorded late and explains a stock count's difference, finds that count. The count may be of the
- * heap that the load was merged into, provided that the load's amount had not changed before the merge.
- */
-function findExplainedCount(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
-  const [own, heap] = legs;
-  const leg = entry.kind === 'registered' && !own?.steps.some((step) => 'change' in step) ? heap : own;
-  if (!leg?.start.explains) return undefined;
-  const { position } = leg.start.explains;
-  const nothing = { ...entry.change, amount: '0' };
-  const rest = [...(end.differences ?? []), end.opening].find((one) => one?.position === position)?.change ?? nothing;
-  return { lot: leg.lot, position, rest, excess: legs.map(({ excess }) => excess?.[position] ?? nothing).reduce(add) };
+/** The first weighing or count since the entry, by when they happened. */
+function findMeasurement(legs: readonly Leg[], corrections: readonly Entry[]) {
+  for (const leg of legs) {
+    const { counts, opening } = leg.lot;
+    const { occurredAt, position, explains } = leg.start;
+    const count =
+      opening && explains?.position === opening.position ? opening : firstCountAfter(counts, occurredAt, position);
+    const weighing = findWeighing(leg, corrections);
+    if (weighing && (!count || firstCountAfter([count], weighing.occurredAt, weighing.position)))
+      return { leg, weighing };
+    if (count) return { leg, count };
+  }
+  return undefined;
 }
 
 /** An entry, and everything that has since happened to its lot and to the heaps that the lot was merged into. */
 export interface Trail {
   readonly entry: Entry;
   readonly since: readonly Step[];
-  /**
-   * The first measurement after the entry: a stock count or weighing on arrival that found a difference, or any weight
-   * that a buyer gave. From then on the lot's amount comes from that measurement, not from the entry.
-   */
+  /** A weight on arrival, if that is the first measurement after the entry. It then decides the lot's amount. */
   readonly measurement: Entry | undefined;
-  /**
-   * Set if the entry was recorded late and explains a stock count's difference. `rest` is the part of the difference
-   * that is still unexplained. `excess` is the amount by which all late entries together exceed the difference.
-   */
-  readonly explained:
-    | (Pick<Entry, 'lot' | 'position'> & { readonly rest: Quantity; readonly excess: Quantity })
+  /** A count, if that is the first measurement. `gap` is by how much an earlier version has left the books above it. */
+  readonly counted:
+    | { readonly lot: HeldLot; readonly count: StandingCount; readonly gap?: Quantity | undefined }
     | undefined;
+  /** The least that there was on any day from the entry until that count, or until today. */
+  readonly least: Quantity | undefined;
+  /** The log position at which the material came into the lot that has it now. */
+  readonly via: number;
   /** The lot that has the material now. */
   readonly end: LotId;
   /** Whether the entry is a handover that was cancelled. */
@@ -282,25 +267,34 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   const [first, ...later] = start === undefined ? [] : stepsSincePosition(history, start);
   if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
   const isCancelled = history.cancelled?.includes(start) ?? false;
-  const legs: Leg[] = [
-    { lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later, excess: history.excess },
-  ];
+  if (history.lot.status === 'absent') return undefined;
+  let last: Leg = { lot: history.lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later };
+  const legs = [last];
   for (let { merged } = history; merged; { merged } = history) {
     history = load(historyFold, lotStream(merged.into));
-    legs.push({
-      lot: merged.into,
-      start: merged,
-      steps: stepsSincePosition(history, merged.position),
-      excess: history.excess,
-    });
+    if (history.lot.status === 'absent') return undefined;
+    last = { lot: history.lot, start: merged, steps: stepsSincePosition(history, merged.position) };
+    legs.push(last);
   }
   const since = legs.flatMap(({ steps }) => steps);
   const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
   const entry = toCorrectableEntry(first, corrections);
-  const end = history.lot;
-  if (!entry || end.status === 'absent') return undefined;
-  const [measurement] = legs.flatMap((leg) => findMeasurement(leg, corrections) ?? []);
-  return { entry, since, measurement, explained: findExplainedCount(entry, legs, end), end: end.lot, isCancelled };
+  if (!entry) return undefined;
+  const { leg = last, weighing: measurement, count } = findMeasurement(legs, corrections) ?? {};
+  const stock = loadDailyStock(leg.lot.lot, load(charter, CHARTER_STREAM), load);
+  const gap = count?.count !== undefined && leg === last ? gapAt(stock.book, count) : undefined;
+  const least = measurement ? undefined : leastHeld(stock, leg.start.occurredAt, count?.at);
+  const counted = count && { lot: leg.lot, count, gap };
+  return { entry, since, measurement, counted, least, via: last.start.position, end: last.lot.lot, isCancelled };
+}
+
+/** The heap that a stolen part came from, if the entry is that theft and the part has not gone elsewhere. */
+export function loadRobbedHeap({ entry, end }: Trail, load: Load): HeldLot | undefined {
+  const { parent, steps } = load(historyFold, lotStream(entry.lot));
+  if (entry.cause !== 'taken' || parent === undefined || end !== entry.lot) return undefined;
+  for (let next = steps; next; next = next.earlier) if (entryPositionOf(next.last) !== entry.position) return undefined;
+  const heap = load(lotFold, lotStream(parent));
+  return heap.status === 'held' ? heap : undefined;
 }
 
 /** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */

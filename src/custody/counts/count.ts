@@ -1,11 +1,9 @@
 // Decides on stock counts. Each lot is compared with the books as they were at the time of the count, and any
 // difference is booked with that date.
-// A difference is never booked twice. A later count finds it already in the books. A count that is entered after a more
-// recent one is marked as superseded.
+// A count that is entered after a more recent one changes that one's difference, like any other late entry.
 import { isLargeDifference, isOnlyEligibleConfirmer } from '#community';
 import {
   accept,
-  add,
   convert,
   decider,
   defined,
@@ -22,7 +20,7 @@ import { loanRejections } from '../loans/rejections.ts';
 import { actsFor, isInNameOf, isOutside, isOurs } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
-import { whyNotInLotThen, type DailyStock } from '../movements/daily-stock.ts';
+import type { DailyStock } from '../movements/daily-stock.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { requireValidQuantity, Movement } from '../movements/movement.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
@@ -45,17 +43,13 @@ export interface Line {
 
 type Events = readonly (CountEvent | AnyLotEvent)[];
 
-/** Whether booking a loss would leave less than nothing, now or on any day since the count. */
-const isTooLittleLeft = ({ tally, dailyStock }: Line, difference: Quantity): boolean =>
-  isNegative(difference) && whyNotInLotThen(dailyStock, tally.occurredAt, negated(difference)) !== undefined;
-
 function decideCountOutcome(line: Line, difference: Quantity): CountOutcome {
   const { tally, lot, dailyStock, whenCounted, context } = line;
   const { book } = dailyStock;
-  if (book.countedAt !== undefined && book.countedAt > tally.occurredAt) return 'superseded';
+  if (book.waiting && book.waiting.occurredAt > tally.occurredAt) return 'superseded';
   if (difference.amount === '0') return 'agrees';
   const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
-  if (hasChangedHands || lot.mergedInto !== undefined || isTooLittleLeft(line, difference)) return 'gone';
+  if (hasChangedHands || lot.mergedInto !== undefined) return 'gone';
   if (lot.offer || (lot.trust && !lot.trust.ended)) return 'locked';
   return isPositive(difference) && (isOutside(context.custodian) || findIntakeViolations(lot, context))
     ? 'forbidden'
@@ -74,11 +68,14 @@ function compareWithBooks(line: Line): Comparison {
   return { count: tally.count, lot, material, owner, custodian, occurredAt: tally.occurredAt, counted, book, outcome };
 }
 
-function bookDifference({ lot, context }: Line, { count, counted, book, occurredAt, outcome }: Comparison): Events {
+function bookDifference(
+  { lot, dailyStock, context }: Line,
+  { count, counted, book, occurredAt, outcome }: Comparison,
+): Events {
   if (outcome !== 'booked') return [];
-  const movement = new Movement(context, [lot], occurredAt);
+  const movement = new Movement({ ...context, dailyStocks: new Map([[lot.lot, dailyStock]]) }, [lot], occurredAt);
   const change = subtract(counted, book);
-  if (lot.container !== undefined && !isPositive(add(lot.quantity, change))) movement.unpackMissing(lot.lot);
+  if (lot.container !== undefined && !movement.hasMoreThan(lot.lot, negated(change))) movement.unpackMissing(lot.lot);
   const booking = {
     cause: isNegative(change) ? 'lost' : 'found',
     change,

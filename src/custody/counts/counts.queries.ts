@@ -2,7 +2,7 @@
 import { isNegative, maySee, negated, type Instant, type Viewer } from '#kernel';
 import { toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
-import type { LastCount } from '../lot-state/late-entry.ts';
+import type { LastCount } from '../lot-state/standing-counts.ts';
 import type { stockCountsView } from './counts.view.ts';
 
 type Tables = (typeof stockCountsView)['tables'];

@@ -74,9 +74,9 @@ export const stockCountsView = view<CountEvent | QuantityBooked>()({
       adjustWaitingCount(rows, supersedes, -1);
     },
 
-    QuantityBooked({ data: { lot, change, partOf, corrects }, position }, rows) {
+    QuantityBooked({ data: { lot, change, partOf, corrects, settles }, position }, rows) {
       if (corrects === undefined && partOf?.kind === 'count')
-        rows.booking.open(String(position), { line: countLineKey(partOf.id, lot) });
+        rows.booking.open(String(position), { line: countLineKey(partOf.id, settles?.lot ?? lot) });
       const key = rows.booking.current(String(corrects ?? position))?.line;
       const line = key && rows.line.current(key);
       if (!line) return;

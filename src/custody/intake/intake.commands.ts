@@ -4,7 +4,7 @@ import { Doc, IsInstant, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 import { CUSTODY_MODELS, METHODS, type CustodyModel, type Method } from '../lot-state/lot.events.ts';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
-import { IN_COUNT, type InCount } from '../lot-state/late-entry.ts';
+import { IN_COUNT, type InCount } from '../lot-state/standing-counts.ts';
 import { ENTRY_KINDS, type EntryKind } from './intake.events.ts';
 
 export class TakeInLoad {
@@ -81,7 +81,7 @@ export class TakeInLoad {
   @Doc(
     'Whether a load that is dated before its heap’s last count was included in that count. `yes`: the heap keeps ' +
       'its amount. `no`: the load is added in full. `ask`: the load is refused if it would change the heap. By ' +
-      'default, the load first accounts for any surplus that the count found, and the rest is added. The same answers ' +
+      'default, it was. The same answers ' +
       'apply to a heap that began as opening stock after the load’s date. There, the default is `no`.',
   )
   @Optional()

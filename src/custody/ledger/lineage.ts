@@ -36,9 +36,10 @@ export function ownersSinceCorrectedEntry(
   { type, data }: LedgerEvent,
   lineageOf: (lot: string) => Lineage | undefined,
 ): FormerOwner[] {
-  if (type !== 'QuantityBooked' || data.corrects === undefined) return [];
+  if (type !== 'QuantityBooked') return [];
   const givers: FormerOwner[] = [];
-  let since = data.corrects;
+  let since = data.settles?.position ?? data.corrects;
+  if (since === undefined) return [];
   for (let lot: string | null = data.load ?? data.lot; lot !== null;) {
     const { formerOwners, mergedInto, mergedAt }: Lineage = lineageOf(lot) ?? NEW_LOT;
     for (const giver of formerOwners) if (giver.until >= since) givers.push(giver);

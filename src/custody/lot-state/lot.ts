@@ -11,13 +11,7 @@ import {
   type Role,
 } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
-import {
-  type CountDifference,
-  type LastCount,
-  type OpeningStock,
-  updateCountDifferences,
-  updateOpeningStock,
-} from './late-entry.ts';
+import { type StandingCount, withBooking, withCount } from './standing-counts.ts';
 import type { MovementEvent } from './movement.events.ts';
 import {
   type CustodyModel,
@@ -103,14 +97,12 @@ export interface HeldLot {
   readonly met: readonly RequestId[];
   /** The acceptance time of each transfer that was reserved against a quota, ration or share. */
   readonly drawn?: Readonly<Record<TransferId, Instant>>;
-  /** The differences booked by recent stock counts, oldest first. Cleared when the lot changes hands. */
-  readonly differences?: readonly CountDifference[] | undefined;
-  /** The latest count that matched or was booked. Cleared when the lot changes hands. */
-  readonly lastCount?: LastCount | undefined;
+  /** Its counts, in the order in which they happened. */
+  readonly counts?: readonly StandingCount[] | undefined;
   /** Set if the lot began as opening stock. */
-  readonly opening?: OpeningStock;
-  /** What was cleared when the lot last changed hands. It applies again if that handover is cancelled. */
-  readonly formerCounts?: Pick<HeldLot, 'differences' | 'lastCount'> | undefined;
+  readonly opening?: StandingCount;
+  /** Set once another lot has gone into it, or a part has come off it. */
+  readonly isHeap?: true;
 }
 
 export type Lot = { readonly status: 'absent' } | HeldLot;
@@ -128,30 +120,30 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 /** The count events that also appear in a lot's stream. */
 type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
-function applyStockCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: LotCountEvent['data']): Lot {
-  const applies = lot.status === 'held' && lot.lot === id && (outcome === 'agrees' || outcome === 'booked');
-  return applies ? { ...lot, lastCount: { count, at, counted } } : lot;
+function applyStockCount(lot: Lot, { data, position }: Recorded<LotCountEvent>): Lot {
+  const { count, outcome, occurredAt: at, counted, owner } = data;
+  if (lot.status === 'absent' || lot.lot !== data.lot || (outcome !== 'agrees' && outcome !== 'booked')) return lot;
+  const difference = { ...counted, amount: '0' };
+  return { ...lot, counts: withCount(lot.counts, { count, position, at, owner, counted, difference }) };
+}
+
+/** A count's difference can be changed on another lot, such as the heap that the counted one has gone into. */
+function applyToCounts(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot {
+  if (event.type !== 'QuantityBooked' || !(lot.counts ?? lot.opening)) return lot;
+  const counts = lot.counts?.map((one) => withBooking(one, lot.lot, event));
+  return { ...lot, ...defined({ counts, opening: lot.opening && withBooking(lot.opening, lot.lot, event) }) };
 }
 
 export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>): Lot {
-  if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return applyStockCount(lot, event.data);
+  if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return applyStockCount(lot, event);
   if (lot.status === 'absent') return lotCreatedBy(event) ?? lot;
   if (event.type === 'LotMerged' && event.data.into === lot.lot) {
     const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
     const { madeOf: _, ...heap } = lot;
-    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
+    return { ...heap, isHeap: true, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
   }
-  // This stream can contain events about other lots, such as a part that was split off. Ignore them.
-  if (event.data.lot !== lot.lot) return lot;
-  const after = applyMovementEvent(lot, event);
-  const hasChangedHands = after.owner !== lot.owner || after.custodian !== lot.custodian;
-  return hasChangedHands && (after.differences ?? after.lastCount) ? withCountsOfNewHolder(after, event) : after;
-}
-
-function withCountsOfNewHolder(lot: HeldLot, { type }: AnyLotEvent): HeldLot {
-  const { differences, lastCount, formerCounts } = lot;
-  if (type === 'TransferCancelled') return { ...lot, ...formerCounts, formerCounts: undefined };
-  return { ...lot, differences: [], lastCount: undefined, formerCounts: { differences, lastCount } };
+  // This stream can contain events about other lots, such as a part that was split off.
+  return applyToCounts(event.data.lot === lot.lot ? applyMovementEvent(lot, event) : lot, event);
 }
 
 function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
@@ -170,8 +162,9 @@ function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   } as const;
   if (event.type === 'LotRegistered') {
     const { lot, cause, occurredAt: at = instantOf(event.time) } = event.data;
+    const { position } = event;
     const opening =
-      cause === 'found' ? { position: event.position, at, counted: quantity, change: quantity } : undefined;
+      cause === 'found' ? { position, at, owner, counted: quantity, difference: quantity, found: position } : undefined;
     return { ...held, lot, heldSince: event.position, heldFrom: instantOf(event.time), ...defined({ opening }) };
   }
   const { part, heldSince = event.position, heldFrom, overdueBy, loan } = event.data;
@@ -187,14 +180,9 @@ function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
 function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot {
   switch (event.type) {
     case 'LotSplit':
+      return { ...withQuantity(lot, event.data.left), isHeap: true };
+    case 'QuantityBooked':
       return withQuantity(lot, event.data.left);
-    case 'QuantityBooked': {
-      const former = event.data.corrects === undefined ? undefined : lot.formerCounts;
-      const formerCounts = former && { ...former, differences: updateCountDifferences(former.differences, event) };
-      const differences = updateCountDifferences(lot.differences, event);
-      const opening = lot.opening && updateOpeningStock(lot.opening, event.data);
-      return { ...withQuantity(lot, event.data.left), ...defined({ differences, formerCounts, opening }) };
-    }
     case 'LotMerged':
       return { ...withQuantity(lot, { ...lot.quantity, amount: '0' }), mergedInto: event.data.into };
     case 'LotMoved': {

@@ -114,15 +114,19 @@ export interface Booking {
   readonly reweighed?: { readonly transfer: string; readonly arrived: Quantity };
   /** The log positions of the handovers that passed on the wrong amount. */
   readonly passedOn?: readonly number[];
-  /** The count difference that a late entry explains. For a correction, the change in the amount explained. */
+  /** The count whose difference this changes, because something before it was entered, corrected or cancelled. */
+  readonly settles?: { readonly lot: LotId; readonly position: number };
+  /** For a correction, the log position at which the material came into this lot. */
+  readonly via?: number;
+  /** When it happened, if that differs from the command's other steps. */
+  readonly occurredAt?: Instant;
+  /** No longer written. */
   readonly explains?: ExplainedDifference;
   /**
    * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
    */
   readonly staysOffBooks?: true;
-  /**
-   * Set if it keeps a count true although an earlier sale was cancelled, or undoes that because the sale is entered again.
-   */
+  /** No longer written. */
   readonly keepsCount?: true;
 }
 
@@ -171,7 +175,12 @@ export const movementEvents = describeEvents<MovementEvent>({
     visibility,
     touches: ({ lot, into }) => [lotStream(lot), lotStream(into)],
   },
-  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, internal: ['reason'], touches: touchesLotStream },
+  QuantityBooked: {
+    wire: 'custody.quantity-booked.v1',
+    visibility,
+    internal: ['reason'],
+    touches: ({ lot, settles }) => [...new Set([lot, settles?.lot ?? lot])].map(lotStream),
+  },
   LotMoved: {
     wire: 'custody.lot-moved.v1',
     visibility,

@@ -157,8 +157,10 @@ export function decideAuthorisedOffer(
 
   const holders = new Map([[lot.custodian, context.custodian]]);
   const movement = new Movement({ ...context, holders }, [lot], terms.occurredAt);
+  // A heap stays when a stated amount empties it, so that older slips can still be entered on it.
+  const staysBehind = passes !== 'custody' && lot.model !== 'identity-preserved' && Boolean(lot.isHeap ?? lot.counts);
   const offered = terms.quantity
-    ? movement.takeOut(lot.lot, splitPartId(context, lot.lot), requireValidQuantity(terms.quantity))
+    ? movement.takeOut(lot.lot, splitPartId(context, lot.lot), requireValidQuantity(terms.quantity), staysBehind)
     : lot;
   movement.assertInLotThen(offered.lot);
 

@@ -18,7 +18,7 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Load } from '#runtime';
-import { effectiveTimeOf, lotBookFold, occurredOrRecordedAt, type LotBook } from './lot-book.ts';
+import { momentOf, lotBookFold, occurredOrRecordedAt, type LotBook } from './lot-book.ts';
 import { lotStream, type LotId } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent, HeldLot, Lot } from '../lot-state/lot.ts';
 import { movementRejections } from './rejections.ts';
@@ -66,10 +66,10 @@ const dayOf = (at: Instant, { timeZone }: DailyStock): Day => ({ number: localDa
  * keeper: more counts from the start, and less only from now.
  */
 function timeOfChange(event: Recorded<AnyLotEvent>, change: Quantity, book: LotBook): Instant {
-  if (event.type !== 'QuantityBooked' || event.data.occurredAt !== undefined) return occurredOrRecordedAt(event);
-  const correctsFirstEntry = event.data.load === undefined && book.forgottenUpTo === undefined;
-  const start = correctsFirstEntry || isPositive(change) ? book.begunAt : undefined;
-  return effectiveTimeOf(event, book.changes) ?? start ?? instantOf(event.time);
+  const stated = 'occurredAt' in event.data ? event.data.occurredAt : undefined;
+  return (
+    momentOf(event, book)?.at ?? stated ?? (isPositive(change) ? book.begunAt : undefined) ?? instantOf(event.time)
+  );
 }
 
 function addChange(days: DailyStock['days'], day: Day, change: Quantity): DailyStock['days'] {
@@ -125,6 +125,24 @@ function amountsSince(day: Day, { days }: DailyStock, lot: HeldLot) {
     quantity = subtract(quantity, change);
   }
   return { quantity, later: compare(least.quantity, quantity) < 0 ? least : undefined };
+}
+
+/** The least that the lot held at the end of any day from one moment's day until before another's. */
+export function leastHeld(stock: DailyStock, from: Instant, until: Instant | undefined): Quantity | undefined {
+  const {
+    book: { lot },
+    days,
+  } = stock;
+  if (lot.status === 'absent') return undefined;
+  const first = dayOf(from, stock).number;
+  const end = until === undefined ? Infinity : dayOf(until, stock).number;
+  let [held, least]: [Quantity, Quantity?] = [lot.quantity];
+  for (const { number, change } of first < end ? days.toReversed() : []) {
+    if (number < end && (!least || compare(held, least) < 0)) least = held;
+    if (number <= first) break;
+    held = subtract(held, change);
+  }
+  return least;
 }
 
 const atLeastZero = (quantity: Quantity): Quantity => (isNegative(quantity) ? { ...quantity, amount: '0' } : quantity);

@@ -2,6 +2,7 @@
 import { instantOf, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { LotId } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import { isBookedFor, type StandingCount } from '../lot-state/standing-counts.ts';
 import type { Comparison, CountEvent } from '../counts/count.events.ts';
 
 /** How many changes to keep per lot. This keeps the state small, however long a heap is in use. */
@@ -12,6 +13,8 @@ export type Whereabouts = Pick<HeldLot, 'owner' | 'custodian' | 'location'> & { 
 interface Change {
   readonly position: number;
   readonly at: Instant;
+  /** Orders changes of one instant. A correction takes its entry's place, and a difference its count's. */
+  readonly order: number;
   readonly by: Quantity;
   /** The lot that was merged into this one. */
   readonly load?: LotId | undefined;
@@ -33,7 +36,6 @@ export interface LotBook {
   readonly changes: readonly Change[];
   /** The time of the latest change that was dropped from `changes`. */
   readonly forgottenUpTo?: Instant;
-  readonly countedAt?: Instant;
   /** A large difference that is waiting for a second person's confirmation. */
   readonly waiting?: (Comparison & Tally) | undefined;
 }
@@ -41,14 +43,23 @@ export interface LotBook {
 export const occurredOrRecordedAt = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
   ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
 
-/**
- * When a change happened. A correction is dated to the time of the entry that it corrects. Returns undefined if that
- * entry is too old to be in `changes`.
- */
-export function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
-  if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return occurredOrRecordedAt(event);
-  const { corrects, load } = event.data;
-  return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load))?.at;
+/** When a change happened, and its place in that instant. Undefined for a correction of what is too old for the book. */
+export function momentOf(event: Recorded<AnyLotEvent>, { lot, changes }: LotBook) {
+  const own = { at: occurredOrRecordedAt(event), order: event.position };
+  if (event.type !== 'QuantityBooked' || lot.status === 'absent') return own;
+  const { corrects, load, via } = event.data;
+  const count = [...(lot.counts ?? []), lot.opening].find((one) => one && isBookedFor(one, lot.lot, event.data));
+  if (count) return { at: count.at, order: count.position };
+  if (via !== undefined) return changes.find(({ position }) => position === via);
+  if (corrects === undefined) return own;
+  return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load));
+}
+
+/** By how much the books exceed a count. That is nothing, unless a version before 2.1 let an entry through it. */
+export function gapAt({ lot, changes, forgottenUpTo = '' }: LotBook, { at, position, counted }: StandingCount) {
+  if (lot.status === 'absent' || at <= forgottenUpTo) return undefined;
+  const later = changes.filter((one) => one.at > at || (one.at === at && one.order > position));
+  return later.reduce((left, { by }) => subtract(left, by), subtract(lot.quantity, counted));
 }
 
 function appendChange(book: LotBook, change: Change): LotBook {
@@ -72,17 +83,23 @@ function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const lot = evolveLot(book.lot, event);
   if (lot === book.lot || lot.status === 'absent') return book;
   if (event.type === 'TransferCancelled') return { ...withoutMove(book, event.data.corrects), lot };
-  if (book.lot.status === 'absent') return { ...book, lot, begunAt: occurredOrRecordedAt(event) };
+  const { position } = event;
+  if (book.lot.status === 'absent') {
+    const at = occurredOrRecordedAt(event);
+    return { lot, begunAt: at, changes: [{ position, at, order: position, by: lot.quantity }] };
+  }
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =
     owner !== lot.owner || custodian !== lot.custodian || location !== lot.location || place !== lot.place;
-  const at = effectiveTimeOf(event, book.changes);
+  const moment = momentOf(event, book);
   const by = subtract(lot.quantity, quantity);
-  if (at === undefined || (by.amount === '0' && !hasMoved)) return { ...book, lot };
+  if (!moment || (by.amount === '0' && !hasMoved)) return { ...book, lot };
+  const { at, order } = moment;
+  const { begunAt = at } = book;
   const from = hasMoved ? { owner, custodian, location, place } : undefined;
   return appendChange(
-    { ...book, lot },
-    { position: event.position, at, by, from, load: event.type === 'LotMerged' ? event.data.lot : undefined },
+    { ...book, lot, ...(at < begunAt && { begunAt: at }) },
+    { position, at, order, by, from, load: event.type === 'LotMerged' ? event.data.lot : undefined },
   );
 }
 
@@ -90,14 +107,14 @@ export const lotBookFold: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceC
   name: 'counted-lot',
   initial: { lot: lotFold.initial, changes: [] },
   evolve(book, event) {
-    if (event.type === 'CountedLotReviewed') return { ...book, waiting: undefined };
+    if (event.type === 'CountedLotReviewed') return { ...book, lot: evolveLot(book.lot, event), waiting: undefined };
     if (event.type !== 'LotCounted') return applyLotEvent(book, event);
     const { supersedes: _, ...comparison } = event.data;
-    const { outcome, occurredAt } = comparison;
+    const { outcome } = comparison;
     if (outcome === 'superseded') return book;
     return {
       ...book,
-      countedAt: occurredAt,
+      lot: evolveLot(book.lot, event),
       waiting: outcome === 'waiting' ? { ...comparison, countedBy: event.actor } : undefined,
     };
   },

@@ -32,14 +32,7 @@ import {
 } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
-import {
-  explainCountDifference,
-  explainOpeningStock,
-  type InCount,
-  type LastCount,
-  type OpeningStock,
-  restoreCancelled,
-} from '../lot-state/late-entry.ts';
+import { firstCountAfter, settlementsOf, type InCount, type StandingCount } from '../lot-state/standing-counts.ts';
 import type { Booking, InheritedRestrictions, OnLot } from '../lot-state/movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
@@ -86,6 +79,7 @@ export const lotsMix = (lot: HeldLot, heap: HeldLot): boolean =>
 
 function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
   if (type === 'LotSplit') return [data.lot, data.part];
+  if (type === 'QuantityBooked' && data.settles) return [...new Set([data.lot, data.settles.lot])];
   return type === 'LotMerged' ? [data.lot, data.into] : [data.lot];
 }
 
@@ -93,10 +87,10 @@ function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
 const isAllowedOnHold = ({ type, data }: AnyLotEvent): boolean =>
   type === 'LotMoved' || (type === 'QuantityBooked' && data.partOf?.kind === 'count');
 
-/** How much a step takes out of its lot. Undefined if it takes nothing, or only reverses a count's find. */
+/** How much a step takes out of its lot. Undefined if it takes nothing, or only changes a count's difference. */
 function amountTakenBy({ type, data }: AnyLotEvent): Quantity | undefined {
   if (type === 'LotSplit' || type === 'LotMerged') return data.quantity;
-  const takes = type === 'QuantityBooked' && isNegative(data.change) && data.corrects === undefined;
+  const takes = type === 'QuantityBooked' && isNegative(data.change) && (data.corrects ?? data.settles) === undefined;
   return takes ? negated(data.change) : undefined;
 }
 
@@ -116,11 +110,19 @@ function locatePart({ location, place, hasFormerLocation }: HeldLot, custodian: 
   return { location, ...defined({ place }) };
 }
 
+/** A change of a count's difference. */
+export interface Settled {
+  readonly lot: HeldLot;
+  readonly count: StandingCount;
+  readonly change: Quantity;
+  readonly fields?: Pick<Booking, 'load' | 'via'>;
+}
+
 export class Movement {
   readonly events: AnyLotEvent[] = [];
   private readonly lots = new Map<LotId, Lot>();
   private readonly dailyStocks: Map<LotId, DailyStock>;
-  private readonly act: MovementAct;
+  readonly act: MovementAct;
   private readonly when: { readonly occurredAt?: Instant };
 
   /**
@@ -151,22 +153,26 @@ export class Movement {
 
   /** Splits `amount` off a lot into the new lot `part`. Something must remain in the original lot. */
   split(id: LotId, part: LotId, amount: Quantity): void {
-    if (this.takeOut(id, part, amount).lot === id) throw rejections.NothingWouldStay({ lot: id });
+    // What was entered since may have taken the rest, so a late split can empty the lot.
+    const { occurredAt } = this.when;
+    const stock = this.dailyStocks.get(id);
+    const isRestGone = occurredAt !== undefined && stock?.book.changes.some(({ at }) => at > occurredAt);
+    if (this.takeOut(id, part, amount, isRestGone).lot === id) throw rejections.NothingWouldStay({ lot: id });
   }
 
   /** Whether anything would stay in the lot if this amount were taken out. */
   hasMoreThan(id: LotId, amount: Quantity): boolean {
-    const reversed = this.listReversalsForSplit(id, amount).map(({ change }) => change);
-    return compare(reversed.reduce(add, this.lot(id).quantity), amount) > 0;
+    const lot = this.lot(id);
+    return this.countBehindSplit(lot) ? !isEmpty(lot) : compare(lot.quantity, amount) > 0;
   }
 
   /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
-  takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
-    for (const reversal of this.listReversalsForSplit(id, amount)) this.addBooking(id, reversal);
+  takeOut(id: LotId, part: LotId, amount: Quantity, leavesEmptyHeap = false): HeldLot {
+    if (isPositive(amount)) this.settle(id, this.countBehindSplit(this.lot(id)), amount);
     const lot = this.requireNonEmptyLot(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
-    if (order === 0) return lot;
+    if (order === 0 && !leavesEmptyHeap) return lot;
     if (!isPositive(amount)) throw custodyRejections.NothingThere();
     assertWholePieces(amount);
     const { model } = lot;
@@ -197,46 +203,33 @@ export class Movement {
       total: add(heap.quantity, lot.quantity),
       ...(lot.overdue ? { overdue: true as const } : {}),
     };
-    const missed = this.laterCountOf(heap);
-    const ofCount =
-      missed && inCount === 'no'
-        ? undefined
-        : explainCountDifference(lot.quantity, this.when.occurredAt, heap.differences);
-    // A later count is asked about first, and a surplus that it found is explained first.
-    const opening = ofCount?.reversal || (missed && inCount === 'ask') ? undefined : this.laterOpeningOf(heap, inCount);
-    const late = opening ? explainOpeningStock(lot.quantity, opening) : ofCount;
+    const count = this.countThatHad(lot, heap, inCount);
+    const explains = count && { position: count.found ?? count.position, change: lot.quantity };
+    // A load that was not in the heap when that was counted joins it after the last count.
+    const last = inCount === 'no' && this.nextCountOf(heap) && heap.counts?.at(-1);
+    const joined = last ? { occurredAt: last.at } : {};
     this.add({
       type: 'LotMerged',
-      data: { ...this.lotFields(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) },
+      data: { ...this.lotFields(lot), ...joined, ...carried, ...merged, ...defined({ explains }) },
     });
-    if (late?.reversal) this.addBooking(into, late.reversal);
-    const excess = subtract(this.lot(into).quantity, heap.quantity);
-    const measured = missed ?? opening;
-    if (!measured || !isPositive(excess)) return;
-    const { at: occurredAt, counted } = measured;
-    if (inCount === 'ask')
-      throw rejections.LoadBeforeCount({ lot: into, count: missed?.count, countedAt: occurredAt, counted });
-    const partOf = missed && ({ kind: 'count', id: missed.count } as const);
-    const loss = { cause: 'lost', change: negated(excess), ...defined({ partOf }), occurredAt } as const;
-    if (inCount === 'yes') this.addBooking(into, loss);
-  }
-
-  /** Merges a lot, or books on it, without looking for a count's difference that this explains. */
-  keepCount(id: LotId, into: LotId, bookings: readonly (Booking & { readonly occurredAt: Instant })[]): void {
-    if (id !== into) this.merge(id, into, 'no');
-    for (const one of bookings) if (one.change.amount !== '0') this.addBooking(into, { ...one, keepsCount: true });
+    this.settle(into, count, negated(lot.quantity));
   }
 
   /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
   book(id: LotId, booking: Booking): void {
-    const { change, partOf } = booking;
-    const isMeasurement = partOf?.kind === 'count' || partOf?.kind === 'transfer';
-    const late = isMeasurement
-      ? undefined
-      : explainCountDifference(change, this.when.occurredAt, this.lot(id).differences);
-    const bookings = late ? [{ ...booking, explains: late.explains }, late.reversal] : [booking];
+    const count = booking.partOf?.kind === 'transfer' ? undefined : this.nextCountOf(this.lot(id));
+    this.bookAgainst(id, [booking], count && { lot: this.lot(id), count, change: negated(booking.change) });
+  }
+
+  /** Makes bookings together with the opposite change of a count's difference. That count may be of another lot. */
+  bookAgainst(id: LotId, bookings: readonly Booking[], settled: Settled | undefined): void {
+    if (settled && !this.lots.has(settled.lot.lot)) this.lots.set(settled.lot.lot, settled.lot);
+    const settle = () => settled && this.settle(id, settled.count, settled.change, settled.lot.lot, settled.fields);
     // Book additions first, so that the lot's amount never drops below zero.
-    for (const one of isNegative(change) ? bookings.toReversed() : bookings) if (one) this.addBooking(id, one);
+    const isAddition = settled && isPositive(settled.change);
+    if (isAddition) settle();
+    for (const one of bookings) this.addBooking(id, one);
+    if (!isAddition) settle();
   }
 
   move(id: LotId, place: Place): void {
@@ -291,36 +284,37 @@ export class Movement {
     this.events.push(event);
   }
 
-  /** The lot's last count, if this movement happened before that count. */
-  private laterCountOf({ lastCount }: HeldLot): LastCount | undefined {
-    const { occurredAt } = this.when;
-    return lastCount && occurredAt !== undefined && occurredAt < lastCount.at ? lastCount : undefined;
+  /** The only place where a count's difference changes. Earlier steps may have changed it, so it is read again. */
+  private settle(id: LotId, asked: StandingCount | undefined, change: Quantity, of = id, fields = {}): void {
+    if (!asked) return;
+    const { counts = [], opening } = this.lot(of);
+    const count = [...counts, opening].find((one) => one?.position === asked.position) ?? asked;
+    for (const one of settlementsOf(count, of, change)) this.addBooking(id, { ...one, ...fields });
   }
 
-  /** The heap's opening stock, if the load came before that was measured and the keeper says that it was in it. */
-  private laterOpeningOf({ lot, opening }: HeldLot, inCount: InCount | undefined): OpeningStock | undefined {
-    const { occurredAt } = this.when;
-    if (!opening || occurredAt === undefined || occurredAt >= opening.at) return undefined;
-    const { at: countedAt, counted } = opening;
-    if (inCount === 'ask') throw rejections.LoadBeforeCount({ lot, countedAt, counted, isOpeningStock: true });
-    return inCount === 'yes' ? opening : undefined;
+  /** The first count after this movement. A former owner's count is not for a new owner to change. */
+  private nextCountOf({ counts, owner }: HeldLot): StandingCount | undefined {
+    const count = this.when.occurredAt === undefined ? undefined : firstCountAfter(counts, this.when.occurredAt);
+    return count?.owner === owner ? count : undefined;
   }
 
-  /**
-   * A part may have left the lot before a stock count, which then booked it as lost. When that split is recorded late,
-   * these bookings reverse the loss.
-   * Losses marked `staysOffBooks` are skipped, because the part would come back onto the books. Nothing is reversed for
-   * a part that is refused on arrival.
-   */
-  private listReversalsForSplit(id: LotId, amount: Quantity): Booking[] {
-    const { offer, differences } = this.lot(id);
-    if (offer) return [];
-    const { occurredAt } = this.when;
-    const restored = restoreCancelled(amount, occurredAt, differences);
-    const rest = restored.reduce((left, { change }) => subtract(left, change), amount);
-    const others = differences?.filter((one) => !one.staysOffBooks && !one.ofCancelled);
-    const reversal = isPositive(rest) ? explainCountDifference(negated(rest), occurredAt, others)?.reversal : undefined;
-    return reversal ? [...restored, reversal] : restored;
+  /** A part that left before a count comes onto the books, so its holder must be allowed to add material. */
+  private countBehindSplit(lot: HeldLot): StandingCount | undefined {
+    const count = this.nextCountOf(lot);
+    const holder = this.act.holders?.get(lot.custodian);
+    return lot.offer || count?.staysOffBooks || (holder && isOutside(holder)) ? undefined : count;
+  }
+
+  /** The opening stock or the count that included this late load. @throws Rejection LoadBeforeCount */
+  private countThatHad(load: HeldLot, heap: HeldLot, inCount: InCount | undefined): StandingCount | undefined {
+    const { occurredAt = this.act.now } = this.when;
+    const opening = inCount && heap.opening && occurredAt < heap.opening.at ? heap.opening : undefined;
+    const count = opening ?? this.nextCountOf(heap);
+    if (inCount === 'ask' && count && (opening || compare(load.quantity, count.difference) > 0)) {
+      const which = opening ? { isOpeningStock: true } : { count: count.count };
+      throw rejections.LoadBeforeCount({ lot: heap.lot, countedAt: count.at, counted: count.counted, ...which });
+    }
+    return inCount === 'no' ? undefined : count;
   }
 
   private addBooking(id: LotId, booking: Booking): void {

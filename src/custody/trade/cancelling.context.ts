@@ -17,7 +17,7 @@ import {
 import type { LineChange, Sale } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
 import { isOnOffer } from './selling.context.ts';
-import { loadCountedHeap, type CountedHeap } from './later-count.ts';
+import { loadHomeOfLine } from './later-count.ts';
 
 interface Handover {
   readonly position: number;
@@ -101,7 +101,7 @@ export interface LineToCancel {
   readonly line: OfferedLine;
   readonly context: CorrectionContext;
   readonly handover: ReturnType<typeof loadHandover>;
-  readonly counted: CountedHeap | undefined;
+  readonly home: HeldLot | undefined;
 }
 
 export async function loadCancellationContext(asked: AskedCorrection, load: Load, act: Act, state: Sale) {
@@ -109,7 +109,7 @@ export async function loadCancellationContext(asked: AskedCorrection, load: Load
   const toCancel: LineToCancel[] = [];
   for (const { line, context } of loaded.lines) {
     const handover = loadHandover(line, context, load);
-    toCancel.push({ line, context, handover, counted: handover && (await loadCountedHeap(handover, load, act)) });
+    toCancel.push({ line, context, handover, home: handover && (await loadHomeOfLine(handover, load, act)) });
   }
   return { ...loaded, toCancel };
 }

@@ -1,27 +1,21 @@
 // Cancels a sale that never happened. It is not a return, so no protocol judges it, and no figure counts it.
 import { findDwellDeadline } from '#community';
-import { defined, type Event, type Quantity } from '#kernel';
+import { defined, type Event } from '#kernel';
 import { differenceReversalBookings } from '../corrections/correction-effects.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { transferFieldsOf } from '../lots/receiving.ts';
+import { goBack } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
 import { placeFieldsOf } from '../movements/place.ts';
 import type { LineToCancel } from './cancelling.context.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import type { SaleEvent } from './sale.events.ts';
 import type { HeldLot } from '../lot-state/lot.ts';
-import { keepCount } from './later-count.ts';
 
 type Cancellation = Extract<SaleEvent, { type: 'SaleCancelled' }>['data'];
 type Handover = NonNullable<LineToCancel['handover']>;
-
-/** The counted heaps, and what is left of their finds, after the sale's earlier lines. */
-interface Counts {
-  readonly heaps: Map<string, HeldLot>;
-  readonly finds: Map<number, Quantity>;
-}
 
 function requireCancellable({ handover, context }: LineToCancel): Handover {
   const { offer, container } = context.lot;
@@ -49,25 +43,25 @@ function transferCancelledEvent(handover: Handover, { charter, now, lot }: LineT
   return { type: 'TransferCancelled', data };
 }
 
-function cancelLine({ correction: id }: Cancellation, line: LineToCancel, counts: Counts): Event[] {
+function cancelLine({ correction: id }: Cancellation, line: LineToCancel, heaps: Map<string, HeldLot>): Event[] {
   const handover = requireCancellable(line);
-  const { context, counted } = line;
+  const { context, home } = line;
   const { lot } = context.lot;
   const movement = new Movement(context, [context.lot]);
   movement.add(transferCancelledEvent(handover, context));
   for (const booking of differenceReversalBookings(context.trail))
     movement.book(lot, { ...booking, partOf: { kind: 'correction', id } });
-  if (!counted) return [...movement.events, ...handover.freed];
-  const heap = counts.heaps.get(counted.heap.lot) ?? counted.heap;
+  if (!home) return [...movement.events, ...handover.freed];
+  const heap = heaps.get(home.lot) ?? home;
   const keeping = new Movement(context, [movement.lot(lot), heap], handover.at);
-  keepCount(keeping, lot, { ...counted, heap }, counts.finds, context);
-  counts.heaps.set(heap.lot, keeping.lot(heap.lot));
+  goBack(keeping, lot, heap.lot, handover.at);
+  heaps.set(heap.lot, keeping.lot(heap.lot));
   return [...movement.events, ...keeping.events, ...handover.freed];
 }
 
 /** @throws Rejection that names the first lot which cannot be taken back */
 export function cancelSale(cancellation: Cancellation, lines: readonly LineToCancel[]): Event[] {
   const cancelled: SaleEvent = { type: 'SaleCancelled', data: cancellation };
-  const counts: Counts = { heaps: new Map(), finds: new Map() };
-  return [cancelled, ...lines.flatMap((one) => namingLot(one.line.lot, () => cancelLine(cancellation, one, counts)))];
+  const heaps = new Map<string, HeldLot>();
+  return [cancelled, ...lines.flatMap((one) => namingLot(one.line.lot, () => cancelLine(cancellation, one, heaps)))];
 }

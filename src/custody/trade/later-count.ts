@@ -1,25 +1,11 @@
-// A count stands when an earlier sale is cancelled. The line takes the place of what the count found, and the rest of
-// it was not there, so it is lost at that count.
-import {
-  addAmounts,
-  compare,
-  convert,
-  dimensionOf,
-  isPositive,
-  negated,
-  subtract,
-  type Act,
-  type Instant,
-  type Quantity,
-} from '#kernel';
+// Finds the heap that a cancelled line goes back into. It does so as of the sale, so a later count stands.
+import { dimensionOf, isPositive, type Act, type Instant } from '#kernel';
 import type { Load } from '#runtime';
 import { stockCountsView } from '../counts/counts.view.ts';
-import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import type { CountDifference, LastCount } from '../lot-state/late-entry.ts';
+import { firstCountAfter } from '../lot-state/standing-counts.ts';
 import { lotStream } from '../lot-state/lot.events.ts';
 import { lotFold, type HeldLot } from '../lot-state/lot.ts';
-import { lotsMix, type Movement } from '../movements/movement.ts';
 import { tradeRejections } from './rejections.ts';
 
 export interface Sold {
@@ -29,13 +15,6 @@ export interface Sold {
   readonly parent: string | undefined;
   readonly position: number;
   readonly at: Instant;
-}
-
-export interface CountedHeap {
-  readonly heap: HeldLot;
-  readonly count: LastCount;
-  /** What counts since the sale found, and nothing has explained yet. */
-  readonly finds: readonly CountDifference[];
 }
 
 const isAtPlaceOf = ({ place, location }: HeldLot, other: { place: string | null; location: string }): boolean =>
@@ -55,25 +34,17 @@ async function assertNotFoundAsNewLot({ before, position, at: soldAt }: Sold, lo
   });
   for (const id of lots) {
     const lot = load(lotFold, lotStream(id));
-    if (lot.status === 'held' && lot.opening && lot.opening.at > soldAt && isPositive(lot.opening.change))
+    if (lot.status === 'held' && lot.opening && lot.opening.at > soldAt && isPositive(lot.opening.difference))
       throw tradeRejections.FoundSinceSale({ found: id });
   }
 }
 
-/** A find can also have been reversed on the line of another sale, which its heap does not know. */
-const loadRestOfFinds = (finds: readonly CountDifference[], load: Load, { now }: Act) =>
-  load.closedSet(ledgerView, load.positionAt(now), ({ entry }) =>
-    finds.map((find) => {
-      const { day, amount, unit } = entry.require(`${find.position}.0`);
-      const later = [...entry.scan({ day: day ?? '' })].filter(({ corrects }) => corrects === find.position);
-      return { ...find, change: { amount: later.reduce((sum, one) => addAmounts(sum, one.amount), amount), unit } };
-    }),
-  );
-
-/** The heap that stood for the line in a count since its sale: one with a find, or else its own, or else a neighbour. */
-export async function loadCountedHeap(sold: Sold, load: Load, act: Act): Promise<CountedHeap | undefined> {
+/** The heap that the line came from. A whole lot has none, but a later count may have found it in a neighbour. */
+export async function loadHomeOfLine(sold: Sold, load: Load, act: Act): Promise<HeldLot | undefined> {
   const { before, parent, at } = sold;
   await assertNotFoundAsNewLot(sold, load, act);
+  const loadHeld = (id: string) => [load(lotFold, lotStream(id))].filter((lot) => lot.status === 'held');
+  if (parent !== undefined) return loadHeld(parent)[0];
   const neighbours = await load.closedSet(stockCountsView, load.positionAt(act.now), ({ count, line }) =>
     [...count.scan()]
       .filter((one) => one.occurredAt > at && isAtPlaceOf(before, one))
@@ -81,42 +52,9 @@ export async function loadCountedHeap(sold: Sold, load: Load, act: Act): Promise
       .map(({ lot, outcome }) => ({ lot, outcome })),
   );
   if (neighbours.some(({ outcome }) => outcome === 'waiting')) throw tradeRejections.CountWaits();
-  const counted: CountedHeap[] = [];
-  for (const id of new Set([parent ?? [], neighbours.map(({ lot }) => lot)].flat())) {
-    const heap = load(lotFold, lotStream(id));
-    if (heap.status === 'absent' || dimensionOf(heap.quantity.unit) !== dimensionOf(before.quantity.unit)) continue;
-    const { lastCount: count, differences = [] } = heap.owner === before.owner ? heap : (heap.formerCounts ?? {});
-    if (!count || count.at <= at) continue;
-    const found = differences.filter((one) => one.at > at && isPositive(one.change));
-    const finds = (await loadRestOfFinds(found, load, act)).filter(({ change }) => isPositive(change));
-    counted.push({ heap, count, finds });
-  }
-  return counted.find(({ finds }) => finds.length > 0) ?? counted[0];
-}
-
-/**
- * The line goes into the counted heap. If that has left or is locked, the bookings are made on the line itself.
- * @param remaining what the sale's other lines have left of each find, by its log position
- */
-export function keepCount(
-  movement: Movement,
-  id: string,
-  { heap, count, finds }: CountedHeap,
-  remaining: Map<number, Quantity>,
-  act: Parameters<typeof rejectionIfOnHold>[1],
-): void {
-  const line = movement.lot(id);
-  const isLocked = heap.offer ?? heap.loan ?? heap.container ?? heap.mergedInto ?? rejectionIfOnHold(heap, act);
-  let rest = line.quantity;
-  const reversals = finds.map(({ position, change, at, count: of }) => {
-    const left = convert(remaining.get(position) ?? change, rest.unit);
-    const part = compare(left, rest) < 0 ? left : rest;
-    rest = subtract(rest, part);
-    remaining.set(position, subtract(left, part));
-    const partOf = { kind: 'count', id: of } as const;
-    return { cause: 'found', change: negated(part), corrects: position, partOf, occurredAt: at } as const;
-  });
-  const partOf = { kind: 'count', id: count.count } as const;
-  const loss = { cause: 'lost', change: negated(rest), partOf, occurredAt: count.at } as const;
-  movement.keepCount(id, !isLocked && lotsMix(line, heap) ? heap.lot : id, [...reversals, loss]);
+  const counted = neighbours
+    .flatMap(({ lot }) => loadHeld(lot))
+    .filter(({ quantity }) => dimensionOf(quantity.unit) === dimensionOf(before.quantity.unit))
+    .flatMap((heap) => [firstCountAfter(heap.counts, at) ?? []].flat().map((count) => ({ heap, count })));
+  return (counted.find(({ count }) => isPositive(count.difference)) ?? counted[0])?.heap;
 }

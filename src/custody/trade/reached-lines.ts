@@ -1,7 +1,7 @@
 // Foresees what the correction of an entry would do to the sales that its material went into.
 import { add, type Quantity, type Viewer } from '#kernel';
 import type { Load } from '#runtime';
-import { affectedHandovers, amountCarriedForward } from '../corrections/correction-effects.ts';
+import { affectedHandovers } from '../corrections/correction-effects.ts';
 import { changeToReach } from '../corrections/correction.ts';
 import { loadTrail } from '../corrections/history.ts';
 import { saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';
@@ -35,7 +35,7 @@ function findLinesReachedBy(
     return line?.state === 'accepted' ? [line] : [];
   };
   const amount = quantity === null ? { ...trail.entry.change, amount: '0' } : quantity;
-  const change = amount && amountCarriedForward(trail, changeToReach(amount, trail));
+  const change = amount && changeToReach(amount, trail);
   if (change?.amount === '0') return [];
   const following = affectedHandovers(trail).flatMap(({ position }) => linesSoldAt(position));
   return [

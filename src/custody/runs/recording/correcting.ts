@@ -17,8 +17,7 @@ import {
   type Quantity,
 } from '#kernel';
 import {
-  correctionBookings,
-  amountCarriedForward,
+  bookCorrection,
   amountMissingFor,
   takingCorrectionEvents,
   affectedHandoversByAccount,
@@ -109,13 +108,11 @@ function correctWriteOff({ operation, change }: Change, trail: Trail): Booking |
 }
 
 function findObstacle(line: Change, { trail, lot }: TrailContext, run: Run): Obstacle | undefined {
-  if (trail.measurement) return undefined;
-  const broughtBack = correctWriteOff(line, trail)?.change;
-  const left = add(
-    broughtBack ? add(lot.quantity, broughtBack) : lot.quantity,
-    amountCarriedForward(trail, line.change),
-  );
-  if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
+  if (isNegative(line.change)) {
+    const broughtBack = correctWriteOff(line, trail)?.change;
+    return amountMissingFor(trail, lot, broughtBack ? add(line.change, broughtBack) : line.change) && 'used';
+  }
+  if (trail.measurement || trail.counted) return undefined;
   // The material goes back into a heap. If that heap was emptied and refilled since the run, it may no longer carry the
   // material's restrictions, which blocks the correction.
   const madeOf =
@@ -184,11 +181,11 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
     assertLotUnlocked(lot);
     assertIncreaseAllowed(line.change, ofLine);
     const partOf = { kind: 'run', id: run.run } as const;
-    const own = correctionBookings(trail, line.change).map((one) => ({ ...one, partOf }));
     const writeOff = correctWriteOff(line, trail);
     // Additions come first, so that the lot's amount never drops below zero.
-    for (const booking of isNegative(line.change) ? [writeOff, ...own] : [...own, writeOff])
-      if (booking) movement.book(lot.lot, booking);
+    if (writeOff && isNegative(line.change)) movement.book(lot.lot, writeOff);
+    bookCorrection(movement, trail, line.change, { partOf });
+    if (writeOff && !isNegative(line.change)) movement.book(lot.lot, writeOff);
   }
   const laterHolderEvents = changes.flatMap((line) =>
     correctionEventsForLaterHolders(line, correction, trailContextOf(line, context)),
@@ -217,7 +214,7 @@ function needsConfirmation(run: Run, figures: Figures, context: Context): boolea
     );
   const isLarge = changesBetween(run.agreed, figures).some(({ change }) => isLargeDifference(charter, change));
   const changed = changesBetween(run, figures).map((line) => trailContextOf(line, context));
-  const isReliedOn = changed.some((line) => line.trail.measurement || line.trail.explained || hasChangedHands(line));
+  const isReliedOn = changed.some((line) => line.trail.measurement || line.trail.counted || hasChangedHands(line));
   return (
     actor !== run.by ||
     run.state !== 'balanced' ||
