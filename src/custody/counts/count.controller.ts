@@ -21,7 +21,7 @@ import {
   withProperties,
 } from '#http';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
-import { COUNT_OUTCOMES } from './count.events.ts';
+import { COUNT_OUTCOMES, WAITING_REASONS } from './count.events.ts';
 import { countById, listVisibleCounts } from './counts.queries.ts';
 import { stockCountsView } from './counts.view.ts';
 
@@ -31,9 +31,14 @@ const countRow = rowOf(stockCountsView.tables.count, {
   location: 'The name of that place.',
   countedBy: 'Id of the person who counted.',
   occurredAt: 'When the lots were counted.',
-  waiting: 'How many differences are waiting for a second person.',
+  waiting: 'How many differences are waiting.',
   state: { enum: ['waiting', 'settled'], description: 'Whether any difference is still waiting.' },
 });
+
+const listMeanings = (meanings: object): string =>
+  Object.entries(meanings)
+    .map(([name, means]) => `\`${name}\`: ${means}.`)
+    .join(' ');
 
 const lineRow = rowOf(stockCountsView.tables.line, {
   key: 'The ids of the count and the lot, joined by a dot.',
@@ -44,11 +49,14 @@ const lineRow = rowOf(stockCountsView.tables.line, {
   booked: 'The amount booked as found or, if negative, as lost, after late entries and corrections.',
   outcome: {
     enum: Object.keys(COUNT_OUTCOMES),
-    description: Object.entries(COUNT_OUTCOMES)
-      .map(([name, means]) => `\`${name}\`: ${means}.`)
-      .join(' '),
+    description: listMeanings(COUNT_OUTCOMES),
   },
-  reviewedBy: 'Id of the person who confirmed or dismissed a large difference.',
+  because: {
+    enum: [...Object.keys(WAITING_REASONS), null],
+    description: `Why it waits, or else null. ${listMeanings(WAITING_REASONS)}`,
+  },
+  enteredBy: 'Id of the person who counted, or whose late entry made the count wait again.',
+  reviewedBy: 'Id of the person who confirmed or dismissed a difference that waited.',
 });
 
 @Controller('counts')
@@ -63,7 +71,8 @@ export class StockCountController {
   @Describes(
     'Count some or all of the lots at a place',
     'For anyone acting for their holder. Each lot is compared with the books as of `occurredAt`, and the difference is booked as lost ' +
-      'or found. A difference above the charter’s `largeDifference` waits for a second person.',
+      'or found. A difference above the charter’s `largeDifference` waits for a second person. A line that does not fit the books waits too, and the others are booked. ' +
+      'A count for the same `occurredAt` replaces the earlier one. If that is somebody else’s, or was checked, it waits for a second person.',
   )
   @Creates()
   @Rejects(
@@ -83,11 +92,12 @@ export class StockCountController {
   @Post(':count/lots/:lot/confirmation')
   @ForLinkedPersons()
   @Describes(
-    'Confirm a large difference between a count and the books',
+    'Confirm a difference between a count and the books',
     'For a keeper who did not do the count, or a steward if there is none. The part of the difference that late ' +
-      'entries and corrections have not explained is booked as lost or found.',
+      'entries and corrections have not explained is booked as lost or found. Whoever counted may confirm it if it no longer needs a second person.',
   )
   @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountTooOld', 'AlreadyOffered', 'HeldInTrust')
+  @Rejects('NotInLotThen', 'CountBeforeLot')
   confirm(@Command(ConfirmCountedLot) command: ConfirmCountedLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -95,7 +105,7 @@ export class StockCountController {
   @Post(':count/lots/:lot/dismissal')
   @ForLinkedPersons()
   @Describes(
-    'Dismiss a large difference between a count and the books',
+    'Dismiss a difference between a count and the books',
     'For the person who counted, and anyone who could confirm it. The books stay as they are.',
   )
   @Rejects('NoDifferenceWaiting', 'MayNotReviewCount')

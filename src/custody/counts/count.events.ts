@@ -8,22 +8,34 @@ export const countStream = (count: string): string => `stock-count-${count}`;
 export const COUNT_OUTCOMES = {
   agrees: 'the count matches the books',
   booked: 'the difference was booked as lost or found',
-  waiting: 'the difference is large and needs a second person',
+  waiting: 'the difference needs a second person, or does not fit the books yet',
   dismissed: 'the difference was not confirmed',
-  superseded: 'there is a more recent count of the lot',
-  gone: 'the lot has since been merged or handed over, or too little of it is left',
+  superseded: 'another count of the lot has taken its place',
+  gone: 'the lot has since been merged or handed over',
   locked: 'the lot is on offer or held in trust',
   forbidden: 'the holder may not add this material to the books',
 } as const;
 export type CountOutcome = keyof typeof COUNT_OUTCOMES;
 
+export const WAITING_REASONS = {
+  large: 'the difference is large',
+  replaces: 'it would replace somebody else’s count, or one that was checked',
+  grown: 'a late entry has made the difference much larger',
+  'does-not-fit': 'the lot had not begun yet, or a later day would end with less than nothing',
+} as const;
+export type WaitingReason = keyof typeof WAITING_REASONS;
+
 export interface Comparison extends OnLot {
   readonly count: string;
   readonly occurredAt: Instant;
   readonly counted: Quantity;
-  /** The amount in the books at the time of the count, in the same unit as `counted`. */
+  /** The amount in the books at the time of the count, without its own difference, in the same unit as `counted`. */
   readonly book: Quantity;
   readonly outcome: CountOutcome;
+  /** Why it waits. */
+  readonly because?: WaitingReason;
+  /** Id of the lot’s count for the same time, which this one replaces once it agrees or is booked. */
+  readonly replaces?: string;
 }
 
 type PlaceCounted = Event<
@@ -37,7 +49,7 @@ type PlaceCounted = Event<
   }
 >;
 
-/** `supersedes` is the id of an earlier count whose difference for this lot was still waiting for confirmation. */
+/** `supersedes` is the id of an earlier count of that day, whose difference for this lot was still waiting. */
 type LotCounted = Event<'LotCounted', Comparison & { readonly supersedes?: string }>;
 
 export type CountEvent = PlaceCounted | LotCounted | Event<'CountedLotReviewed', Comparison>;

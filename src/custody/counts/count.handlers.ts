@@ -1,7 +1,7 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, loadEligibleConfirmers } from '#community';
 import { DeciderHandler } from '#http';
-import type { Act } from '#kernel';
+import type { Act, Instant } from '#kernel';
 import type { Load } from '#runtime';
 import { loadIntakeContext } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lot-state/lot.events.ts';
@@ -11,12 +11,26 @@ import { placeFold, placeStream } from '../movements/place.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { countStream } from './count.events.ts';
-import { countConfirmationDecider, countDismissalDecider, stockCountDecider, type Line } from './count.ts';
-import { lotBookFold, type Tally } from '../movements/lot-book.ts';
+import { countConfirmationDecider, countDismissalDecider, stockCountDecider } from './count.ts';
+import type { Line } from './comparing.ts';
+import type { StandingCount } from '../lot-state/standing-counts.ts';
+import { lotBookFold, type LotBook, type Tally } from '../movements/lot-book.ts';
 import { lotAsOf } from './lot-as-of.ts';
 import { countRejections } from './rejections.ts';
 
-function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {
+type FindEarlier = (counts: readonly StandingCount[], book: LotBook) => StandingCount | undefined;
+
+/** While a simulated clock stands still, all is at one time. A count then follows whatever was entered before it. */
+const findSameTime =
+  (stated: Instant | undefined, now: Instant): FindEarlier =>
+  (counts, { changes }) => {
+    const earlier = counts.findLast(({ at }) => at === stated);
+    const isFollowed =
+      earlier && stated === now && changes.some(({ at, order }) => at === now && order > earlier.position);
+    return isFollowed ? undefined : earlier;
+  };
+
+function loadCountLine(id: LotId, tally: Tally, findEarlier: FindEarlier, load: Load, act: Act): Line {
   const dailyStock = loadDailyStock(id, load(charter, CHARTER_STREAM), load);
   const { book } = dailyStock;
   const { lot } = book;
@@ -28,13 +42,14 @@ function loadCountLine(id: LotId, tally: Tally, load: Load, act: Act): Line {
     lot,
     dailyStock,
     whenCounted,
+    earlier: findEarlier(lot.counts ?? [], book),
     context: { ...counter, ...loadIntakeContext({ ...whenCounted, material: lot.material }, load, counter) },
   };
 }
 
 function loadCountReview({ count, lot }: ConfirmCountedLot, load: Load) {
-  const { waiting } = load(lotBookFold, lotStream(lot));
-  if (waiting?.count !== count) throw countRejections.NoDifferenceWaiting();
+  const waiting = load(lotBookFold, lotStream(lot)).waiting.find((one) => one.count === count);
+  if (!waiting) throw countRejections.NoDifferenceWaiting();
   return { waiting, seconds: loadEligibleConfirmers(waiting.countedBy, load) };
 }
 
@@ -42,13 +57,12 @@ function loadCountReview({ count, lot }: ConfirmCountedLot, load: Load) {
 export class CountPlaceHandler extends DeciderHandler(stockCountDecider, CountPlace, {
   stream: (_, act) => countStream(act.newId()),
   context({ place, lots, occurredAt }, load, act) {
-    const count = {
-      count: act.newId(),
-      countedBy: act.actor,
-      occurredAt: act.now,
-      ...occurredAtField(occurredAt, act.now),
-    };
-    const lines = lots.map(({ lot, quantity }) => loadCountLine(lot, { ...count, counted: quantity }, load, act));
+    const stated = occurredAtField(occurredAt, act.now).occurredAt;
+    const count = { count: act.newId(), countedBy: act.actor, occurredAt: stated ?? act.now };
+    const findEarlier = findSameTime(stated, act.now);
+    const lines = lots.map(({ lot, quantity }) =>
+      loadCountLine(lot, { ...count, counted: quantity }, findEarlier, load, act),
+    );
     return { place: load(placeFold, placeStream(place)), lines, seconds: loadEligibleConfirmers(act.actor, load) };
   },
 }) {}
@@ -58,7 +72,9 @@ export class ConfirmCountedLotHandler extends DeciderHandler(countConfirmationDe
   stream: ({ count }) => countStream(count),
   context(command, load, act) {
     const { waiting, seconds } = loadCountReview(command, load);
-    return { seconds, line: loadCountLine(command.lot, waiting, load, act) };
+    const isEarlier = ({ count, at }: StandingCount) =>
+      count === waiting.count || (waiting.replaces !== undefined && at === waiting.occurredAt);
+    return { seconds, line: loadCountLine(command.lot, waiting, (counts) => counts.findLast(isEarlier), load, act) };
   },
 }) {}
 

@@ -1,124 +1,70 @@
-// Decides on stock counts. Each lot is compared with the books as they were at the time of the count, and any
-// difference is booked with that date.
-// A count that is entered after a more recent one changes that one's difference, like any other late entry.
-import { isLargeDifference, isOnlyEligibleConfirmer } from '#community';
-import {
-  accept,
-  convert,
-  decider,
-  defined,
-  isNegative,
-  isPositive,
-  negated,
-  quantity,
-  subtract,
-  type Act,
-  type Quantity,
-} from '#kernel';
+// Decides on stock counts: which lines are booked, which wait, and who ends their wait.
+import { isOnlyEligibleConfirmer } from '#community';
+import { accept, dayOf, decider, defined, isNegative, msOf, negated, type Act } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
 import { loanRejections } from '../loans/rejections.ts';
-import { actsFor, isInNameOf, isOutside, isOurs } from '../lot-state/holder.ts';
-import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
-import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
-import type { DailyStock } from '../movements/daily-stock.ts';
-import { assertLotUnlocked } from '../movements/in-hand.ts';
-import { requireValidQuantity, Movement } from '../movements/movement.ts';
-import { placeFieldsOf, type Place } from '../movements/place.ts';
+import { actsFor, isInNameOf, isOurs } from '../lot-state/holder.ts';
+import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
+import { whyNotInLotThen } from '../movements/daily-stock.ts';
+import { assertLotUnlocked } from '../movements/in-hand.ts';
+import type { WaitingCount } from '../movements/lot-book.ts';
+import { placeFieldsOf, type Place } from '../movements/place.ts';
+import {
+  bookDifference,
+  compareWithBooks,
+  fitsBooks,
+  whySecondIsNeeded,
+  wouldStand,
+  type Compared,
+  type Line,
+} from './comparing.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
-import type { Comparison, CountEvent, CountOutcome } from './count.events.ts';
-import type { Tally } from '../movements/lot-book.ts';
-import type { lotAsOf } from './lot-as-of.ts';
+import type { CountEvent, WaitingReason } from './count.events.ts';
 import { countRejections as rejections } from './rejections.ts';
-
-/** One counted lot, with the state needed to compare it with the books. */
-export interface Line {
-  readonly tally: Tally;
-  readonly lot: HeldLot;
-  readonly dailyStock: DailyStock;
-  readonly whenCounted: ReturnType<typeof lotAsOf>;
-  /** The person who counted, and the lot's owner and holder at that time. */
-  readonly context: IntakeContext;
-}
 
 type Events = readonly (CountEvent | AnyLotEvent)[];
 
-function decideCountOutcome(line: Line, difference: Quantity): CountOutcome {
-  const { tally, lot, dailyStock, whenCounted, context } = line;
-  const { book } = dailyStock;
-  if (book.waiting && book.waiting.occurredAt > tally.occurredAt) return 'superseded';
-  if (difference.amount === '0') return 'agrees';
-  const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
-  if (hasChangedHands || lot.mergedInto !== undefined) return 'gone';
-  if (lot.offer || (lot.trust && !lot.trust.ended)) return 'locked';
-  return isPositive(difference) && (isOutside(context.custodian) || findIntakeViolations(lot, context))
-    ? 'forbidden'
-    : 'booked';
-}
-
-function compareWithBooks(line: Line): Comparison {
-  const {
-    tally,
-    lot: { lot, material },
-    whenCounted: { owner, custodian, quantity: book },
-  } = line;
-  const stated = quantity(tally.counted.amount, tally.counted.unit);
-  const counted = convert(isPositive(stated) ? requireValidQuantity(stated) : stated, book.unit);
-  const outcome = decideCountOutcome(line, subtract(counted, book));
-  return { count: tally.count, lot, material, owner, custodian, occurredAt: tally.occurredAt, counted, book, outcome };
-}
-
-function bookDifference(
-  { lot, dailyStock, context }: Line,
-  { count, counted, book, occurredAt, outcome }: Comparison,
-): Events {
-  if (outcome !== 'booked') return [];
-  const movement = new Movement({ ...context, dailyStocks: new Map([[lot.lot, dailyStock]]) }, [lot], occurredAt);
-  const change = subtract(counted, book);
-  if (lot.container !== undefined && !movement.hasMoreThan(lot.lot, negated(change))) movement.unpackMissing(lot.lot);
-  const booking = {
-    cause: isNegative(change) ? 'lost' : 'found',
-    change,
-    partOf: { kind: 'count', id: count },
-  } as const;
-  const staysOffBooks =
-    isNegative(change) && ([context.owner, context.custodian].some(isOutside) || findIntakeViolations(lot, context));
-  movement.book(lot.lot, staysOffBooks ? { ...booking, staysOffBooks: true } : booking);
-  return movement.events;
-}
-
 /** A borrower cannot write off a loan, so they cannot count it away either. The community's own counts are exempt. */
-function isLossOfBorrowedLot({ lot, context }: Line, { outcome, counted, book }: Comparison): boolean {
+function isLossOfBorrowedLot({ lot, context, comparison, change }: Compared): boolean {
   const { custodian, owner, membership } = context;
-  if (!lot.loan || outcome !== 'booked' || !isNegative(subtract(counted, book))) return false;
+  if (!lot.loan || !wouldStand(comparison) || !isNegative(change)) return false;
   return !isOurs(custodian) && !actsFor(owner, { act: context, membership }, 'transfers');
 }
 
-function countLot(line: Line, { place, location }: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {
-  const {
-    lot: { lot },
-    dailyStock: { book },
-    whenCounted,
-    context,
-  } = line;
-  const { custodian, membership, charter } = context;
+function assertMayCount(
+  { lot: { lot }, whenCounted, context }: Line,
+  { place, location }: ReturnType<typeof placeFieldsOf>,
+): void {
+  const { custodian, membership } = context;
   if (!actsFor(custodian, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian({ lot });
   if (!isInNameOf(context, custodian)) throw custodyRejections.InAnotherName();
   const wasThere = whenCounted.place === undefined ? whenCounted.location === location : whenCounted.place === place;
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
-  const comparison = compareWithBooks(line);
-  if (isLossOfBorrowedLot(line, comparison)) throw loanRejections.OnlyOwnerWritesOffLoan({ lot });
-  const waits =
-    !isAlone &&
-    comparison.outcome === 'booked' &&
-    isLargeDifference(charter, subtract(comparison.counted, comparison.book));
-  const outcome = waits ? 'waiting' : comparison.outcome;
-  const data = {
-    ...comparison,
-    outcome,
-    ...defined({ supersedes: outcome === 'superseded' ? undefined : book.waiting?.count }),
-  };
-  return [{ type: 'LotCounted', data }, ...bookDifference(line, data)];
+}
+
+/** Whoever counts again on the same day is checking a difference that waits. Another day's count is a fact of its own. */
+function findRecounted({ tally: { occurredAt }, dailyStock: { book, timeZone } }: Line): WaitingCount | undefined {
+  const day = dayOf(msOf(occurredAt), timeZone);
+  return book.waiting.findLast(
+    (one) => one.because !== 'grown' && one.occurredAt <= occurredAt && dayOf(msOf(one.occurredAt), timeZone) === day,
+  );
+}
+
+function whyLineWaits(line: Compared, isAlone: boolean): WaitingReason | undefined {
+  if (!wouldStand(line.comparison)) return undefined;
+  if (!fitsBooks(line)) return 'does-not-fit';
+  return isAlone ? undefined : whySecondIsNeeded(line);
+}
+
+function countLot(asked: Line, place: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {
+  assertMayCount(asked, place);
+  const line = compareWithBooks(asked);
+  if (isLossOfBorrowedLot(line)) throw loanRejections.OnlyOwnerWritesOffLoan({ lot: line.lot.lot });
+  const data = { ...line.comparison, ...defined({ supersedes: findRecounted(line)?.count }) };
+  const because = whyLineWaits(line, isAlone);
+  if (because) return [{ type: 'LotCounted', data: { ...data, outcome: 'waiting', because } }];
+  return [{ type: 'LotCounted', data }, ...bookDifference(line, isAlone)];
 }
 
 /** Counts need no state of their own. The deciders read everything from each lot's `LotBook`. */
@@ -149,15 +95,19 @@ export const stockCountDecider = decider<Events[number], null>()({
 export const countConfirmationDecider = decider<Events[number], null>()({
   ...stateless,
   decide: {
-    /**
-     * Confirms the counted amount and compares it with the books again, since a newer entry may explain the difference.
-     */
-    ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line }: Review & { readonly line: Line }) {
-      if (!seconds.includes(actor)) throw rejections.MayNotReviewCount();
-      const data = compareWithBooks(line);
+    /** Compares with the books again. If newer entries have explained the difference, no second person is needed. */
+    ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line: asked }: Review & { readonly line: Line }) {
+      const line = compareWithBooks(asked);
+      const { comparison: data, tally, dailyStock, change } = line;
+      const isSeconded = seconds.includes(actor);
+      if (!isSeconded && (actor !== tally.countedBy || whySecondIsNeeded(line))) throw rejections.MayNotReviewCount();
       // An offer or a trust locks the lot only temporarily, so refuse for now and leave the difference waiting.
       if (data.outcome === 'locked') assertLotUnlocked(asUnpacked(line.lot));
-      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookDifference(line, data));
+      if (wouldStand(data) && !fitsBooks(line))
+        throw isNegative(change)
+          ? whyNotInLotThen(dailyStock, tally.occurredAt, negated(change))
+          : rejections.CountBeforeLot({ lot: data.lot });
+      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookDifference(line, isSeconded));
     },
   },
 });
@@ -168,10 +118,12 @@ export const countDismissalDecider = decider<CountEvent, null>()({
     DismissCountedLot(
       _: DismissCountedLot,
       __,
-      { actor, seconds, waiting }: Review & { readonly waiting: Comparison & Tally },
+      { actor, seconds, waiting }: Review & { readonly waiting: WaitingCount },
     ) {
-      const { countedBy, ...comparison } = waiting;
-      if (actor !== countedBy && !seconds.includes(actor)) throw rejections.MayNotReviewCount();
+      const { countedBy, because, ...comparison } = waiting;
+      // Whoever reopens a count with a late entry must not end it too.
+      const isOwn = actor === countedBy && because !== 'grown';
+      if (!isOwn && !seconds.includes(actor)) throw rejections.MayNotReviewCount();
       return accept({ type: 'CountedLotReviewed', data: { ...comparison, outcome: 'dismissed' } });
     },
   },

@@ -4,10 +4,9 @@ import type { HeldLot } from '../lot-state/lot.ts';
 import { countRejections } from './rejections.ts';
 import type { Whereabouts, LotBook } from '../movements/lot-book.ts';
 
-/** The lot's amount and whereabouts at an earlier time. @throws Rejection NotAtCountedPlace, CountTooOld */
+/** The lot's amount and whereabouts at an earlier time. @throws Rejection CountTooOld */
 export function lotAsOf(lot: HeldLot, book: LotBook, time: Instant): Whereabouts & { readonly quantity: Quantity } {
-  const { begunAt = time, forgottenUpTo = time } = book;
-  if (time < begunAt) throw countRejections.NotAtCountedPlace({ lot: lot.lot });
+  const { forgottenUpTo = time } = book;
   if (time < forgottenUpTo) throw countRejections.CountTooOld({ lot: lot.lot });
   const since = book.changes.filter(({ at }) => at > time);
   const { owner, custodian, location, place } = since.find(({ from }) => from)?.from ?? lot;

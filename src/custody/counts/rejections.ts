@@ -11,11 +11,16 @@ export const countRejections = defineRejections({
     'the books do not have this lot at this place at the time of the count',
     'Check the place and the time, or leave the lot out.',
   ],
+  CountBeforeLot: [
+    422,
+    'this count is older than the lot’s first load',
+    'Enter the load that came before it, with its day. If the count has the wrong time, dismiss it.',
+  ],
   CountTooOld: [422, 'this lot has changed too often since the count to compare the two', 'Count it again.'],
   NoDifferenceWaiting: [409, 'this difference is not waiting to be confirmed', 'Reload to see what became of it.'],
   MayNotReviewCount: [
     403,
-    'a large difference must be checked by a keeper who did not do the count',
+    'this difference must be checked by a second keeper',
     'Ask another keeper, or a steward if there is none.',
   ],
 });

@@ -79,10 +79,10 @@ export class TakeInLoad {
   readonly occurredAt?: string;
 
   @Doc(
-    'Whether a load that is dated before its heap’s last count was included in that count. `yes`: the heap keeps ' +
-      'its amount. `no`: the load is added in full. `ask`: the load is refused if it would change the heap. By ' +
-      'default, it was. The same answers ' +
-      'apply to a heap that began as opening stock after the load’s date. There, the default is `no`.',
+    'Whether a load that is dated before a count of its heap was in the heap then. `yes`, the default: the heap keeps ' +
+      'its amount, and that count’s difference changes. `no`: the load joins the heap after its last count. `ask`: the ' +
+      'load is refused if the count would then have a loss. The same answers apply to a heap that began as opening ' +
+      'stock after the load’s date. There, the default is `no`.',
   )
   @Optional()
   @IsIn(IN_COUNT)

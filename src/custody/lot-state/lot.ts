@@ -4,6 +4,7 @@ import {
   defined,
   ignoreUnknown,
   instantOf,
+  subtract,
   type Fold,
   type Instant,
   type Quantity,
@@ -11,7 +12,7 @@ import {
   type Role,
 } from '#kernel';
 import type { CountEvent } from '../counts/count.events.ts';
-import { type StandingCount, withBooking, withCount } from './standing-counts.ts';
+import { type StandingCount, withBooking, withCount, withCountSetAside } from './standing-counts.ts';
 import type { MovementEvent } from './movement.events.ts';
 import {
   type CustodyModel,
@@ -120,11 +121,12 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 /** The count events that also appear in a lot's stream. */
 type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
-function applyStockCount(lot: Lot, { data, position }: Recorded<LotCountEvent>): Lot {
-  const { count, outcome, occurredAt: at, counted, owner } = data;
+function applyStockCount(lot: Lot, { type, data, position, actor }: Recorded<LotCountEvent>): Lot {
+  const { count, outcome, occurredAt: at, counted, book, owner, replaces } = data;
   if (lot.status === 'absent' || lot.lot !== data.lot || (outcome !== 'agrees' && outcome !== 'booked')) return lot;
-  const difference = { ...counted, amount: '0' };
-  return { ...lot, counts: withCount(lot.counts, { count, position, at, owner, counted, difference }) };
+  const amounts = { counted, difference: { ...counted, amount: '0' }, agreed: subtract(counted, book) };
+  const soleAuthor = type === 'LotCounted' ? actor : undefined;
+  return { ...lot, counts: withCount(lot.counts, { count, position, at, owner, ...amounts, soleAuthor }, replaces) };
 }
 
 /** A count's difference can be changed on another lot, such as the heap that the counted one has gone into. */
@@ -163,8 +165,8 @@ function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   if (event.type === 'LotRegistered') {
     const { lot, cause, occurredAt: at = instantOf(event.time) } = event.data;
     const { position } = event;
-    const opening =
-      cause === 'found' ? { position, at, owner, counted: quantity, difference: quantity, found: position } : undefined;
+    const amounts = { counted: quantity, difference: quantity, agreed: quantity };
+    const opening = cause === 'found' ? { position, at, owner, ...amounts, found: position } : undefined;
     return { ...held, lot, heldSince: event.position, heldFrom: instantOf(event.time), ...defined({ opening }) };
   }
   const { part, heldSince = event.position, heldFrom, overdueBy, loan } = event.data;
@@ -190,6 +192,8 @@ function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot
       const { movedUnder: _, hasFormerLocation: _former, ...free } = lot;
       return { ...free, place, location, ...defined({ movedUnder: holds }) };
     }
+    case 'CountReopened':
+      return { ...lot, counts: withCountSetAside(lot.counts, event.data.count) };
     case 'LotPacked': {
       const { container: _, ...loose } = lot;
       return event.data.container === null ? loose : { ...loose, container: event.data.container };

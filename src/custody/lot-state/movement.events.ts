@@ -120,13 +120,13 @@ export interface Booking {
   readonly via?: number;
   /** When it happened, if that differs from the command's other steps. */
   readonly occurredAt?: Instant;
-  /** No longer written. */
+  /** Only before event format 10: the count difference that this late entry explains. */
   readonly explains?: ExplainedDifference;
   /**
    * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
    */
   readonly staysOffBooks?: true;
-  /** No longer written. */
+  /** Only before event format 10: set if a cancelled sale changed a count's difference. */
   readonly keepsCount?: true;
 }
 
@@ -158,7 +158,21 @@ type LotMoved = Event<
 /** `container` is null when the lot is taken out again. */
 export type LotPacked = Event<'LotPacked', OnLot & { readonly container: string | null }>;
 
-export type MovementEvent = LotSplit | LotMerged | QuantityBooked | LotMoved | LotPacked;
+/** A late entry would make a count's loss or find much larger, so that count waits for a second person again. */
+export type CountReopened = Event<
+  'CountReopened',
+  OnLot & {
+    /** The count’s id. */
+    readonly count: string;
+    /** When the lot was counted. */
+    readonly countedAt: Instant;
+    readonly counted: Quantity;
+    /** The amount in the books at that time, with the late entry and without the count’s difference. */
+    readonly book: Quantity;
+  }
+>;
+
+export type MovementEvent = LotSplit | LotMerged | QuantityBooked | LotMoved | LotPacked | CountReopened;
 
 const visibility = ({ owner, custodian }: OnLot) => membersAnd(owner, custodian);
 
@@ -188,4 +202,5 @@ export const movementEvents = describeEvents<MovementEvent>({
     touches: touchesLotStream,
   },
   LotPacked: { wire: 'custody.lot-packed.v1', visibility, touches: touchesLotStream },
+  CountReopened: { wire: 'custody.count-reopened.v1', visibility, touches: touchesLotStream },
 });

@@ -1,5 +1,6 @@
 // A count stands. Whatever is later entered for an earlier time changes the difference of the first count after it, and
 // never the amount that was counted. So the books do not depend on the order in which things are typed.
+import { isLargeDifference, type Charter } from '#community';
 import { add, defined, isNegative, subtract, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { LotId } from './lot.events.ts';
 import type { Booking, QuantityBooked } from './movement.events.ts';
@@ -18,12 +19,18 @@ export interface StandingCount {
   readonly lost?: number;
   readonly found?: number;
   readonly staysOffBooks?: true;
+  /** Its difference when somebody last entered or checked it. */
+  readonly agreed: Quantity;
+  /** Who may replace it alone. Nobody may once it has been checked, or entered by two. */
+  readonly soleAuthor?: string | undefined;
+  /** Set once it has gone back to waiting. Until it is confirmed, it keeps its difference and holds nothing back. */
+  readonly isSetAside?: boolean;
 }
 
 export type LastCount = Required<Pick<StandingCount, 'count' | 'at' | 'counted'>>;
 
 /**
- * The answers to whether a late-recorded load was already in its heap at the last count. `ask` means not answered yet:
+ * The answers to whether a late-recorded load was already in its heap at the next count. `ask` means not answered yet:
  * the load is refused if the count would then have a loss.
  */
 export const IN_COUNT = ['ask', 'yes', 'no'] as const;
@@ -34,14 +41,24 @@ const MAX_COUNTS = 120;
 
 type Counts = readonly StandingCount[] | undefined;
 
-export const withCount = (counts: Counts = [], one: StandingCount): Counts =>
-  counts.toSpliced(counts.findLastIndex(({ at }) => at <= one.at) + 1, 0, one).slice(-MAX_COUNTS);
+/** A count that is entered again, or confirmed again, keeps its place and what is booked for it. */
+export function withCount(counts: Counts = [], one: StandingCount, replaces = one.count): Counts {
+  const index = counts.findIndex(({ count }) => count === replaces);
+  const earlier = counts[index];
+  if (!earlier) return counts.toSpliced(counts.findLastIndex(({ at }) => at <= one.at) + 1, 0, one).slice(-MAX_COUNTS);
+  const { position, difference } = earlier;
+  const soleAuthor = one.soleAuthor === earlier.soleAuthor ? one.soleAuthor : undefined;
+  return counts.with(index, { ...earlier, ...one, position, difference, soleAuthor, isSetAside: false });
+}
+
+export const withCountSetAside = (counts: Counts, count: string): Counts =>
+  counts?.map((one) => (one.count === count ? { ...one, soleAuthor: undefined, isSetAside: true } : one));
 
 /** Of two things at the same instant, the one that was entered first came first. */
 export const firstCountAfter = (counts: Counts, at: Instant, position = Infinity): StandingCount | undefined =>
-  counts?.find((one) => one.at > at || (one.at === at && one.position > position));
+  counts?.find((one) => !one.isSetAside && (one.at > at || (one.at === at && one.position > position)));
 
-/** Bookings from before 2.1 have no `settles`. */
+/** A count's own first booking has no `settles`, nor has any booking from before event format 10. */
 export function isBookedFor(one: StandingCount, lot: LotId, data: QuantityBooked['data']): boolean {
   const { settles, corrects, partOf } = data;
   if (settles) return settles.lot === lot && settles.position === one.position;
@@ -68,6 +85,18 @@ export function lostAndFound(difference: Quantity, change: Quantity) {
     { cause: 'found', change: subtract(change, lost) },
   ] as const;
   return both.filter((one) => one.change.amount !== '0');
+}
+
+/** By how much a loss or a find grows, if a difference becomes another. */
+export const growthBetween = (from: Quantity, to: Quantity): Quantity | undefined =>
+  lostAndFound(from, subtract(to, from)).find(({ cause, change }) => isNegative(change) === (cause === 'lost'))?.change;
+
+/** Also compares with what was last agreed, so that many small changes cannot add up to a large one. */
+export function isLargeGrowth(charter: Charter, one: Pick<StandingCount, 'difference' | 'agreed'>, change: Quantity) {
+  const growths = [one.difference, one.agreed].flatMap(
+    (from) => growthBetween(from, add(one.difference, change)) ?? [],
+  );
+  return growths.some((growth) => isLargeDifference(charter, growth));
 }
 
 /** The bookings that change a count's difference by this much. */

@@ -51,6 +51,8 @@ export interface Shortfall {
   readonly occurredAt: Instant;
   /** What the lot held at the end of that day. */
   readonly quantity: Quantity;
+  /** How much more it would have needed, on the day of `later` if there is one. */
+  readonly missing: Quantity;
   /** When the lot arrived, if that was on a later day. */
   readonly arrivedAt?: Instant;
   /** Whether the lot is on offer. A part that was split off for an offer begins on the offer's day. */
@@ -166,14 +168,17 @@ export function whyNotInLotThen(
   if (arrivedAt !== undefined && day.number < dayOf(arrivedAt, stock).number)
     return refuse({
       quantity: { ...lot.quantity, amount: '0' },
+      missing: amount,
       arrivedAt,
       ...(lot.status === 'held' && lot.offer && { isOffered: true }),
     });
   const held = amountsSince(day, stock, lot);
-  if (compare(amount, held.later?.quantity ?? held.quantity) <= 0) return undefined;
+  const missing = subtract(amount, held.later?.quantity ?? held.quantity);
+  if (!isPositive(missing)) return undefined;
   const { quantity, later } = amountsSince(day, shown, shown.book.lot);
   return refuse({
     quantity: atLeastZero(quantity),
+    missing,
     ...defined({ later: later && { at: later.at, quantity: atLeastZero(later.quantity) } }),
   });
 }

@@ -2,6 +2,7 @@
 import { instantOf, subtract, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { LotId } from '../lot-state/lot.events.ts';
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
+import type { CountReopened } from '../lot-state/movement.events.ts';
 import { isBookedFor, type StandingCount } from '../lot-state/standing-counts.ts';
 import type { Comparison, CountEvent } from '../counts/count.events.ts';
 
@@ -30,14 +31,16 @@ export interface Tally {
   readonly counted: Quantity;
 }
 
+/** A counted amount that is not booked yet. If a late entry has reopened it, `countedBy` is who made that entry. */
+export type WaitingCount = Comparison & Tally;
+
 export interface LotBook {
   readonly lot: Lot;
   readonly begunAt?: Instant;
   readonly changes: readonly Change[];
   /** The time of the latest change that was dropped from `changes`. */
   readonly forgottenUpTo?: Instant;
-  /** A large difference that is waiting for a second person's confirmation. */
-  readonly waiting?: (Comparison & Tally) | undefined;
+  readonly waiting: readonly WaitingCount[];
 }
 
 export const occurredOrRecordedAt = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
@@ -55,7 +58,7 @@ export function momentOf(event: Recorded<AnyLotEvent>, { lot, changes }: LotBook
   return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load));
 }
 
-/** By how much the books exceed a count. That is nothing, unless a version before 2.1 let an entry through it. */
+/** By how much the books exceed a count. That is nothing, unless it is set aside, or is from before event format 10. */
 export function gapAt({ lot, changes, forgottenUpTo = '' }: LotBook, { at, position, counted }: StandingCount) {
   if (lot.status === 'absent' || at <= forgottenUpTo) return undefined;
   const later = changes.filter((one) => one.at > at || (one.at === at && one.order > position));
@@ -86,7 +89,7 @@ function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const { position } = event;
   if (book.lot.status === 'absent') {
     const at = occurredOrRecordedAt(event);
-    return { lot, begunAt: at, changes: [{ position, at, order: position, by: lot.quantity }] };
+    return { ...book, lot, begunAt: at, changes: [{ position, at, order: position, by: lot.quantity }] };
   }
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =
@@ -103,19 +106,28 @@ function applyLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   );
 }
 
-export const lotBookFold: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceCounted' }>, LotBook> = {
+type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
+
+function applyCountEvent(book: LotBook, event: Recorded<LotCountEvent>): LotBook {
+  const { count, outcome, replaces } = event.data;
+  const { supersedes, ...comparison } = { supersedes: undefined, ...event.data };
+  const ended = [count, supersedes, outcome === 'agrees' || outcome === 'booked' ? replaces : undefined];
+  const waiting = book.waiting.filter((one) => !ended.includes(one.count));
+  if (outcome === 'waiting') waiting.push({ ...comparison, countedBy: event.actor });
+  return { ...book, lot: evolveLot(book.lot, event), waiting };
+}
+
+function applyReopening(book: LotBook, event: Recorded<CountReopened>): LotBook {
+  const { countedAt: occurredAt, ...data } = event.data;
+  const reopened = { ...data, occurredAt, outcome: 'waiting', because: 'grown', countedBy: event.actor } as const;
+  return { ...book, lot: evolveLot(book.lot, event), waiting: [...book.waiting, reopened] };
+}
+
+export const lotBookFold: Fold<AnyLotEvent | LotCountEvent, LotBook> = {
   name: 'counted-lot',
-  initial: { lot: lotFold.initial, changes: [] },
+  initial: { lot: lotFold.initial, changes: [], waiting: [] },
   evolve(book, event) {
-    if (event.type === 'CountedLotReviewed') return { ...book, lot: evolveLot(book.lot, event), waiting: undefined };
-    if (event.type !== 'LotCounted') return applyLotEvent(book, event);
-    const { supersedes: _, ...comparison } = event.data;
-    const { outcome } = comparison;
-    if (outcome === 'superseded') return book;
-    return {
-      ...book,
-      lot: evolveLot(book.lot, event),
-      waiting: outcome === 'waiting' ? { ...comparison, countedBy: event.actor } : undefined,
-    };
+    if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return applyCountEvent(book, event);
+    return event.type === 'CountReopened' ? applyReopening(book, event) : applyLotEvent(book, event);
   },
 };

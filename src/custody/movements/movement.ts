@@ -31,8 +31,15 @@ import {
   type Whereabouts,
 } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
-import { evolveDailyStock, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
-import { firstCountAfter, settlementsOf, type InCount, type StandingCount } from '../lot-state/standing-counts.ts';
+import { evolveDailyStock, leastHeld, whyNotInLotThen, type DailyStock, type DailyStocks } from './daily-stock.ts';
+import {
+  firstCountAfter,
+  growthBetween,
+  isLargeGrowth,
+  settlementsOf,
+  type InCount,
+  type StandingCount,
+} from '../lot-state/standing-counts.ts';
 import type { Booking, InheritedRestrictions, OnLot } from '../lot-state/movement.events.ts';
 import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
@@ -87,13 +94,6 @@ function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
 const isAllowedOnHold = ({ type, data }: AnyLotEvent): boolean =>
   type === 'LotMoved' || (type === 'QuantityBooked' && data.partOf?.kind === 'count');
 
-/** How much a step takes out of its lot. Undefined if it takes nothing, or only changes a count's difference. */
-function amountTakenBy({ type, data }: AnyLotEvent): Quantity | undefined {
-  if (type === 'LotSplit' || type === 'LotMerged') return data.quantity;
-  const takes = type === 'QuantityBooked' && isNegative(data.change) && (data.corrects ?? data.settles) === undefined;
-  return takes ? negated(data.change) : undefined;
-}
-
 interface MovementAct extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
@@ -101,6 +101,8 @@ interface MovementAct extends Act {
   readonly dailyStocks?: DailyStocks;
   /** Needed for the custodians of the lots that are split. */
   readonly holders?: ReadonlyMap<string, Holder>;
+  /** Set if two people agree to the act, so that no count has to wait for another. */
+  readonly isSeconded?: boolean;
 }
 
 /** Where a part of a lot is. An outside party reads its own splits, so they must not name the store that it took the lot from. */
@@ -147,6 +149,7 @@ export class Movement {
   assertInLotThen(id: LotId, amount = this.lot(id).quantity): void {
     const stock = this.dailyStocks.get(id);
     const { occurredAt } = this.when;
+    if (this.lot(id).mergedInto !== undefined) return;
     const rejection = stock && occurredAt && whyNotInLotThen(stock, occurredAt, amount, this.act.dailyStocks?.get(id));
     if (rejection) throw rejection;
   }
@@ -156,19 +159,23 @@ export class Movement {
     // What was entered since may have taken the rest, so a late split can empty the lot.
     const { occurredAt } = this.when;
     const stock = this.dailyStocks.get(id);
-    const isRestGone = occurredAt !== undefined && stock?.book.changes.some(({ at }) => at > occurredAt);
-    if (this.takeOut(id, part, amount, isRestGone).lot === id) throw rejections.NothingWouldStay({ lot: id });
+    const hasLaterEntries = occurredAt !== undefined && stock?.book.changes.some(({ at }) => at > occurredAt);
+    const mayEmpty = hasLaterEntries || this.countBehindSplit(this.lot(id)) !== undefined;
+    if (this.takeOut(id, part, amount, mayEmpty).lot === id) throw rejections.NothingWouldStay({ lot: id });
   }
 
   /** Whether anything would stay in the lot if this amount were taken out. */
   hasMoreThan(id: LotId, amount: Quantity): boolean {
     const lot = this.lot(id);
-    return this.countBehindSplit(lot) ? !isEmpty(lot) : compare(lot.quantity, amount) > 0;
+    return this.countBehindSplit(lot) !== undefined || compare(lot.quantity, amount) > 0;
   }
 
   /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity, leavesEmptyHeap = false): HeldLot {
-    if (isPositive(amount)) this.settle(id, this.countBehindSplit(this.lot(id)), amount);
+    if (isPositive(amount)) {
+      this.settle(id, this.countToTake(id, this.countBehindSplit(this.lot(id)), amount), amount);
+      this.assertInLotThen(id, amount);
+    }
     const lot = this.requireNonEmptyLot(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
@@ -196,6 +203,7 @@ export class Movement {
     const heap = this.requireUnmergedLot(into);
     if (lot.loan ?? heap.loan) throw custodyRejections.LotIsOnLoan({ lot: lot.loan ? id : into });
     if (!lotsMix(lot, heap)) throw rejections.LotsDoNotMix({ lot: id, into });
+    this.assertInLotThen(id);
     const carried = isEmpty(heap) ? this.inheritedRestrictions(lot) : this.inheritedRestrictions(lot, heap);
     const merged = {
       into,
@@ -203,7 +211,7 @@ export class Movement {
       total: add(heap.quantity, lot.quantity),
       ...(lot.overdue ? { overdue: true as const } : {}),
     };
-    const count = this.countThatHad(lot, heap, inCount);
+    const count = this.countToTake(into, this.countThatHad(lot, heap, inCount), negated(lot.quantity));
     const explains = count && { position: count.found ?? count.position, change: lot.quantity };
     // A load that was not in the heap when that was counted joins it after the last count.
     const last = inCount === 'no' && this.nextCountOf(heap) && heap.counts?.at(-1);
@@ -217,8 +225,10 @@ export class Movement {
 
   /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
   book(id: LotId, booking: Booking): void {
-    const count = booking.partOf?.kind === 'transfer' ? undefined : this.nextCountOf(this.lot(id));
-    this.bookAgainst(id, [booking], count && { lot: this.lot(id), count, change: negated(booking.change) });
+    const change = negated(booking.change);
+    const next = booking.partOf?.kind === 'transfer' ? undefined : this.nextCountOf(this.lot(id));
+    const count = this.countToTake(id, next, change);
+    this.bookAgainst(id, [booking], count && { lot: this.lot(id), count, change });
   }
 
   /** Makes bookings together with the opposite change of a count's difference. That count may be of another lot. */
@@ -230,6 +240,13 @@ export class Movement {
     if (isAddition) settle();
     for (const one of bookings) this.addBooking(id, one);
     if (!isAddition) settle();
+  }
+
+  /** Changes the difference of a count that is entered or confirmed again. Later counts stand all the same. */
+  recount(id: LotId, count: StandingCount, change: Quantity, fields: Partial<Booking>): void {
+    const next = this.countToTake(id, this.nextCountOf(this.lot(id), count.at, count.position), negated(change));
+    const bookings = settlementsOf(count, id, change).map((one) => ({ ...one, ...fields }));
+    this.bookAgainst(id, bookings, next && { lot: this.lot(id), count: next, change: negated(change) });
   }
 
   move(id: LotId, place: Place): void {
@@ -259,8 +276,6 @@ export class Movement {
       const onHold = lot?.status === 'held' && rejectionIfOnHold(lot, this.act);
       if (onHold) throw onHold;
     }
-    const taken = amountTakenBy(event);
-    if (taken) this.assertInLotThen(event.data.lot, taken);
     this.apply(event);
   }
 
@@ -293,9 +308,27 @@ export class Movement {
   }
 
   /** The first count after this movement. A former owner's count is not for a new owner to change. */
-  private nextCountOf({ counts, owner }: HeldLot): StandingCount | undefined {
-    const count = this.when.occurredAt === undefined ? undefined : firstCountAfter(counts, this.when.occurredAt);
+  private nextCountOf({ counts, owner }: HeldLot, at = this.when.occurredAt, position?: number) {
+    const count = at === undefined ? undefined : firstCountAfter(counts, at, position);
     return count?.owner === owner ? count : undefined;
+  }
+
+  /**
+   * The count whose difference takes a change. One person cannot make a loss or a find much larger: that count goes back
+   * to waiting, and the next one is tried. But it takes a find at once if later entries have used that up.
+   */
+  private countToTake(id: LotId, one: StandingCount | undefined, change: Quantity): StandingCount | undefined {
+    if (one?.count === undefined || this.act.isSeconded) return one;
+    const { count, at: countedAt, position, counted } = one;
+    const difference = add(one.difference, change);
+    if (!growthBetween(one.difference, difference) || !isLargeGrowth(this.act.charter, one, change)) return one;
+    const { lot, material, owner, custodian } = this.lot(id);
+    const reopened = { count, countedAt, counted, book: subtract(counted, difference) };
+    this.apply({ type: 'CountReopened', data: { lot, material, owner, custodian, ...reopened } });
+    const next = this.nextCountOf(this.lot(id), countedAt, position);
+    const stock = this.dailyStocks.get(id);
+    const least = stock && leastHeld(stock, countedAt, next?.at);
+    return least && compare(least, change) < 0 ? one : this.countToTake(id, next, change);
   }
 
   /** A part that left before a count comes onto the books, so its holder must be allowed to add material. */
@@ -318,7 +351,9 @@ export class Movement {
   }
 
   private addBooking(id: LotId, booking: Booking): void {
-    const lot = isNegative(booking.change) ? this.requireNonEmptyLot(id) : this.requireUnmergedLot(id);
+    const { change, corrects, settles } = booking;
+    if (isNegative(change) && (corrects ?? settles) === undefined) this.assertInLotThen(id, negated(change));
+    const lot = isNegative(change) ? this.requireNonEmptyLot(id) : this.requireUnmergedLot(id);
     if (booking.change.amount === '0') throw custodyRejections.NothingThere();
     assertWholePieces(booking.change);
     const left = add(lot.quantity, booking.change);

@@ -22,6 +22,7 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
       met: [],
     },
     changes: [],
+    waiting: [],
   };
   for (let n = 1; n <= MAX_CHANGES + 10; n += 1) {
     const recorded = { position: n, time: n, revision: n, stream: 'lot-heap', actor: 'kim', commandId: `find-${n}` };
