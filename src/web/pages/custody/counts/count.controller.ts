@@ -27,9 +27,9 @@ import { parseLocalTime } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import { placeOptions } from '../lots/place-options.ts';
 import { pathAfterSheet, toCountPlaceCommand, FilledCount } from './count.form.ts';
-import { CountPage } from './count.page.tsx';
+import { CountPage, type Preview } from './count.page.tsx';
 import { CountsPage } from './counts.page.tsx';
-import { mayConfirmCount } from './may-confirm.ts';
+import { isOwnWaiting, isSecondFor } from './may-confirm.ts';
 import { SheetPage } from './sheet.page.tsx';
 
 /** The time of the count in epoch ms: the time that the user entered, or else when the sheet was first opened. */
@@ -144,7 +144,7 @@ export class StockCountPages {
       count,
       tables: await visit.read(materialCustodyView),
       uncounted: await this.countOmittedLots(visit, count),
-      toBook: await this.previewBookings(visit, count),
+      previews: await this.previewConfirmations(visit, count),
     });
     return this.pages.show(visit, {
       title: `${visit.words.custody.counts.title}: ${count.location}`,
@@ -169,30 +169,34 @@ export class StockCountPages {
     return (await this.views.read(materialCustodyView, { asOf })).tables;
   }
 
-  /** The number of lots that were at the place but not counted. Only members see other people's lots. */
-  private async countOmittedLots(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
-    const counted = new Set(lots.map(({ lot }) => lot));
-    const there = [...lotsAt(await this.readCustodyAt(visit, msOf(occurredAt)), { key: place, name: location })];
-    const isVisibleToViewer = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
-    const loans = await visit
-      .atPosition(Math.min(this.log.positionAt(msOf(occurredAt)), visit.position))
-      .read(loansView);
-    return there.filter((lot) => !counted.has(lot.key) && isVisibleToViewer(lot) && !isStillBorrowed(loans, lot))
-      .length;
+  /**
+   * The number of lots that were on the sheet but not counted: those in the books at the time of the count, and those
+   * that had been entered when it was typed. Only members see other people's lots.
+   */
+  private async countOmittedLots(visit: Visit, { place, location, occurredAt, since, lots }: Count): Promise<number> {
+    const omitted = new Set<string>();
+    for (const position of [this.log.positionAt(msOf(occurredAt)), since - 1]) {
+      const then = visit.atPosition(Math.min(position, visit.position));
+      const loans = await then.read(loansView);
+      for (const lot of lotsAt(await then.read(materialCustodyView), { key: place, name: location }))
+        if (maySee(visit.viewer, membersAnd(lot.owner, lot.custodian)) && !isStillBorrowed(loans, lot))
+          omitted.add(lot.key);
+    }
+    return omitted.difference(new Set(lots.map(({ lot }) => lot))).size;
   }
 
-  /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */
-  private async previewBookings(visit: Visit, count: Count): Promise<Map<string, string>> {
-    const amounts = new Map<string, string>();
-    const actor = visit.viewer.person;
-    if (actor === undefined || visit.isPast || !mayConfirmCount(visit, count)) return amounts;
+  /** Dry-runs each confirmation that the reader may try, by lot. */
+  private async previewConfirmations(visit: Visit, { lots }: Count): Promise<Map<string, Preview>> {
+    const previews = new Map<string, Preview>();
+    const actor = visit.viewer.person ?? '';
     const executor = this.modules.get(CommandExecutor, { strict: false });
-    for (const { count: sheet, lot } of count.lots.filter(({ outcome }) => outcome === 'waiting')) {
-      const command = Object.assign(new ConfirmCountedLot(), { count: sheet, lot });
-      const { events } = await executor.rehearse({ command, actor, commandId: randomUUID() });
+    for (const { count, lot } of lots.filter((line) => isSecondFor(visit, line) || isOwnWaiting(visit, line))) {
+      const command = Object.assign(new ConfirmCountedLot(), { count, lot });
+      const { events, rejection } = await executor.rehearse({ command, actor, commandId: randomUUID() });
       const now = events.find(({ type }) => type === 'CountedLotReviewed')?.data as Comparison | undefined;
-      if (now) amounts.set(lot, now.outcome === 'booked' ? subtract(now.counted, now.book).amount : '0');
+      const difference = now && (now.outcome === 'booked' ? subtract(now.counted, now.book).amount : '0');
+      previews.set(lot, { difference, rejection });
     }
-    return amounts;
+    return previews;
   }
 }

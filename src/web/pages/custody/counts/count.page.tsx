@@ -1,16 +1,24 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine } from '#custody/counts';
 import type { CustodyTables } from '#custody';
+import type { Rejection } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { MaterialPatterns, patternFillOf, MaterialSwatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
+import { refusalText } from '#web/refused.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotName, materialInSentence } from '../lots/naming.ts';
-import { mayConfirmCount } from './may-confirm.ts';
+import { isOwnWaiting, isSecondFor } from './may-confirm.ts';
 import { InPublishedReport } from '#web/kit/published.tsx';
+
+/** What the reader's confirmation would do now: book this signed difference, or be refused. */
+export interface Preview {
+  readonly difference: string | undefined;
+  readonly rejection: Rejection | undefined;
+}
 
 interface CountPageProps {
   readonly visit: Visit;
@@ -18,8 +26,8 @@ interface CountPageProps {
   readonly count: Count;
   /** The number of lots at the place that were not counted. */
   readonly uncounted: number;
-  /** The signed amount that a confirmation would book now, by lot id. */
-  readonly toBook: ReadonlyMap<string, string>;
+  /** By lot id. */
+  readonly previews: ReadonlyMap<string, Preview>;
 }
 
 type CountLineProps = CountPageProps & { readonly line: CountLine };
@@ -52,12 +60,12 @@ function DifferenceBar({ line }: Pick<CountLineProps, 'line'>) {
 }
 
 /** If later entries have changed the difference, describes the amount that was, or would be, booked instead. */
-function describeRevisedDifference({ visit, line, toBook }: CountLineProps): string | undefined {
+function describeRevisedDifference({ visit, line, previews }: CountLineProps): string | undefined {
   const { revised, confirming } = visit.words.custody.counts;
   const [words, amount] =
     line.outcome === 'booked' || line.outcome === 'agrees'
       ? [revised, line.booked]
-      : [confirming, toBook.get(line.lot)];
+      : [confirming, previews.get(line.lot)?.difference];
   if (amount === undefined || amount === line.difference) return undefined;
   return amount === '0'
     ? words.nothing
@@ -66,15 +74,25 @@ function describeRevisedDifference({ visit, line, toBook }: CountLineProps): str
       });
 }
 
+function describeOutcome({ visit, line, previews }: CountLineProps): string {
+  const { counts: words } = visit.words.custody;
+  if (line.outcome === 'booked') return line.difference.startsWith('-') ? words.lost : words.found;
+  if (line.because === null) return words.outcomes[line.outcome];
+  const rejection = previews.get(line.lot)?.rejection;
+  const reason = words.because[line.because]({ who: visit.name(line.enteredBy) });
+  if (rejection && rejection.name !== 'MayNotReviewCount') return `${reason} ${refusalText(visit, rejection)}`;
+  if (previews.has(line.lot) && !rejection)
+    return isSecondFor(visit, line) ? `${reason} ${words.check}` : words.fitsNow;
+  return line.because === 'does-not-fit' && !rejection ? reason : `${reason} ${words.outcomes.waiting}`;
+}
+
 function CountDifferenceSection(props: CountLineProps) {
   const { visit, count, line } = props;
   const { counts: words } = visit.words.custody;
   const isShort = line.difference.startsWith('-');
-  const isOpen = line.outcome === 'waiting' && !visit.isPast;
-  const confirms = isOpen && mayConfirmCount(visit, count);
+  const confirms = props.previews.get(line.lot)?.difference !== undefined;
+  const dismisses = isSecondFor(visit, line) || (isOwnWaiting(visit, line) && line.because !== 'grown');
   const path = `/counts/${line.count}/lots/${line.lot}`;
-  const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
-  const state = confirms ? words.check : outcomes[line.outcome];
   const revised = describeRevisedDifference(props);
   return (
     <section class={confirms ? 'yours' : undefined}>
@@ -97,16 +115,18 @@ function CountDifferenceSection(props: CountLineProps) {
         </div>
       </dl>
       <p>
-        {revised ? <b>{revised}</b> : state}{' '}
-        {line.reviewedBy !== null && words.reviewed({ who: visit.name(line.reviewedBy) })}
+        {(line.outcome === 'waiting' || !revised) && `${describeOutcome(props)} `}
+        {revised && <b>{revised}</b>} {line.reviewedBy !== null && words.reviewed({ who: visit.name(line.reviewedBy) })}
       </p>
       {confirms && <InPublishedReport visit={visit} at={[count.occurredAt]} />}
-      {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
+      {(confirms || dismisses) && (
         <div class="acts">
           {confirms && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
-          <ActionButton action={`${path}/dismissal`} variant="secondary">
-            {words.dismiss}
-          </ActionButton>
+          {dismisses && (
+            <ActionButton action={`${path}/dismissal`} variant="secondary">
+              {words.dismiss}
+            </ActionButton>
+          )}
         </div>
       )}
     </section>
@@ -117,12 +137,13 @@ export function CountPage(seen: CountPageProps) {
   const {
     visit,
     uncounted,
-    count: { lots, location, countedBy, occurredAt },
+    count: { lots, place, location, countedBy, occurredAt },
   } = seen;
   const { counts: words } = visit.words.custody;
-  const matchesBooks = ({ difference, booked }: CountLine): boolean => difference === '0' && booked === '0';
+  const matchesBooks = ({ outcome, booked }: CountLine): boolean => outcome === 'agrees' && booked === '0';
   const matching = lots.filter(matchesBooks);
   const differing = lots.filter((line) => !matchesBooks(line));
+  const mayCorrect = !visit.isPast && (countedBy === visit.viewer.person || visit.actsAs('keeper'));
   const isPartial = uncounted > 0 && differing.length === 0;
   const rankWaitingFirst = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
   return (
@@ -163,6 +184,7 @@ export function CountPage(seen: CountPageProps) {
         )}
       </div>
       <p class="foot">
+        {mayCorrect && <a href={`/counts/new?${new URLSearchParams({ place, occurredAt })}`}>{words.correct}</a>}
         <a href={visit.to('/counts')}>{words.all}</a>
       </p>
     </>

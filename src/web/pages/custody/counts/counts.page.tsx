@@ -57,7 +57,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
                   detail={
                     <>
                       {words.by({ who: visit.name(countedBy), when: visit.say.dayAndTime(occurredAt) })}
-                      {waiting > 0 && <div class="wait">{words.outcomes.waiting}</div>}
+                      {waiting > 0 && <div class="wait">{words.isOpen}</div>}
                     </>
                   }
                 />

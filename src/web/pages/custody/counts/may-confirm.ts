@@ -1,7 +1,16 @@
 import { possibleConfirmersOf } from '#custody/corrections';
-import type { CountRow } from '#custody/counts';
+import type { CountLine } from '#custody/counts';
 import type { Visit } from '#web/visit.ts';
 
-export function mayConfirmCount({ viewer, people, isPast }: Visit, { countedBy }: CountRow): boolean {
-  return !isPast && possibleConfirmersOf(people, { proposedBy: countedBy }).includes(viewer.person ?? '');
+/** Whether the reader is a second person for a line that waits. */
+export function isSecondFor({ viewer, people, isPast }: Visit, { outcome, enteredBy }: CountLine): boolean {
+  if (isPast || outcome !== 'waiting') return false;
+  return possibleConfirmersOf(people, { proposedBy: enteredBy }).includes(viewer.person ?? '');
 }
+
+export const isOwnWaiting = ({ viewer, isPast }: Visit, { outcome, enteredBy }: CountLine): boolean =>
+  !isPast && outcome === 'waiting' && enteredBy === viewer.person;
+
+/** A line that does not fit needs a slip from whoever typed it. Any other needs a second person. */
+export const waitsForReader = (visit: Visit, line: CountLine): boolean =>
+  line.because === 'does-not-fit' ? isOwnWaiting(visit, line) : isSecondFor(visit, line);

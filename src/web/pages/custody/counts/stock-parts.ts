@@ -2,23 +2,20 @@
 import { stockCountsView } from '#custody/counts/counts.view.ts';
 import type { StockParts } from '../lots/custody-pages.ts';
 import { UnconfirmedCountNotice } from './count.page.tsx';
-import { mayConfirmCount } from './may-confirm.ts';
+import { waitsForReader } from './may-confirm.ts';
 import { readsCommunity } from '#kernel';
 
 export const countsParts: StockParts = {
   async tasks(visit) {
     if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
     const { waits, review } = visit.words.custody.counts;
-    const { rows } = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
-    return rows
-      .filter((count) => mayConfirmCount(visit, count))
-      .map(({ key, countedBy, location, waiting }) => ({
-        kind: 'counts',
-        urgency: 'normal',
-        title: waits({ who: visit.name(countedBy), place: location, count: waiting }),
-        href: `/counts/${key}`,
-        action: review,
-      }));
+    const { count, line } = await visit.read(stockCountsView);
+    return count.list({ where: { state: 'waiting' } }).rows.flatMap(({ key, countedBy, location }) => {
+      const { length } = [...line.scan({ count: key })].filter((one) => waitsForReader(visit, one));
+      if (length === 0) return [];
+      const title = waits({ who: visit.name(countedBy), place: location, count: length });
+      return { kind: 'counts', urgency: 'normal', title, href: `/counts/${key}`, action: review } as const;
+    });
   },
 
   async onLot(visit, lot) {

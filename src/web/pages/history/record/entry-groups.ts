@@ -21,6 +21,7 @@ const LESSER = [
   'LotSplit',
   'LotMerged',
   'QuantityBooked',
+  'CountReopened',
   'LotCounted',
   'LotRegistered',
   'RequestAnswered',
