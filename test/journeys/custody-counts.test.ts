@@ -83,7 +83,7 @@ test('two counts book one difference once, in whichever order they are entered',
   const second = await anHourAgo();
   const third = await anHourAgo();
   await Promise.all([counts({ [lot]: 90 }, second), counts({ [lot]: 90 }, second)]);
-  expect(await outcomes(await counts({ [lot]: 90 }, first))).toEqual(['-10 superseded']);
+  expect(await outcomes(await counts({ [lot]: 90 }, first))).toEqual(['-10 booked']);
   expect(await outcomes(await counts({ [lot]: 90 }, third))).toEqual(['0 agrees']);
   expect(await amount(lot)).toBe(90);
 });
@@ -132,7 +132,7 @@ test('a delivery that is entered late explains a waiting difference', async () =
   expect([await outcomes(count), await amount(heap)]).toEqual([['0 agrees'], 1800]);
 });
 
-test('a difference that can no longer be booked is recorded, and the count’s other lots are still booked', async () => {
+test('a difference that cannot be booked now is recorded, and the count’s other lots are still booked', async () => {
   const used = await town.lot(glass, 100);
   const offered = await town.lot(glass, 100);
   const left = await town.lot(glass, 100);
@@ -140,7 +140,7 @@ test('a difference that can no longer be booked is recorded, and the count’s o
   await uses(used, 95);
   await town.does(town.kim, `POST /lots/${offered}/offers`, { to: town.mara.id, passes: 'custody' });
   expect(await outcomes(await counts({ [used]: 90, [offered]: 90, [left]: 90 }, counted))).toEqual([
-    '-10 gone',
+    '-10 waiting',
     '-10 locked',
     '-10 booked',
   ]);
@@ -158,14 +158,12 @@ test('an outside party cannot gain material by counting, or read the counts of o
 });
 
 test('an invalid count is refused as a whole', async () => {
-  const before = await anHourAgo();
   const lot = await town.lot(glass, 100);
   const elsewhere = await town.lot(glass, 100, { location: 'East yard annex' });
   const line = { lot, quantity: kg(90) };
   for (const [body, name] of [
     [sheet({}), 'NothingCounted'],
     [sheet({ [lot]: 90, [elsewhere]: 90 }), 'NotAtCountedPlace'],
-    [sheet({ [lot]: 90 }, before), 'NotAtCountedPlace'],
     [sheet({ [lot]: 90 }, town.in({ days: 1 })), 'NotHappenedYet'],
     [{ place: town.place, lots: [line, line] }, 'MalformedRequest'],
     [{ place: town.place, lots: [{ lot, quantity: { amount: '9', unit: 'LTR' } }] }, 'UnitsDoNotAgree'],
@@ -216,6 +214,30 @@ async function page(path: string): Promise<string> {
   ).text();
 }
 
+test('a backdated count says that a lot was left blank, although that was typed after the time of the count', async () => {
+  const place = await town.makes(town.kim, 'POST /places', { name: 'Loft', party: town.community });
+  const [came, occurredAt] = [await anHourAgo(), await anHourAgo()];
+  const load = { material: glass, quantity: kg(10), owner: town.community, custodian: town.community, place };
+  const takesIn = () => town.makes(town.kim, 'POST /intakes', { ...load, occurredAt: came });
+  const [lot] = [await takesIn(), await takesIn()];
+  const count = await town.makes(town.kim, 'POST /counts', { ...sheet({ [lot]: 10 }, occurredAt), place });
+  expect(await page(`/counts/${count}`)).toContain('1 of 2 lots counted. 1 was not counted.');
+});
+
+test('the page of a count that does not fit says what is missing, and lets its author book it later', async () => {
+  const heap = await town.lot(glass, 100);
+  const [counted, came] = [await anHourAgo(), await anHourAgo()];
+  await uses(heap, 90);
+  const count = await counts({ [heap]: 60 }, counted);
+  const read = async (path = `/counts/${count}`) =>
+    (await (await browserOf(town.service, town.kim.id)).open(path)).text;
+  expect(await read()).toMatch(/did not fit the books.*30 kg/);
+  expect(await read()).not.toContain('Confirm the count');
+  expect(await page('/')).toContain(`/counts/${count}`);
+  await delivers(heap, 30, came);
+  expect(await read()).toMatch(/You can now confirm this count yourself.*Confirm the count/);
+});
+
 test('loads that are entered late explain a count’s surplus, and are traced into the material that has left since', async () => {
   const heap = await town.lot(glass, 100);
   const tipped = await anHourAgo();
@@ -239,7 +261,7 @@ test('loads that are entered late explain a count’s surplus, and are traced in
   expect(await town.reads(town.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });
 });
 
-test('an offer and a write-off that are entered late explain a count’s loss, but never turn it into a surplus', async () => {
+test('an offer and a write-off that are entered late explain a count’s loss, and can turn it into a find', async () => {
   const material = await town.material();
   const heap = await town.lot(material, 400);
   const occurredAt = await anHourAgo();
@@ -252,11 +274,11 @@ test('an offer and a write-off that are entered late explain a count’s loss, b
   });
   expect([await amount(heap), await booked(count)]).toEqual([50, -150]);
   await town.does(town.kim, `POST /lots/${heap}/write-offs`, { cause: 'used', quantity: kg(160), occurredAt });
-  const account = { held: '240', used: '160', lost: '0', found: '0', difference: '0' };
+  const account = { held: '250', used: '160', lost: '0', found: '10', difference: '0' };
   expect(await town.reads(town.kim, `/ledger?material=${material}`)).toMatchObject({ rows: [account] });
 });
 
-test('correcting a late entry changes how much of a count’s difference it explains', async () => {
+test('correcting a late entry changes the count’s difference, and never the amount that was counted', async () => {
   const heap = await town.lot(glass, 100);
   const lot = await town.lot(glass, 100);
   const occurredAt = await anHourAgo();
@@ -264,7 +286,7 @@ test('correcting a late entry changes how much of a count’s difference it expl
   const loss = await counts({ [lot]: 0 });
   const { body: load } = await delivers(heap, 20, occurredAt);
   for (const [kilograms, held, found] of [
-    [2000, 2100, 0],
+    [2000, 300, -1800],
     [200, 300, 0],
     [0, 300, 200],
     [150, 300, 50],
@@ -418,7 +440,7 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     await use(heap, 70, day(5));
     const later = { at: day(5), quantity: kg(30) };
     expect((await use(heap, 31, day(2))).body['details']).toMatchObject({ quantity: kg(100), later });
-    expect(await outcomes(await counts({ [heap]: 69 }, day(2)))).toEqual(['-31 gone']);
+    expect(await outcomes(await counts({ [heap]: 69 }, day(2)))).toEqual(['-31 waiting']);
     expect((await use(heap, 30, day(2))).status).toBe(200);
   });
 
