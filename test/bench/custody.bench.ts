@@ -107,6 +107,38 @@ async function trace(trial: Run): Promise<void> {
   );
 }
 
+/** A heap gets a load a day, a write-off and a count a week. A late load and a late write-off then come before its last count. */
+async function lateEntries(trial: Run): Promise<void> {
+  const { id: place } = (await post(trial, '/places', { name: 'Shed', party: COMMUNITY })).body;
+  const now = Date.now();
+  const daysAgo = (days: number) => new Date(now - days * 86_400_000).toISOString();
+  const takeIn = (days: number, into?: string) => {
+    const load = { material: 'material-0', quantity: kg(10), owner: COMMUNITY, custodian: COMMUNITY, place };
+    return post(trial, '/intakes', { ...load, provenance: 'Street', into, occurredAt: daysAgo(days) });
+  };
+  const use = (days: number, lot: string, amount: number) =>
+    post(trial, `/lots/${lot}/write-offs`, { cause: 'used', quantity: kg(amount), occurredAt: daysAgo(days) });
+  const heapOf = async (weeks: number) => {
+    const { id: lot = '' } = (await takeIn(weeks * 7 + 1)).body;
+    for (let week = weeks; week > 0; week -= 1) {
+      for (let day = 0; day < 7; day += 1) await takeIn(week * 7 - day, lot);
+      await use(week * 7 - 6.2, lot, 69);
+      await post(trial, '/counts', { place, lots: [{ lot, quantity: kg(10) }], occurredAt: daysAgo(week * 7 - 6.5) });
+    }
+    return async () => {
+      await viewsCaughtUp(trial);
+      return (await takeIn(3, lot)).ms + (await use(2, lot, 10)).ms;
+    };
+  };
+  const heaps = { ours: await heapOf(sized(520, 3)), theirs: await heapOf(1) };
+  await interleaved(5, heaps);
+  const took = await interleaved(trial.rounds * 10, heaps);
+  trial.emit(
+    compared({ name: 'custody/late-entries', unit: 'ms', ...took, against: 'a heap of one week' }),
+    'Late entries on a heap of ten years, against a new one',
+  );
+}
+
 async function rebuild({ rounds, emit }: Run, events: number): Promise<void> {
   const subject = await Subject.of('custody', events, ['material-custody']);
   const took = await interleaved(rounds, Object.fromEntries(subject.together()));
@@ -134,6 +166,7 @@ export const bench: Bench = {
     const trial = { service: await startProduct(data), voters, rounds: quick ? 3 : 5, emit };
     await runs(trial);
     await trace(trial);
+    await lateEntries(trial);
     await handovers(trial, bare);
     for (const server of [trial.service, bare]) await server.stop();
     await rebuild(trial, sized(quick ? 20_000 : 100_000, 2_000));

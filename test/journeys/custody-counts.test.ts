@@ -218,7 +218,7 @@ test('a backdated count says that a lot was left blank, although that was typed 
   const place = await town.makes(town.kim, 'POST /places', { name: 'Loft', party: town.community });
   const [came, occurredAt] = [await anHourAgo(), await anHourAgo()];
   const load = { material: glass, quantity: kg(10), owner: town.community, custodian: town.community, place };
-  const takesIn = () => town.makes(town.kim, 'POST /intakes', { ...load, occurredAt: came });
+  const takesIn = () => town.makes(town.kim, 'POST /intakes', { ...load, provenance: 'Kerbside', occurredAt: came });
   const [lot] = [await takesIn(), await takesIn()];
   const count = await town.makes(town.kim, 'POST /counts', { ...sheet({ [lot]: 10 }, occurredAt), place });
   expect(await page(`/counts/${count}`)).toContain('1 of 2 lots counted. 1 was not counted.');

@@ -206,7 +206,11 @@ test('what happens to a heap after a split is not in the part’s chain, and a m
   const { heap } = await openHeap();
   const split = () => town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(10)] });
   const [part, other] = [await split(), await split()];
-  await town.sell(heap, 380, town.in({ days: -1 }));
+  await town.does(town.kim, 'POST /sales', {
+    to: town.dealer,
+    lines: [{ lot: heap }],
+    occurredAt: town.in({ days: -1 }),
+  });
   expect(holdersOf(await town.chainOf(heap))).toEqual([town.community, town.dealer]);
   await town.does(town.kim, `POST /lots/${part}/merges`, { lots: [other] });
   expect(await town.chainOf(part)).toMatchObject([{ lot: heap, custodian: town.community, to: null }]);

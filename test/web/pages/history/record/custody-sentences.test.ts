@@ -114,7 +114,7 @@ const CASES: readonly (readonly [type: string, data: object, sentence: string])[
   ],
   ['CorrectionMade', corrected('recovered', 90), 'to 90 kg. The entry had recorded a recovery.'],
   ['LotCounted', counted('booked'), '80 kg, against 100 kg in the books. Entered by Kim.'],
-  ['LotCounted', counted('waiting'), 'The difference needed a second person, so it was not booked yet.'],
+  ['LotCounted', counted('waiting'), 'The difference was not booked yet.'],
   ['LotCounted', counted('locked'), 'in the books. The difference was not booked.'],
   ['CountedLotReviewed', counted('dismissed'), 'in the books. The difference was not booked.'],
   ['RunCorrectionProposed', { by: '$kim', state: 'balanced' }, 'Kim proposed a correction to a run at Loom.'],
