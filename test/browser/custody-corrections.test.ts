@@ -77,7 +77,7 @@ inBrowser('correcting an entry', (browser) => {
     expect(await kim.getByRole('link', { name: 'Enter it again' }).count()).toBe(0);
   });
 
-  test('the last member is not credited with a load that has a source, unless the keeper taps the name', async () => {
+  test('the last member is credited with the next load only if the keeper taps the name again', async () => {
     const material = await town.material('Rubble');
     await town.lot(material, 100);
     const kim = await opens(town.kim, `/yard/take-in?material=${material}&broughtBy=${town.mara.id}`);
@@ -88,13 +88,12 @@ inBrowser('correcting an entry', (browser) => {
     await follows(kim, 'Take in');
     await kim.getByLabel('The scale shows').fill('900');
     await kim.getByRole('radio', { name: 'Rubble' }).check();
-    const button = (name: string) => kim.getByRole('button', { name: new RegExp(`${name}$`) }).waitFor();
-    await button('from Mara');
-    await kim.getByLabel('Where from?').selectOption('Door to door');
-    await sees(kim, 'Mara is no longer chosen');
-    await button('of rubble');
+    await presses(kim, 'Take in 900 kg of rubble');
+    await kim.locator('#source-fault').waitFor();
+    expect(await kim.getByRole('radio', { name: 'No member' }).isChecked()).toBe(true);
+    expect(await kim.locator('#broughtBy label').nth(1).innerText()).toBe('Mara');
     await kim.getByRole('radio', { name: 'Mara' }).check();
-    await button('from Mara');
+    await kim.getByRole('button', { name: 'Take in 900 kg of rubble from Mara' }).waitFor();
   });
 
   test('a refusal keeps what was typed, and links to the entry that blocks the correction', async () => {

@@ -90,7 +90,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     cookies = await Promise.all(phones.map((page) => page.context().cookies()));
   });
 
-  test('names its materials with João’s loads, who stays chosen', async () => {
+  test('names its materials with João’s loads', async () => {
     const page = await phoneOf('Zara', '/yard');
     await startLoad(page);
     await inspect(page, 'trade-first-load');
@@ -109,6 +109,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
       await startLoad(page);
       await page.keyboard.type(amount);
       await page.getByLabel('Unit').selectOption({ label: unit });
+      await pick(page, 'João Silva');
       await pick(page, 'A new material…');
       await page.getByLabel('Name of the material').fill(material);
       for (const asked of await page.getByRole('textbox', { name: 'Where does it go?' }).all())

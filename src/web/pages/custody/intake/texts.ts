@@ -82,7 +82,6 @@ export const intake = {
     find: 'First letters of a name',
     notFound: 'No member has such a name.',
     nobody: 'No member',
-    cleared: message<{ name: string }>('{name} is no longer chosen. If they brought this load too, tap the name.'),
     more: message<{ count: number }>('{count, plural, =1 {One more member} other {{count} more members}}'),
     act: message<{ goods: string; name: string }>('Take in {goods} from {name}'),
   },

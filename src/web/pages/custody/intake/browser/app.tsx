@@ -108,16 +108,6 @@ const SignedOutScreen = ({
   </>
 );
 
-/** After this long, the next load is unlikely to be the same person's. */
-const STAYS_CHOSEN_MS = 30 * 60_000;
-
-function findMemberAtScale(outbox: Outbox): string | undefined {
-  const last = outbox.entries.filter(({ draft }) => draft.kind === 'intake').pop();
-  // Nobody is at the scale for a load that came earlier.
-  const member = last && !last.draft.when && !last.fields['opening'] && last.fields['broughtBy'];
-  return member && outbox.now - last.at < STAYS_CHOSEN_MS ? member : undefined;
-}
-
 function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
   const { outbox, say } = props;
   const query: Fields = Object.fromEntries(url.searchParams);
@@ -125,9 +115,8 @@ function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (hr
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
   // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
   if (entry) return <EditEntry {...props} entry={entry} />;
-  const lastMember = lot ? undefined : findMemberAtScale(outbox);
   if (lot || url.pathname === '/yard/take-in')
-    return <EntryForm {...props} lot={lot} typed={{ lastMember, ...readLinkedFields(query), ...typed }} />;
+    return <EntryForm {...props} lot={lot} typed={{ ...readLinkedFields(query), ...typed }} />;
   if (outbox.connection === 'signed-out') return <SignedOutScreen {...props} />;
   const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
   if (url.pathname === '/yard/hand-over') return <FindLotScreen {...listing} title={say.words.offer.title} />;

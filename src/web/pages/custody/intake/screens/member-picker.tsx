@@ -34,15 +34,14 @@ export function MemberPicker({ yard, say, form, canSearch }: Props) {
             name="broughtBy"
             value={id}
             checked={id === chosen}
-            // Not `onChange`, because a tap on the remembered name confirms it.
-            onClick={() => form.set({ broughtBy: id })}
+            onChange={() => form.set({ broughtBy: id })}
           />
           <span>{name}</span>
         </label>
       ))}
     </div>
   );
-  // Enter would otherwise save the load under the previous member's name.
+  // Enter would otherwise save the load before a name is chosen.
   function chooseOnEnter(event: KeyboardEvent): void {
     if (event.key !== 'Enter') return;
     event.preventDefault();

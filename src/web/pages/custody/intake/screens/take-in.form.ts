@@ -79,13 +79,7 @@ function readMaterialFields({ materials }: Yard, fields: Fields): Pick<Draft, 'm
   return { material: materialCodeOf(name, materials), newMaterial: { name, wasteCode } };
 }
 
-/** The last load's member stays chosen until a source is given, which suggests that somebody else brought this one. */
-function chosenMemberOf({ broughtBy, lastMember, source = UNCHOSEN, newSource }: Fields): string | undefined {
-  const hasSource = source !== UNCHOSEN || Boolean(newSource);
-  return broughtBy ?? (hasSource ? undefined : lastMember);
-}
-
-/** Fills empty fields with the values used last time, except for the source, which changes from load to load. */
+/** Fills empty fields with the values used last time, except for the member and the source, which change from load to load. */
 export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const isNew = typed['material'] === NEW_NAME_OPTION || yard.materials.length === 0;
   const only = yard.materials.length === 1 ? yard.materials[0] : undefined;
@@ -99,7 +93,7 @@ export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const known = yard.sources.find((name) => name === typed['newSource']);
   const source = known ?? (yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '');
   const defaults = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id };
-  const fields = { ...defaults, ...typed, broughtBy: chosenMemberOf(typed) };
+  const fields = { ...defaults, ...typed };
   const code = isNew ? NEW_NAME_OPTION : material?.id;
   const fitting = heapsThatCanTakeLoad(yard, { ...fields, material: code }).map(({ id }) => id);
   const undecided = yard.namesMembers && !isNew ? USUAL_HEAP : '';

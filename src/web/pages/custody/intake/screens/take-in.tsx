@@ -73,7 +73,7 @@ function MaterialPicker({ yard, say, form }: SectionProps) {
     </label>
   );
   const more = materials.slice(FIRST_MATERIALS);
-  const isQueue = Boolean(form.fields['broughtBy'] || form.fields['lastMember']);
+  const isQueue = Boolean(form.fields['broughtBy']);
   const other = mayAdd ? [{ id: NEW_NAME_OPTION, name: words.otherMaterial }] : [];
   return (
     <fieldset class={fieldClass(form, 'material')}>
@@ -142,25 +142,17 @@ const TareFields = ({
 
 function SourceFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
-  const { broughtBy, lastMember } = form.fields;
   const recent = yard.sources.map((name) => ({ id: name, name }));
   const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
   return (
-    <>
-      <SelectOrNewInput
-        form={form}
-        say={say}
-        name="source"
-        textName="newSource"
-        label={broughtBy ? words.optionalSource : words.source}
-        known={sources}
-      />
-      <div aria-live="polite">
-        {lastMember && broughtBy === undefined && (
-          <p class="yard-note">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
-        )}
-      </div>
-    </>
+    <SelectOrNewInput
+      form={form}
+      say={say}
+      name="source"
+      textName="newSource"
+      label={form.fields['broughtBy'] ? words.optionalSource : words.source}
+      known={sources}
+    />
   );
 }
 
