@@ -178,10 +178,26 @@ test('the keeper is asked about an unnumbered load that differs from an earlier 
   expect(await upload([';7.3.24 08:10;Mill Lane;Flax;5'])).toMatchObject(asks('lookalikes', 2));
 });
 
+test.each(['1.3.24 10:15', '1.3.24'])('an edited line of %s is asked about, and not taken in twice', async (when) => {
+  const material = await town.material();
+  const sheet = (...amounts: number[]) => amounts.map((amount) => `;${when};Kiln Road;${material};${amount}`);
+  await upload(sheet(40, 90));
+  const loads = { inFile: { quantity: kg(95) }, onRecord: { quantity: kg(90) } };
+  expect(await upload(sheet(95, 40))).toMatchObject({
+    details: { questions: [{ about: 'lookalikes', line: 2, loads }] },
+  });
+  const { recorded, skipped } = await upload(sheet(95, 40), '&lookalikes=same');
+  expect(recorded).toBe(0);
+  expect(skipped).toContainEqual({ reason: 'changed', lines: [2] });
+  expect(await upload(sheet(95, 40), '&lookalikes=separate')).toMatchObject({ recorded: 1 });
+  expect(await upload(sheet(20, 95, 40, 90))).toMatchObject({ recorded: 1 });
+  expect(await lotsOf(material)).toHaveLength(4);
+});
+
 test('loads go into an existing or a new heap, and each can still be corrected', async () => {
   const grit = await town.material('Grit');
   const bark = await town.material('Bark');
-  await upload([';8.3.24;Ott;Grit;100']);
+  await upload([';7.3.24;Ott;Grit;100']);
   const heap = (await lotsOf(grit))[0]?.key;
   const lines = [';8.3.24;Ott;Grit;10', ';8.3.24;Ott;Bark;20', ';8.3.24;Ott;Grit;30', ';8.3.24;Ott;Bark;40'];
   expect(await upload(lines, `&heap=${bark}=${heap}`)).toMatchObject({ name: 'LotsDoNotMix' });
@@ -203,7 +219,7 @@ test.each<[string, (heap: string, material: string) => Promise<unknown>]>([
 ])('loads stay separate lots if their heap has been %s', async (_, change) => {
   const material = await town.material();
   const load = (amount: number) => `;9.3.24;Ott;${material};${amount}`;
-  await upload([load(100)]);
+  await upload([`;8.3.24;Ott;${material};100`]);
   const heap = (await lotsOf(material))[0]?.key ?? '';
   await change(heap, material);
   expect(await upload([load(5), load(6)], `&heap=${material}=${heap}`)).toMatchObject({ recorded: 2, keptApart: 2 });

@@ -12,7 +12,7 @@ import { Findings, type Question } from './reading/findings.ts';
 import { readTickets, type Ticket } from './reading/read-tickets.ts';
 import type { Knowledge } from './reading/rows.ts';
 import { normaliseName } from './reading/vocabulary.ts';
-import { isSameAmount, Recognition, type RecognitionContext } from './recognition.ts';
+import { isSameAmount, Recognition, type RecognitionContext, type RecordedLoad } from './recognition.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { TicketIntake } from './ticket-file.events.ts';
 import { USUAL_METHOD } from '../lot-state/lot.events.ts';
@@ -69,6 +69,29 @@ function toIntake(
   };
 }
 
+interface UnknownLoad {
+  readonly ticket: Ticket;
+  readonly load: Omit<TicketIntake, 'lot'>;
+  readonly lookalike: RecordedLoad | undefined;
+}
+
+/** Skips the tickets that are definitely on record, and pairs each other one with a recorded load that it resembles. */
+function* findUnknownLoads(
+  tickets: readonly Ticket[],
+  recognition: Recognition,
+  checking: CheckContext,
+): Generator<void, UnknownLoad[]> {
+  const { findings, place } = checking;
+  const unknown = yield* recognition.findUnknownTickets(tickets);
+  const loads: UnknownLoad[] = [];
+  for (const ticket of tickets.filter(({ state }) => state === 'incoming')) {
+    yield;
+    const load = unknown.has(ticket) ? toIntake(ticket, checking) : findings.skipLines('known', ...ticket.lines);
+    if (load) loads.push({ ticket, load, lookalike: recognition.findLookalike(ticket, { ...load, place }) });
+  }
+  return loads;
+}
+
 function* findNewLoads(
   tickets: readonly Ticket[],
   { lookalikes, except }: TicketFileOptions,
@@ -76,21 +99,18 @@ function* findNewLoads(
 ): Generator<void, TicketIntake[]> {
   const { findings, place } = checking;
   const recognition = new Recognition(checking);
-  const unknown = yield* recognition.findUnknownTickets(tickets);
   const exceptions = new Set(except?.map(Number));
   const intakes: TicketIntake[] = [];
   const doubts: Question[] = [];
   const otherLoads: string[] = [];
-  for (const ticket of tickets.filter(({ state }) => state === 'incoming')) {
+  for (const { ticket, load, lookalike } of yield* findUnknownLoads(tickets, recognition, checking)) {
     yield;
     const {
       lines,
       lines: [line],
     } = ticket;
-    const load = unknown.has(ticket) ? toIntake(ticket, checking) : findings.skipLines('known', ...lines);
-    if (!load) continue;
     const inFile = { ...load, place };
-    const onRecord = recognition.findLookalike(ticket, inFile);
+    const onRecord = lookalike ?? recognition.findEditedLoad(ticket, inFile);
     if (onRecord && !lookalikes) {
       doubts.push({ about: 'lookalikes', line, text: ticket.ticket, loads: { inFile, onRecord } });
     } else if (onRecord && lookalikes === (exceptions.has(line) ? 'separate' : 'same')) {

@@ -42,6 +42,7 @@ export class Recognition {
   private readonly namesakes = new Map<string, TicketRow[]>();
   private readonly freeIds = new Map<string, string[]>();
   private readonly equalLoads = new Map<string, readonly TicketRow[]>();
+  private readonly editable = new Map<string, TicketRow[]>();
   private readonly books: RecognitionContext;
 
   constructor(books: RecognitionContext) {
@@ -74,11 +75,27 @@ export class Recognition {
       this.findSameIdentity(ticket) ??
       this.findEqualLoad(ticket, load);
     if (!row) return this.findHandEnteredLoad(ticket);
-    const { key: lot, occurredAt, material, provenance } = row;
     // Leave a row of another material unclaimed, because a later line of the same ticket may match it.
-    if (material === load.material) this.claimed.add(lot);
-    const place = this.books.files.file.get(row.file)?.place ?? null;
-    return { lot, ticket: row.ticket, occurredAt, material, quantity: quantityOf(row), provenance, place };
+    if (row.material === load.material) this.claimed.add(row.key);
+    return this.toRecordedLoad(row);
+  }
+
+  /**
+   * Finds the load that a line without a number may have been before its amount was edited. Call this after
+   * `findLookalike` has seen every line, so that it takes no load which another line matches better.
+   */
+  findEditedLoad({ ticket }: Ticket, { occurredAt, material, provenance }: LoadFacts): RecordedLoad | undefined {
+    if (ticket !== '') return undefined;
+    const where = { occurredAt, material, provenance };
+    const isLeftOver = (row: TicketRow): boolean =>
+      row.ticket === null && !this.claimed.has(row.key) && this.placeOf(row) === this.books.place;
+    const key = JSON.stringify(where);
+    const rows =
+      this.editable.get(key) ?? Iterator.from(this.books.files.ticket.scan(where)).filter(isLeftOver).toArray();
+    this.editable.set(key, rows);
+    const row = rows.shift();
+    if (row) this.claimed.add(row.key);
+    return row && this.toRecordedLoad(row);
   }
 
   /** Whether a cancelled ticket matches a recorded load that no other line accounts for. */
@@ -123,6 +140,15 @@ export class Recognition {
     }
     this.namesakes.set(identity, rows);
     this.freeIds.set(identity, free);
+  }
+
+  private placeOf({ file }: TicketRow): string | null {
+    return this.books.files.file.get(file)?.place ?? null;
+  }
+
+  private toRecordedLoad(row: TicketRow): RecordedLoad {
+    const { key: lot, ticket, occurredAt, material, provenance } = row;
+    return { lot, ticket, occurredAt, material, quantity: quantityOf(row), provenance, place: this.placeOf(row) };
   }
 
   private findSameIdentity(

@@ -58,7 +58,7 @@ export class TicketFileOptions extends TableAnswers {
   readonly remarks?: 'skip';
 
   @Doc(
-    'For lines that partly match a load on record, such as by number and day: `same` skips them, `separate` records them too.',
+    'For lines that partly match a load on record, such as by number and day, or by all but the amount: `same` skips them, `separate` records them too.',
   )
   @Optional()
   @IsIn(LOOKALIKES)

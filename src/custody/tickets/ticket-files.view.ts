@@ -32,7 +32,7 @@ const tables = {
       method: oneOf<Method>(),
       provenance: 'text',
     },
-    [['file'], ['occurredAt', 'amount']],
+    [['file'], ['occurredAt', 'amount'], ['occurredAt', 'material', 'provenance']],
   ),
   /** Tickets that were entered by hand, keyed by `handEnteredTicketKey`. */
   typed: temporal({ load: json<RecordedLoad>() }),
@@ -52,7 +52,7 @@ export const handEnteredTicketKey = ({ ticket = '', material }: Pick<TicketIntak
 
 export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
   name: 'ticket-files',
-  version: 5,
+  version: 6,
   tables,
   project: {
     TicketFileAccepted(

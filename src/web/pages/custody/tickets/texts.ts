@@ -78,7 +78,7 @@ export const tickets = {
   },
   lookalikes: {
     title: 'Are these loads already on record?',
-    how: 'They partly match earlier loads. A ticket may have been changed, or two weighbridges may use the same numbers.',
+    how: 'They partly match earlier loads. A line may have been edited, or two weighbridges may use the same numbers.',
     question: 'The lines below are',
     same: 'The same loads: skip them',
     separate: 'Different loads: record them too',
