@@ -366,7 +366,7 @@ inBrowser('the yard', (browser) => {
     await town.does(town.lee, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1200) }] });
     network.restore();
     await wake(page, 'online');
-    await page.getByRole('heading', { name: 'Was the load in the lot when it was counted?' }).waitFor();
+    await page.getByRole('heading', { name: 'Had the load gone into this lot before it was counted?' }).waitFor();
     await isAccessible(page);
     await press(page, 'Yes, keep the counted amount');
     await entry(page, 'Recorded', '300 kg').waitFor();

@@ -150,7 +150,7 @@ inBrowser('a cooperative that lives by what it collects', (browser) => {
     await startLoad(page);
     expect((await tiles.allInnerTexts()).slice(1, 4)).toEqual(['Ângela Reis', 'Iva', 'Bea Costa']);
     await page.goBack();
-    expect(await countTaps(page, () => weigh(page, 5, 'Cans'))).toBe(3);
+    expect(await countTaps(page, () => weigh(page, 5, 'Ângela Reis', 'Cans'))).toBe(4);
     await sees(page, 'No network since');
     await page.context().setOffline(false);
     await allAreRecorded(page, 2);

@@ -1,5 +1,15 @@
-// Queries for thefts, places and lots that could be merged.
-import { dimensionOf, isPositive, maySee, negated, subtract, type Instant, type Quantity, type Viewer } from '#kernel';
+// Queries for thefts, places, emptied heaps and lots that could be merged.
+import {
+  after,
+  dimensionOf,
+  isPositive,
+  maySee,
+  negated,
+  subtract,
+  type Instant,
+  type Quantity,
+  type Viewer,
+} from '#kernel';
 import { readVisiblePage, toPageOptions, type Page, type Read, type ReaderOf, type RequestedPage } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
@@ -19,6 +29,36 @@ const whoMaySeeTheft = ({ owner, custodian }: TheftRow) => membersAnd(owner, cus
  * load.
  */
 export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
+
+/** Whether a lot is a heap with nothing left in it. It can still take entries for the days before. */
+export const isEmptiedHeap = ({ emptying }: HeapTables, { key, amount, mergedInto }: LotRow): boolean =>
+  amount === '0' && mergedInto === null && emptying.count({ lot: key }) > 0;
+
+/** Long enough for a notebook that is typed once a month. After that, only its label or a link leads to the heap. */
+const EMPTIED_HEAP_LISTED_FOR = { days: 60 };
+const EMPTYINGS_SEARCHED = 100;
+/** For each material at a place. A yard that keeps every load apart empties many lots a day. */
+const MAX_EMPTIED_ALIKE = 3;
+
+export type EmptiedHeap = LotRow & { readonly emptiedAt: Instant };
+
+/** The heaps of a custodian that were emptied lately and are still empty, latest first. Does no access control. */
+export function listEmptiedHeaps(
+  { emptying }: HeapTables,
+  { emptied }: CustodyTables,
+  custodian: string,
+  now: Instant,
+): EmptiedHeap[] {
+  const heaps = new Map<string, EmptiedHeap>();
+  const { rows } = emptying.list({ where: { custodian }, order: 'newest', limit: EMPTYINGS_SEARCHED });
+  for (const { lot, occurredAt, recordedAt } of rows) {
+    if (now > after(recordedAt, EMPTIED_HEAP_LISTED_FOR)) break;
+    const row = heaps.has(lot) ? undefined : emptied.get(lot);
+    if (row?.custodian === custodian && row.mergedInto === null) heaps.set(lot, { ...row, emptiedAt: occurredAt });
+  }
+  const alike = Map.groupBy(heaps.values(), ({ material, location }) => `${material} ${location}`);
+  return [...alike.values()].flatMap((some) => some.slice(0, MAX_EMPTIED_ALIKE));
+}
 
 export const listThefts = ({ theft }: HeapTables, viewer: Viewer, page: RequestedPage): Page<TheftRow> =>
   readVisiblePage(viewer, whoMaySeeTheft, (later) => theft.list({ order: 'newest', ...toPageOptions(page, later) }));

@@ -1,7 +1,7 @@
-// The view of thefts, and of the lots that contain several loads.
+// The view of thefts, of the lots that contain several loads, and of heaps that were emptied.
 import { add, instantOf, isNegative, isPositive, negated, subtract, type Quantity, type Recorded } from '#kernel';
-import { json, temporal, view, type RowsOf } from '#runtime';
-import type { MovementEvent, QuantityBooked } from '../lot-state/movement.events.ts';
+import { facts, json, temporal, view, type RowsOf } from '#runtime';
+import type { LotSplit, MovementEvent, QuantityBooked } from '../lot-state/movement.events.ts';
 
 const bookedColumns = {
   lot: 'text',
@@ -15,6 +15,13 @@ const bookedColumns = {
 const tables = {
   /** Lots with more than one load in them. */
   mixed: temporal({}),
+  /** Lots that were split off another, and have not taken a load since. */
+  part: temporal({}),
+  /** Each time that a heap was left with nothing. It may have been filled again since. */
+  emptying: facts({ lot: 'text', custodian: 'text', occurredAt: 'instant', recordedAt: 'instant' }, [
+    ['custodian'],
+    ['lot'],
+  ]),
   theft: temporal({
     ...bookedColumns,
     material: 'text',
@@ -63,18 +70,36 @@ function projectTheft({ theft, booking }: Rows, event: Recorded<QuantityBooked>)
   else theft.close(key);
 }
 
+/** Whether the lot was never a heap: a load that is struck out, a run's rejects, or a part that was split off to go. */
+function isSpentWith({ part }: Rows, { lot, cause, partOf }: QuantityBooked['data']): boolean {
+  if (partOf?.kind === 'count') return false;
+  const isRejects = partOf?.kind === 'run' && cause === 'disposed';
+  return cause === 'intake' || cause === 'made' || isRejects || part.current(lot) !== undefined;
+}
+
+function projectEmptying({ emptying }: Rows, { data, time }: Recorded<LotSplit | QuantityBooked>): void {
+  const recordedAt = instantOf(time);
+  const { lot, custodian, occurredAt = recordedAt } = data;
+  emptying.add({ lot, custodian, occurredAt, recordedAt });
+}
+
 export const heapsView = view<MovementEvent>()({
   name: 'heaps',
-  version: 4,
+  version: 5,
   tables,
   project: {
-    LotSplit({ data: { lot, part } }, { mixed }) {
-      if (mixed.current(lot)) mixed.open(part, {});
+    LotSplit(event, rows) {
+      const { lot, part, left } = event.data;
+      if (rows.mixed.current(lot)) rows.mixed.open(part, {});
+      rows.part.put(part, {});
+      if (!isPositive(left)) projectEmptying(rows, event);
     },
-    LotMerged({ data: { into, afterLoan } }, { mixed }) {
+    LotMerged({ data: { into, afterLoan } }, { mixed, part }) {
       if (afterLoan === undefined && !mixed.current(into)) mixed.open(into, {});
+      if (part.current(into)) part.close(into);
     },
     QuantityBooked(event, rows) {
+      if (!isPositive(event.data.left) && !isSpentWith(rows, event.data)) projectEmptying(rows, event);
       if (event.data.cause !== 'taken') return;
       projectBooking(rows, event);
       projectTheft(rows, event);

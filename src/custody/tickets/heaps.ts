@@ -1,6 +1,7 @@
 // Chooses the heaps that a ticket file's loads go into.
 import { communityRejections } from '#community';
 import { compare, dimensionOf, quantityOf } from '#kernel';
+import type { EmptiedHeap } from '../heaps/heaps.queries.ts';
 import { findLotUnchecked } from '../material-custody/lots.queries.ts';
 import type { CustodyTables, LotRow } from '../material-custody/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
@@ -18,12 +19,18 @@ export const NO_HEAP = 'none';
  */
 const LOTS_SEARCHED = 100;
 
-/** The lots that a load could be merged into, largest first. */
+/**
+ * The lots that a load could be merged into, largest first.
+ * @param emptied The custodian's emptied heaps. Each is a candidate only for a load that came before it was emptied.
+ */
 export function candidateHeapsFor(
   { lot }: CustodyTables,
-  { material, quantity }: TicketIntake,
+  { material, quantity, occurredAt }: TicketIntake,
   to: Destination,
+  emptied: readonly EmptiedHeap[],
 ): LotRow[] {
+  const wasThere = (heap: EmptiedHeap): boolean =>
+    heap.material === material && heap.place === to.place && heap.owner === to.owner && occurredAt <= heap.emptiedAt;
   const search = { where: { ...to, material }, limit: LOTS_SEARCHED };
   const rows = new Map(
     [...lot.find(search).rows, ...lot.find({ ...search, order: 'newest' }).rows].map((row) => [row.key, row]),
@@ -32,7 +39,7 @@ export function candidateHeapsFor(
     row.transfer === null && row.container === null && row.inTrustFor === null;
   const canMixWithLoad = (row: LotRow): boolean =>
     row.model !== 'identity-preserved' && dimensionOf(row.unit) === dimensionOf(quantity.unit);
-  return [...rows.values()]
+  return [...rows.values(), ...emptied.filter(wasThere)]
     .filter(isAvailable)
     .filter(canMixWithLoad)
     .toSorted((a, b) => compare(quantityOf(b), quantityOf(a)));

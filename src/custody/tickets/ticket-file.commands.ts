@@ -104,8 +104,8 @@ export class TicketFileOptions extends TableAnswers {
   readonly source?: readonly string[];
 
   @Doc(
-    'For loads dated before their heap’s last count or opening stock. `LOT=yes`: they were counted, so the heap keeps the counted amount. ' +
-      '`LOT=no`: they are added to it. `ask`: refuse the file until each such heap has an answer. Repeatable.',
+    'For loads dated before their heap’s last count or opening stock. `LOT=yes`: they had gone into it, so it keeps the counted amount, and the count’s difference changes. ' +
+      '`LOT=no`: they are added to it. `ask`: refuse the file until each such heap has an answer. The default is `yes` for a count, and `no` for opening stock. Repeatable.',
   )
   @Optional()
   @AsList()

@@ -7,7 +7,7 @@ import { Field, type FieldProps } from './form.tsx';
 import { PublishedReportsOfField } from './published.tsx';
 
 /** The field `when`, for the time at which material moved. It names the published report that this time falls into. */
-export function WhenField({ visit, ...field }: Omit<FieldProps, 'name'>) {
+export function WhenField({ visit, ...field }: Omit<FieldProps, 'name'> & { readonly required?: boolean }) {
   return (
     <>
       <Field {...field} visit={visit} name="when" type="datetime-local" />
@@ -16,19 +16,21 @@ export function WhenField({ visit, ...field }: Omit<FieldProps, 'name'>) {
   );
 }
 
-/** Renders the `when` field, collapsed unless it was filled in. */
+/** Renders the `when` field, collapsed unless it is required or was filled in. */
 export const BackdateField = ({
   visit,
   summary,
   label,
+  required = false,
 }: {
   readonly visit: Visit;
   readonly summary: string;
   readonly label: string;
+  readonly required?: boolean;
 }) => (
-  <details class="load-earlier" open={Boolean(visit.submittedField('when'))}>
+  <details class="load-earlier" open={required || Boolean(visit.submittedField('when'))}>
     <summary>{summary}</summary>
-    <WhenField visit={visit} label={label} value={visit.submittedField('when')} />
+    <WhenField visit={visit} label={label} value={visit.submittedField('when')} required={required} />
   </details>
 );
 

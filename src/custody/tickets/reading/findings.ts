@@ -108,7 +108,7 @@ const QUESTIONS = {
   material: 'Which material is this? Answer with material=TEXT=CODE, or material=TEXT=- to leave its lines out.',
   source: 'The line names no source. Answer with source==NAME.',
   inCount:
-    'The heap was counted, or entered as opening stock, after this load’s date. Was the load in it then? Answer with inCount=LOT=yes or inCount=LOT=no.',
+    'The heap was counted, or entered as opening stock, after this load’s date. Had the load gone into it by then? Answer with inCount=LOT=yes or inCount=LOT=no.',
   confirmed: 'This amount is improbable. Correct the file, or answer with confirmed=true.',
 } as const;
 

@@ -37,7 +37,7 @@ export const counts = {
       'This lot was counted on {when} as {amount}. {count, plural, =1 {The load is} other {{count} loads are}} dated before that.',
     ),
     question: message<{ count: number }>(
-      '{count, plural, =1 {Was the load} other {Were they}} in the lot when it was counted?',
+      'Had {count, plural, =1 {the load} other {they}} gone into this lot before it was counted?',
     ),
     yes: 'Yes, keep the counted amount',
     no: 'No, add to the counted amount',

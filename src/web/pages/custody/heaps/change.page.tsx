@@ -1,6 +1,6 @@
 // One form for each way of changing a lot.
 import type { ComponentChildren } from 'preact';
-import { findMergeableLots, type TheftRow } from '#custody/heaps';
+import { findMergeableLots } from '#custody/heaps';
 import { OPERATIONS } from '#custody/heaps/operations.ts';
 import type { CustodyTables, LotRow } from '#custody';
 import { AmountField, describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
@@ -14,16 +14,14 @@ import type { RefusalExplained } from '../enforcement/refusal.ts';
 import { RefusalNotice } from '../enforcement/refusal.page.tsx';
 import { quoteTitles, type KeepingRules } from '../enforcement/warnings.ts';
 import { changePath, GROUPS, MAX_CHOICES, type ChangeForm } from './change.form.ts';
-import { possibleDestinations, possibleChanges } from './possible-changes.ts';
+import { possibleDestinations, possibleChanges, type LotSituation } from './possible-changes.ts';
 import { isOutsider } from '#web/kit/members.ts';
 
-interface ChangePageProps {
+interface ChangePageProps extends LotSituation {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly lot: LotRow;
   readonly change: ChangeForm;
-  readonly theft: TheftRow | undefined;
-  readonly isOnLoan: boolean;
   readonly keeping: KeepingRules;
   readonly refusal: RefusalExplained | undefined;
 }
@@ -125,6 +123,7 @@ function AmountForm(seen: ChangePageProps) {
   // A correction that was refused for want of material links here, with the amount.
   const asked = /^\d{1,12}(\.\d{1,9})?$/.exec(visit.query['amount'] ?? '')?.[0];
   const needsReason = change === 'lost' || change === 'taken' || change === 'found';
+  const mustBeEarlier = seen.isEmptied && change !== 'found' && change !== 'recovered';
   const codes = OPERATIONS.map((code) => [code, `${operations[code]} (${code})`] as const);
   return (
     <LotChangeForm seen={seen}>
@@ -142,15 +141,17 @@ function AmountForm(seen: ChangePageProps) {
           required={needsReason}
         />
       )}
-      {change !== 'split' && <BackdateField visit={visit} summary={earlier} label={fields.when} />}
+      {change !== 'split' && (
+        <BackdateField visit={visit} summary={earlier} label={fields.when} required={mustBeEarlier} />
+      )}
     </LotChangeForm>
   );
 }
 
 export function ChangePage(seen: ChangePageProps) {
-  const { visit, tables, lot, change, theft, refusal } = seen;
+  const { visit, tables, lot, change, refusal } = seen;
   const { heaps } = visit.words.custody;
-  const possible = possibleChanges(visit, lot, theft, seen.isOnLoan);
+  const possible = possibleChanges(visit, lot, seen);
   const group: readonly ChangeForm[] = GROUPS.find((forms) => forms.some((one) => one === change)) ?? [];
   const related = possible.filter((one) => group.includes(one));
   const Fields = change === 'merge' ? MergeForm : change === 'move' ? MoveForm : AmountForm;

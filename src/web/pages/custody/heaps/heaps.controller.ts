@@ -1,8 +1,8 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { heapsView, findMergeableLots, findTheftFromLot, listThefts } from '#custody/heaps';
-import { loansView, lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
+import { heapsView, findMergeableLots, listThefts } from '#custody/heaps';
+import { lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -14,6 +14,7 @@ import { loadRuleRefusal } from '../enforcement/refusal.ts';
 import { loadKeepingRules } from '../enforcement/warnings.ts';
 import { CHANGES, MAX_CHOICES, toChangeCommand, FilledChange } from './change.form.ts';
 import { ChangePage } from './change.page.tsx';
+import { loadLotSituation } from './possible-changes.ts';
 import { TheftsPage } from './thefts.page.tsx';
 import { withSpoilageWarning } from '../holds/spoilage.tsx';
 
@@ -33,11 +34,10 @@ export class HeapPages {
     const change = CHANGES.find((one) => one === visit.params['change']) ?? notFound('page', visit.path);
     const tables = await visit.read(materialCustodyView);
     const lot = requireLotFromPath(visit, tables);
-    const theft = findTheftFromLot(await visit.read(heapsView), visit.viewer, lot);
+    const situation = await loadLotSituation(visit, lot);
     const refusal = await loadRuleRefusal(visit);
-    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
     const keeping = await loadKeepingRules(visit);
-    const main = ChangePage({ visit, tables, lot, change, theft, isOnLoan, keeping, refusal });
+    const main = ChangePage({ visit, tables, lot, change, ...situation, keeping, refusal });
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
       alone: true,

@@ -6,7 +6,7 @@ import { assertNameIsFree } from '#web/kit/typed-name.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
 import { lotsAt } from '#custody/counts';
 import { loadPlaceNames } from '../names/known-names.ts';
-import { maySeePlace } from '#custody/heaps';
+import { maySeePlace, type PlaceRow } from '#custody/heaps';
 import { filterAndSumLots, materialCustodyView } from '#custody';
 import { Acting, Command, ForLinkedPersons, runInSteps, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -14,8 +14,18 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseLotFilters, buildStockList, LOTS_PER_PAGE } from '../lots/stock.ts';
+import { partiesReaderActsFor } from '../lots/handled-parties.ts';
+import { loadEmptiedHeaps } from './emptied.ts';
 import { PlacePage, PlacesPage } from './places.page.tsx';
 import { withSpoilageWarning } from '../holds/spoilage.tsx';
+
+/** Only those that the reader can enter something on. */
+async function loadEmptiedHeapsAt(visit: Visit, { key, name }: PlaceRow, material: string | undefined) {
+  const heaps = await loadEmptiedHeaps(visit, [...partiesReaderActsFor(visit), visit.viewer.person ?? '']);
+  return heaps
+    .filter(({ place, location }) => (place === null ? location === name : place === key))
+    .filter((heap) => material === undefined || heap.material === material);
+}
 
 @Controller()
 export class PlacePages {
@@ -57,7 +67,8 @@ export class PlacePages {
       rows.toSorted((a, b) => b.since - a.since),
       LOTS_PER_PAGE,
     );
-    const main = PlacePage({ ...(await buildStockList(visit, tables, { material, place: id }, page, sums)), place });
+    const stock = await buildStockList(visit, tables, { material, place: id }, page, sums);
+    const main = PlacePage({ ...stock, place, emptied: await loadEmptiedHeapsAt(visit, place, material) });
     return this.pages.show(visit, { title: place.name, main: await withSpoilageWarning(visit, rows, main) });
   }
 }

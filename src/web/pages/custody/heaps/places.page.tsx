@@ -2,7 +2,7 @@
 import { isActiveParty } from '#community';
 import { NameQuestion } from '#web/kit/name-question.tsx';
 import { lotsAt } from '#custody/counts';
-import type { PlaceRow } from '#custody/heaps';
+import type { EmptiedHeap, PlaceRow } from '#custody/heaps';
 import { viewerActsFor, type CustodyTables } from '#custody';
 import { AlarmLinks } from '#web/pages/defence/incidents/links.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -17,6 +17,7 @@ import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../lots/inline-registration.ts';
 import { partyRelativeToReader } from '../lots/naming.ts';
 import { hasStock, StockAndLots, type StockPageProps } from '../lots/stock.page.tsx';
+import { EmptiedHeaps } from './emptied.page.tsx';
 import { visiblePlaces } from './possible-changes.ts';
 import { isKeeper } from '../recorded-handovers/handover-options.ts';
 import { readsCommunity } from '#kernel';
@@ -120,7 +121,9 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
   );
 }
 
-export function PlacePage(seen: StockPageProps & { readonly place: PlaceRow }) {
+export function PlacePage(
+  seen: StockPageProps & { readonly place: PlaceRow; readonly emptied: readonly EmptiedHeap[] },
+) {
   const { visit, place, stock } = seen;
   const { heaps, counts, names } = visit.words.custody;
   const actsFor = (party: string): boolean => !visit.isPast && viewerActsFor(visit, party, 'transfers');
@@ -144,6 +147,7 @@ export function PlacePage(seen: StockPageProps & { readonly place: PlaceRow }) {
         <b>{place.name}</b>
       </Headline>
       {isStocked && <StockAndLots {...seen} />}
+      <EmptiedHeaps {...seen} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 // Works out which changes to a lot the page offers to the reader. The commands make their own checks.
-import { maySeePlace, type PlaceRow, type TheftRow } from '#custody/heaps';
-import { viewerActsFor, type CustodyTables, type LotRow } from '#custody';
+import { findTheftFromLot, heapsView, isEmptiedHeap, maySeePlace, type PlaceRow, type TheftRow } from '#custody/heaps';
+import { loansView, viewerActsFor, type CustodyTables, type LotRow } from '#custody';
 import { isPositive } from '#kernel';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
@@ -14,11 +14,26 @@ function isUnlocked(visit: Visit, { transfer, container, mergedInto, inTrustFor 
   return transfer === null && container === null && mergedInto === null && !isKept;
 }
 
+export interface LotSituation {
+  readonly theft: TheftRow | undefined;
+  readonly isOnLoan: boolean;
+  /** An emptied heap can still be written off, for an earlier day. */
+  readonly isEmptied: boolean;
+}
+
+export async function loadLotSituation(visit: Visit, lot: LotRow): Promise<LotSituation> {
+  const heaps = await visit.read(heapsView);
+  return {
+    theft: findTheftFromLot(heaps, visit.viewer, lot),
+    isOnLoan: (await visit.read(loansView)).loan.get(lot.key) !== undefined,
+    isEmptied: isEmptiedHeap(heaps, lot),
+  };
+}
+
 export function possibleChanges(
   visit: Visit,
   lot: LotRow,
-  theft: TheftRow | undefined,
-  isOnLoan = false,
+  { theft, isOnLoan = false, isEmptied = false }: Partial<LotSituation> = {},
 ): readonly ChangeForm[] {
   if (visit.isPast || !isUnlocked(visit, lot)) return [];
   if (isOnLoan && viewerActsFor(visit, lot.owner, 'transfers')) return ['lost', 'taken'];
@@ -28,12 +43,13 @@ export function possibleChanges(
   const isMissing = theft !== undefined && isPositive(theft.missing);
   const isAtOurFacility =
     lot.owner === visit.community?.community && visit.people.party.get(lot.custodian)?.kind === 'facility';
-  const mayConsume = isFilled && (isAtOurFacility || viewerActsFor(visit, lot.owner, 'transfers'));
+  const mayWriteOff = isFilled || isEmptied;
+  const mayConsume = mayWriteOff && (isAtOurFacility || viewerActsFor(visit, lot.owner, 'transfers'));
   const possible: Record<ChangeForm, boolean> = {
     split: isFilled,
     move: isFilled,
-    lost: isFilled,
-    taken: isFilled,
+    lost: mayWriteOff,
+    taken: mayWriteOff,
     used: mayConsume,
     disposed: mayConsume,
     merge: isFilled && lot.model !== 'identity-preserved',

@@ -1,11 +1,11 @@
 // What heaps add to a lot's page.
-import { heapsView, isMixed, findTheftFromLot } from '#custody/heaps';
-import { loansView } from '#custody';
+import { heapsView, isMixed } from '#custody/heaps';
 import { isPositive } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { StockParts, Link } from '../lots/custody-pages.ts';
 import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
-import { possibleChanges } from './possible-changes.ts';
+import { EarlierEntries } from './emptied.page.tsx';
+import { loadLotSituation, possibleChanges } from './possible-changes.ts';
 import { MergedIntoNotice } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
@@ -30,11 +30,13 @@ function changeLinks(
 export const heapsParts: StockParts = {
   async onLot(visit, lot, tables) {
     const heaps = await visit.read(heapsView);
-    const theft = findTheftFromLot(heaps, visit.viewer, lot);
+    const situation = await loadLotSituation(visit, lot);
+    const { theft, isEmptied } = situation;
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
-    const isOnLoan = (await visit.read(loansView)).loan.get(lot.key) !== undefined;
+    const possible = possibleChanges(visit, lot, situation);
     return {
-      links: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft, isOnLoan)),
+      links: changeLinks(visit, lot.key, possible),
+      section: isEmptied && possible.includes('taken') ? EarlierEntries({ visit, lot, possible }) : undefined,
       notice: lot.mergedInto === null ? missing : MergedIntoNotice({ visit, tables, lot }),
       isMixed: isMixed(heaps, lot.key),
     };

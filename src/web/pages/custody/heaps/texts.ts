@@ -87,6 +87,20 @@ export const heaps = {
   notPossible: 'You cannot do this with the lot at the moment. Its page shows who holds it and what you can do.',
   successor: 'Where it ended up',
   successorEmpty: 'That lot is now empty too. Its page says why.',
+  emptied: {
+    title: 'Enter something earlier',
+    how: 'You can still enter what happened before this lot was emptied.',
+    load: 'An earlier load',
+    sale: 'An earlier sale',
+    sorting: 'An earlier sorting',
+    run: 'An earlier run',
+    writeOff: 'An earlier use or loss',
+    theft: 'An earlier theft',
+    list: message<{ count: number }>(
+      '{count, plural, =1 {One lot that was} other {{count} lots that were}} emptied lately',
+    ),
+    since: message<{ day: string }>('emptied on {day}'),
+  },
   thefts: {
     title: 'Taken without permission',
     none: 'Nothing has been reported as taken.',

@@ -23,7 +23,7 @@ export async function buildLotHoldNotice(visit: Visit, lot: LotRow): Promise<Lot
   const { holds: words } = visit.words;
   const isHolder = viewerActsFor(visit, lot.custodian, 'transfers');
   const links: Link[] = [];
-  if (possibleChanges(visit, lot, undefined).includes('move'))
+  if (possibleChanges(visit, lot).includes('move'))
     links.push({ href: changePath(lot.key, 'move'), text: words.move, isMain: true });
   if (isHolder && lot.place !== null) links.push({ href: `/counts/new?place=${lot.place}`, text: words.count });
   const notice = (

@@ -10,6 +10,7 @@ export const intake = {
   scale: 'The scale shows',
   howMuch: 'How much?',
   somebody: 'somebody',
+  nowEmpty: 'now empty',
   membersOnly:
     'The yard is for members. Entries waiting on this phone are sent when their keeper signs in and opens it. If that person has left, a keeper can enter them here.',
   presentOnly: 'Entries can only be made in the present.',
@@ -70,7 +71,7 @@ export const intake = {
     place: 'Where does it go?',
     earlier: 'It came earlier',
     when: 'When did it come?',
-    whenHint: 'If it was included in a count, choose the lot that was counted.',
+    whenHint: 'Then choose the lot that it went into, even if that is empty now.',
     whose: 'Holder and owner',
     custodian: 'Who holds it?',
     owner: 'Who owns it?',

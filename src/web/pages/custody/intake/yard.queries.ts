@@ -20,6 +20,7 @@ import { listActiveParties } from '#web/kit/members.ts';
 import { describeHoldRefusal } from '#web/kit/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadYardBringers } from '../brought/bringers.ts';
+import { loadEmptiedHeaps } from '../heaps/emptied.ts';
 import { amountsSent } from '../handovers/requested-loads.tsx';
 import { materialInSentence } from '../lots/naming.ts';
 import { loadProtectedMaterialsHint } from '../lots/protected.ts';
@@ -66,7 +67,7 @@ const toYardLot = ({ key: id, material, location, owner, custodian, ...row }: Lo
 });
 
 /**
- * Chooses the lots to send to the phone: each party's newest and oldest lots, and the keeper's recent heaps. The oldest
+ * Chooses the lots to send to the phone: each party's newest and oldest lots, and the named heaps, which may be empty. The oldest
  * matter because a heap keeps its id, so an old lot is often the busiest. Only a few lots are sent for facilities that
  * the keeper does not represent.
  */
@@ -239,8 +240,9 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const habit = yard.habit.get(person);
   const heaps = habit?.heaps ?? [];
   const bringers = await loadYardBringers(visit, tables);
-  const usualHeaps = [...heaps, ...bringers.memberHeaps];
-  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], usualHeaps).map(addHoldReason);
+  const emptied = (await loadEmptiedHeaps(visit, actsFor)).map(({ key }) => key);
+  const namedHeaps = [...heaps, ...bringers.memberHeaps, ...emptied, visit.query['into'] ?? ''];
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], namedHeaps).map(addHoldReason);
   const shared = isKeeper(visit) && !people.party.get(privateBuyersPartyId(visit)) ? [privateBuyersPartyId(visit)] : [];
   const { groups } = await listRecipients(visit, '', new Map(), undefined);
   const unregistered = shared.map((id) => {

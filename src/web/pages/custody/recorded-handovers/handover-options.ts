@@ -37,8 +37,11 @@ export const describeLaterWeight = (visit: Visit, transfer: TransferRow | undefi
     ? visit.words.custody.trade.difference
     : undefined;
 
-export const isLotAvailable = ({ isPast }: Visit, { amount, transfer, container, inTrustFor }: LotRow): boolean =>
-  !isPast && amount !== '0' && transfer === null && container === null && inTrustFor === null;
+/** An empty lot can be free too: it can still be sold for an earlier day. */
+const isLotFree = ({ isPast }: Visit, { transfer, container, inTrustFor, mergedInto }: LotRow): boolean =>
+  !isPast && [transfer, container, inTrustFor, mergedInto].every((tie) => tie === null);
+
+export const isLotAvailable = (visit: Visit, lot: LotRow): boolean => lot.amount !== '0' && isLotFree(visit, lot);
 
 export interface Buyers {
   readonly listed: readonly Named[];
@@ -49,8 +52,7 @@ export interface Buyers {
 /** Returns undefined if the reader cannot sell the lot to anybody. Without a lot, it is for any that we own and hold. */
 export function listBuyers(visit: Visit, lot?: LotRow, isLeftOut?: (party: string) => boolean): Buyers | undefined {
   const { owner = visit.community?.community ?? '', custodian = owner } = lot ?? {};
-  if (visit.isPast || (lot && !isLotAvailable(visit, lot)) || !viewerActsFor(visit, owner, 'transfers'))
-    return undefined;
+  if (visit.isPast || (lot && !isLotFree(visit, lot)) || !viewerActsFor(visit, owner, 'transfers')) return undefined;
   const holds = viewerActsFor(visit, custodian, 'transfers');
   const holder =
     custodian === owner || isCommunityOrFacility(visit, custodian)

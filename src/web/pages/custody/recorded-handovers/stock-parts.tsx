@@ -27,7 +27,9 @@ export const recordedHandoverParts: StockParts = {
     const isOnLoan = loans.loan.get(lot.key) !== undefined;
     return {
       links: [
-        ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),
+        ...(lot.amount !== '0' && listBuyers(visit, lot)
+          ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }]
+          : []),
         ...(!isOnLoan && mayRecordReturn(visit, lot) ? [{ href: `/lots/${lot.key}/return`, text: back.title }] : []),
       ],
       notice: notice === undefined ? undefined : <p class="quote">{notice}</p>,

@@ -16,7 +16,7 @@ import {
 
 /** A steward's button first adds the facility, if there is none. What a run has made is rarely sorted again. */
 async function listSortingLinks(visit: Visit, lot: LotRow): Promise<Link[]> {
-  if (!isSortable(visit, lot)) return [];
+  if (lot.amount === '0' || !isSortable(visit, lot)) return [];
   const facilities = await listSortingFacilities(visit, lot);
   const link = { href: sortingPath(lot.key), text: visit.words.custody.runs.sorting.act };
   const isBeside = lot.madeOf === null && facilities.every(isForSorting);

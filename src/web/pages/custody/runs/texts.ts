@@ -93,6 +93,7 @@ export const runs = {
     title: 'Record a run',
     earlier: 'It ran earlier',
     byRecipe: 'Use a recipe:',
+    fromEmptied: 'An earlier run, from a lot that is empty now',
     noLots: 'Nothing here can go into this run yet.',
     takes: message<{ inputs: string }>('The recipe takes {inputs}.'),
     inputsHint: 'Skip the lots you did not use.',

@@ -4,6 +4,7 @@ import { groupByReason, listUnnumberedLines, MAX_LISTED } from '#custody/tickets
 import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '#custody/tickets/heaps.ts';
 import { splitAnswer } from '#custody/tickets/matching.ts';
 import type { TicketIntake } from '#custody/tickets/ticket-file.events.ts';
+import type { LotRow } from '#custody';
 import { add, dimensionOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
@@ -101,18 +102,21 @@ function WrongSumsWarning({ visit, checked }: Step) {
   );
 }
 
-/** Preselects the largest existing heap at the place, or else a new heap. */
+/** Preselects the largest heap at the place, or else a new heap. `load` is the earliest of its material. */
 function HeapChoice({ step, load }: { readonly step: Step; readonly load: TicketIntake }) {
   const {
     visit,
     custody,
     options,
+    emptied,
     checked: { to },
   } = step;
   const { tickets: words } = visit.words.custody;
   const { whichHeap, newHeap } = load.quantity.unit === 'H87' ? words.things : words;
-  const heaps = candidateHeapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
-  const named = heaps.map((row) => [row.key, `${formatLotName(visit, row.key)}, ${visit.formatWeighed(row)}`]);
+  const heaps = candidateHeapsFor(custody, load, to, emptied).slice(0, HEAPS_SHOWN);
+  const describeContent = (row: LotRow) =>
+    row.amount === '0' ? visit.words.custody.intake.nowEmpty : visit.formatWeighed(row);
+  const named = heaps.map((row) => [row.key, `${formatLotName(visit, row.key)}, ${describeContent(row)}`]);
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
     <label class="field">
@@ -127,6 +131,8 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Ticket
     </label>
   );
 }
+
+const earlierOf = (a: TicketIntake, b: TicketIntake): TicketIntake => (b.occurredAt < a.occurredAt ? b : a);
 
 export function PreviewPage(step: Step) {
   const {
@@ -169,9 +175,9 @@ export function PreviewPage(step: Step) {
                 owner: visit.name(to.owner),
               })}
             </p>
-            {[...Map.groupBy(intakes, ({ material }) => material).values()].map(
-              ([load]) => load && <HeapChoice step={step} load={load} />,
-            )}
+            {[...Map.groupBy(intakes, ({ material }) => material).values()].map((alike) => (
+              <HeapChoice step={step} load={alike.reduce(earlierOf)} />
+            ))}
             <p>{words.heapsHow}</p>
             <InPublishedReport visit={visit} at={intakes.map(({ occurredAt }) => occurredAt)} />
             <button class="btn wide" formaction="/ticket-files/record">

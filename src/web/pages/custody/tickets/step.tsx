@@ -12,6 +12,7 @@ import { CarriedColumns, ColumnMappingSummary } from '#web/pages/community/sheet
 import { sortByName } from '#web/kit/order.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
+import type { EmptiedHeap } from '#custody/heaps';
 import type { Visit } from '#web/visit.ts';
 import { newMaterialFieldPrefix, NEW_MATERIAL } from './upload.form.ts';
 import { type KeepingRules } from '../enforcement/warnings.ts';
@@ -28,6 +29,7 @@ export interface Step extends TicketPageProps {
   /** Warns a keeper who adds a material that existing protocols will not cover it. */
   readonly protectedHint: string | undefined;
   readonly keepingRules: KeepingRules;
+  readonly emptied: readonly EmptiedHeap[];
 }
 
 export const materialName = ({ custody }: TicketPageProps, code: string): string =>

@@ -40,6 +40,7 @@ import { ProgressPage } from './progress.page.tsx';
 import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
 import { FilledUpload, checkSourceNames, toUpload } from './upload.form.ts';
+import { loadEmptiedHeaps } from '../heaps/emptied.ts';
 import { loadKeepingRules } from '../enforcement/warnings.ts';
 import { LAST_CHARSET } from '#community';
 
@@ -141,6 +142,7 @@ export class TicketFilePages {
       kept: await encodeCarriedFile(bytes),
       protectedHint: await loadProtectedMaterialsHint(visit),
       keepingRules: await loadKeepingRules(visit),
+      emptied: await loadEmptiedHeaps(visit, [checked.to.custodian]),
     };
     const [first] = questions;
     if (first?.about === 'charset') {

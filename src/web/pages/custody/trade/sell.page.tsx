@@ -151,7 +151,7 @@ export function SellPage({ onHold, foreseen, ...form }: Props) {
       <RequestsToFill visit={visit} tables={form.tables} />
       {foreseen}
       <Lots {...form} searchAt="/sales/new" />
-      <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
+      <BackdateField visit={visit} summary={sales.earlier} label={sales.when} required={start?.amount === '0'} />
       {visit.viewer.member && <CurrencyAndTotal visit={visit} currency={findUsualCurrency(form.sales)} />}
       <p class="consequence">{note}</p>
       <div class="acts">

@@ -33,7 +33,7 @@ async function listLotsToBook(visit: Visit, custody: CustodyTables, incident: In
   const { loan } = await visit.read(loansView);
   const lots = new Map<string, LotRow>();
   for (const lot of scanLots(visit, custody, incident)) {
-    if (possibleChanges(visit, lot, undefined, loan.get(lot.key) !== undefined).includes('taken'))
+    if (possibleChanges(visit, lot, { isOnLoan: loan.get(lot.key) !== undefined }).includes('taken'))
       lots.set(lot.key, lot);
     if (lots.size > MAX_LOTS) break;
   }

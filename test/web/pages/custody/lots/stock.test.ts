@@ -46,7 +46,7 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
     async (counted, inCount, held, says) => {
       const { heap, count, typed } = await countedAs(counted);
       const asked = await kim.send('/intakes', typed);
-      expect(asked.text).toContain('Was the load in the lot when it was counted?');
+      expect(asked.text).toContain('Had the load gone into this lot before it was counted?');
       expect(asked.html).toContain('value="300"');
       expect(await amountOf(heap)).toBe(String(counted));
       await kim.send('/intakes', { ...typed, inCount });

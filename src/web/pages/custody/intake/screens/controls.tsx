@@ -161,7 +161,7 @@ export const PublishedNotes = ({ yard, when = '' }: Pick<Screen, 'yard'> & { rea
   </div>
 );
 
-/** The field for backdating an entry. It starts open only if it has a value. Later renders do not open or close it. */
+/** The field for backdating an entry. It starts open if it has a value, or a link asks for it. Later renders do not open or close it. */
 export function BackdateInput({
   yard,
   form,
@@ -169,7 +169,7 @@ export function BackdateInput({
   label,
   children,
 }: Omit<Control, 'name'> & Pick<Screen, 'yard'> & { readonly summary: string }) {
-  const [startsOpen] = useState(Boolean(form.fields['when']));
+  const [startsOpen] = useState(Boolean(form.fields['when'] || form.fields['earlier']));
   return (
     <details open={startsOpen}>
       <summary>{summary}</summary>

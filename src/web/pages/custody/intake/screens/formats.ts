@@ -22,13 +22,15 @@ export function createYardFormats(yard: Yard, words: YardWords) {
     `${formatNumber(quantity)}\u00a0${formatUnit(quantity.unit, quantity.amount !== '1')}`;
   const formatDay = (ms: number): string => new Date(ms).toLocaleDateString(locale, { timeZone, dateStyle: 'medium' });
   const formatTime = (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' });
+  const nameMaterial = (code: string): string => materials.find(({ id }) => id === code)?.stuff ?? code;
   return {
     words,
+    material: nameMaterial,
     number: formatNumber,
     unit: formatUnit,
     amount: formatQuantity,
     what({ quantity, material: code }: Pick<YardLot, 'quantity' | 'material'>): string {
-      const material = materials.find(({ id }) => id === code)?.stuff ?? code;
+      const material = nameMaterial(code);
       return quantity.unit === 'H87'
         ? words.times({ count: formatNumber(quantity), material })
         : words.of({ amount: formatQuantity(quantity), material });

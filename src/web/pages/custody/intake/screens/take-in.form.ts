@@ -25,6 +25,7 @@ const LINKED_FIELDS = [
   'custodian',
   'owner',
   'when',
+  'earlier',
   'opening',
 ];
 
@@ -39,14 +40,17 @@ const selectedUnit = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fi
  */
 const FIRST_HEAPS = 30;
 
+export const isFilled = ({ quantity }: YardLot): boolean => isAboveZero(quantity);
+
 /**
  * The heaps that the load in the form could be added to. Heaps on hold are left out, because nothing can be added to
  * them.
  */
 export function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardLot[] {
   const lots = yard.lots.filter(({ hold }) => !hold);
-  if (!fields['material']) return lots.slice(0, FIRST_HEAPS);
-  return lots.filter(
+  const filledFirst = [...lots.filter(isFilled), ...lots.filter((lot) => !isFilled(lot))];
+  if (!fields['material']) return filledFirst.slice(0, FIRST_HEAPS);
+  return filledFirst.filter(
     ({ material, quantity }) =>
       material === fields['material'] && areCompatibleUnits(quantity.unit, selectedUnit(fields)),
   );
@@ -58,6 +62,14 @@ function findUsualHeap(yard: Yard, fields: Fields): string | undefined {
   const fitting = heapsThatCanTakeLoad(yard, fields).filter((heap) => !fields['broughtBy'] || isShared(heap));
   const recent = fields['broughtBy'] ? [...yard.memberHeaps, ...yard.heaps] : yard.heaps;
   return recent.find((heap) => fitting.some(({ id }) => id === heap));
+}
+
+/** An empty heap is listed only for a load that came earlier, unless it is the usual heap or already chosen. */
+export function listHeapChoices(yard: Yard, fields: Fields): readonly YardLot[] {
+  const kept = [fields['into'], fields['material'] && findUsualHeap(yard, fields)];
+  return heapsThatCanTakeLoad(yard, fields).filter(
+    (heap) => isFilled(heap) || fields['when'] || kept.includes(heap.id),
+  );
 }
 
 /**

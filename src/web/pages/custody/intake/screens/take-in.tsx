@@ -22,15 +22,16 @@ import {
   withIntakeDefaults,
   checkIntake,
   custodianFollowsPlace,
-  heapsThatCanTakeLoad,
   INTAKE_UNITS,
+  isFilled,
+  listHeapChoices,
   UNCHOSEN,
   USUAL_HEAP,
   calculateWeights,
 } from './take-in.form.ts';
 import type { Screen } from './formats.ts';
 import { MemberPicker } from './member-picker.tsx';
-import { NEW_NAME_OPTION, type Named } from './yard.ts';
+import { NEW_NAME_OPTION, type Named, type YardLot } from './yard.ts';
 
 type SectionProps = Screen & { readonly form: Form };
 
@@ -169,9 +170,11 @@ function OpeningStockChoice({ yard, say, form }: SectionProps) {
 
 function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
-  const heaps = heapsThatCanTakeLoad(yard, form.fields);
+  const heaps = listHeapChoices(yard, form.fields);
   const chosen = heaps.find(({ id }) => id === form.fields['into']);
   const { into, newHeap, usualHeap } = form.fields['unit'] === 'H87' ? words.things : words;
+  const describeContent = (heap: YardLot): string =>
+    isFilled(heap) ? say.what(heap) : `${say.material(heap.material)}, ${say.words.nowEmpty}`;
   return (
     <>
       {(heaps.length > 0 || form.faults['into']) && (
@@ -179,7 +182,7 @@ function DestinationFields({ yard, say, form }: SectionProps) {
           <option value="">{newHeap}</option>
           {form.fields['into'] === USUAL_HEAP && <option value={USUAL_HEAP}>{usualHeap}</option>}
           {heaps.map((heap) => (
-            <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
+            <option value={heap.id}>{`${heap.location}: ${describeContent(heap)} (${say.label(heap.id)})`}</option>
           ))}
         </SelectInput>
       )}
@@ -254,10 +257,10 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       <OpeningStockChoice {...part} />
       {!opening && <SourceFields {...part} />}
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
-      <DestinationFields {...part} />
       <BackdateInput yard={yard} form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
       </BackdateInput>
+      <DestinationFields {...part} />
       <YardSubmitButton text={goods ? describeAct(goods) : words.title} />
     </form>
   );

@@ -53,8 +53,12 @@ export function BringStockForm({
   const { visit, custody, facility } = seen;
   const { supply, fields } = visit.words.custody.runs;
   const { earlier, when } = visit.words.custody.handovers.arrival;
+  const isEmpty = ({ amount }: LotRow): boolean => amount === '0';
   const formatLotOption = (lot: LotRow): string => {
-    const held = describeExactAmount(visit, displayQuantityOf(lot), materialInSentence(visit, custody, lot.material));
+    const material = materialInSentence(visit, custody, lot.material);
+    const held = isEmpty(lot)
+      ? `${material}, ${visit.words.custody.intake.nowEmpty}`
+      : describeExactAmount(visit, displayQuantityOf(lot), material);
     return `${lot.location}: ${held} (${formatNonBreakingLotNumber(lot.key)})`;
   };
   const options = lots.map((lot) => [lot.key, formatLotOption(lot)] as const);
@@ -71,7 +75,7 @@ export function BringStockForm({
         inputMode="decimal"
         autocomplete="off"
       />
-      <BackdateField visit={visit} summary={earlier} label={when} />
+      <BackdateField visit={visit} summary={earlier} label={when} required={lots.some(isEmpty)} />
       <div class="acts">
         <button class="btn">{supply.act}</button>
       </div>

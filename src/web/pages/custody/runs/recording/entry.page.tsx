@@ -35,6 +35,8 @@ import { InPublishedReport } from '#web/kit/published.tsx';
 interface NewRun extends FacilityPageProps, Pick<RunPageProps, 'refusal'> {
   readonly protectedHint: string | undefined;
   readonly catalogue: readonly Named[];
+  /** The facility's and the community's. */
+  readonly emptied: readonly LotRow[];
 }
 
 const LOTS_SHOWN = 3;
@@ -161,6 +163,7 @@ function AmountAndMassFields({
 function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: LotRow }) {
   const { visit } = seen;
   const owner = lot.owner !== visit.community?.community && ` · ${visit.name(lot.owner)}`;
+  const isEmpty = lot.amount === '0';
   const all = `inputs.${lot.key}.all:boolean`;
   return (
     <fieldset class="run-line">
@@ -169,13 +172,16 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
         <span class="soft">
           {formatLotName(visit, lot.key)}
           {owner}
+          {isEmpty && ` · ${visit.words.custody.intake.nowEmpty}`}
         </span>
       </legend>
       <AmountAndMassFields visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
-      <label class="tick-box">
-        <input type="checkbox" name={all} checked={isTicked(visit, all)} />
-        {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, lot) })}
-      </label>
+      {!isEmpty && (
+        <label class="tick-box">
+          <input type="checkbox" name={all} checked={isTicked(visit, all)} />
+          {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, lot) })}
+        </label>
+      )}
     </fieldset>
   );
 }
@@ -232,11 +238,16 @@ function listUsableInputLots({ custody, facility }: FacilityPageProps, recipe: R
 function SupplyOptions({
   recipe,
   isEmpty,
+  emptiedStock,
   ...seen
-}: FacilityPageProps & { readonly recipe: Recipe | undefined; readonly isEmpty: boolean }) {
+}: FacilityPageProps & {
+  readonly recipe: Recipe | undefined;
+  readonly isEmpty: boolean;
+  readonly emptiedStock: readonly LotRow[];
+}) {
   const { refused, query, words } = seen.visit;
   const { form, supply } = words.custody.runs;
-  const stock = findSupplyLots(seen, recipe);
+  const stock = [...findSupplyLots(seen, recipe), ...emptiedStock];
   const bring = stock.length > 0 && <BringStockForm {...seen} lots={stock} recipe={recipe} />;
   if (!isEmpty)
     return (
@@ -260,6 +271,12 @@ function SupplyOptions({
   );
 }
 
+/** Emptied heaps are listed only if the keeper asks for them, or has used one in a form that was refused. */
+function asksForEmptied(visit: Visit, emptied: readonly LotRow[]): boolean {
+  const isUsed = ({ key }: LotRow) => isLineFilledIn(visit, `inputs.${key}`) || visit.refused?.typed.get('lot') === key;
+  return visit.query['earlier'] !== undefined || emptied.some(isUsed);
+}
+
 export function NewRunPage(seen: NewRun) {
   const {
     visit,
@@ -268,11 +285,22 @@ export function NewRunPage(seen: NewRun) {
   } = seen;
   const { form, fields } = visit.words.custody.runs;
   const recipe = recipes.find((one) => one.recipe === (visit.refused?.typed.get('recipe') ?? visit.query['recipe']));
-  const lots = listUsableInputLots(seen, recipe);
+  const emptied = seen.emptied.filter((lot) => isUsableAsInput(lot, seen.facility, recipe));
+  const isEarlier = asksForEmptied(visit, emptied);
+  const { here = [], elsewhere = [] } = Object.groupBy(isEarlier ? emptied : [], ({ custodian }) =>
+    custodian === facility ? 'here' : 'elsewhere',
+  );
+  const lots = [...here, ...listUsableInputLots(seen, recipe)].slice(0, MAX_LOTS);
+  const earlierQuery = new URLSearchParams({ earlier: 'yes', ...(recipe && { recipe: recipe.recipe }) });
   const entry = (
     <>
       <WaitingLoads {...seen} />
-      <SupplyOptions {...seen} recipe={recipe} isEmpty={lots.length === 0} />
+      <SupplyOptions {...seen} recipe={recipe} isEmpty={lots.length === 0} emptiedStock={elsewhere} />
+      {emptied.length > 0 && !isEarlier && (
+        <p>
+          <a href={`/facilities/${facility}/runs/new?${earlierQuery}`}>{form.fromEmptied}</a>
+        </p>
+      )}
       {lots.length > 0 && (
         <PostForm action={`/facilities/${facility}/runs`} class="proposing run-form">
           <input type="hidden" name="recipe" value={recipe?.recipe} />
@@ -281,7 +309,7 @@ export function NewRunPage(seen: NewRun) {
           <NameQuestion visit={visit} />
           <RejectsFields {...seen} />
           <LossFields visit={visit} recipe={recipe} />
-          <BackdateField visit={visit} summary={form.earlier} label={fields.when} />
+          <BackdateField visit={visit} summary={form.earlier} label={fields.when} required={here.length > 0} />
           <div class="acts">
             <button class="btn">{form.act}</button>
           </div>

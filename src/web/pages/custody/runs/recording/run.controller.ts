@@ -23,6 +23,8 @@ import { assertSalesChecked, renderReachedSales } from '../../trade/reached-sale
 import { loadFacilityPageData } from '../facilities/facility.controller.ts';
 import { FilledSupply } from '../facilities/supply.form.ts';
 import { FacilitySupply } from '../facilities/supplying.ts';
+import { loadEmptiedHeaps } from '../../heaps/emptied.ts';
+import { mayMoveMaterialFor } from '../permissions.ts';
 import { renderRunRejection } from '../refusal.tsx';
 import { NewRunPage, RunCorrectionPage } from './entry.page.tsx';
 import { listEntriesOfRun, withNewAmounts } from './planned-corrections.ts';
@@ -57,11 +59,16 @@ export class RunPages {
   @Page('facilities/:facility/runs/new')
   async newRun(@Visiting() visit: Visit): Promise<Html> {
     const seen = await loadFacilityPageData(visit);
+    const custodians = [seen.facility.facility, visit.community?.community ?? ''];
     const main = NewRunPage({
       ...seen,
       refusal: await renderRunRejection(visit),
       protectedHint: await loadProtectedMaterialsHint(visit),
       catalogue: await loadCatalogue(visit),
+      emptied: await loadEmptiedHeaps(
+        visit,
+        custodians.filter((party) => mayMoveMaterialFor(visit, party)),
+      ),
     });
     return this.pages.show(visit, {
       title: visit.words.custody.runs.form.title,

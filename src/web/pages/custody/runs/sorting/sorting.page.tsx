@@ -79,10 +79,12 @@ function SortedAmount({ visit, lot, facilities, lastFacility }: Props) {
       <p class="hint">{sorting.amountHint}</p>
       <div class="run-line">
         <AmountField visit={visit} name="amount" label={fields.mass} unit="KGM" />
-        <label class="tick-box">
-          <input type="checkbox" name="all:boolean" checked={isTicked(visit, 'all:boolean')} />
-          {form.all({ amount: formatExactQuantity(visit, displayQuantityOf(lot)) })}
-        </label>
+        {lot.amount !== '0' && (
+          <label class="tick-box">
+            <input type="checkbox" name="all:boolean" checked={isTicked(visit, 'all:boolean')} />
+            {form.all({ amount: formatExactQuantity(visit, displayQuantityOf(lot)) })}
+          </label>
+        )}
       </div>
       {options.length > 1 ? (
         <Select visit={visit} name="facility" label={sorting.where} options={options} value={lastFacility} />
@@ -102,7 +104,7 @@ function SortingForm(props: Props) {
       <SortedProducts {...props} />
       <RejectsFields {...props} />
       <SortedAmount {...props} />
-      <BackdateField visit={visit} summary={sorting.earlier} label={sorting.when} />
+      <BackdateField visit={visit} summary={sorting.earlier} label={sorting.when} required={lot.amount === '0'} />
       <div class="acts">
         <button class="btn">{form.act}</button>
       </div>

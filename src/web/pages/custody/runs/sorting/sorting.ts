@@ -1,7 +1,7 @@
 // Who may sort a heap, and at which facility.
 import type { LotRow } from '#custody';
 import { loadPartyNames } from '#web/pages/custody/names/known-names.ts';
-import { isPositive, massOf, quantityOf } from '#kernel';
+import { massOf, quantityOf } from '#kernel';
 import { findByName } from '#web/kit/typed-name.ts';
 import type { Visit } from '#web/visit.ts';
 import { isCommunityOrFacility } from '../../recorded-handovers/handover-options.ts';
@@ -15,12 +15,11 @@ const RECENT_RUNS = 20;
 
 export const sortingPath = (lot: string): string => `/lots/${lot}/sorting`;
 
-/** Whether this is a weighed heap that lies ready with the community or one of its facilities. */
+/** Whether this is a weighed heap that lies ready with the community or one of its facilities. It may be empty by now. */
 export function isSortable(visit: Visit, lot: LotRow): boolean {
   const isOurs = isCommunityOrFacility(visit, lot.custodian);
   const isFree = [lot.transfer, lot.container, lot.inTrustFor, lot.mergedInto].every((tie) => tie === null);
-  const mass = massOf(quantityOf(lot));
-  return isOurs && isFree && mass !== undefined && isPositive(mass);
+  return isOurs && isFree && massOf(quantityOf(lot)) !== undefined;
 }
 
 /** The other types have a purpose of their own, such as weaving. */
