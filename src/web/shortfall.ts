@@ -1,4 +1,4 @@
-// Explains why a late entry was refused, by saying what the lot held on that day.
+// Explains why a late entry was refused, by saying what is missing from the books.
 import type { Shortfall } from '#custody';
 import type { Quantity } from '#kernel';
 import type { Visit } from './visit.ts';
@@ -9,15 +9,18 @@ const formatAmount = ({ words, say }: Visit, { amount, unit }: Quantity): string
 
 /** Dates are written with their year, since a wrong year is a likely cause. */
 export function describeShortfall(visit: Visit, details: object): string {
-  const { occurredAt, quantity, arrivedAt, isOffered, later } = details as Shortfall;
-  const { notYetThere, offeredLater, held, heldLater, checkDate } = visit.words.lateEntries;
+  const { occurredAt, quantity, missing, arrivedAt, wasHandedOver, isOffered, later } = details as Shortfall;
+  const words = visit.words.lateEntries;
   const day = visit.say.full(occurredAt);
-  if (arrivedAt !== undefined)
-    return (isOffered ? offeredLater : notYetThere)({ day, arrived: visit.say.full(arrivedAt) });
+  const arrived = arrivedAt && visit.say.full(arrivedAt);
+  if (arrived && isOffered) return words.offeredLater({ day, arrived });
+  if (arrived && wasHandedOver) return words.notYetThere({ day, arrived });
+  const shortOn = visit.say.full(later?.at ?? occurredAt);
   return [
-    held({ day, amount: formatAmount(visit, quantity) }),
-    later && heldLater({ day: visit.say.full(later.at), amount: formatAmount(visit, later.quantity) }),
-    checkDate,
+    words.missing({ day: shortOn, amount: formatAmount(visit, missing) }),
+    arrived ? words.beginsLater({ arrived }) : words.held({ day, amount: formatAmount(visit, quantity) }),
+    later && words.heldLater({ day: shortOn, amount: formatAmount(visit, later.quantity) }),
+    words.enterMissing,
   ]
     .filter(Boolean)
     .join(' ');

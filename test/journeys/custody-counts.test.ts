@@ -446,16 +446,18 @@ describe('a heap of 100 kg that got 900 kg more eight days later', () => {
     expect((await use(other, 1, day(11))).body['details']).toMatchObject({ arrivedAt: day(12) });
   });
 
-  test('refuses a backdated sale through the form, and says how much it held on that day', async () => {
+  test('refuses a backdated sale through the form, and says how much is missing', async () => {
     const lot = await heapHeldBy();
     const kim = await browserOf(town.service, town.kim.id);
     await use(lot, 70, day(5));
     const sells = async (n: number) =>
       (await sellOnPage(kim, lot, { to: dealer, amount: '600', when: day(n).slice(0, 16) })).text;
     expect(await sells(-10)).toMatch(
-      /there was nothing in this lot yet\. In the books, it arrived on \w+ \d+ \w+ \d{4}/,
+      /A load of at least 600.kg is missing on or before .*\. In the books, this lot begins on \w+ \d+ \w+ \d{4}/,
     );
-    expect(await sells(2)).toMatch(/this lot held 100.kg\. By .*, later entries had left only 30.kg\./);
+    expect(await sells(2)).toMatch(
+      /at least 570.kg is missing .* this lot held 100.kg\. By .*, later entries had left only 30.kg\./,
+    );
   });
 
   test('can be brought to a facility on an earlier day, for a run that is entered late', async () => {

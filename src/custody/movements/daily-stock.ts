@@ -55,6 +55,8 @@ export interface Shortfall {
   readonly missing: Quantity;
   /** When the lot arrived, if that was on a later day. */
   readonly arrivedAt?: Instant;
+  /** Whether it arrived by a handover. No earlier load can then make up for it. */
+  readonly wasHandedOver?: true;
   /** Whether the lot is on offer. A part that was split off for an offer begins on the offer's day. */
   readonly isOffered?: true;
   /** The least that the lot held afterwards, if that is less. */
@@ -170,6 +172,7 @@ export function whyNotInLotThen(
       quantity: { ...lot.quantity, amount: '0' },
       missing: amount,
       arrivedAt,
+      ...(stock.handedOverAt !== undefined && { wasHandedOver: true }),
       ...(lot.status === 'held' && lot.offer && { isOffered: true }),
     });
   const held = amountsSince(day, stock, lot);
