@@ -167,7 +167,7 @@ test('the keeper is asked whether a column holds ticket or row numbers, and chan
   };
   expect(await send([5, 6])).toMatchObject(asks('numbers', 2));
   await send([5, 6], '&numbers=rows');
-  await send([6, 7], '&numbers=rows');
+  await send([6, 7], '&numbers=rows&lookalikes=separate');
   expect(await send([6, 7], '&numbers=tickets')).toMatchObject(asks('lookalikes', 2, 3));
   expect(await lotsOf(peat)).toMatchObject(['5', '6', '7'].map((amount) => ({ amount, ticket: null })));
 });
