@@ -4,7 +4,7 @@ import type { Cookie, Page } from 'playwright-core';
 import { inBrowser, PHONE } from '../support/browser.ts';
 import { journey } from '../support/journey.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { follow, found, submit, turnTo } from './founders.ts';
+import { follow, found, sees, submit, turnTo } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
 journey();
@@ -74,10 +74,11 @@ inBrowser('a week’s notebook, typed out of order', (browser) => {
     await page.getByRole('button', { name: /^Take in/ }).click();
   }
 
-  const findRecorded = (page: Page, { kg }: Slip) =>
-    page.getByRole('list', { name: 'Recorded', exact: true }).getByText(new RegExp(`^${kg}\\skg`));
-
-  const isRecorded = (page: Page, load: Slip) => findRecorded(page, load).waitFor();
+  const isRecorded = (page: Page, { kg }: Slip) =>
+    page
+      .getByRole('list', { name: 'Recorded', exact: true })
+      .getByText(new RegExp(`^${kg}\\skg`))
+      .waitFor();
 
   async function addToHeap(page: Page, material: string, load: Slip): Promise<void> {
     await startLoad(page, load);
@@ -165,7 +166,7 @@ inBrowser('a week’s notebook, typed out of order', (browser) => {
     await sell(page, 'cardboard', CARDBOARD.sale);
     const missing = CARDBOARD.sale.kg - CARDBOARD.second.kg - CARDBOARD.third.kg;
     const refusal = new RegExp(`A load of at least ${missing}\\skg is missing on or before Wednesday`);
-    expect(await page.getByRole('main').innerText()).toMatch(refusal);
+    expect(await page.getByRole('alert').innerText()).toMatch(refusal);
     await inspect(page, 'notebook-refused');
 
     await countCardboard(page, CARDBOARD.firstCount);
@@ -175,16 +176,13 @@ inBrowser('a week’s notebook, typed out of order', (browser) => {
 
   test('the last two loads change what the counts found, and not what they counted', async () => {
     const page = await takeUpPhone();
-    for (const load of [CARDBOARD.fourth, CARDBOARD.first]) {
-      await addToHeap(page, 'Cardboard', load);
-      const question = page.getByText('Had the load gone into this lot before it was counted?');
-      await question.or(findRecorded(page, load)).waitFor();
-      if (await question.isVisible()) {
-        await inspect(page, 'notebook-question');
-        await page.getByRole('button', { name: /^Yes/ }).click();
-      }
-      await isRecorded(page, load);
-    }
+    await addToHeap(page, 'Cardboard', CARDBOARD.fourth);
+    await isRecorded(page, CARDBOARD.fourth);
+    await addToHeap(page, 'Cardboard', CARDBOARD.first);
+    await sees(page, 'Had the load gone into this lot before it was counted?');
+    await inspect(page, 'notebook-question');
+    await page.getByRole('button', { name: /^Yes/ }).click();
+    await isRecorded(page, CARDBOARD.first);
   });
 
   test('the books are those of the true order', async () => {

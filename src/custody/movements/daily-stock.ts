@@ -178,10 +178,9 @@ export function whyNotInLotThen(
   const held = amountsSince(day, stock, lot);
   const missing = subtract(amount, held.later?.quantity ?? held.quantity);
   if (!isPositive(missing)) return undefined;
-  const { quantity, later } = amountsSince(day, shown, shown.book.lot);
-  return refuse({
-    quantity: atLeastZero(quantity),
-    missing,
-    ...defined({ later: later && { at: later.at, quantity: atLeastZero(later.quantity) } }),
-  });
+  const shownLot = shown.book.lot;
+  const shownOn = (at: Instant): Quantity => atLeastZero(amountsSince(dayOf(at, shown), shown, shownLot).quantity);
+  // The day comes from `stock`, in which a later count has already taken this entry.
+  const later = held.later && { at: held.later.at, quantity: shownOn(held.later.at) };
+  return refuse({ quantity: shownOn(occurredAt), missing, ...defined({ later }) });
 }
