@@ -55,6 +55,8 @@ export interface Shortfall {
   readonly missing: Quantity;
   /** When the lot arrived, if that was on a later day. */
   readonly arrivedAt?: Instant;
+  /** Whether it arrived by a handover. No earlier load can then make up for it. */
+  readonly wasHandedOver?: true;
   /** Whether the lot is on offer. A part that was split off for an offer begins on the offer's day. */
   readonly isOffered?: true;
   /** The least that the lot held afterwards, if that is less. */
@@ -170,15 +172,15 @@ export function whyNotInLotThen(
       quantity: { ...lot.quantity, amount: '0' },
       missing: amount,
       arrivedAt,
+      ...(stock.handedOverAt !== undefined && { wasHandedOver: true }),
       ...(lot.status === 'held' && lot.offer && { isOffered: true }),
     });
   const held = amountsSince(day, stock, lot);
   const missing = subtract(amount, held.later?.quantity ?? held.quantity);
   if (!isPositive(missing)) return undefined;
-  const { quantity, later } = amountsSince(day, shown, shown.book.lot);
-  return refuse({
-    quantity: atLeastZero(quantity),
-    missing,
-    ...defined({ later: later && { at: later.at, quantity: atLeastZero(later.quantity) } }),
-  });
+  const shownLot = shown.book.lot;
+  const shownOn = (at: Instant): Quantity => atLeastZero(amountsSince(dayOf(at, shown), shown, shownLot).quantity);
+  // The day comes from `stock`, in which a later count has already taken this entry.
+  const later = held.later && { at: held.later.at, quantity: shownOn(held.later.at) };
+  return refuse({ quantity: shownOn(occurredAt), missing, ...defined({ later }) });
 }

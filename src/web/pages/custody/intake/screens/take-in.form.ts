@@ -25,6 +25,7 @@ const LINKED_FIELDS = [
   'custodian',
   'owner',
   'when',
+  'earlier',
   'opening',
 ];
 
@@ -39,14 +40,17 @@ const selectedUnit = (fields: Fields) => INTAKE_UNITS.find((unit) => unit === fi
  */
 const FIRST_HEAPS = 30;
 
+export const isFilled = ({ quantity }: YardLot): boolean => isAboveZero(quantity);
+
 /**
  * The heaps that the load in the form could be added to. Heaps on hold are left out, because nothing can be added to
  * them.
  */
 export function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardLot[] {
   const lots = yard.lots.filter(({ hold }) => !hold);
-  if (!fields['material']) return lots.slice(0, FIRST_HEAPS);
-  return lots.filter(
+  const filledFirst = [...lots.filter(isFilled), ...lots.filter((lot) => !isFilled(lot))];
+  if (!fields['material']) return filledFirst.slice(0, FIRST_HEAPS);
+  return filledFirst.filter(
     ({ material, quantity }) =>
       material === fields['material'] && areCompatibleUnits(quantity.unit, selectedUnit(fields)),
   );
@@ -58,6 +62,14 @@ function findUsualHeap(yard: Yard, fields: Fields): string | undefined {
   const fitting = heapsThatCanTakeLoad(yard, fields).filter((heap) => !fields['broughtBy'] || isShared(heap));
   const recent = fields['broughtBy'] ? [...yard.memberHeaps, ...yard.heaps] : yard.heaps;
   return recent.find((heap) => fitting.some(({ id }) => id === heap));
+}
+
+/** An empty heap is listed only for a load that came earlier, unless it is the usual heap or already chosen. */
+export function listHeapChoices(yard: Yard, fields: Fields): readonly YardLot[] {
+  const kept = [fields['into'], fields['material'] && findUsualHeap(yard, fields)];
+  return heapsThatCanTakeLoad(yard, fields).filter(
+    (heap) => isFilled(heap) || fields['when'] || kept.includes(heap.id),
+  );
 }
 
 /**
@@ -79,13 +91,7 @@ function readMaterialFields({ materials }: Yard, fields: Fields): Pick<Draft, 'm
   return { material: materialCodeOf(name, materials), newMaterial: { name, wasteCode } };
 }
 
-/** The last load's member stays chosen until a source is given, which suggests that somebody else brought this one. */
-function chosenMemberOf({ broughtBy, lastMember, source = UNCHOSEN, newSource }: Fields): string | undefined {
-  const hasSource = source !== UNCHOSEN || Boolean(newSource);
-  return broughtBy ?? (hasSource ? undefined : lastMember);
-}
-
-/** Fills empty fields with the values used last time, except for the source, which changes from load to load. */
+/** Fills empty fields with the values used last time, except for the member and the source, which change from load to load. */
 export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const isNew = typed['material'] === NEW_NAME_OPTION || yard.materials.length === 0;
   const only = yard.materials.length === 1 ? yard.materials[0] : undefined;
@@ -99,7 +105,7 @@ export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
   const known = yard.sources.find((name) => name === typed['newSource']);
   const source = known ?? (yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '');
   const defaults = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id };
-  const fields = { ...defaults, ...typed, broughtBy: chosenMemberOf(typed) };
+  const fields = { ...defaults, ...typed };
   const code = isNew ? NEW_NAME_OPTION : material?.id;
   const fitting = heapsThatCanTakeLoad(yard, { ...fields, material: code }).map(({ id }) => id);
   const undecided = yard.namesMembers && !isNew ? USUAL_HEAP : '';

@@ -22,15 +22,16 @@ import {
   withIntakeDefaults,
   checkIntake,
   custodianFollowsPlace,
-  heapsThatCanTakeLoad,
   INTAKE_UNITS,
+  isFilled,
+  listHeapChoices,
   UNCHOSEN,
   USUAL_HEAP,
   calculateWeights,
 } from './take-in.form.ts';
 import type { Screen } from './formats.ts';
 import { MemberPicker } from './member-picker.tsx';
-import { NEW_NAME_OPTION, type Named } from './yard.ts';
+import { NEW_NAME_OPTION, type Named, type YardLot } from './yard.ts';
 
 type SectionProps = Screen & { readonly form: Form };
 
@@ -73,7 +74,7 @@ function MaterialPicker({ yard, say, form }: SectionProps) {
     </label>
   );
   const more = materials.slice(FIRST_MATERIALS);
-  const isQueue = Boolean(form.fields['broughtBy'] || form.fields['lastMember']);
+  const isQueue = Boolean(form.fields['broughtBy']);
   const other = mayAdd ? [{ id: NEW_NAME_OPTION, name: words.otherMaterial }] : [];
   return (
     <fieldset class={fieldClass(form, 'material')}>
@@ -142,25 +143,17 @@ const TareFields = ({
 
 function SourceFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
-  const { broughtBy, lastMember } = form.fields;
   const recent = yard.sources.map((name) => ({ id: name, name }));
   const sources = recent.length > 0 ? [{ id: UNCHOSEN, name: say.words.offer.choose }, ...recent] : [];
   return (
-    <>
-      <SelectOrNewInput
-        form={form}
-        say={say}
-        name="source"
-        textName="newSource"
-        label={broughtBy ? words.optionalSource : words.source}
-        known={sources}
-      />
-      <div aria-live="polite">
-        {lastMember && broughtBy === undefined && (
-          <p class="yard-note">{say.words.members.cleared({ name: say.member(lastMember) })}</p>
-        )}
-      </div>
-    </>
+    <SelectOrNewInput
+      form={form}
+      say={say}
+      name="source"
+      textName="newSource"
+      label={form.fields['broughtBy'] ? words.optionalSource : words.source}
+      known={sources}
+    />
   );
 }
 
@@ -177,9 +170,11 @@ function OpeningStockChoice({ yard, say, form }: SectionProps) {
 
 function DestinationFields({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
-  const heaps = heapsThatCanTakeLoad(yard, form.fields);
+  const heaps = listHeapChoices(yard, form.fields);
   const chosen = heaps.find(({ id }) => id === form.fields['into']);
   const { into, newHeap, usualHeap } = form.fields['unit'] === 'H87' ? words.things : words;
+  const describeContent = (heap: YardLot): string =>
+    isFilled(heap) ? say.what(heap) : `${say.material(heap.material)}, ${say.words.nowEmpty}`;
   return (
     <>
       {(heaps.length > 0 || form.faults['into']) && (
@@ -187,7 +182,7 @@ function DestinationFields({ yard, say, form }: SectionProps) {
           <option value="">{newHeap}</option>
           {form.fields['into'] === USUAL_HEAP && <option value={USUAL_HEAP}>{usualHeap}</option>}
           {heaps.map((heap) => (
-            <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
+            <option value={heap.id}>{`${heap.location}: ${describeContent(heap)} (${say.label(heap.id)})`}</option>
           ))}
         </SelectInput>
       )}
@@ -262,10 +257,10 @@ export function TakeInScreen({ children, ...screen }: FormScreen & { readonly ch
       <OpeningStockChoice {...part} />
       {!opening && <SourceFields {...part} />}
       {isWeighed && <TareFields {...part} unit={say.unit(unit)} />}
-      <DestinationFields {...part} />
       <BackdateInput yard={yard} form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
       </BackdateInput>
+      <DestinationFields {...part} />
       <YardSubmitButton text={goods ? describeAct(goods) : words.title} />
     </form>
   );
