@@ -5,6 +5,7 @@ import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { journey } from '../support/journey.ts';
 import type { Somebody } from '../support/person.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
+import { inspect } from './shared-phone.ts';
 
 journey();
 
@@ -52,6 +53,39 @@ inBrowser('a count of stock', (browser) => {
     const lee = await signedIn(town.lee);
     await lee.getByRole('link', { name: 'Check the count' }).click();
     await shows(lee, '787.5 kg');
+    await lee.getByRole('button', { name: 'Confirm the count' }).click();
+    await lee.getByText('Booked as lost. Checked by Lee.').waitFor();
+  });
+
+  test('is corrected from its page, even if the slip of the finger emptied a heap', async () => {
+    const { kim, place, makes } = town;
+    const lot = await town.lot(await town.material('Slate'), 310);
+    await town.passes({ hours: 1 });
+    const count = await makes(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(0) }] });
+    await town.passes({ minutes: 1 });
+    const page = await signedIn(kim);
+    await page.goto(`${town.service.url}/counts/${count}`);
+    await page.getByRole('link', { name: 'Correct a mistyped amount' }).click();
+    await page.getByLabel('slate').fill('300');
+    await page.getByRole('button', { name: 'Record the count' }).click();
+    await shows(page, 'Booked as lost.');
+    await inspect(page, 'count-corrected');
+    expect(await town.reads(kim, `/lots/${lot}`)).toMatchObject({ amount: '300' });
+    await page.goto(`${town.service.url}/counts/${count}`);
+    await shows(page, 'another count of this lot has taken its place');
+  });
+
+  test('waits for the second keeper again if a late load makes its loss much larger', async () => {
+    const { kim, place, makes, does } = town;
+    const lot = await town.lot(await town.material('Sand'), 1000);
+    const occurredAt = town.in({ hours: 1 });
+    await town.passes({ hours: 2 });
+    await makes(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(1000) }] });
+    await does(kim, `POST /lots/${lot}/finds`, { quantity: kg(800), reason: 'Behind the wall', occurredAt });
+    const lee = await signedIn(town.lee);
+    await lee.getByRole('link', { name: 'Check the count' }).click();
+    await shows(lee, 'A late entry by Kim has made this difference much larger.');
+    await inspect(lee, 'count-reopened');
     await lee.getByRole('button', { name: 'Confirm the count' }).click();
     await lee.getByText('Booked as lost. Checked by Lee.').waitFor();
   });

@@ -25,6 +25,7 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import { parseLocalTime } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
+import { loadEmptiedHeaps } from '../heaps/emptied.ts';
 import { placeOptions } from '../lots/place-options.ts';
 import { pathAfterSheet, toCountPlaceCommand, FilledCount } from './count.form.ts';
 import { CountPage, type Preview } from './count.page.tsx';
@@ -45,14 +46,25 @@ function timeOfCount({ refused, query, community, say }: Visit): number {
 const isStillBorrowed = ({ loan }: LoanTables, { key, inTrustFor }: LotRow): boolean =>
   inTrustFor !== null && loan.get(key)?.borrower === inTrustFor;
 
+/** A heap that was typed and emptied after the time of a count is in the stock neither of then nor of now. */
+async function loadEmptiedSince(visit: Visit, { key, name }: Parameters<typeof lotsAt>[1], time: number) {
+  const party = (await visit.read(materialCustodyView)).place.get(key)?.party;
+  const emptied = await loadEmptiedHeaps(visit, [party ?? [], visit.community?.community ?? []].flat());
+  return emptied.filter(
+    ({ place, location, emptiedAt }) => (place === null ? location === name : place === key) && msOf(emptiedAt) >= time,
+  );
+}
+
 /** The lots that the reader can count, without duplicates. */
 async function findCountableLots(
   visit: Visit,
   books: readonly CustodyTables[],
   place: Parameters<typeof lotsAt>[1],
+  time: number,
 ): Promise<LotRow[]> {
   const loans = await visit.read(loansView);
-  const lots = new Map(books.flatMap((tables) => [...lotsAt(tables, place)]).map((lot) => [lot.key, lot]));
+  const there = books.flatMap((tables) => [...lotsAt(tables, place)]);
+  const lots = new Map([...there, ...(await loadEmptiedSince(visit, place, time))].map((lot) => [lot.key, lot]));
   return [...lots.values()].filter(
     (lot) => viewerActsFor(visit, lot.custodian, 'transfers') && !isStillBorrowed(loans, lot),
   );
@@ -100,7 +112,7 @@ export class StockCountPages {
     const time = timeOfCount(visit);
     const sheet = Math.max(1, Number.parseInt(refused?.typed.get('sheet:number') ?? query['sheet'] ?? '', 10) || 1);
     // Combine past and current stock: lots may have left since the count, and others may have been entered late.
-    const lots = await findCountableLots(visit, [await this.readCustodyAt(visit, time), tables], place);
+    const lots = await findCountableLots(visit, [await this.readCustodyAt(visit, time), tables], place, time);
     const previous = await loadCountWithAllSheets(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
     const heaps = await visit.read(heapsView);
     const isHeap = (lot: string) => isMixed(heaps, lot);
