@@ -163,7 +163,7 @@ inBrowser('a steward’s sale', (browser) => {
     await sees(oren, 'the complaint was upheld');
     await inspect(oren, 'dispute-upheld');
     await follow(oren, 'Correct the amount');
-    await sees(oren, 'the difference is booked as lost');
+    await sees(oren, 'where is the rest?');
     await inspect(oren, 'dispute-correction');
     await follow(noa, 'See the rules for copper at that moment');
     await sees(noa, 'No protocol restricts it');

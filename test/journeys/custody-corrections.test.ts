@@ -291,11 +291,11 @@ describe('in a town with two keepers', () => {
     });
   });
 
-  test('an arrival’s amount follows corrections of the intake, until the arrival itself is corrected', async () => {
+  test('an arrival’s amount follows corrections of the intake, until a loss on arrival is entered', async () => {
     const lot = await handedOver(glass, 1000);
     await confirms(await corrects(lot, to(900)));
     expect(await rows(`/lots/${lot}/entries`, town.rana)).toMatchObject([{ amount: '900' }]);
-    await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(890) }));
+    await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(890), isLost: true }));
     await confirms(await corrects(lot, to(895)));
     expect(await amountOf(lot)).toBe('890');
   });

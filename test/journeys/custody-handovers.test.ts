@@ -32,14 +32,15 @@ async function offer(heap: string, more: object = {}) {
 }
 
 describe('a heap', () => {
-  test('can have several loads on offer at once, and the last load keeps the heap’s id', async () => {
+  test('can have several loads on offer at once, and stays behind when the last one empties it', async () => {
     const heap = await town.lot(glass, 1000);
     const [first, second] = await Promise.all([
       offer(heap, { quantity: kg(300) }),
       offer(heap, { quantity: { amount: '0.5', unit: 'TNE' } }),
     ]);
     expect(await refusal(town.kim, `/lots/${heap}/offers`, terms({ quantity: kg(201) }))).toBe('NotEnoughInLot');
-    expect((await offer(heap, { quantity: kg(200) })).lot).toBe(heap);
+    await offer(heap, { quantity: kg(200) });
+    expect(await read(`/lots/${heap}`)).toMatchObject({ amount: '0', transfer: null });
     await town.does(town.rana, `POST ${second.path}/acceptance`);
     expect(await read(`/transfers/${second.transfer}`)).toMatchObject({
       amount: '0.5',

@@ -17,7 +17,7 @@ import { freedByReturn } from '../limits/freeing.ts';
 import type { LotId } from '../lot-state/lot.events.ts';
 import type { HeldLot } from '../lot-state/lot.ts';
 import { firstCountAfter, lostAndFound } from '../lot-state/standing-counts.ts';
-import type { Movement } from '../movements/movement.ts';
+import type { Movement, Settled } from '../movements/movement.ts';
 import type { Booking } from '../lot-state/movement.events.ts';
 import type { EntryCause } from './correction.events.ts';
 import { findArrivalDetails, correctedChanges, currentChangeOf, type Entry, type Step, type Trail } from './history.ts';
@@ -29,13 +29,6 @@ export const entryCauseOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'
 
 const lostAndFoundBookings = (trail: Trail, weighing: Entry, change: Quantity): Booking[] =>
   lostAndFound(currentChangeOf(trail, weighing), change);
-
-/** The bookings that undo all that was lost or found on the receiver's scale. The trail starts at the arrival. */
-export function differenceReversalBookings(trail: Trail): Booking[] {
-  const { entry } = trail;
-  const difference = currentChangeOf(trail, entry);
-  return lostAndFoundBookings(trail, entry, negated(difference)).map((one) => ({ ...one, corrects: entry.position }));
-}
 
 function bookingsForEntry(trail: Trail, change: Quantity): Booking[] {
   const arrival = findArrivalDetails(trail);
@@ -51,37 +44,64 @@ export const affectedHandovers = ({ since, measurement, counted }: Trail) =>
     .filter(({ position }) => position < (measurement?.position ?? Infinity))
     .filter(({ occurredAt, position }) => !counted || firstCountAfter([counted.count], occurredAt, position));
 
-/** What a count takes back of a change: all of it, except what brings the books closer to the counted amount. */
+/** What a count takes back of a change: all of it, except what closes a gap between the books and the counted amount. */
 function amountTakenBack(change: Quantity, gap: Quantity | undefined): Quantity {
-  if (!gap || isNegative(gap) === isNegative(change)) return negated(change);
-  const rest = add(change, gap);
-  return isNegative(rest) === isNegative(change) ? negated(rest) : { ...change, amount: '0' };
+  const closesGap = gap !== undefined && isNegative(gap) !== isNegative(change);
+  if (!closesGap) return negated(change);
+  const beyondGap = add(change, gap);
+  return isNegative(beyondGap) === isNegative(change) ? negated(beyondGap) : { ...change, amount: '0' };
+}
+
+/** A booking is made on the lot that has the material now. These fields name the lot that it is about. */
+const fieldsAbout = (lot: LotId, { end, via }: Trail): Pick<Booking, 'load' | 'via'> =>
+  lot === end ? {} : { load: lot, via: via.position };
+
+/** The change of the first count after the entry, if the entry changes by this much. */
+export function settlementFor(trail: Trail, change: Quantity): Settled | undefined {
+  if (!trail.counted) return undefined;
+  const { lot, count, gap } = trail.counted;
+  return { lot, count, change: amountTakenBack(change, gap), fields: fieldsAbout(lot.lot, trail) };
+}
+
+/** The bookings that change what was lost or found on a receiver's scale, while its weight stays. */
+const differenceBookings = (trail: Trail, weighing: Entry, change: Quantity): Booking[] =>
+  lostAndFoundBookings(trail, weighing, change).map((one) => ({
+    ...one,
+    corrects: weighing.position,
+    ...fieldsAbout(weighing.lot, trail),
+  }));
+
+/** Changes what was lost or found on the receiver's scale. The trail starts at the arrival. */
+export function bookDifferenceChange(
+  movement: Movement,
+  trail: Trail,
+  change: Quantity,
+  partOf: NonNullable<Booking['partOf']>,
+): void {
+  const bookings = differenceBookings(trail, trail.entry, change).map((one) => ({ ...one, partOf }));
+  movement.bookAgainst(trail.end, bookings, undefined);
 }
 
 /** Books a correction. If the lot has been measured since, its amount stays, and the loss or find there changes. */
 export function bookCorrection(movement: Movement, trail: Trail, change: Quantity, fields: Partial<Booking>): void {
-  const { entry, measurement, counted, via, end } = trail;
-  const on = (lot: LotId) => (lot === end ? {} : { load: lot, via });
+  const { entry, measurement, end } = trail;
   const passedOn = affectedHandovers(trail)
     .map(({ position }) => position)
     .filter((position) => position > entry.position);
   const own = bookingsForEntry(trail, change).map((one) => ({
     ...one,
     corrects: entry.position,
-    ...on(entry.lot),
+    ...fieldsAbout(entry.lot, trail),
     ...(passedOn.length > 0 && { passedOn }),
   }));
-  const others = measurement
-    ? lostAndFoundBookings(trail, measurement, negated(change)).map((one) => ({
-        ...one,
-        corrects: measurement.position,
-        ...on(measurement.lot),
-      }))
-    : [];
+  const atScale = measurement ? differenceBookings(trail, measurement, negated(change)) : [];
   // Book additions first, so that the lot's amount never drops below zero.
-  const all = (isNegative(change) ? [...others, ...own] : [...own, ...others]).map((one) => ({ ...one, ...fields }));
-  const settled = counted && { ...counted, change: amountTakenBack(change, counted.gap), fields: on(counted.lot.lot) };
-  movement.bookAgainst(end, all, settled);
+  const inOrder = isNegative(change) ? [...atScale, ...own] : [...own, ...atScale];
+  movement.bookAgainst(
+    end,
+    inOrder.map((one) => ({ ...one, ...fields })),
+    settlementFor(trail, change),
+  );
 }
 
 /** Whether the receiver still holds the lot, and the corrected arrival is no more than was offered. */

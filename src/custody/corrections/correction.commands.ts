@@ -1,4 +1,4 @@
-import { IsInt, IsUUID, Min } from 'class-validator';
+import { IsBoolean, IsInt, IsUUID, Min } from 'class-validator';
 import { Doc, IsText, Nested, Optional } from '#validation';
 import { StatedQuantity } from '../lots/lot.commands.ts';
 
@@ -16,6 +16,11 @@ export class CorrectEntry {
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;
+
+  @Doc('For a lowered handover: the rest did leave, and was lost. By default it never left, and goes back into stock.')
+  @Optional()
+  @IsBoolean()
+  readonly isLost?: boolean;
 
   @Doc('What was wrong. Required for striking out.')
   @Optional()

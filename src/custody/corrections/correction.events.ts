@@ -32,6 +32,8 @@ export interface CorrectionTerms {
   /** The corrected amount. Zero strikes the entry out. */
   readonly quantity: Quantity;
   readonly reason?: string;
+  /** Set if a handover was typed too high. The rest goes back into stock, instead of being lost. */
+  readonly neverLeft?: true;
   readonly proposedBy: string;
 }
 

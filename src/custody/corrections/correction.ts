@@ -8,6 +8,7 @@ import {
   defined,
   isNegative,
   isPositive,
+  negated,
   quantity as plain,
   refuse,
   subtract,
@@ -20,7 +21,7 @@ import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from 
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
-import { goBack } from '../movements/going-back.ts';
+import { goBack, type Home } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import {
@@ -43,7 +44,8 @@ import {
   type CorrectionTerms,
   type ConfirmationReason,
 } from './correction.events.ts';
-import { findArrivalDetails, currentChangeOf, entryPartyOf, type Step, type Trail } from './history.ts';
+import { changesHands, findArrivalDetails, currentChangeOf, entryPartyOf, type Trail } from './history.ts';
+import { putRestBack, type FormerStock } from './never-left.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 import { type Correctors } from '../lot-state/remedy.ts';
 
@@ -62,7 +64,10 @@ export interface TrailContext extends IntakeContext {
 export interface CorrectionContext extends TrailContext, Correctors {
   /** The party that held the lot when the entry was made. For an arrival, the receiver. */
   readonly heldBy: Holder;
-  readonly robbed: HeldLot | undefined;
+  /** Set if the entry is the theft of a part of a heap. */
+  readonly robbed: Home | undefined;
+  /** Set if the entry is a handover from our stock. */
+  readonly formerStock: FormerStock | undefined;
   /** Makes the receiver's ration count the corrected arrival, instead of what was sent. */
   readonly shortfallEnd: readonly AccountEvent[];
 }
@@ -71,6 +76,9 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 
 /** The most blocking steps that a rejection lists. It keeps the latest ones. */
 const MAX_BLOCKING_STEPS = 20;
+
+/** Names the new lot that carries back what was not stolen, for `newId`. */
+export const NOT_STOLEN = 'not stolen';
 
 export const currentEntryAmount = (trail: Trail): Quantity =>
   findArrivalDetails(trail)?.arrived ?? absoluteQuantity(currentChangeOf(trail, trail.entry));
@@ -81,8 +89,6 @@ export function changeToReach(quantity: Quantity, trail: Trail): Quantity {
   const isOutflow = !findArrivalDetails(trail) && isNegative(trail.entry.change);
   return isOutflow ? subtract(was, quantity) : subtract(quantity, was);
 }
-
-export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
 function whyConfirmationIsNeeded(
   { was, quantity }: CorrectionTerms,
@@ -184,24 +190,36 @@ export const correctionMadeEvent = (terms: CorrectionTerms, context: TrailContex
   data: { ...terms, bookedOn: context.lot.lot, told: partiesToNotify(terms, context) },
 });
 
-export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
-  const { trail, lot } = context;
-  const { correction: id, quantity, reason } = terms;
-  const change = changeToReach(quantity, trail);
-  assertCorrectionPossible(change, context);
+function bookChange({ correction: id, reason }: CorrectionTerms, change: Quantity, context: CorrectionContext) {
+  const { trail, lot, robbed } = context;
   const movement = new Movement(context, [lot]);
   bookCorrection(movement, trail, change, { ...defined({ reason }), partOf: { kind: 'correction', id } });
-  const { robbed } = context;
-  const { occurredAt } = trail.entry;
-  const back = new Movement(context, [movement.lot(lot.lot), robbed ?? []].flat(), occurredAt);
-  if (robbed && isPositive(change)) goBack(back, lot.lot, robbed.lot, occurredAt, context.newId('not stolen'));
+  if (!robbed || !isPositive(change)) return movement.events;
+  const notStolen = { quantity: change, carrier: context.newId(NOT_STOLEN) };
+  return [...movement.events, ...goBack(context, movement.lot(lot.lot), robbed, notStolen).events];
+}
+
+export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
+  const { trail } = context;
+  const change = changeToReach(terms.quantity, trail);
+  assertCorrectionPossible(change, context);
   return [
     correctionMadeEvent(terms, context),
-    ...movement.events,
-    ...back.events,
+    ...(terms.neverLeft ? putRestBack(negated(change), terms.correction, context) : bookChange(terms, change, context)),
     ...takingCorrectionEvents(trail, change),
     ...context.shortfallEnd,
   ];
+}
+
+/** Whether the entry is our own figure for a handover. A receiver's weight is not: it stays a difference. */
+export const isOurFigure = ({ trail, formerStock }: Pick<CorrectionContext, 'trail' | 'formerStock'>): boolean =>
+  formerStock !== undefined && findArrivalDetails(trail)?.isWeighed === false;
+
+/** Another correction, a cancellation or the receiver's weight may have come since this one was proposed. */
+function isOvertaken({ was, neverLeft }: CorrectionTerms, context: CorrectionContext): boolean {
+  const { trail } = context;
+  if (trail.isCancelled || compare(currentEntryAmount(trail), was) !== 0) return true;
+  return neverLeft === true && !isOurFigure(context);
 }
 
 export function buildCorrectionTerms(
@@ -252,10 +270,14 @@ export const correctionDecider = decider<Events, Correction>()({
     CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
       const { membership, heldBy, empowered, actor } = context;
       const isHolder = actsFor(heldBy, { act: context, membership }, 'transfers');
-      if (!holdsRole(membership, 'keeper') && !isHolder && !empowered.includes(actor))
-        return refuse(rejections.MayNotCorrect());
+      const keepsBooks = holdsRole(membership, 'keeper') || empowered.includes(actor);
+      if (!keepsBooks && !isHolder) return refuse(rejections.MayNotCorrect());
       if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
-      const terms = buildCorrectionTerms(command, context);
+      const asked = buildCorrectionTerms(command, context);
+      // A receiver can say what arrived, but not what is still in our stock.
+      const isMistyped =
+        keepsBooks && !command.isLost && isOurFigure(context) && compare(asked.quantity, asked.was) < 0;
+      const terms: CorrectionTerms = isMistyped ? { ...asked, neverLeft: true } : asked;
       // Work out the events even if confirmation is needed, so that nobody is asked to confirm an impossible
       // correction.
       const events = carryOutCorrection(terms, context);
@@ -268,8 +290,7 @@ export const correctionDecider = decider<Events, Correction>()({
       const terms = requireWaitingCorrection(state);
       if (!context.seconds.includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
-      const isOvertaken = context.trail.isCancelled || compare(currentEntryAmount(context.trail), terms.was) !== 0;
-      if (isOvertaken) return refuse(rejections.CorrectionOvertaken());
+      if (isOvertaken(terms, context)) return refuse(rejections.CorrectionOvertaken());
       return accept(...carryOutCorrection(terms, context));
     },
 

@@ -9,8 +9,9 @@ import { accountStream, lotStream } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
-import type { CorrectionContext, TrailContext } from './correction.ts';
+import { NOT_STOLEN, type CorrectionContext, type TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadRobbedHeap, loadTrail } from './history.ts';
+import { loadFormerStock, REST } from './never-left.ts';
 import { correctionRejections } from './rejections.ts';
 import { loadAccountSummary } from '../limits/account.ts';
 import { loadCorrectors } from '../lot-state/remedy.ts';
@@ -50,7 +51,10 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const shortfallEnd = isOthersWord && arrival ? loadShortfallEnd(heldBy.id, arrival.transfer, load) : [];
   const correctors = loadCorrectors(target.proposedBy ?? act.actor, [target.lot], load, arrival ? 'sale' : 'entry');
   const robbed = loadRobbedHeap(context.trail, load);
-  // Guards the lot that carries back what was not stolen.
-  if (robbed) load(lotFold, lotStream(act.newId('not stolen')));
-  return { ...context, ...correctors, robbed, heldBy, shortfallEnd, share: loadShareOfArrival(context, load) };
+  const formerStock = loadFormerStock(context.trail, context.charter, load);
+  // The append must be guarded on the new lots' streams.
+  if (robbed) load(lotFold, lotStream(act.newId(NOT_STOLEN)));
+  if (formerStock) load(lotFold, lotStream(act.newId(REST)));
+  const share = loadShareOfArrival(context, load);
+  return { ...context, ...correctors, robbed, formerStock, heldBy, shortfallEnd, share };
 }

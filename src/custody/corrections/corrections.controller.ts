@@ -39,6 +39,7 @@ class CorrectionListing extends Paging {
 
 const BLOCKED_REJECTIONS = [
   'CorrectionBlocked',
+  'RestCannotGoBack',
   'HeldInTrust',
   'LotOnHold',
   'CannotHold',
@@ -62,7 +63,8 @@ export class CorrectionsController {
       'once if you made the entry, no later entry depends on it and the change is within the charter’s ' +
       '`largeDifference`. Otherwise it waits for a second keeper: see its `state`. A keeper or the receiver can ' +
       'also correct the weight of any accepted handover, which needs a second keeper too. If the community has ' +
-      'only one officer, their corrections never wait.',
+      'only one officer, their corrections never wait. If a keeper lowers a handover from our stock that its ' +
+      'receiver has not weighed, the rest goes back into its heap, unless `isLost` is set.',
   )
   @Creates()
   @Rejects(

@@ -27,6 +27,7 @@ export const correctionRow = rowOf(correctionsView.tables.correction, {
   was: quantity('What the entry said before.'),
   quantity: quantity('What it should say. Zero strikes it out.'),
   reason: 'What was wrong, if stated.',
+  neverLeft: 'Whether a handover was typed too high, so that the rest goes back into stock.',
   state: { enum: CORRECTION_STATES, description: 'The status of the correction.' },
   because: { enum: [...CONFIRMATION_REASONS, null], description: 'Why it needed a second person; null if it did not.' },
   bookedOn: 'Id of the lot that contained the material when the correction took effect; null until then.',

@@ -33,6 +33,7 @@ const tables = {
       was: json<Quantity>(),
       quantity: json<Quantity>(),
       reason: 'text?',
+      neverLeft: 'boolean',
       state: oneOf<CorrectionState>(),
       because: nullable(oneOf<ConfirmationReason>()),
       bookedOn: 'text?',
@@ -75,7 +76,7 @@ const toEntryColumns = (
 });
 
 const toWaitingCorrectionRow = (
-  { lot, entry, cause, material, custodian, was, quantity, reason, proposedBy }: CorrectionTerms,
+  { lot, entry, cause, material, custodian, was, quantity, reason, neverLeft, proposedBy }: CorrectionTerms,
   time: number,
 ): Row<typeof tables.correction.columns> => ({
   lot,
@@ -86,6 +87,7 @@ const toWaitingCorrectionRow = (
   was,
   quantity,
   reason: reason ?? null,
+  neverLeft: neverLeft ?? false,
   proposedBy,
   proposedAt: instantOf(time),
   state: 'waiting',
@@ -120,7 +122,7 @@ function followOpeningStock({ lot, load = lot, corrects, partOf, change }: Quant
 
 export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>()({
   name: 'corrections',
-  version: 6,
+  version: 7,
   tables,
   project: {
     RemedyOpened: ({ data }, rows) => rows.remedy.open(data.case, { lot: data.lot, terms: data }),

@@ -1,6 +1,6 @@
 // The part of a lot's history that corrections need: its entries, and the later steps that depend on them.
 import { charter, CHARTER_STREAM, type PartyId } from '#community';
-import { add, instantOf, negated, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import { add, instantOf, isNegative, negated, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
 import type { Load } from '#runtime';
 import {
   lotStream,
@@ -13,8 +13,9 @@ import {
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
 import { firstCountAfter, type StandingCount } from '../lot-state/standing-counts.ts';
 import { leastHeld, loadDailyStock } from '../movements/daily-stock.ts';
-import { gapAt } from '../movements/lot-book.ts';
-import type { Booking, Cause } from '../lot-state/movement.events.ts';
+import { gapAt, occurredOrRecordedAt } from '../movements/lot-book.ts';
+import type { Home } from '../movements/going-back.ts';
+import type { Booking, Cause, NeverLeft } from '../lot-state/movement.events.ts';
 import { statesEqualWeight } from '../lot-state/buyers-weight.ts';
 
 interface StepHeader {
@@ -47,7 +48,8 @@ interface Handover extends StepHeader {
   readonly transfer: TransferId;
   readonly material: string;
   readonly occurredAt: Instant;
-  readonly giver: Pick<StepHeader, 'owner' | 'custodian'>;
+  /** The lot while its giver had it. */
+  readonly before: HeldLot;
   readonly arrival: Arrival;
   /** When a buyer gave a weight that equals the offer, if they did. Any other weight is booked as a difference. */
   readonly stated: 'on-arrival' | 'later' | undefined;
@@ -56,11 +58,16 @@ interface Handover extends StepHeader {
   readonly frees: (FreedRation & { readonly accepted: Quantity }) | undefined;
 }
 
-export type Step =
-  | Entry
-  | (StepHeader & { readonly kind: 'split'; readonly change: Quantity; readonly part: LotId })
-  | Handover
-  | (StepHeader & { readonly kind: 'offered' | 'packed' | 'passed' });
+interface Split extends StepHeader {
+  readonly kind: 'split';
+  readonly change: Quantity;
+  readonly part: LotId;
+  readonly neverLeft: NeverLeft | undefined;
+}
+
+export type Step = Entry | Split | Handover | (StepHeader & { readonly kind: 'offered' | 'packed' | 'passed' });
+
+export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
 /** A linked list, newest first, so that adding a step takes constant time however long the history is. */
 interface Steps {
@@ -68,14 +75,15 @@ interface Steps {
   readonly earlier: Steps | undefined;
 }
 
+/** When an entry's material came into a lot. */
 type Start = Pick<Entry, 'position' | 'occurredAt'> & { readonly explains?: Booking['explains'] };
 
 interface History {
   readonly lot: Lot;
   readonly registeredAt?: number;
   readonly steps?: Steps;
-  /** The heap that the lot was split off. */
-  readonly parent?: LotId;
+  /** The split that made the lot. Cleared if a later command offers it or has it stolen, as a lot of its own. */
+  readonly origin?: (Start & { readonly heap: LotId; readonly commandId: string }) | undefined;
   /** The log positions of the handovers that were cancelled. */
   readonly cancelled?: readonly number[];
   /** The transfers for which a keeper entered a buyer's weight that equals the offer. */
@@ -86,7 +94,7 @@ interface History {
 /** The log position of the entry that a step corrects or, if it corrects none, its own. */
 const entryPositionOf = (step: Step): number => ('corrects' in step ? step.corrects : undefined) ?? step.position;
 
-function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
+function toStep(event: Recorded<AnyLotEvent>, before: Lot, lot: HeldLot): Step | undefined {
   const { type, data, position, time, actor } = event;
   const signed = { lot: lot.lot, position, at: instantOf(time), by: actor, owner: lot.owner, custodian: lot.custodian };
   switch (type) {
@@ -121,13 +129,14 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
       };
     }
     case 'LotSplit':
-      return { ...signed, kind: 'split', change: negated(data.quantity), part: data.part };
+      return { ...signed, kind: 'split', change: negated(data.quantity), part: data.part, neverLeft: data.neverLeft };
     case 'LotPacked':
       return { ...signed, kind: 'packed' };
     case 'CustodyOffered':
       return { ...signed, kind: 'offered' };
     case 'OfferAccepted': {
-      const { from, owner, transfer, material, frees, reserved: accounts = [] } = data;
+      if (before.status === 'absent') return undefined;
+      const { transfer, material, frees, reserved: accounts = [] } = data;
       const { arrival = { arrived: lot.quantity }, occurredAt = instantOf(time) } = data;
       return {
         ...signed,
@@ -135,7 +144,7 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
         transfer,
         material,
         occurredAt,
-        giver: { owner, custodian: from },
+        before,
         arrival,
         stated: statesEqualWeight(event) ? 'on-arrival' : undefined,
         accounts,
@@ -151,15 +160,25 @@ function toStep(event: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
   }
 }
 
+const isOfferOrTheft = ({ type, data }: AnyLotEvent): boolean =>
+  type === 'CustodyOffered' ||
+  (type === 'QuantityBooked' && data.cause === 'taken' && !data.corrects && isNegative(data.change));
+
+function originAfter({ lot, origin }: History, event: Recorded<AnyLotEvent>): History['origin'] {
+  const { type, data, position, commandId } = event;
+  if (lot.status === 'absent' && type === 'LotSplit')
+    return { heap: data.lot, occurredAt: occurredOrRecordedAt(event), position, commandId };
+  return isOfferOrTheft(event) && commandId !== origin?.commandId ? undefined : origin;
+}
+
 const historyFold: Fold<AnyLotEvent, History> = {
   name: 'lot-history',
   initial: { lot: lotFold.initial },
   evolve(before, event) {
     const lot = evolveLot(before.lot, event);
     if (lot.status === 'absent') return before;
-    if (event.data.lot !== lot.lot)
-      return { ...before, lot, ...(before.lot.status === 'absent' && { parent: event.data.lot }) };
-    const history = { ...before, lot, ...(event.type === 'LotRegistered' && { registeredAt: event.position }) };
+    const history = { ...before, lot, origin: originAfter(before, event) };
+    if (event.data.lot !== lot.lot) return history;
     if (event.type === 'LotMerged') {
       const { into, explains, occurredAt = instantOf(event.time) } = event.data;
       return { ...history, merged: { into, position: event.position, occurredAt, explains } };
@@ -167,8 +186,10 @@ const historyFold: Fold<AnyLotEvent, History> = {
     if (event.type === 'TransferCancelled')
       return { ...history, cancelled: [...(history.cancelled ?? []), event.data.corrects] };
     if (event.type === 'WeightStated') return { ...history, stated: [...(history.stated ?? []), event.data.transfer] };
-    const last = toStep(event, lot);
-    return last ? { ...history, steps: { last, earlier: history.steps } } : history;
+    const last = toStep(event, before.lot, lot);
+    if (!last) return history;
+    const steps = { last, earlier: history.steps };
+    return last.kind === 'registered' ? { ...history, steps, registeredAt: last.position } : { ...history, steps };
   },
 };
 
@@ -185,20 +206,45 @@ function stepsSincePosition({ steps, cancelled = [], stated = [] }: History, pos
     .toReversed();
 }
 
+/** By how much a later step changes what a handover passed on, if the receiver has not weighed that. */
+function changesOfHandover(step: Step, acceptance: number): Quantity[] {
+  if (step.kind === 'split')
+    return step.neverLeft?.acceptance === acceptance && step.neverLeft.arrived ? [step.change] : [];
+  return 'cause' in step && step.passedOn?.includes(acceptance) ? [step.change] : [];
+}
+
 /**
  * Returns the step as an entry that can be corrected, if it is one. A handover where exactly the offered amount arrived
  * has no booking, so it becomes an entry with a loss of zero.
  */
-function toCorrectableEntry(step: Step, corrections: readonly Entry[]): Entry | undefined {
+function toCorrectableEntry(step: Step, since: readonly Step[]): Entry | undefined {
   if ('cause' in step) return step;
   if (step.kind !== 'handed-over' || step.arrival.difference) return undefined;
-  const { lot, position, at, by, giver, material, occurredAt, transfer, arrival } = step;
-  const arrived = corrections
-    .filter(({ passedOn }) => passedOn?.includes(position))
-    .map(({ change }) => change)
-    .reduce(add, arrival.arrived);
+  const {
+    lot,
+    position,
+    at,
+    by,
+    before: { owner, custodian },
+    material,
+    occurredAt,
+    transfer,
+    arrival,
+  } = step;
+  const arrived = since.flatMap((one) => changesOfHandover(one, position)).reduce(add, arrival.arrived);
   const nothingLost = { kind: 'booked', cause: 'lost', change: { ...arrived, amount: '0' } } as const;
-  return { lot, position, at, by, ...giver, material, occurredAt, ...nothingLost, weighed: { transfer, arrived } };
+  return {
+    lot,
+    position,
+    at,
+    by,
+    owner,
+    custodian,
+    material,
+    occurredAt,
+    ...nothingLost,
+    weighed: { transfer, arrived },
+  };
 }
 
 /** The part of a trail spent in one lot: the steps since the entry's material came into that lot. */
@@ -217,27 +263,40 @@ function hasOwnWeight({ stated, position }: Handover, steps: readonly Step[]): b
   return bookings.some(({ corrects }) => corrects === position);
 }
 
-function findWeighing({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
+function findWeighing({ start, steps }: Leg, since: readonly Step[]): Entry | undefined {
   const found = steps.find((step) => {
-    if (step.kind === 'handed-over') return step.position > start.position && hasOwnWeight(step, corrections);
+    if (step.kind === 'handed-over') return step.position > start.position && hasOwnWeight(step, since);
     return 'cause' in step && step.corrects === undefined && step.partOf?.kind === 'transfer';
   });
-  return found && toCorrectableEntry(found, corrections);
+  return found && toCorrectableEntry(found, since);
 }
 
+/** The first count that included the material in this lot. Opening stock is one, if a load took its place. */
+function findCount({ lot: { counts, opening }, start }: Leg): StandingCount | undefined {
+  if (opening && start.explains?.position === opening.position) return opening;
+  return firstCountAfter(counts, start.occurredAt, start.position);
+}
+
+const isBefore = ({ occurredAt, position }: Start, count: StandingCount): boolean =>
+  firstCountAfter([count], occurredAt, position) !== undefined;
+
 /** The first weighing or count since the entry, by when they happened. */
-function findMeasurement(legs: readonly Leg[], corrections: readonly Entry[]) {
+function findMeasurement(legs: readonly Leg[], since: readonly Step[]) {
   for (const leg of legs) {
-    const { counts, opening } = leg.lot;
-    const { occurredAt, position, explains } = leg.start;
-    const count =
-      opening && explains?.position === opening.position ? opening : firstCountAfter(counts, occurredAt, position);
-    const weighing = findWeighing(leg, corrections);
-    if (weighing && (!count || firstCountAfter([count], weighing.occurredAt, weighing.position)))
-      return { leg, weighing };
+    const count = findCount(leg);
+    const weighing = findWeighing(leg, since);
+    if (weighing && (!count || isBefore(weighing, count))) return { leg, weighing };
     if (count) return { leg, count };
   }
   return undefined;
+}
+
+/** The first count after an entry. It takes the opposite of the entry's correction. */
+interface Counted {
+  readonly lot: HeldLot;
+  readonly count: StandingCount;
+  /** By how much the books exceed the count. Only versions before 2.1 could leave such a gap. */
+  readonly gap: Quantity | undefined;
 }
 
 /** An entry, and everything that has since happened to its lot and to the heaps that the lot was merged into. */
@@ -246,55 +305,75 @@ export interface Trail {
   readonly since: readonly Step[];
   /** A weight on arrival, if that is the first measurement after the entry. It then decides the lot's amount. */
   readonly measurement: Entry | undefined;
-  /** A count, if that is the first measurement. `gap` is by how much an earlier version has left the books above it. */
-  readonly counted:
-    | { readonly lot: HeldLot; readonly count: StandingCount; readonly gap?: Quantity | undefined }
-    | undefined;
+  /** A count, if that is the first measurement. */
+  readonly counted: Counted | undefined;
   /** The least that there was on any day from the entry until that count, or until today. */
   readonly least: Quantity | undefined;
-  /** The log position at which the material came into the lot that has it now. */
-  readonly via: number;
   /** The lot that has the material now. */
   readonly end: LotId;
+  /** When the material came into that lot. */
+  readonly via: Start;
   /** Whether the entry is a handover that was cancelled. */
   readonly isCancelled: boolean;
 }
 
-/** @param position The entry's log position. Defaults to the lot's registration. */
-export function loadTrail(lot: LotId, position: number | undefined, load: Load): Trail | undefined {
-  let history = load(historyFold, lotStream(lot));
-  const start = position ?? history.registeredAt;
-  const [first, ...later] = start === undefined ? [] : stepsSincePosition(history, start);
-  if (!first || first.position !== start || !('occurredAt' in first)) return undefined;
-  const isCancelled = history.cancelled?.includes(start) ?? false;
-  if (history.lot.status === 'absent') return undefined;
-  let last: Leg = { lot: history.lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later };
-  const legs = [last];
-  for (let { merged } = history; merged; { merged } = history) {
-    history = load(historyFold, lotStream(merged.into));
-    if (history.lot.status === 'absent') return undefined;
-    last = { lot: history.lot, start: merged, steps: stepsSincePosition(history, merged.position) };
-    legs.push(last);
-  }
-  const since = legs.flatMap(({ steps }) => steps);
-  const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
-  const entry = toCorrectableEntry(first, corrections);
-  if (!entry) return undefined;
-  const { leg = last, weighing: measurement, count } = findMeasurement(legs, corrections) ?? {};
-  const stock = loadDailyStock(leg.lot.lot, load(charter, CHARTER_STREAM), load);
-  const gap = count?.count !== undefined && leg === last ? gapAt(stock.book, count) : undefined;
-  const least = measurement ? undefined : leastHeld(stock, leg.start.occurredAt, count?.at);
-  const counted = count && { lot: leg.lot, count, gap };
-  return { entry, since, measurement, counted, least, via: last.start.position, end: last.lot.lot, isCancelled };
+/** The legs in the heaps that a lot was merged into, one after the other. */
+function loadLaterLegs({ merged }: History, load: Load): Leg[] {
+  if (!merged) return [];
+  const history = load(historyFold, lotStream(merged.into));
+  if (history.lot.status === 'absent') return [];
+  const leg = { lot: history.lot, start: merged, steps: stepsSincePosition(history, merged.position) };
+  return [leg, ...loadLaterLegs(history, load)];
 }
 
-/** The heap that a stolen part came from, if the entry is that theft and the part has not gone elsewhere. */
-export function loadRobbedHeap({ entry, end }: Trail, load: Load): HeldLot | undefined {
-  const { parent, steps } = load(historyFold, lotStream(entry.lot));
-  if (entry.cause !== 'taken' || parent === undefined || end !== entry.lot) return undefined;
-  for (let next = steps; next; next = next.earlier) if (entryPositionOf(next.last) !== entry.position) return undefined;
-  const heap = load(lotFold, lotStream(parent));
-  return heap.status === 'held' ? heap : undefined;
+/** @param position The entry's log position. Defaults to the lot's registration. */
+export function loadTrail(lot: LotId, position: number | undefined, load: Load): Trail | undefined {
+  const history = load(historyFold, lotStream(lot));
+  const start = position ?? history.registeredAt;
+  if (start === undefined || history.lot.status === 'absent') return undefined;
+  const [first, ...later] = stepsSincePosition(history, start);
+  if (first?.position !== start || !('occurredAt' in first)) return undefined;
+  const own: Leg = { lot: history.lot, start: first, steps: first.kind === 'handed-over' ? [first, ...later] : later };
+  const legs = [own, ...loadLaterLegs(history, load)];
+  const last = legs.at(-1) ?? own;
+  const since = legs.flatMap(({ steps }) => steps);
+  const entry = toCorrectableEntry(first, since);
+  if (!entry) return undefined;
+
+  const { leg = last, weighing: measurement, count } = findMeasurement(legs, since) ?? {};
+  const stock = loadDailyStock(leg.lot.lot, load(charter, CHARTER_STREAM), load);
+  const isCountOfLastLot = count?.count !== undefined && leg === last;
+  return {
+    entry,
+    since,
+    measurement,
+    counted: count && { lot: leg.lot, count, gap: isCountOfLastLot ? gapAt(stock.book, count) : undefined },
+    least: measurement ? undefined : leastHeld(stock, leg.start.occurredAt, count?.at),
+    end: last.lot.lot,
+    via: last.start,
+    isCancelled: history.cancelled?.includes(start) ?? false,
+  };
+}
+
+/** Follows a heap into those that it was merged into, but no further than the first count. */
+function loadHomeFrom(id: LotId, { occurredAt: at, position }: Start, load: Load): Home | undefined {
+  const { lot: heap, merged } = load(historyFold, lotStream(id));
+  if (heap.status === 'absent') return undefined;
+  if (!merged || firstCountAfter(heap.counts, at, position)) return { heap, at, position };
+  return loadHomeFrom(merged.into, merged.occurredAt < at ? { occurredAt: at, position } : merged, load);
+}
+
+/** The heap that a lot was split off for its handover or its theft. Undefined if it was a lot of its own before. */
+export function loadHome(lot: LotId, load: Load): Home | undefined {
+  const { origin } = load(historyFold, lotStream(lot));
+  return origin && loadHomeFrom(origin.heap, origin, load);
+}
+
+/** The heap that a stolen part came from, if the entry is that theft and nothing else decides where the part is. */
+export function loadRobbedHeap({ entry, since, end, counted }: Trail, load: Load): Home | undefined {
+  const isTheft = entry.cause === 'taken' && isNegative(entry.change);
+  const hasMovedOn = end !== entry.lot || since.some(changesHands);
+  return isTheft && !hasMovedOn && !counted ? loadHome(entry.lot, load) : undefined;
 }
 
 /** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */
@@ -306,6 +385,7 @@ export function findArrivalDetails({ entry, since }: Trail) {
     .findLast((step) => step.corrects === entry.position && step.weighed);
   return {
     ...(corrected?.weighed ?? entry.weighed),
+    acceptance,
     refused: acceptance.arrival.refused,
     receiver: acceptance.custodian,
     isWeighed: acceptance.arrival.difference !== undefined || hasOwnWeight(acceptance, since),

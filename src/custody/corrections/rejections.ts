@@ -27,6 +27,11 @@ export const correctionRejections = defineRejections({
     'with this amount, nothing would have been accepted',
     'Enter all that arrived, including any refused part.',
   ],
+  RestCannotGoBack: [
+    409,
+    'this lot has changed hands again, or did not come from our stock, so the rest cannot go back',
+    'Correct what arrived, and book the rest as lost. If it came back, record a return.',
+  ],
   CorrectionBlocked: [
     409,
     'later entries stand in the way of this correction',

@@ -56,11 +56,15 @@ interface EntryOnLot {
   readonly formerCustodian?: string;
   /** The log position of the handover that this one cancels. */
   readonly cancels?: number;
+  /** The former owner, if the change is what it never passed on after all. */
+  readonly keptBy?: string;
 }
 
 /** The log position of the entry that the event corrects, if it is a correction. */
-export const correctedPositionOf = ({ data }: LedgerEvent): number | undefined =>
-  'corrects' in data ? data.corrects : undefined;
+export const correctedPositionOf = ({ type, data }: LedgerEvent): number | undefined => {
+  if (type === 'LotSplit') return data.neverLeft?.acceptance;
+  return 'corrects' in data ? data.corrects : undefined;
+};
 
 export const quantityInUnit = (unit: Unit, amount = '0'): Quantity => ({ amount, unit });
 
@@ -84,7 +88,8 @@ export function toLedgerEntries({ type, data }: LedgerEvent): readonly Entry[] {
     case 'LotSplit':
       return [
         {
-          ...lotAndParties(data),
+          ...lotAndParties({ ...data, ...data.neverLeft }),
+          ...(data.neverLeft && { keptBy: data.owner }),
           kind: 'split',
           otherLot: data.part,
           ...changeAndBalance(negated(data.quantity), data.left),

@@ -40,13 +40,15 @@ const ownershipTransferPostings = (what: Omit<Posting, 'term'>, from: string, to
  * back what was posted as given and received.
  */
 function postingsExplainingChange(
-  { kind, owner, formerOwner, change, cancels }: Entry,
+  { kind, owner, formerOwner, change, cancels, keptBy }: Entry,
   lot: AccountBalance,
   givers: readonly FormerOwner[],
 ): Posting[] {
   if (formerOwner !== undefined && cancels !== undefined)
     return ownershipTransferPostings({ ...lot, quantity: negated(lot.quantity) }, owner, formerOwner);
   if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
+  if (change && keptBy !== undefined && keptBy !== owner)
+    return ownershipTransferPostings({ ...lot, quantity: change }, keptBy, owner);
   if (!change || kind === 'split' || kind === 'merged') return [];
   const changed = { ...lot, owner: givers[0]?.owner ?? owner, quantity: change };
   const passed = givers.flatMap((giver, n) =>

@@ -158,6 +158,7 @@ function locateLot({ type, data }: LedgerEvent, lot: string, rows: Rows): Wherea
     return { location, place };
   };
   if (type === 'OfferAccepted') return locateAfterHandover(rows, data, readWhereabouts());
+  if (type === 'LotSplit' && data.neverLeft && lot === data.lot) return undefined;
   if (type === 'LotSplit' && inheritDeparture(rows, data)) return readWhereabouts();
   if ('location' in data) return locateAsStated(rows, lot, { location: data.location, place: data.place ?? null });
   return undefined;

@@ -1,7 +1,7 @@
 // Decides what is a return, for the ledger and for sales. A return is a lot that its buyer hands back to its seller,
 // even after splits and merges. It undoes as much of its sales as the buyer still keeps, the newest first. Amounts are
 // in kilograms, litres or pieces.
-import { addAmounts, inBaseUnit, subtractAmounts, type Quantity, type Recorded } from '#kernel';
+import { addAmounts, inBaseUnit, negated, subtractAmounts, type Quantity, type Recorded } from '#kernel';
 import { json, temporal, type RowsOf } from '#runtime';
 import type { LedgerEvent } from './entries.ts';
 
@@ -102,6 +102,8 @@ export function followReturns(
     return passOwnership(rows, position, lot, data.person, data.community, amountOf(lot));
   if (type === 'QuantityBooked' && data.corrects !== undefined)
     return correctHandovers(rows, [...(data.passedOn ?? []), ...(data.reweighed ? [data.corrects] : [])], data.change);
+  if (type === 'LotSplit' && data.neverLeft)
+    return data.neverLeft.arrived ? correctHandovers(rows, [data.neverLeft.acceptance], negated(data.quantity)) : [];
   const isAffected = type === 'LotSplit' || type === 'LotMerged' || type === 'TransferCancelled';
   const sales = isAffected ? rows.bought.cell(lot, 'sales') : undefined;
   if (!sales) return [];

@@ -42,6 +42,21 @@ export interface InheritedRestrictions {
   readonly madeOf?: readonly string[];
 }
 
+/** The handover that passed on too much, because its amount was mistyped. */
+export interface NeverLeft {
+  readonly transfer: string;
+  /** The log position of the acceptance. */
+  readonly acceptance: number;
+  /** Id of the party that owns `lot`. */
+  readonly owner: PartyId;
+  /** Id of the party that holds `lot`. */
+  readonly custodian: PartyId;
+  /** How much really left. */
+  readonly sent: Quantity;
+  /** How much arrived, as corrected. Left out if the receiver weighed it, because that weight stays. */
+  readonly arrived?: Quantity;
+}
+
 export type LotSplit = Event<
   'LotSplit',
   OnLot &
@@ -60,6 +75,8 @@ export type LotSplit = Event<
       readonly place?: string;
       /** A part of a borrowed lot is borrowed too. */
       readonly loan?: Loan;
+      /** Set if the new lot was never handed over with `lot`. `owner` and `custodian` are then the giver's. */
+      readonly neverLeft?: NeverLeft;
     }
 >;
 
@@ -165,7 +182,8 @@ const visibility = ({ owner, custodian }: OnLot) => membersAnd(owner, custodian)
 export const movementEvents = describeEvents<MovementEvent>({
   LotSplit: {
     wire: 'custody.lot-split.v1',
-    visibility,
+    visibility: ({ owner, custodian, neverLeft }) =>
+      membersAnd(owner, custodian, ...(neverLeft ? [neverLeft.owner, neverLeft.custodian] : [])),
     // An early split by a buyer can name the store that she took the lot from.
     placeOf: () => [],
     touches: ({ lot, part }) => [lotStream(lot), lotStream(part)],

@@ -121,7 +121,7 @@ export class OfferCustody {
   @IsInstant()
   readonly expiresAt?: string;
 
-  @Doc('How much to offer; the whole lot by default. A part becomes a new lot, which the `CustodyOffered` event names.')
+  @Doc('How much to offer; the whole lot by default. A stated amount becomes a new lot, which `CustodyOffered` names.')
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;

@@ -32,6 +32,7 @@ import {
   canHold,
   cannotHold,
   isInNameOf,
+  isOurs,
   isOutside,
   isReclaimingOwnLot,
   whyHolderCannotTake,
@@ -141,6 +142,15 @@ export function decideOffer(
   return unauthorised ? refuse(unauthorised) : decideAuthorisedOffer(lot, terms, context, transfer);
 }
 
+/**
+ * Such a lot stays behind when a stated amount empties it, so that older slips can still be entered on it. It need not
+ * look like a heap yet: its other loads may not have been typed.
+ */
+function mayGetEarlierLoads({ model, quantity, loan }: HeldLot, { owner, custodian }: TransferContext): boolean {
+  const isOneThing = model === 'identity-preserved' || (quantity.unit === 'H87' && quantity.amount === '1');
+  return isOurs(owner) && isOurs(custodian) && !loan && !isOneThing;
+}
+
 /** Like `decideOffer`, but assumes that the actor may make the offer. */
 export function decideAuthorisedOffer(
   lot: HeldLot,
@@ -157,8 +167,8 @@ export function decideAuthorisedOffer(
 
   const holders = new Map([[lot.custodian, context.custodian]]);
   const movement = new Movement({ ...context, holders }, [lot], terms.occurredAt);
-  // A heap stays when a stated amount empties it, so that older slips can still be entered on it.
-  const staysBehind = passes !== 'custody' && lot.model !== 'identity-preserved' && Boolean(lot.isHeap ?? lot.counts);
+  const loan = loanOfferedBy(lot, terms, charter);
+  const staysBehind = !loan && mayGetEarlierLoads(lot, context);
   const offered = terms.quantity
     ? movement.takeOut(lot.lot, splitPartId(context, lot.lot), requireValidQuantity(terms.quantity), staysBehind)
     : lot;
@@ -182,7 +192,6 @@ export function decideAuthorisedOffer(
     passes,
     ...defined({ request, purpose }),
   });
-  const loan = loanOfferedBy(lot, terms, charter);
   const data = {
     ...transferFields,
     ...defined({ towards, expiresAt, loan }),

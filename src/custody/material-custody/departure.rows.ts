@@ -45,9 +45,12 @@ export function locateAfterHandover(
   return { location: outsider.name, place: null };
 }
 
-/** A part that is split off a departed lot has departed too. @returns whether it has */
-export function inheritDeparture({ departed }: Rows, { lot, part, location, place }: LotSplit['data']): boolean {
-  const hasDeparted = departed.current(lot) !== undefined;
+/** A part that is split off a departed lot has departed too, unless it never left. @returns whether it has */
+export function inheritDeparture(
+  { departed }: Rows,
+  { lot, part, location, place, neverLeft }: LotSplit['data'],
+): boolean {
+  const hasDeparted = !neverLeft && departed.current(lot) !== undefined;
   if (hasDeparted) departed.put(part, { location, place: place ?? null });
   return hasDeparted;
 }

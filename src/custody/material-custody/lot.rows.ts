@@ -169,6 +169,10 @@ export function projectLotRegistered(
     rows.typedBy.open(lot, { person: actor });
 }
 
+function toGiversColumns({ owner, custodian, location, place, heldFrom, madeOf }: LotSplit['data']) {
+  return { owner, custodian, location, place: place ?? null, heldFrom, limitsFrom: heldFrom, madeOf: madeOf ?? null };
+}
+
 export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
   const { lot, part, quantity, left, leaveBy } = data;
   const own = {
@@ -184,6 +188,7 @@ export function projectLotSplit({ data }: LotSplit, rows: Rows): void {
   insertLotRow(rows, part, {
     ...requireLotRow(rows, lot),
     ...own,
+    ...(data.neverLeft && toGiversColumns(data)),
     ...quantity,
     leaveBy: leaveBy ?? null,
     overdue: null,

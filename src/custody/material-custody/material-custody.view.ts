@@ -33,6 +33,7 @@ import {
   projectCustodyOffered,
   projectPhotosAdded,
   projectCorrectedArrival,
+  projectMistypedTransfer,
   projectWeightStated,
   transferTables,
 } from './transfer.rows.ts';
@@ -156,6 +157,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     LotSplit(event, rows) {
       const { part: lot, custodian, owner } = event.data;
       projectLotSplit(event, rows);
+      if (event.data.neverLeft) projectMistypedTransfer(event.data.neverLeft, rows);
       addCustodyLink(rows, event, 'split-off', { lot, custodian, owner });
     },
     LotMerged: projectLotMerged,

@@ -1,12 +1,12 @@
 // The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
-import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
+import { convert, instantOf, subtract, subtractAmounts, type Recorded, type Unit } from '#kernel';
 import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
 import { locateAfterHandover, locateAsStated } from './departure.rows.ts';
 import { classifyDifference, type DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
 import type { KeeperEntry, LotEvent, LapseReason, Passes } from '../lot-state/lot.events.ts';
-import type { Booking } from '../lot-state/movement.events.ts';
+import type { Booking, NeverLeft } from '../lot-state/movement.events.ts';
 import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
@@ -292,6 +292,15 @@ export function projectCorrectedArrival(
   if (before.explainedAt !== null || (waits && difference === 'open')) return;
   rows.transfer.change(transfer, { difference: difference === 'tolerated' ? difference : null });
   if (waits) rows.unexplained.close(transfer);
+}
+
+/** Lowers what was sent. A weight that the receiver gave stays, and is compared with the new amount. */
+export function projectMistypedTransfer({ transfer, sent, arrived }: NeverLeft, rows: Rows): void {
+  const { unit, refused, arrived: weighed } = rows.transfer.require(transfer);
+  rows.transfer.change(transfer, { amount: convert(sent, unit).amount });
+  if (!arrived) return projectCorrectedArrival({ transfer, arrived: { amount: weighed ?? '0', unit } }, rows);
+  const { amount } = convert(arrived, unit);
+  rows.transfer.change(transfer, { arrived: amount, accepted: subtractAmounts(amount, refused ?? '0') });
 }
 
 /** A weight that needed no booking. If it differs from this row, it matches a load that was corrected since. */

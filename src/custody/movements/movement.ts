@@ -53,7 +53,7 @@ export function occurredAtField(stated: string | undefined, now: Instant): { rea
   return { occurredAt: instantOf(Math.min(msOf(stated), msOf(now))) };
 }
 
-function assertWholePieces({ amount, unit }: Quantity): void {
+export function assertWholePieces({ amount, unit }: Quantity): void {
   if (dimensionOf(unit) === 'count' && amount.includes('.')) throw custodyRejections.PiecesAreWhole();
 }
 

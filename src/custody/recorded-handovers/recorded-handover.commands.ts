@@ -16,7 +16,9 @@ export class RecordHandover {
   @IsIn(PASSES)
   readonly passes!: Passes;
 
-  @Doc('How much changed hands; the whole lot by default. A part becomes a new lot, which `CustodyOffered` names.')
+  @Doc(
+    'How much changed hands; the whole lot by default. A stated amount becomes a new lot, which `CustodyOffered` names.',
+  )
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;

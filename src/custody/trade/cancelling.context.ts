@@ -1,13 +1,12 @@
-// Loads what it takes to cancel a sale: its lines, how each lot stood before, and the limits that each counted against.
+// Loads what it takes to cancel a sale: its lines, the heaps that they go back into, and the limits that each counted against.
 import { isKnownParty, party, partyStream } from '#community';
-import { negated, type Act, type Fold, instantOf, type Instant } from '#kernel';
+import { negated, type Act, type Fold } from '#kernel';
 import type { Load } from '#runtime';
 import type { CorrectionContext } from '../corrections/correction.ts';
 import { accountFold, type AccountEvent } from '../limits/account.events.ts';
-import { loadHolder, isOurs } from '../lot-state/holder.ts';
 import { accountStream, lotStream } from '../lot-state/lot.events.ts';
-import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lot-state/lot.ts';
-import { placeFold, placeStream } from '../movements/place.ts';
+import { evolveLot, lotFold, type AnyLotEvent, type Lot } from '../lot-state/lot.ts';
+import type { Home } from '../movements/going-back.ts';
 import {
   loadOfferedLine,
   loadSaleCorrectionContext,
@@ -19,39 +18,28 @@ import { salesView } from './sales.view.ts';
 import { isOnOffer } from './selling.context.ts';
 import { loadHomeOfLine } from './later-count.ts';
 
-interface Handover {
-  readonly position: number;
-  readonly acceptance: Extract<AnyLotEvent, { type: 'OfferAccepted' }>['data'];
-  readonly before: HeldLot;
-  readonly at: Instant;
-}
+export type Acceptance = Extract<AnyLotEvent, { type: 'OfferAccepted' }>['data'];
 
 interface LastHandover {
   readonly lot: Lot;
-  /** The heap that it was split off. */
-  readonly parent?: string | undefined;
-  /** Cleared once the lot changes. Corrections of earlier entries do not count as changes. */
-  readonly handover?: Handover;
+  /** Cleared once the lot changes. Corrections do not count as changes. */
+  readonly acceptance?: Acceptance;
 }
 
 function changesLot({ type, data }: AnyLotEvent): boolean {
   if (type === 'QuantityBooked') return data.corrects === undefined;
-  return type === 'LotSplit' || type === 'LotMerged' || type === 'LotMoved' || type === 'TransferCancelled';
+  if (type === 'LotSplit') return data.neverLeft === undefined;
+  return type === 'LotMerged' || type === 'LotMoved' || type === 'TransferCancelled';
 }
 
 const lastHandoverFold: Fold<AnyLotEvent, LastHandover> = {
   name: 'last-handover',
   initial: { lot: lotFold.initial },
   evolve(state, event) {
-    const before = state.lot;
-    const lot = evolveLot(before, event);
-    if (lot === before) return state;
-    const { parent = before.status === 'absent' && event.type === 'LotSplit' ? event.data.lot : undefined } = state;
-    if (event.type === 'OfferAccepted' && before.status === 'held') {
-      const at = event.data.occurredAt ?? instantOf(event.time);
-      return { lot, parent, handover: { position: event.position, acceptance: event.data, before, at } };
-    }
-    return changesLot(event) ? { lot, parent } : { ...state, lot };
+    const lot = evolveLot(state.lot, event);
+    if (lot === state.lot) return state;
+    if (event.type === 'OfferAccepted') return { lot, acceptance: event.data };
+    return changesLot(event) ? { lot } : { ...state, lot };
   },
 };
 
@@ -73,7 +61,7 @@ export async function loadSoldLines(sale: string, load: Load, act: Act, state: S
 }
 
 /** The events that free what the line takes up of quotas and shares. A double's takings were carried over. */
-function loadFreedTakings({ lot, transfer, to, reserved = [] }: Handover['acceptance'], load: Load): AccountEvent[] {
+function loadFreedTakings({ lot, transfer, to, reserved = [] }: Acceptance, load: Load): AccountEvent[] {
   const buyer = load(party, partyStream(to));
   const joinedTo = (isKnownParty(buyer) && buyer.joinedTo) || [];
   return [...new Set(reserved.concat(joinedTo))].flatMap((account) => {
@@ -83,33 +71,25 @@ function loadFreedTakings({ lot, transfer, to, reserved = [] }: Handover['accept
   });
 }
 
-/** Undefined if the lot has changed since the sale. */
-function loadHandover({ lot, transfer }: OfferedLine, { charter }: CorrectionContext, load: Load) {
-  const { handover, parent } = load(lastHandoverFold, lotStream(lot));
-  if (handover?.acceptance.transfer !== transfer) return undefined;
-  const { owner, custodian, loan, place } = handover.before;
-  return {
-    ...handover,
-    parent,
-    wasInStock: !loan && [owner, custodian].every((id) => isOurs(loadHolder(id, charter, load))),
-    place: place === undefined ? undefined : load(placeFold, placeStream(place)),
-    freed: loadFreedTakings(handover.acceptance, load),
-  };
-}
-
 export interface LineToCancel {
   readonly line: OfferedLine;
   readonly context: CorrectionContext;
-  readonly handover: ReturnType<typeof loadHandover>;
-  readonly home: HeldLot | undefined;
+  /** Left out if the lot has changed since the sale. */
+  readonly acceptance?: Acceptance;
+  readonly freed: readonly AccountEvent[];
+  readonly home?: Home | undefined;
+}
+
+async function loadLineToCancel(line: OfferedLine, context: CorrectionContext, load: Load): Promise<LineToCancel> {
+  const { acceptance } = load(lastHandoverFold, lotStream(line.lot));
+  if (acceptance?.transfer !== line.transfer) return { line, context, freed: [] };
+  const home = context.formerStock && (await loadHomeOfLine(context.formerStock, load, context));
+  return { line, context, acceptance, freed: loadFreedTakings(acceptance, load), home };
 }
 
 export async function loadCancellationContext(asked: AskedCorrection, load: Load, act: Act, state: Sale) {
   const loaded = loadSaleCorrectionContext(asked, load, act, state);
   const toCancel: LineToCancel[] = [];
-  for (const { line, context } of loaded.lines) {
-    const handover = loadHandover(line, context, load);
-    toCancel.push({ line, context, handover, home: handover && (await loadHomeOfLine(handover, load, act)) });
-  }
+  for (const { line, context } of loaded.lines) toCancel.push(await loadLineToCancel(line, context, load));
   return { ...loaded, toCancel };
 }

@@ -1,67 +1,65 @@
 // Cancels a sale that never happened. It is not a return, so no protocol judges it, and no figure counts it.
-import { findDwellDeadline } from '#community';
-import { defined, type Event } from '#kernel';
-import { differenceReversalBookings } from '../corrections/correction-effects.ts';
+import { negated, type Event } from '#kernel';
+import { bookDifferenceChange } from '../corrections/correction-effects.ts';
+import { currentChangeOf } from '../corrections/history.ts';
+import { resumedStayOf, type FormerStock } from '../corrections/never-left.ts';
 import { rejectionIfOnHold } from '../holds/on-hold.ts';
+import type { LotId } from '../lot-state/lot.events.ts';
+import type { HeldLot } from '../lot-state/lot.ts';
 import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
 import { namingLot } from '../lots/all-or-none.ts';
 import { transferFieldsOf } from '../lots/receiving.ts';
 import { goBack } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
-import { placeFieldsOf } from '../movements/place.ts';
-import type { LineToCancel } from './cancelling.context.ts';
+import type { Acceptance, LineToCancel } from './cancelling.context.ts';
 import { tradeRejections as rejections } from './rejections.ts';
 import type { SaleEvent } from './sale.events.ts';
-import type { HeldLot } from '../lot-state/lot.ts';
 
 type Cancellation = Extract<SaleEvent, { type: 'SaleCancelled' }>['data'];
-type Handover = NonNullable<LineToCancel['handover']>;
 
-function requireCancellable({ handover, context }: LineToCancel): Handover {
-  const { offer, container } = context.lot;
-  if (!handover || offer || container !== undefined) throw rejections.SoldLotHasChanged();
-  const { entered, to } = handover.acceptance;
-  if (!entered?.for.includes(to)) throw rejections.BuyerAcceptedSale();
-  if (!handover.wasInStock) throw rejections.NotSoldFromStock();
-  const onHold = rejectionIfOnHold(handover.before, context);
+function requireCancellable({ acceptance, context }: LineToCancel): {
+  acceptance: Acceptance;
+  formerStock: FormerStock;
+} {
+  const { lot, formerStock } = context;
+  if (!acceptance || lot.offer || lot.container !== undefined) throw rejections.SoldLotHasChanged();
+  if (!acceptance.entered?.for.includes(acceptance.to)) throw rejections.BuyerAcceptedSale();
+  if (!formerStock) throw rejections.NotSoldFromStock();
+  const onHold = rejectionIfOnHold(formerStock.before, context);
   if (onHold) throw onHold;
-  return handover;
+  return { acceptance, formerStock };
 }
 
-function transferCancelledEvent(handover: Handover, { charter, now, lot }: LineToCancel['context']): TransferCancelled {
-  const { position: corrects, acceptance, before, place } = handover;
-  const { material, custodian, location, heldSince, heldFrom } = before;
-  const leaveBy = findDwellDeadline(charter, { material, party: custodian, since: heldFrom }, now);
+function transferCancelledEvent(line: LineToCancel): TransferCancelled {
+  const { acceptance, formerStock } = requireCancellable(line);
+  const { charter, now, lot } = line.context;
   const data = {
-    ...transferFieldsOf(before, acceptance),
-    corrects,
-    ...(place ? placeFieldsOf(place) : { location }),
-    heldSince,
-    heldFrom,
-    ...defined({ leaveBy, overdue: lot.overdue && (true as const) }),
+    ...transferFieldsOf(formerStock.before, acceptance),
+    corrects: formerStock.acceptance,
+    ...formerStock.whereabouts,
+    ...resumedStayOf(formerStock.before, charter, now),
+    ...(lot.overdue && { overdue: true as const }),
   };
   return { type: 'TransferCancelled', data };
 }
 
-function cancelLine({ correction: id }: Cancellation, line: LineToCancel, heaps: Map<string, HeldLot>): Event[] {
-  const handover = requireCancellable(line);
-  const { context, home } = line;
-  const { lot } = context.lot;
-  const movement = new Movement(context, [context.lot]);
-  movement.add(transferCancelledEvent(handover, context));
-  for (const booking of differenceReversalBookings(context.trail))
-    movement.book(lot, { ...booking, partOf: { kind: 'correction', id } });
-  if (!home) return [...movement.events, ...handover.freed];
-  const heap = heaps.get(home.lot) ?? home;
-  const keeping = new Movement(context, [movement.lot(lot), heap], handover.at);
-  goBack(keeping, lot, heap.lot, handover.at);
-  heaps.set(heap.lot, keeping.lot(heap.lot));
-  return [...movement.events, ...keeping.events, ...handover.freed];
+/** @param heaps The heaps as earlier lines have left them. This line's heap is added. */
+function cancelLine({ correction: id }: Cancellation, line: LineToCancel, heaps: Map<LotId, HeldLot>): Event[] {
+  const { context, home, freed } = line;
+  const { lot, trail } = context;
+  const movement = new Movement(context, [lot]);
+  movement.add(transferCancelledEvent(line));
+  bookDifferenceChange(movement, trail, negated(currentChangeOf(trail, trail.entry)), { kind: 'correction', id });
+  if (!home) return [...movement.events, ...freed];
+  const heap = heaps.get(home.heap.lot) ?? home.heap;
+  const back = goBack(context, movement.lot(lot.lot), { ...home, heap });
+  heaps.set(heap.lot, back.lot(heap.lot));
+  return [...movement.events, ...back.events, ...freed];
 }
 
 /** @throws Rejection that names the first lot which cannot be taken back */
 export function cancelSale(cancellation: Cancellation, lines: readonly LineToCancel[]): Event[] {
   const cancelled: SaleEvent = { type: 'SaleCancelled', data: cancellation };
-  const heaps = new Map<string, HeldLot>();
+  const heaps = new Map<LotId, HeldLot>();
   return [cancelled, ...lines.flatMap((one) => namingLot(one.line.lot, () => cancelLine(cancellation, one, heaps)))];
 }

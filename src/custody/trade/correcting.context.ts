@@ -66,7 +66,7 @@ export function loadSaleCorrectionContext(
     if (!isSale) throw rejections.NoSuchSaleLine({ lot });
     if (line.entry === undefined) throw rejections.LineNotSold({ lot });
     // Each new weight is an ordinary correction. The append touches its stream, and so must be guarded on it.
-    const newId = () => act.newId(`correction of ${lot}`);
+    const newId = (label = 'correction') => act.newId(`${label} of ${lot}`);
     load(correctionFold, correctionStream(newId()));
     const context = loadCorrectionContext({ lot, entry: line.entry, proposedBy }, load, { ...act, newId });
     return { line, change, context };

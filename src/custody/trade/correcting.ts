@@ -1,4 +1,4 @@
-// Decides on a sale's corrections: the buyer's weights, later prices, or its cancellation. A keeper enters one for a whole
+// Decides on a sale's corrections: the buyer's weights, mistyped amounts, later prices, or its cancellation. A keeper enters one for a whole
 // sale, and one second person confirms it. No refusal here records an event, so the checks throw and the decisions only accept.
 import { holdsRole, isOnlyEligibleConfirmer } from '#community';
 import {
@@ -8,6 +8,7 @@ import {
   decider,
   defined,
   quantity,
+  isPositive,
   subtract,
   Rejection,
   type Act,
@@ -20,7 +21,8 @@ import {
   currentEntryAmount,
   whyCannotDrop,
 } from '../corrections/correction.ts';
-import { currentChangeOf, findArrivalDetails } from '../corrections/history.ts';
+import { findArrivalDetails } from '../corrections/history.ts';
+import { currentSentAmount, putRestBack } from '../corrections/never-left.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
 import { displacesCorrection } from '../lot-state/remedy.ts';
@@ -49,10 +51,14 @@ type Line = Context['lines'][number];
 
 const FORBIDDEN = ['DeniedByProtocol', 'DeniedByBarrier', 'CannotHold'];
 
+const sentAmountOf = ({ context: { trail } }: Line): Quantity => currentSentAmount(trail, currentEntryAmount(trail));
+
+const isWeighed = ({ context }: Line): boolean => findArrivalDetails(context.trail)?.isWeighed === true;
+
 /** A weight may rise to at most twice what was sent. */
-function assertPlausibleWeight(arrived: Quantity, { context: { trail } }: Line): void {
-  const was = currentEntryAmount(trail);
-  const sent = subtract(was, currentChangeOf(trail, trail.entry));
+function assertPlausibleWeight(arrived: Quantity, line: Line): void {
+  const was = currentEntryAmount(line.context.trail);
+  const sent = sentAmountOf(line);
   const isRaised = compare(arrived, was) > 0;
   if (isRaised && compare(arrived, add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
 }
@@ -64,8 +70,20 @@ function findWeightChange(line: Line): Pick<LineChange, 'arrived' | 'was'> | und
   const arrived = quantity(stated.amount, stated.unit);
   assertPlausibleWeight(arrived, line);
   const was = currentEntryAmount(line.context.trail);
-  const isKnown = compare(arrived, was) === 0 && findArrivalDetails(line.context.trail)?.isWeighed;
+  const isKnown = compare(arrived, was) === 0 && isWeighed(line);
   return isKnown ? undefined : { arrived, was };
+}
+
+/** Returns undefined if the line does not say how much left, or says what the sale has. */
+function findSentChange(line: Line): Pick<LineChange, 'sent' | 'was'> | undefined {
+  const { sent: stated, arrived } = line.change;
+  if (!stated) return undefined;
+  if (arrived) throw rejections.SentAndArrivedAtOnce();
+  const sent = quantity(stated.amount, stated.unit);
+  const was = sentAmountOf(line);
+  if (!isPositive(sent)) throw correctionRejections.ArrivalTooSmall();
+  if (compare(sent, was) > 0) throw rejections.SentCannotGrow();
+  return compare(sent, was) === 0 ? undefined : { sent, was };
 }
 
 /** Returns undefined if the line states no price, or the one that it has. A price of null clears it. */
@@ -78,7 +96,7 @@ function findPriceChange({ line, change, context }: Line, { prices }: Sale): Pic
 
 /** Keeps only what differs from the sale as it stands. */
 function keepDifferences(line: Line, sale: Sale): Line[] {
-  const weight = findWeightChange(line);
+  const weight = findSentChange(line) ?? findWeightChange(line);
   const price = findPriceChange(line, sale);
   if (!weight && !price) return [];
   return [{ ...line, change: { lot: line.line.lot, ...weight, ...price } }];
@@ -93,19 +111,25 @@ function requireDifferences(lines: readonly Line[], sale: Sale): [Line, ...Line[
 /** Above zero if the line's weight rises, below if it falls. */
 const compareWeights = ({ change: { arrived, was } }: Line): number => (arrived && was ? compare(arrived, was) : 0);
 
+function listHeapsChangedBy(line: Line): string[] {
+  const { lot, formerStock } = line.context;
+  if (line.change.sent) return formerStock?.home ? [lot.lot, formerStock.home.heap.lot] : [lot.lot];
+  return compareWeights(line) === 0 ? [] : [lot.lot];
+}
+
 /** Each weight is checked and booked by itself, so no two may draw on one quota or change one heap. */
 function assertIndependent(lines: readonly Line[]): void {
-  const weighed = lines.filter((line) => compareWeights(line) !== 0);
-  const heaps = new Set(weighed.map(({ context }) => context.lot.lot));
-  if (heaps.size < weighed.length) throw rejections.LinesShareAHeap();
-  const raised = weighed.filter((line) => compareWeights(line) > 0);
+  const heaps = lines.flatMap(listHeapsChangedBy);
+  if (new Set(heaps).size < heaps.length) throw rejections.LinesShareAHeap();
+  const raised = lines.filter((line) => compareWeights(line) > 0);
   assertOneIncreasePerAccount(raised.map(({ context }) => context.trail));
 }
 
 /** Another correction may have changed the weight since this one was proposed. */
-function assertNotOvertaken({ change: { was }, context }: Line): void {
+function assertNotOvertaken(line: Line): void {
+  const { was, sent } = line.change;
   if (!was) return;
-  const current = currentEntryAmount(context.trail);
+  const current = sent ? sentAmountOf(line) : currentEntryAmount(line.context.trail);
   if (compare(was, current) !== 0) throw correctionRejections.CorrectionOvertaken();
 }
 
@@ -125,6 +149,19 @@ function correctWeight({ proposedBy }: Terms, one: Line): readonly Event[] {
   return carryOutCorrection({ ...terms, proposedBy }, context);
 }
 
+/** Without a weight from the buyer, this is an ordinary correction of the handover. With one, only our side changes. */
+function correctSent({ correction, proposedBy }: Terms, line: Line): readonly Event[] {
+  const { change, context } = line;
+  const { lot, sent } = change;
+  if (!sent) return [];
+  if (!isWeighed(line)) {
+    const terms = buildCorrectionTerms({ lot, quantity: sent }, context);
+    return carryOutCorrection({ ...terms, proposedBy, neverLeft: true }, context);
+  }
+  if (compare(currentEntryAmount(context.trail), add(sent, sent)) > 0) throw rejections.FarMoreThanSent();
+  return putRestBack(subtract(sentAmountOf(line), sent), correction, context);
+}
+
 function correctPrice({ sale, to, proposedBy }: Terms, { line, change, context }: Line): Event[] {
   if (change.price === undefined) return [];
   const { lot, transfer, material } = line;
@@ -134,7 +171,7 @@ function correctPrice({ sale, to, proposedBy }: Terms, { line, change, context }
 
 function correctLine(terms: Terms, line: Line): Event[] {
   assertNotOvertaken(line);
-  return [...correctWeight(terms, line), ...correctPrice(terms, line)];
+  return [...correctSent(terms, line), ...correctWeight(terms, line), ...correctPrice(terms, line)];
 }
 
 /** A report overrides the rules only for the weight that was confirmed. */

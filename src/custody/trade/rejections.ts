@@ -17,6 +17,12 @@ export const tradeRejections = defineRejections({
   FigureInDoubt: [422, 'an amount or a price may be mistyped', 'Check it, and send the form again.'],
   SaleWouldChange: [422, 'this correction changes what a sale fetched', 'Check it, and send the form again.'],
   FarMoreThanSent: [422, 'that is more than twice what was sent', 'If more was sent, record the rest as a new sale.'],
+  SentCannotGrow: [422, 'the amount that left can only be lowered', 'If more left, record the rest as a new sale.'],
+  SentAndArrivedAtOnce: [
+    422,
+    'a line’s amount and the buyer’s weight cannot change at once',
+    'Correct the amount first, and then enter the weight.',
+  ],
   HeavierThanReported: [
     409,
     'a rule forbids this sale, so it cannot weigh more than was reported',

@@ -28,7 +28,9 @@ export interface LineChange {
   readonly lot: LotId;
   /** What the buyer’s scale showed. Left out if that stays. */
   readonly arrived?: Quantity;
-  /** The amount that `arrived` replaces, or confirms. */
+  /** How much really left, if the line was typed too high. The rest goes back into stock. */
+  readonly sent?: Quantity;
+  /** The amount that `arrived` or `sent` replaces, or confirms. */
   readonly was?: Quantity;
   /** Null takes the price away. Left out if it stays. */
   readonly price?: Price | null;

@@ -132,6 +132,13 @@ function correctPassedOnLines(event: Of<'QuantityBooked'>, rows: Rows): void {
   }
 }
 
+/** If the buyer has weighed the line, the booking of its difference has lowered what was sent. */
+function lowerMistypedLine({ data: { neverLeft, quantity } }: Of<'LotSplit'>, rows: Rows): void {
+  if (!neverLeft?.arrived || !rows.line.current(neverLeft.transfer)) return;
+  addToLine(rows, neverLeft.transfer, 'sent', negated(quantity));
+  addToLine(rows, neverLeft.transfer, 'arrived', negated(quantity));
+}
+
 function projectBooking(event: Of<'QuantityBooked'>, rows: Rows): void {
   const booking = event.data;
   rows.lot.change(booking.lot, booking.left);
@@ -177,7 +184,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 9,
+  version: 10,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {
@@ -195,6 +202,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       const { lot, part, quantity, left } = event.data;
       rows.lot.open(part, quantity);
       rows.lot.change(lot, left);
+      lowerMistypedLine(event, rows);
       projectReturns(event, rows);
     },
     LotMerged(event, rows) {
@@ -239,7 +247,10 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
       rows.waiting.open(sale, { correction, proposedBy, lines, cancellation });
       if (rows.declined.current(sale)) rows.declined.close(sale);
     },
-    SaleCorrected: endWaiting,
+    SaleCorrected(event, rows) {
+      rows.proposer.put(event.commandId, { person: event.data.proposedBy });
+      endWaiting(event, rows);
+    },
     SaleCancelled(event, rows) {
       const { sale, proposedBy, reason } = event.data;
       rows.cancellation.open(sale, { at: instantOf(event.time), proposedBy, confirmedBy: event.actor, reason });

@@ -25,7 +25,7 @@ export class LineToSell {
   @IsUUID()
   readonly lot!: string;
 
-  @Doc('How much is sold; the whole lot by default. A part becomes a new lot, which `SaleRecorded` names.')
+  @Doc('How much is sold; the whole lot by default. A stated amount becomes a new lot, which `SaleRecorded` names.')
   @Optional()
   @Nested(() => StatedQuantity)
   readonly quantity?: StatedQuantity;
@@ -95,6 +95,11 @@ export class DeclineSale extends OnSale {}
 export class WithdrawSale extends OnSale {}
 
 export class CorrectedLine extends WeighedLine {
+  @Doc('How much really left, if the line was typed too high. The rest goes back into its heap. Not with `arrived`.')
+  @Optional()
+  @Nested(() => StatedQuantity)
+  readonly sent?: StatedQuantity;
+
   @Doc('The line’s new price. Leave it out to keep the one that it has.')
   @Optional()
   @Nested(() => StatedPrice)

@@ -194,14 +194,14 @@ export class TradeController {
   @Post(':sale/corrections')
   @ForLinkedPersons()
   @Describes(
-    'Enter the buyer’s weights, or change prices',
+    'Enter the buyer’s weights, or correct amounts and prices',
     'For keepers, on accepted lines. It waits for a second keeper or a steward, unless the community has only one ' +
-      'officer. A shortfall is booked as `lost`.',
+      'officer. A lower `arrived` is booked as `lost`. With a lower `sent`, the rest goes back into its heap.',
   )
   @Creates()
   @Rejects('NoSuchSaleLine', 'LineNotSold', 'OnlyKeepersCorrectSales', 'SaleCorrectionWaits', 'SaleSaysSoAlready')
   @Rejects('PriceDoesNotFit', 'CurrencyNeeded', 'ArrivalTooSmall', ...BY_AMOUNTS, ...BY_RULES, ...BY_LATER_ENTRIES)
-  @Rejects('FarMoreThanSent', 'SaleIsCancelled')
+  @Rejects('FarMoreThanSent', 'SentCannotGrow', 'SentAndArrivedAtOnce', 'RestCannotGoBack', 'SaleIsCancelled')
   correct(@Command(CorrectSale) command: CorrectSale, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -57,9 +57,9 @@ const correctionStreams: StreamsOf<typeof saleCorrectionDecider> = {
       const sold = await loadSoldLines(sale, load, act, state);
       return loadCancellationContext({ sale, lines: sold, proposedBy: act.actor }, load, act, state);
     }
-    const lines = command.lines.map(({ lot, arrived, clearPrice, price = clearPrice ? null : undefined }) => ({
+    const lines = command.lines.map(({ lot, arrived, sent, clearPrice, price = clearPrice ? null : undefined }) => ({
       lot,
-      ...defined({ arrived, price }),
+      ...defined({ arrived, sent, price }),
     }));
     return loadSaleCorrectionContext({ sale, lines, proposedBy: act.actor }, load, act, state);
   },

@@ -101,11 +101,12 @@ const change = rowOf(salesView.tables.change, {
   price: price('The new price, if there is one.'),
 });
 
-const lineChange = objectOf<LineChange, 'arrived' | 'was' | 'price'>(
+const lineChange = objectOf<LineChange, 'arrived' | 'sent' | 'was' | 'price'>(
   { lot: uuid() },
   {
     arrived: quantity('The new weight.'),
-    was: quantity('The weight that it replaces.'),
+    sent: quantity('How much really left, if the line was typed too high.'),
+    was: quantity('The amount that `arrived` or `sent` replaces.'),
     price: orNull(price('The new price.'), 'Null takes the price away.'),
   },
 );

@@ -112,9 +112,10 @@ export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEven
     LotRegistered({ data: { lot, material, madeOf = [], quantity, place, location } }, rows) {
       insertLot(rows, lot, { spot: place ?? location, last: null, material, madeOf, isEmpty: isZero(quantity) });
     },
-    LotSplit({ data: { lot, part, quantity, left } }, rows) {
+    LotSplit({ data: { lot, part, quantity, left, place, location, neverLeft } }, rows) {
       const whole = rows.lot.current(lot);
-      if (whole) insertLot(rows, part, { ...whole, isEmpty: isZero(quantity) });
+      const spot = neverLeft && { spot: place ?? location };
+      if (whole) insertLot(rows, part, { ...whole, ...spot, isEmpty: isZero(quantity) });
       changeLot(rows, lot, { isEmpty: isZero(left) });
     },
     LotMerged({ data: { lot, into, total, madeOf = [] } }, rows) {

@@ -136,14 +136,17 @@ function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'
   }
 }
 
-function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType<'QuantityBooked'>, rows: Rows): void {
-  rows.lot.change(lot, left);
-  const before = reweighed && rows.handover.current(reweighed.transfer);
+function correctHandover(transfer: string, arrived: Quantity, rows: Rows): void {
+  const before = rows.handover.current(transfer);
   if (!before) return;
-  const { arrived, transfer } = reweighed;
   const quantity = before.turnedAway ? subtract(arrived, before.turnedAway) : arrived;
   rows.handover.change(transfer, { quantity });
   addToReceived(rows, before, quantity, negated(before.quantity));
+}
+
+function recordQuantityChange({ data: { lot, left, reweighed } }: RecordedOfType<'QuantityBooked'>, rows: Rows): void {
+  rows.lot.change(lot, left);
+  if (reweighed) correctHandover(reweighed.transfer, reweighed.arrived, rows);
 }
 
 function removeHandover({ data: { transfer } }: RecordedOfType<'TransferCancelled'>, rows: Rows): void {
@@ -187,9 +190,10 @@ export const siphoningView = view<SiphoningEvent>()({
     },
 
     LotRegistered: ({ data }, rows) => rows.lot.open(data.lot, data.quantity),
-    LotSplit({ data: { lot, left, part, quantity } }, rows) {
+    LotSplit({ data: { lot, left, part, quantity, neverLeft } }, rows) {
       rows.lot.change(lot, left);
       rows.lot.open(part, quantity);
+      if (neverLeft?.arrived) correctHandover(neverLeft.transfer, neverLeft.arrived, rows);
     },
     LotMerged({ data: { lot, into, total } }, rows) {
       rows.lot.change(lot, { amount: '0' });

@@ -138,9 +138,17 @@ export interface HandoverFound {
   readonly agrees: boolean;
 }
 
+/** How much arrived, if the event corrects that. */
+function correctedArrivalOf(event: Recorded): Quantity | undefined {
+  const { type, data } = event as OnLot;
+  if (type === 'LotSplit') return data.neverLeft?.arrived;
+  return type === 'QuantityBooked' ? data.reweighed?.arrived : undefined;
+}
+
 function belongsToHandover(transfer: string, event: Recorded): boolean {
   const { type, data } = event as OnLot;
   if (type === 'QuantityBooked') return data.partOf?.id === transfer || data.reweighed?.transfer === transfer;
+  if (type === 'LotSplit') return data.neverLeft?.transfer === transfer;
   return 'transfer' in data && data.transfer === transfer;
 }
 
@@ -210,8 +218,8 @@ export function deriveHandoverFindings(
   const enteredAt = accepted && instantOf(accepted.time);
   const { arrival, entered, occurredAt: happenedAt = enteredAt } = accepted?.data ?? {};
   const isCancelled = end === 'accepted' && cancellationsOf(offer, entries).length > 0;
-  const correction = filterEventsByType(events, 'QuantityBooked').findLast(({ data }) => data.reweighed);
-  const reweighed = correction?.data.reweighed;
+  const correction = events.findLast(correctedArrivalOf);
+  const reweighed = correction && { arrived: correctedArrivalOf(correction) };
   const [explained] = filterEventsByType(events, 'DifferenceExplained');
   return {
     transfer,

@@ -92,6 +92,7 @@ function withProposers<T extends Pick<Matter, 'acted'>>({ corrections, ...known 
  */
 function transferIdOf({ data }: AnyLotEvent): string | undefined {
   if ('transfer' in data) return data.transfer;
+  if ('neverLeft' in data) return data.neverLeft?.transfer;
   return 'reweighed' in data ? data.reweighed?.transfer : undefined;
 }
 

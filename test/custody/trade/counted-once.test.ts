@@ -141,9 +141,24 @@ describe('a count stands when an earlier sale is cancelled', () => {
     expect(await figuresOf(material)).toMatchObject({ inStock: '500', found: '0', lost: '0' });
   });
 
-  test('and it is refused while that count waits for a second person', async () => {
-    const lot = await takeIn(await town.material('Steel'), 5000);
+  test('also if that count is confirmed only after a part has gone back', async () => {
+    const material = await town.material('Steel');
+    const lot = await takeIn(material, 5000);
     const sale = await sell(town, dealer, { lot, quantity: kg(2000) });
+    await town.passes({ hours: 1 });
+    const count = await town.makes(town.kim, 'POST /counts', {
+      place: town.place,
+      lots: [{ lot, quantity: kg(5000) }],
+    });
+    await cancel(town, sale);
+    await town.tries(town.lee, `POST /counts/${count}/lots/${lot}/confirmation`);
+    expect(await figuresOf(material)).toMatchObject({ inStock: '5000', found: '0', lost: '0' });
+  });
+
+  test('and a whole lot cannot come back while its neighbour’s count waits for a second person', async () => {
+    const material = await town.material('Iron');
+    const [sold, lot] = [await takeIn(material, 2000), await takeIn(material, 3000)];
+    const sale = await sell(town, dealer, { lot: sold });
     await town.passes({ hours: 1 });
     await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot, quantity: kg(5000) }] });
     await town.refuses('CountWaits', town.kim, `POST ${sale}/cancellation`, { reason: 'No truck' });

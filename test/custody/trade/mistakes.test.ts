@@ -43,7 +43,7 @@ async function load(amount: number, material?: string, more: object = {}) {
 }
 
 describe('a cancelled sale', () => {
-  test('gives each line back at its place, without the buyer’s difference, and stays as it stood in the past', async () => {
+  test('gives each line back at its place or to its heap, without the buyer’s difference, and stays as it stood in the past', async () => {
     const material = await town.material();
     const [whole, heap] = [await load(100, material), await load(50, material)];
     const before = await lotRow(whole);
@@ -56,7 +56,8 @@ describe('a cancelled sale', () => {
 
     const { since: _, ...asBefore } = before;
     expect(await lotRow(whole)).toMatchObject(asBefore);
-    expect(await lotRow(part)).toMatchObject({ amount: '20', owner: town.community, place: town.place });
+    expect(await lotRow(part)).toMatchObject({ amount: '0', mergedInto: heap });
+    expect(await lotRow(heap)).toMatchObject({ amount: '50', owner: town.community, place: town.place });
     expect(await read(sale)).toMatchObject({
       total: [],
       lines: [{ state: 'cancelled', amount: '0', value: null }, { state: 'cancelled' }],

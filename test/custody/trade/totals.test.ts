@@ -26,7 +26,8 @@ interface Line {
   readonly to: string;
   readonly material: string;
   readonly day: string;
-  readonly isWhole: boolean;
+  /** The heap that it was taken from, unless it is a whole lot. */
+  readonly heap: string | undefined;
   price: (typeof PRICES)[number];
   sent: number;
   weighed?: number | undefined;
@@ -73,7 +74,7 @@ const moments: { position: number; known: Line[] }[] = [];
 async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }: Step) {
   const { kim, mara, rana, community, place, does, makes } = town;
   const to = { sell: dealers[pick % 2], member: mara.id, facility: town.loom }[kind as string] ?? town.meridian;
-  const asked = [];
+  const asked: { lot: string }[] = [];
   for (const [n, price] of prices.entries()) {
     const load = {
       material: materials[(pick + n) % 2],
@@ -88,7 +89,8 @@ async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }:
       occurredAt: '2147-05-01T10:00:00Z',
       confirmed: true,
     });
-    asked.push({ lot, price, ...(n === 1 && { quantity: kg(amount) }) });
+    const line = { lot, price, ...(n === 1 && { quantity: kg(amount) }) };
+    asked.push(line);
   }
   const sale = `/sales/${await makes(kim, 'POST /sales', { to, lines: asked, occurredAt })}`;
   const made = (await town.reads<{ lines: SaleLine[] }>(kim, sale)).lines;
@@ -112,7 +114,7 @@ async function playSale({ kind, pick, amount, prices, time: [occurredAt, day] }:
       lot,
       material,
       price: prices[n],
-      isWhole: n !== 1,
+      heap: n === 1 ? asked[n]!.lot : undefined,
       sent: n === 1 ? amount : 100,
     })),
   );
@@ -139,10 +141,12 @@ async function enterAgain() {
   const [occurredAt] = TIMES.find(([, day]) => day === own[0]!.day)!;
   const id = await town.makes(town.kim, 'POST /sales', {
     to,
-    lines: own.map(({ lot, price }) => ({ lot, price })),
+    lines: own.map(({ lot, heap, sent, price }) => (heap ? { lot: heap, quantity: kg(sent), price } : { lot, price })),
     occurredAt,
   });
-  return addLines(own.map((line) => ({ ...line, weighed: undefined, to, sale: `/sales/${id}` })));
+  const sale = `/sales/${id}`;
+  const made = (await town.reads<{ lines: SaleLine[] }>(town.kim, sale)).lines;
+  return addLines(own.map((line, n) => ({ ...line, lot: made[n]!.lot, weighed: undefined, to, sale })));
 }
 
 /** Corrects the load of a sale that was cancelled. */
@@ -179,8 +183,10 @@ async function play(step: Step) {
   else if (kind === 'price' && price?.amount !== line.price?.amount) {
     await correct(town, sale, { lot, clearPrice: true, price: (line.price = price) });
     line.returnedWhenPriced = line.returned;
-  } else if (kind === 'intake' && line.isWhole && amount !== line.sent)
+  } else if (kind === 'intake' && !line.heap && amount !== line.sent)
     await correctIntake(town, lot, (line.sent = amount));
+  else if (kind === 'intake' && line.heap && line.sent > 52)
+    await correct(town, sale, { lot, sent: kg((line.sent -= 2)) });
   else if (kind === 'return' && dealers.includes(line.to)) {
     await town.does(town.kim, `POST /lots/${lot}/handovers`, { to: town.community, passes: OWN, quantity: kg(2) });
     line.returned += 2;

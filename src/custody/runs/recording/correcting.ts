@@ -22,12 +22,7 @@ import {
   takingCorrectionEvents,
   affectedHandoversByAccount,
 } from '../../corrections/correction-effects.ts';
-import {
-  assertIncreaseAllowed,
-  changesHands,
-  correctionMadeEvent,
-  type TrailContext,
-} from '../../corrections/correction.ts';
+import { assertIncreaseAllowed, correctionMadeEvent, type TrailContext } from '../../corrections/correction.ts';
 import { assertLotUnlocked } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
 import { assertMassBalance, normaliseLosses, NO_MASS, totalMass, withMassInKilograms } from '../balance.ts';
@@ -46,7 +41,7 @@ import {
   type RunStreamEvent,
   withoutRejects,
 } from './run.ts';
-import { correctedChanges, type Trail } from '../../corrections/history.ts';
+import { changesHands, correctedChanges, type Trail } from '../../corrections/history.ts';
 import type { Booking } from '../../lot-state/movement.events.ts';
 
 interface Context extends RunContext {

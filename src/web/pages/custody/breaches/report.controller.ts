@@ -5,6 +5,7 @@ import { assertMembersOnly } from '#community';
 import { Acting, Command, ForLinkedPersons, malformedField, SeeOther, toValidatedCommand, type Html } from '#http';
 import { derivedId } from '#kernel';
 import { IsText, Optional } from '#validation';
+import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -33,6 +34,7 @@ export class ReportBreachPages {
     private readonly forms: Forms,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
+    private readonly executor: CommandExecutor,
   ) {}
 
   @Page('new')
@@ -61,7 +63,7 @@ export class ReportBreachPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { goods, lines, occurredAt } = await parseSale(visit, filled);
+    const { goods, lines, occurredAt } = await parseSale(visit, filled, this.executor.folds);
     if (occurredAt === undefined) throw malformedField('when', 'when is missing', 'missing');
     const to = await this.adding.resolveRecipient(visit, acting, filled);
     const named = filled.attempts?.split(',', MAX_ATTEMPTS) ?? [];

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { CorrectionRow } from '#custody/corrections';
 import type { Correctors } from '#custody/lot-state/remedy.ts';
+import { compare } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
@@ -92,6 +93,8 @@ export function CorrectionPage(props: PageProps) {
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
   const lot = row.bookedOn ?? row.lot;
+  const isLoweredHandover =
+    visit.viewer.member && row.state !== 'dropped' && row.cause === 'arrival' && compare(row.quantity, row.was) < 0;
   return (
     <div class="slim corrections">
       <BackToLot visit={visit} lot={lot} />
@@ -108,6 +111,7 @@ export function CorrectionPage(props: PageProps) {
           <b>{row.quantity.amount === '0' ? words.struck : formatExactQuantity(visit, row.quantity)}</b>
         </dd>
       </dl>
+      {isLoweredHandover && <p>{row.neverLeft ? words.rest.goesBack : words.rest.isLost}</p>}
       {row.reason !== null && (
         <p class="big">
           <q>{row.reason}</q>

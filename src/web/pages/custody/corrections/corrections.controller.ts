@@ -1,6 +1,7 @@
 // Page routes for choosing an entry, correcting it, and confirming, declining or acknowledging a correction.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
+import { charter, CHARTER_STREAM } from '#community';
 import { loadSalePageParts } from '../lots/capabilities.ts';
 import {
   AcknowledgeCorrection,
@@ -8,7 +9,11 @@ import {
   DropCorrection,
   type CorrectEntry,
 } from '#custody/corrections/correction.commands.ts';
-import { type CorrectionRow, findArrivalEntry } from '#custody/corrections/corrections.queries.ts';
+import { isOurFigure } from '#custody/corrections/correction.ts';
+import { type CorrectionRow, type EntryRow, findArrivalEntry } from '#custody/corrections/corrections.queries.ts';
+import { loadTrail } from '#custody/corrections/history.ts';
+import { loadFormerStock } from '#custody/corrections/never-left.ts';
+import { loaderOfCachedStreams } from '#custody/lots/leaving.ts';
 import {
   correctionById,
   correctionsView,
@@ -96,6 +101,7 @@ export class CorrectionPages {
         entry,
         author: describeAuthor(visit, tables, entry),
         mayCorrect: mayCorrect(visit, tables, entry),
+        asksAboutRest: this.asksAboutRest(visit, tables, entry),
         sales: await renderReachedSales(visit, this.executor, [{ lot, entry: entry.entry }]),
         rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
       });
@@ -110,7 +116,8 @@ export class CorrectionPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const quantity = parseTypedQuantity(visit, 'amount', filled.amount, filled.unit);
-    return this.correctEntry(toCorrectEntryCommand(filled, filled.reason, quantity), acting, visit);
+    const command = toCorrectEntryCommand(filled, filled.reason, quantity);
+    return this.correctEntry(Object.assign(command, filled.rest === 'lost' && { isLost: true }), acting, visit);
   }
 
   @Form('lots/:lot/entries/:entry/striking', 'entry')
@@ -165,6 +172,19 @@ export class CorrectionPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, '/');
+  }
+
+  private asksAboutRest(visit: Visit, tables: CorrectionTables, entry: EntryRow): boolean {
+    const { person = '' } = visit.viewer;
+    const keepsBooks =
+      visit.actsAs('keeper') || correctorsOfEntry(visit.people, tables, person, entry).empowered.includes(person);
+    if (entry.cause !== 'arrival' || !keepsBooks) return false;
+    const load = loaderOfCachedStreams(this.executor.folds);
+    const trail = loadTrail(entry.lot, entry.entry, load);
+    return (
+      trail !== undefined &&
+      isOurFigure({ trail, formerStock: loadFormerStock(trail, load(charter, CHARTER_STREAM), load) })
+    );
   }
 
   private async correctEntry(command: CorrectEntry, acting: Acting, visit: Visit): Promise<SeeOther> {

@@ -21,6 +21,10 @@ export class FilledCorrection extends OnEntry {
   readonly unit!: Unit;
 
   @Optional()
+  @IsIn(['never-left', 'lost'])
+  readonly rest?: string;
+
+  @Optional()
   @IsText(500)
   readonly reason?: string;
 }

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { CorrectionRow, EntryRow } from '#custody/corrections';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
-import { Field, PostForm } from '#web/kit/form.tsx';
+import { Field, PostForm, Radios } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CheckedSalesField } from '../trade/reached-sales.tsx';
 import { formatEntryTitle, entryPath, type CorrectionPageProps } from './corrections.ts';
@@ -13,7 +13,16 @@ import { Load, type WithLedger, ReportOfEntry } from './load.tsx';
 const mayCorrectSource = ({ viewer }: Visit, { cause, by }: EntryRow): boolean =>
   cause === 'intake' && (viewer.roles.includes('keeper') || (viewer.member && viewer.person === by));
 
-function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: EntryRow }) {
+function RestField({ visit }: { readonly visit: Visit }) {
+  const { question, neverLeft, lost } = visit.words.custody.corrections.rest;
+  const options = [
+    ['never-left', neverLeft],
+    ['lost', lost],
+  ] as const;
+  return <Radios visit={visit} name="rest" label={question} value="never-left" options={options} />;
+}
+
+function EntryForms({ visit, entry, asksAboutRest }: Pick<Props, 'visit' | 'entry' | 'asksAboutRest'>) {
   const words = visit.words.custody.corrections;
   return (
     <>
@@ -21,8 +30,11 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
         <input type="hidden" name="unit" value={entry.unit} />
         <CheckedSalesField visit={visit} />
         <AmountField visit={visit} name="amount" label={words.amount} unit={entry.unit} required />
+        {asksAboutRest && <RestField visit={visit} />}
         <Field visit={visit} name="reason" label={words.reason} autocomplete="off" />
-        {entry.cause === 'arrival' && visit.viewer.member && <p class="consequence">{words.lowerArrival}</p>}
+        {entry.cause === 'arrival' && visit.viewer.member && !asksAboutRest && (
+          <p class="consequence">{words.lowerArrival}</p>
+        )}
         <div class="acts">
           <button class="btn wide">{words.save}</button>
         </div>
@@ -47,13 +59,15 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
 interface Props extends CorrectionPageProps, WithLedger {
   readonly entry: EntryRow;
   readonly mayCorrect: boolean;
+  /** Whether the entry is a handover whose rest may never have left. */
+  readonly asksAboutRest: boolean;
   readonly author: string;
   readonly rows: readonly CorrectionRow[];
   /** The sales that a correction would reach. */
   readonly sales: ComponentChildren;
 }
 
-export function EntryPage({ entry, author, mayCorrect, ledger, sales, ...shown }: Props) {
+export function EntryPage({ entry, author, mayCorrect, asksAboutRest, ledger, sales, ...shown }: Props) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
@@ -73,7 +87,7 @@ export function EntryPage({ entry, author, mayCorrect, ledger, sales, ...shown }
       {!visit.isPast && mayCorrect && (
         <>
           <ReportOfEntry visit={visit} ledger={ledger} entry={entry.entry} />
-          <EntryForms visit={visit} entry={entry} />
+          <EntryForms visit={visit} entry={entry} asksAboutRest={asksAboutRest} />
         </>
       )}
       {!visit.isPast && mayCorrectSource(visit, entry) && (

@@ -32,8 +32,14 @@ export const corrections = {
   struck: 'struck out',
   amount: 'The right amount',
   reason: 'What went wrong? (optional)',
-  lowerArrival:
-    'If the amount is lowered, the difference is booked as lost. If the rest never left, cancel the sale on its page and enter it again with the right amount. If the sale cannot be cancelled, correct the amount, and then record a find on the lot that still has the rest.',
+  lowerArrival: 'If the amount is lowered, the difference is booked as lost.',
+  rest: {
+    question: 'If it was less, where is the rest?',
+    neverLeft: 'It never left: the amount was mistyped',
+    lost: 'It left, and was lost',
+    goesBack: 'The rest never left, and goes back into stock.',
+    isLost: 'The rest is booked as lost.',
+  },
   save: 'Correct the amount',
   next: 'A second person has to confirm if the change is large, the entry is not yours, or later entries depend on it.',
   short: {
@@ -43,7 +49,7 @@ export const corrections = {
     whatHelps: 'Do one of these, and then correct this entry again:',
     takeIn: 'If a load is missing from the books, take it in',
     find: message<{ amount: string }>('If the material really was there, record a find of {amount}'),
-    undo: 'If an entry below is wrong, correct it. After cancelling a sale, merge its lot back in.',
+    undo: 'If an entry below is wrong, correct it.',
     soldTo: message<{ buyer: string }>('Sold or given to {buyer}'),
   },
   never: 'This never happened',

@@ -115,7 +115,7 @@ export class HandoverPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const offer = toOfferCommand(visit, filled);
+    const offer = toOfferCommand(visit, filled, this.executor.folds);
     const to = await this.adding.resolveRecipient(visit, acting, filled);
     // What has already gone to somebody without an account needs no answer, and is judged on its own day.
     const hasGone = offer.occurredAt && !offer.request && isRecordedOnBehalf(visit, filled.to, to);

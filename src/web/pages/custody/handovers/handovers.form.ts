@@ -11,6 +11,7 @@ import { readAll } from '#web/kit/all-faults.ts';
 import { toAmountField, parseTypedQuantity } from '#web/kit/amount.tsx';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
+import { findHeapAmount, type Folds } from '../lots/heap-amount.ts';
 import { ChosenRecipient } from '../lots/inline-registration.ts';
 
 export class FilledOffer extends IntersectionType(
@@ -73,15 +74,16 @@ export class FilledRequest extends PickType(RequestMaterial, ['party', 'purpose'
   readonly unit!: Unit;
 }
 
-export function toOfferCommand(visit: Visit, filled: FilledOffer): OfferCustody {
+export function toOfferCommand(visit: Visit, filled: FilledOffer, folds: Folds): OfferCustody {
   const { amount, unit, when, afterwards, held, wanted, newParty: _, ...terms } = filled;
   const quantity = amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, unit);
+  const occurredAt = parseTypedTime(visit, when);
   const isShort = held && wanted && compare(quantity ?? { amount: held, unit }, { amount: wanted, unit }) < 0;
   const moreToCome = afterwards || isShort ? true : undefined;
   return Object.assign(
     new OfferCustody(),
     terms,
-    defined({ quantity, moreToCome, occurredAt: parseTypedTime(visit, when) }),
+    defined({ quantity: quantity ?? findHeapAmount(folds, terms.lot, occurredAt), moreToCome, occurredAt }),
   );
 }
 

@@ -88,7 +88,7 @@ export function EnterAgainButton({ visit, sales, custody, breach, lines: all }: 
     [...sales.line.scan({ month: day.slice(0, 7) })].some(
       (one) => one.state === 'accepted' && one.day === day && one.material === material && one.sent === sent,
     );
-  // After a count, a line is back in its heap.
+  // A part is back in its heap.
   const lines = all.filter(isCancelled).flatMap((line) => {
     const own = findLotUnchecked(custody, line.lot);
     const row = own && followMerges(custody, own);

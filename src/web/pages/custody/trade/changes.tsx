@@ -30,15 +30,19 @@ const describeNewPrice = (visit: Visit, right: Price | null, wrong: Price | null
 
 function ProposedFigures({ visit, lines, waiting }: SaleProps & { readonly waiting: Waiting }) {
   const changed = lines.filter(isSold).map((line) => ({ line, ...waiting.lines.find(({ lot }) => lot === line.lot) }));
+  const { goesBack } = visit.words.custody.corrections.rest;
   const total = sumMoney(
-    changed.map(({ line, arrived, price = line.price }) => valueAt(price, acceptedWith(line, arrived))),
+    changed.map(({ line, sent, arrived = line.isWeighed ? undefined : sent, price = line.price }) =>
+      valueAt(price, acceptedWith(line, arrived)),
+    ),
   );
   return (
     <>
       <ul>
-        {changed.flatMap(({ line, arrived, was, price }) =>
+        {changed.flatMap(({ line, arrived, sent, was, price }) =>
           [
             arrived && was && describeNewWeight(visit, arrived, was),
+            sent && was && `${describeNewAmount(visit, sent, was)}. ${goesBack}`,
             price !== undefined && describeNewPrice(visit, price, line.price),
           ].map(
             (text) =>

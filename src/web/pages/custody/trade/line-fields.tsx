@@ -186,7 +186,10 @@ export function LinesRefusal({ visit, refusal, lines }: RefusalProps) {
   const { trade, sales, intake } = visit.words.custody;
   if (name === 'FigureInDoubt') return <FigureCheck visit={visit} {...(details as unknown as FiguresToCheck)} />;
   const ofLines = lines.flatMap((line) =>
-    (['amount', 'price', 'per'] as const).map((field) => [fieldOf(line.lot, field), materialNameOf(visit, line)]),
+    (['amount', 'sent', 'price', 'per'] as const).map((field) => [
+      fieldOf(line.lot, field),
+      materialNameOf(visit, line),
+    ]),
   );
   const labels = {
     to: sales.sale.to,

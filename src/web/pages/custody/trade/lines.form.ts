@@ -10,6 +10,7 @@ import { marksOfPrice, splitAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { lotById, type LotRow, materialCustodyView } from '#custody';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
+import { findHeapAmount, type Folds } from '../lots/heap-amount.ts';
 import { ChosenRecipient } from '../lots/inline-registration.ts';
 import { placesOfPrice } from '#custody/trade/money.ts';
 import { basesFor, CURRENCIES, type Price, PRICE_AMOUNT, type PriceBasis, valueAt } from '#custody/trade/price.ts';
@@ -49,7 +50,7 @@ export class FilledAnswer extends FilledLines {
   readonly sale!: string;
 }
 
-type LineField = 'chosen' | 'amount' | 'purpose' | 'price' | 'per' | 'shown';
+type LineField = 'chosen' | 'amount' | 'sent' | 'purpose' | 'price' | 'per' | 'shown';
 
 export const fieldOf = (lot: string, field: LineField): string => `lines.${lot}.${field}`;
 
@@ -72,9 +73,14 @@ export const typedOnLine = (visit: Visit, lot: string, field: LineField): string
   typedIn(visit, fieldOf(lot, field))?.trim() || undefined;
 
 /** @throws Rejection MalformedRequest */
-export function parseLineAmount(visit: Visit, lot: string, unit: Unit): Quantity | undefined {
-  const typed = typedOnLine(visit, lot, 'amount');
-  return typed === undefined ? undefined : parseTypedQuantity(visit, fieldOf(lot, 'amount'), typed, unit);
+export function parseLineAmount(
+  visit: Visit,
+  lot: string,
+  unit: Unit,
+  field: LineField = 'amount',
+): Quantity | undefined {
+  const typed = typedOnLine(visit, lot, field);
+  return typed === undefined ? undefined : parseTypedQuantity(visit, fieldOf(lot, field), typed, unit);
 }
 
 type Basis = Readonly<{ currency: string | undefined; per: PriceBasis | undefined }>;
@@ -138,7 +144,7 @@ export async function assertFiguresChecked(visit: Visit, all: readonly PricedLin
 }
 
 /** The ticked lots, their lines and the time. @throws Rejection if one is malformed or in doubt */
-export async function parseSale(visit: Visit, filled: FilledSale) {
+export async function parseSale(visit: Visit, filled: FilledSale, folds: Folds) {
   const tables = await visit.read(materialCustodyView);
   const rows = listChosenLots(visit).map((id) => lotById(tables, visit.viewer, id) ?? notFound('lot', id));
   if (rows.length === 0) throw tradeRejections.NoLineChosen();
@@ -153,10 +159,14 @@ export async function parseSale(visit: Visit, filled: FilledSale) {
       }),
     ),
   });
-  const { lines, occurredAt } = readAll({
-    lines: () => readEach(rows, readLine),
+  const { typed, occurredAt } = readAll({
+    typed: () => readEach(rows, readLine),
     occurredAt: () => parseTypedTime(visit, filled.when),
   });
+  const lines = typed.map((line) => ({
+    ...defined({ quantity: findHeapAmount(folds, line.lot, occurredAt) }),
+    ...line,
+  }));
   const goods = rows.map((row, i) => ({
     lot: row.key,
     material: row.material,

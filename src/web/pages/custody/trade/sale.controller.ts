@@ -144,11 +144,12 @@ export class TradePages {
   ): Promise<SeeOther> {
     const sold = (await loadSale(visit)).lines.filter(isSold);
     const lines = readEach(sold, ({ lot, unit }) => {
-      const { arrived, price } = readAll({
+      const { arrived, sent, price } = readAll({
+        sent: () => parseLineAmount(visit, lot, unit, 'sent'),
         arrived: () => parseLineAmount(visit, lot, unit),
         price: () => parseChangedPrice(visit, lot, unit),
       });
-      return { lot, ...defined({ arrived }), ...price };
+      return { lot, ...defined({ arrived, sent }), ...price };
     });
     await assertFiguresChecked(
       visit,

@@ -18,6 +18,7 @@ import { LaterChanges, WaitingCorrection } from './changes.tsx';
 import { LinesRefusal } from './line-fields.tsx';
 import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
+import { MistypedForm } from './mistyped.tsx';
 import { WeightsForm } from './weights.tsx';
 import { dealOf, formatMoney, formatSaleName, nameLine } from './wording.ts';
 import { hasNoAccount } from '#custody';
@@ -132,6 +133,7 @@ export function SalePage({ refusal, parts, waits, ...props }: Props) {
       <Lines {...props} />
       <Answers {...props} />
       <WeightsForm {...props} />
+      <MistypedForm {...props} />
       <CancelForm {...props} />
       <LaterChanges {...props} />
       {buyer && !cancellation && hasNoAccount(visit, to) && mayInviteRepresentative(visit, { ...buyer, party: to }) && (

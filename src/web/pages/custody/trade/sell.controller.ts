@@ -54,7 +54,7 @@ export class SellPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const { rows, lines: typed, goods, occurredAt } = await parseSale(visit, filled);
+    const { rows, lines: typed, goods, occurredAt } = await parseSale(visit, filled, this.executor.folds);
     const to = await this.resolveBuyer(visit, acting, filled, rows);
     const answers = assignRequests(visit, await visit.read(materialCustodyView), to, goods);
     const lines = typed.map((line) => ({ ...line, ...answers.get(line.lot) }));

@@ -128,7 +128,7 @@ export const trade = {
     open: 'Enter the buyer’s weights, or change prices',
     how: 'Enter each weight that the buyer gave, even if it equals ours. Leave the others empty.',
     shortfall:
-      'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. If some of it never left, record that as a find. A higher weight is booked as found, and takes nothing out of stock.',
+      'A lower weight is booked as a difference at the buyer’s scale, and does not go back into stock. A higher weight is booked as found, and takes nothing out of stock.',
     second: 'It takes effect once a second person confirms it.',
     act: 'Record weights and prices',
     declined: message<{ name: string; author: string; day: string }>(
@@ -139,6 +139,12 @@ export const trade = {
     task: message<{ name: string; buyer: string }>(
       '{name} asks you to confirm new weights or prices for a sale to {buyer}.',
     ),
+  },
+  mistyped: {
+    open: 'Correct an amount that was typed too high',
+    how: 'Enter how much really left, and leave the other lines empty. This is not for the buyer’s weights.',
+    amount: message<{ line: string }>('{line}: how much left?'),
+    enteredAs: message<{ amount: string }>('Entered as {amount}'),
   },
   reached: {
     title: 'This material was sold',
@@ -164,7 +170,7 @@ export const trade = {
     when: 'For a sale that never happened as it was entered, such as one to the wrong buyer. If material really came back, record a return on its lot’s page.',
     why: 'What was wrong?',
     effect:
-      'Each line will be ours again, at its former place. If that was counted since, the stock stays as counted. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
+      'Each line will be ours again, in its heap or at its former place. If that was counted since, the stock stays as counted. The sale will count in no figure and towards no quota. It stays in the record, marked as cancelled.',
     act: 'Cancel the sale',
     task: message<{ name: string; buyer: string }>('{name} asks you to confirm that a sale to {buyer} is cancelled.'),
     asks: 'Should this sale be cancelled?',
@@ -180,8 +186,7 @@ export const trade = {
       'On {day}, {name} declined to cancel this sale, as {author} had asked. It still counts.',
     ),
     again: 'Enter it again',
-    againHint:
-      'If you enter it again, enter the buyer’s weights again too. For an earlier day, first merge a part back into its heap, and sell from that.',
+    againHint: 'If you enter it again, enter the buyer’s weights again too.',
   },
   note: {
     title: 'Delivery note',

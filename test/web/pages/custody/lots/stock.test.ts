@@ -78,7 +78,7 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
     const { status, body } = await town.tries(town.kim, 'POST /intakes', { ...load, inCount: 'ask' });
     expect([status, body]).toMatchObject([409, { details: { count, counted: kg(1200) } }]);
     await town.does(town.kim, 'POST /intakes', load);
-    expect(await amountOf(heap)).toBe('1300');
+    expect(await amountOf(heap)).toBe('1200');
   });
 });
 

@@ -129,13 +129,13 @@ describe('a handover of the community’s material', () => {
     );
   });
 
-  test('is corrected only after a warning that the difference will be booked as lost', async () => {
+  test('is corrected only after asking whether the rest never left or was lost', async () => {
     const id = await town.disputes(town.mara, await recordedSale(await town.lot(town.glass, 500)));
     await upholds(id);
     const { text, html } = await open(town.kim, `/cases/${id}`);
     expect(text).toContain('Cancel a sale only if the material never left.');
     expect((await open(town.kim, linkOf(html, 'Correct the amount'))).text).toMatch(
-      /the difference is booked as lost\. If the rest never left, cancel the sale/,
+      /where is the rest.*It never left.*It left, and was lost/,
     );
 
     const sale = linkOf(html, 'Cancel this sale').replace(/\?.*/, '');
