@@ -101,12 +101,12 @@ describe('a weight that keepers correct', () => {
     expect(await textOf(bea, `${sale}/note`)).toMatch(/^(?!.*Buyer’s scale).*Sent Corrected to .* 500 kg 495 kg/);
   });
 
-  test('has a form that advises only keepers to cancel the sale', async () => {
+  test('has a form that warns only keepers that a lower weight is booked as lost', async () => {
     const { bea, lot } = await buy('Elder', 470);
     const { rows } = await town.reads<{ rows: { entry: number }[] }>(bea, `/lots/${lot}/entries`);
     const form = `/lots/${lot}/entries/${rows[0]?.entry}`;
-    expect(await textOf(bea, form)).toMatch(/^(?!.*cancel the sale).*Correct the amount/);
-    expect(await textOf(town.kim, form)).toContain('cancel the sale');
+    expect(await textOf(bea, form)).toMatch(/^(?!.*booked as lost).*Correct the amount/);
+    expect(await textOf(town.kim, form)).toContain('booked as lost');
   });
 
   test('is not marked in the list if only the load was corrected', async () => {

@@ -20,6 +20,7 @@ import type { AccountEvent } from '../limits/account.events.ts';
 import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from '../lot-state/holder.ts';
 import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
+import { firstCountAfter } from '../lot-state/standing-counts.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { goBack, type Home } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
@@ -92,15 +93,16 @@ export function changeToReach(quantity: Quantity, trail: Trail): Quantity {
 
 function whyConfirmationIsNeeded(
   { was, quantity }: CorrectionTerms,
-  { trail, charter, actor, sidelined }: CorrectionContext,
+  { trail, charter, actor, sidelined, robbed }: CorrectionContext,
 ): ConfirmationReason | undefined {
   const { entry, since } = trail;
   if (findArrivalDetails(trail)) return 'arrival';
   // Also compare with the original amount, so that many small corrections cannot add up to a large one.
   if ([was, absoluteQuantity(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from))))
     return 'large';
-  if (outflowsSinceEntry(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.counted)
-    return 'relied-on';
+  const countOfRobbedHeap = robbed && firstCountAfter(robbed.heap.counts, robbed.at, robbed.position);
+  const wasMeasured = trail.measurement ?? trail.counted ?? countOfRobbedHeap;
+  if (wasMeasured || outflowsSinceEntry(trail).length > 0 || since.some(changesHands)) return 'relied-on';
   if (sidelined.includes(actor)) return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';

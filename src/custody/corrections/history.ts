@@ -84,6 +84,8 @@ interface History {
   readonly steps?: Steps;
   /** The split that made the lot. Cleared if a later command offers it or has it stolen, as a lot of its own. */
   readonly origin?: (Start & { readonly heap: LotId; readonly commandId: string }) | undefined;
+  /** The command that last corrected a theft. */
+  readonly theftCorrectedIn?: string;
   /** The log positions of the handovers that were cancelled. */
   readonly cancelled?: readonly number[];
   /** The transfers for which a keeper entered a buyer's weight that equals the offer. */
@@ -186,10 +188,14 @@ const historyFold: Fold<AnyLotEvent, History> = {
     if (event.type === 'TransferCancelled')
       return { ...history, cancelled: [...(history.cancelled ?? []), event.data.corrects] };
     if (event.type === 'WeightStated') return { ...history, stated: [...(history.stated ?? []), event.data.transfer] };
+    // The split that carries back what was not stolen belongs to its correction. Nothing depends on it.
+    if (event.type === 'LotSplit' && event.commandId === history.theftCorrectedIn) return history;
     const last = toStep(event, before.lot, lot);
     if (!last) return history;
     const steps = { last, earlier: history.steps };
-    return last.kind === 'registered' ? { ...history, steps, registeredAt: last.position } : { ...history, steps };
+    if (last.kind === 'registered') return { ...history, steps, registeredAt: last.position };
+    const correctsTheft = last.kind === 'booked' && last.cause === 'taken' && last.corrects !== undefined;
+    return { ...history, steps, ...(correctsTheft && { theftCorrectedIn: event.commandId }) };
   },
 };
 

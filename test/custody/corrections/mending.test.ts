@@ -180,6 +180,14 @@ describe('what was not stolen after all', () => {
     await expectFigures(material, { inStock: '450', stolen: '50' });
   });
 
+  test('needs a second person if it changes a count’s difference', async () => {
+    const { heap } = await startHeap(500);
+    const { lot, entry } = await steal(heap, 20);
+    await count(heap, 480);
+    const id = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { entry, quantity: kg(15) });
+    expect(await town.reads(town.kim, `/corrections/${id}`)).toMatchObject({ state: 'waiting', because: 'relied-on' });
+  });
+
   test('takes the place of what a count found, also in two steps', async () => {
     const { material, heap } = await startHeap(500);
     const theft = await steal(heap, 200);

@@ -213,9 +213,8 @@ describe('a sale', () => {
       await browserOf(town.service, town.lee.id),
       await browserOf(town.service, town.mara.id),
     ];
-    const { location } = await sellOnPage(kim, lot, { to: ':new', newParty: 'Mosaicist', when });
-    const { lines } = await town.reads<{ lines: [{ lot: string }] }>(town.kim, location!);
-    expect((await kim.open(`/lots/${lines[0].lot}`)).text).toContain('Mosaicist 4 days so far');
+    const sold = await soldOnPage(kim, lot, { to: ':new', newParty: 'Mosaicist', when });
+    expect((await kim.open(sold)).text).toContain('Mosaicist 4 days so far');
   });
 
   test('that was only offered can be completed by a keeper', async () => {
