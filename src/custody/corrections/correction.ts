@@ -22,7 +22,8 @@ import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lot-state/lot.ts';
 import { firstCountAfter } from '../lot-state/standing-counts.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
-import { goBack, type Home } from '../movements/going-back.ts';
+import type { DailyStocks } from '../movements/daily-stock.ts';
+import { goBack, takeMore, type Home } from '../movements/going-back.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import {
@@ -67,6 +68,8 @@ export interface CorrectionContext extends TrailContext, Correctors {
   readonly heldBy: Holder;
   /** Set if the entry is the theft of a part of a heap. */
   readonly robbed: Home | undefined;
+  /** Of that heap. */
+  readonly dailyStocks: DailyStocks;
   /** Set if the entry is a handover from our stock. */
   readonly formerStock: FormerStock | undefined;
   /** Makes the receiver's ration count the corrected arrival, instead of what was sent. */
@@ -78,8 +81,8 @@ type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 /** The most blocking steps that a rejection lists. It keeps the latest ones. */
 const MAX_BLOCKING_STEPS = 20;
 
-/** Names the new lot that carries back what was not stolen, for `newId`. */
-export const NOT_STOLEN = 'not stolen';
+/** Names the new lot that carries the difference between a theft and its heap, for `newId`. */
+export const CARRIER = 'carrier';
 
 export const currentEntryAmount = (trail: Trail): Quantity =>
   findArrivalDetails(trail)?.arrived ?? absoluteQuantity(currentChangeOf(trail, trail.entry));
@@ -197,16 +200,30 @@ function bookChange({ correction: id, reason }: CorrectionTerms, change: Quantit
   const movement = new Movement(context, [lot]);
   bookCorrection(movement, trail, change, { ...defined({ reason }), partOf: { kind: 'correction', id } });
   if (!robbed || !isPositive(change)) return movement.events;
-  const notStolen = { quantity: change, carrier: context.newId(NOT_STOLEN) };
+  const notStolen = { quantity: change, carrier: context.newId(CARRIER) };
   return [...movement.events, ...goBack(context, movement.lot(lot.lot), robbed, notStolen).events];
 }
 
-export function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
-  const { trail } = context;
+/** If more was stolen than its lot has, that first comes out of the heap. Returns the context after that. */
+function fetchStolen(change: Quantity, context: CorrectionContext) {
+  const { trail, lot, robbed } = context;
+  const quantity = amountMissingFor(trail, lot, change);
+  const movement = robbed && quantity && takeMore(context, lot, robbed, { quantity, carrier: context.newId(CARRIER) });
+  if (!movement) return { fetched: [], context };
+  return {
+    fetched: movement.events,
+    context: { ...context, lot: movement.lot(lot.lot), trail: { ...trail, least: undefined } },
+  };
+}
+
+export function carryOutCorrection(terms: CorrectionTerms, asked: CorrectionContext): Events[] {
+  const { trail } = asked;
   const change = changeToReach(terms.quantity, trail);
+  const { fetched, context } = fetchStolen(change, asked);
   assertCorrectionPossible(change, context);
   return [
     correctionMadeEvent(terms, context),
+    ...fetched,
     ...(terms.neverLeft ? putRestBack(negated(change), terms.correction, context) : bookChange(terms, change, context)),
     ...takingCorrectionEvents(trail, change),
     ...context.shortfallEnd,

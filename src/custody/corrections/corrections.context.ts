@@ -7,9 +7,10 @@ import { loadHolder } from '../lot-state/holder.ts';
 import { loadIntakeContext } from '../lots/intake.ts';
 import { accountStream, lotStream } from '../lot-state/lot.events.ts';
 import { lotFold } from '../lot-state/lot.ts';
+import { loadDailyStocks } from '../movements/daily-stock.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
-import { NOT_STOLEN, type CorrectionContext, type TrailContext } from './correction.ts';
+import { CARRIER, type CorrectionContext, type TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadRobbedHeap, loadTrail } from './history.ts';
 import { loadFormerStock, REST } from './never-left.ts';
 import { correctionRejections } from './rejections.ts';
@@ -53,8 +54,9 @@ export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: A
   const robbed = loadRobbedHeap(context.trail, load);
   const formerStock = loadFormerStock(context.trail, context.charter, load);
   // The append must be guarded on the new lots' streams.
-  if (robbed) load(lotFold, lotStream(act.newId(NOT_STOLEN)));
+  if (robbed) load(lotFold, lotStream(act.newId(CARRIER)));
   if (formerStock) load(lotFold, lotStream(act.newId(REST)));
   const share = loadShareOfArrival(context, load);
-  return { ...context, ...correctors, robbed, formerStock, heldBy, shortfallEnd, share };
+  const dailyStocks = loadDailyStocks(robbed ? [robbed.heap] : [], robbed?.at, context.charter, load);
+  return { ...context, ...correctors, robbed, dailyStocks, formerStock, heldBy, shortfallEnd, share };
 }

@@ -301,7 +301,7 @@ function findMeasurement(legs: readonly Leg[], since: readonly Step[]) {
 interface Counted {
   readonly lot: HeldLot;
   readonly count: StandingCount;
-  /** By how much the books exceed the count. Only versions before 2.1 could leave such a gap. */
+  /** By how much the books exceed the count. Only books from before event format 10 have such a gap. */
   readonly gap: Quantity | undefined;
 }
 

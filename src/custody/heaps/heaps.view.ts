@@ -71,10 +71,11 @@ function projectTheft({ theft, booking }: Rows, event: Recorded<QuantityBooked>)
 }
 
 /** Whether the lot was never a heap: a load that is struck out, a run's rejects, or a part that was split off to go. */
-function isSpentWith({ part }: Rows, { lot, cause, partOf }: QuantityBooked['data']): boolean {
+function isSpentWith({ part }: Rows, { lot, cause, partOf, corrects }: QuantityBooked['data']): boolean {
   if (partOf?.kind === 'count') return false;
   const isRejects = partOf?.kind === 'run' && cause === 'disposed';
-  return cause === 'intake' || cause === 'made' || isRejects || part.current(lot) !== undefined;
+  const isStolenPart = cause === 'taken' && corrects !== undefined;
+  return cause === 'intake' || cause === 'made' || isRejects || isStolenPart || part.current(lot) !== undefined;
 }
 
 function projectEmptying({ emptying }: Rows, { data, time }: Recorded<LotSplit | QuantityBooked>): void {

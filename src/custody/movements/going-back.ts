@@ -24,11 +24,26 @@ function canTakeBack(heap: HeldLot, part: HeldLot, act: Movement['act']): boolea
   return !lock && lotsMix(part, heap) && heap.place === part.place;
 }
 
-/** If the heap has left or is locked, the material stays in `part`, unless a count of the heap has included it. */
-export function goBack(act: Movement['act'], part: HeldLot, { heap, at, position }: Home, portion?: Portion): Movement {
+/** A count makes every such correction wait for a second person, so none has to wait again. */
+function beginAtParting(act: Movement['act'], part: HeldLot, { heap, at, position }: Home) {
   const count = firstCountAfter(heap.counts, at, position);
   // A movement comes after every count of its own instant, but this one has to come before.
-  const movement = new Movement(act, [part, heap], count?.at === at ? instantOf(msOf(at) - 1) : at);
+  const occurredAt = count?.at === at ? instantOf(msOf(at) - 1) : at;
+  return { count, movement: new Movement({ ...act, isSeconded: true }, [part, heap], occurredAt) };
+}
+
+/** The opposite of `goBack`: more had left the heap with this part. Undefined if the heap has left or is locked. */
+export function takeMore(act: Movement['act'], part: HeldLot, home: Home, more: Portion): Movement | undefined {
+  if (!canTakeBack(home.heap, part, act)) return undefined;
+  const { movement } = beginAtParting(act, part, home);
+  movement.merge(movement.takeOut(home.heap.lot, more.carrier, more.quantity, true).lot, part.lot);
+  return movement;
+}
+
+/** If the heap has left or is locked, the material stays in `part`, unless a count of the heap has included it. */
+export function goBack(act: Movement['act'], part: HeldLot, home: Home, portion?: Portion): Movement {
+  const { heap } = home;
+  const { movement, count } = beginAtParting(act, part, home);
   if (canTakeBack(heap, part, act)) {
     const carrier = portion ? movement.takeOut(part.lot, portion.carrier, portion.quantity, true) : part;
     movement.merge(carrier.lot, heap.lot);

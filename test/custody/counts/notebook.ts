@@ -8,7 +8,7 @@ import { WriteOff } from '#custody/heaps/heaps.commands.ts';
 import { TakeInLoad } from '#custody/intake/intake.commands.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
 import { RecordRun } from '#custody/runs/recording/run.commands.ts';
-import { CancelSale, ConfirmSaleCorrection, Sell } from '#custody/trade/trade.commands.ts';
+import { CancelSale, ConfirmSaleCorrection, CorrectSale, Sell } from '#custody/trade/trade.commands.ts';
 import { after, derivedId, Rejection, type Instant } from '#kernel';
 import { COMMUNITY, idOf, InMemoryTown, MIDSUMMER } from '../in-memory-town.ts';
 
@@ -22,7 +22,7 @@ export interface Slip {
   readonly day: number;
   readonly at: Instant;
   readonly kilograms: number;
-  /** What is typed first, by mistake. For a sale, that is one which never happened. */
+  /** What is typed first, by mistake. A sale is then lowered, or cancelled and typed again. */
   readonly mistyped?: number | undefined;
   /** When it is typed, and how much later a mistake is mended. */
   readonly turn: number;
@@ -147,7 +147,12 @@ export class Typist {
       }
       case 'sale': {
         const sale = await town.makes('kaito', Sell, { to: idOf('dealer'), lines: [{ lot, quantity }], occurredAt });
-        return () => this.cancels(sale);
+        const part = (town.events('OfferAccepted').at(-1)!.data as { lot: string }).lot;
+        const lowers = (right: number) => ({ sale, lines: [{ lot: part, sent: kg(right) }] });
+        return (right) =>
+          right === 0
+            ? this.amendsSale(sale, town.does('kaito', CancelSale, { sale, reason: 'It never happened.' }))
+            : this.amendsSale(sale, town.does('kaito', CorrectSale, lowers(right)));
       }
       case 'sorting': {
         const batch = { inputs: [{ lot, quantity }], outputs: [{ material: 'pet-flakes', quantity }] };
@@ -162,11 +167,7 @@ export class Typist {
         await town.does('kaito', WriteOff, { lot, cause, quantity, reason: 'As noted.', occurredAt });
         const isOwn = (data: object) => 'cause' in data && data.cause === cause;
         const { position: entry, data } = town.events('QuantityBooked').findLast((one) => isOwn(one.data as object))!;
-        return async (right) => {
-          // What else was stolen is a theft of its own.
-          if (kind === 'theft' && right > kilograms) await this.types({ kind, at: occurredAt }, right - kilograms);
-          else await this.corrects({ lot: (data as { lot: string }).lot, entry, quantity: kg(right) });
-        };
+        return (right) => this.corrects({ lot: (data as { lot: string }).lot, entry, quantity: kg(right) });
       }
     }
   }
@@ -192,9 +193,8 @@ export class Typist {
       await this.town.does('lea', ConfirmCorrection, { correction: derivedId(commandId) });
   }
 
-  private async cancels(sale: string): Promise<void> {
-    const { commandId, events } = await this.town.does('kaito', CancelSale, { sale, reason: 'It never happened.' });
-    if (!events.some(({ type }) => type === 'SaleCancelled'))
-      await this.town.does('lea', ConfirmSaleCorrection, { sale, correction: derivedId(commandId) });
+  private async amendsSale(sale: string, proposing: Promise<{ readonly commandId: string }>): Promise<void> {
+    const correction = derivedId((await proposing).commandId);
+    await this.town.does('lea', ConfirmSaleCorrection, { sale, correction });
   }
 }

@@ -30,7 +30,8 @@ function listJobs(typist: Typist, slip: Slip): Job[] {
   let mend: ((right: number) => Promise<void>) | undefined;
   const wrong = { ...right, run: () => succeeds(typist.types(slip, mistyped).then((how) => (mend = how))) };
   const mending = { turn: turn + delay, name: `mending the ${right.name}` };
-  if (kind === 'sale') return [wrong, { ...mending, run: async () => mend?.(0) }, { ...right, turn: turn + 2 * delay }];
+  const isCancelled = kind === 'sale' && (mistyped < kilograms || delay % 2 === 0);
+  if (isCancelled) return [wrong, { ...mending, run: async () => mend?.(0) }, { ...right, turn: turn + 2 * delay }];
   return [wrong, { ...mending, run: () => (mend ? mend(kilograms) : right.run()) }];
 }
 

@@ -144,7 +144,8 @@ export function CountPage(seen: CountPageProps) {
   const matching = lots.filter(matchesBooks);
   const differing = lots.filter((line) => !matchesBooks(line));
   const mayCorrect = !visit.isPast && (countedBy === visit.viewer.person || visit.actsAs('keeper'));
-  const isPartial = uncounted > 0 && differing.length === 0;
+  const unexplained = differing.filter(({ outcome, booked }) => outcome !== 'booked' || booked !== '0');
+  const isPartial = uncounted > 0 && unexplained.length === 0;
   const rankWaitingFirst = ({ outcome }: CountLine): number => (outcome === 'waiting' ? 0 : 1);
   return (
     <>
@@ -155,7 +156,7 @@ export function CountPage(seen: CountPageProps) {
           of={
             isPartial
               ? words.partlyMatches({ place: location, counted: lots.length })
-              : words.result({ place: location, differing: differing.length })
+              : words.result({ place: location, differing: unexplained.length })
           }
         />
       </h1>

@@ -5,7 +5,7 @@ import { findLotUnchecked, materialCustodyView, type LotRow } from '#custody';
 import { loadCatalogue } from '#web/pages/custody/lots/inline-registration.ts';
 import { loadProtectedMaterialsHint } from '#web/pages/custody/lots/protected.ts';
 import { Acting, Command, ForLinkedPersons, ForRoles, notFound, SeeOther, type Html } from '#http';
-import { commandIdOfRequest, defined, derivedId, quantityOf } from '#kernel';
+import { commandIdOfRequest, defined, derivedId } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { toAmountField } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
@@ -102,16 +102,15 @@ export class SortingPages {
     if (!facility) throw runRejections.NoSuchFacility();
     const run = await this.recording.prepareCommand(visit, filled, acting);
     const quantity = readSortedAmount(visit, filled, run);
-    if (!this.forms.isRepeat(acting))
-      assertRunFits({ material: heap.material, quantity: quantity ?? quantityOf(heap) }, run, facility);
+    if (!this.forms.isRepeat(acting)) assertRunFits({ material: heap.material, quantity }, run, facility);
 
     const seen = { visit, facility, custody: await visit.read(materialCustodyView) };
-    const amount = quantity && toAmountField(visit, quantity.amount);
-    const supply = { facility: facility.facility, lot: heap.key, ...defined({ amount, when: filled.when }) };
+    const amount = toAmountField(visit, quantity.amount);
+    const supply = { facility: facility.facility, lot: heap.key, amount, ...defined({ when: filled.when }) };
     const bringing = { ...acting, commandId: supplyCommandId(acting.commandId) };
     const isThere = heap.custodian === facility.facility;
     const lot = isThere ? heap.key : await this.supplying.moveToFacility(seen, supply, bringing);
-    const command = Object.assign(run, { inputs: [{ lot, ...defined({ quantity }) }] });
+    const command = Object.assign(run, { inputs: [{ lot, quantity }] });
     return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id}`);
   }
 }

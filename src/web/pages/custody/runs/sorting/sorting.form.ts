@@ -1,6 +1,6 @@
 // The fields of the form for sorting a heap: a run's form with one input.
-import { IsBoolean, IsUUID } from 'class-validator';
-import type { Quantity } from '#kernel';
+import { IsBoolean, IsUUID, Matches } from 'class-validator';
+import { AMOUNT, type Quantity } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -21,12 +21,16 @@ export class FilledSorting extends FilledRun {
   @Optional()
   @IsBoolean()
   readonly all?: boolean;
+
+  /** What the page showed as all of it, in kilograms. With a stated amount, the heap stays for earlier slips. */
+  @Matches(AMOUNT)
+  readonly stock!: string;
 }
 
-/** How much leaves the heap: the typed amount, or all of it (undefined), or else as much as came out. */
-export function readSortedAmount(visit: Visit, { amount, all }: FilledSorting, run: RecordRun): Quantity | undefined {
+/** How much leaves the heap: the typed amount, or all of it, or else as much as came out. */
+export function readSortedAmount(visit: Visit, { amount, all, stock }: FilledSorting, run: RecordRun): Quantity {
   if (amount !== undefined) return parseTypedQuantity(visit, 'amount', amount, 'KGM');
-  return all ? undefined : totalMass(run.outputs.map(withMassInKilograms));
+  return all ? { amount: stock, unit: 'KGM' } : totalMass(run.outputs.map(withMassInKilograms));
 }
 
 /** Finds the usual slips before any material is brought to the facility. @throws Rejection */

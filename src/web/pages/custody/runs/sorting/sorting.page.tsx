@@ -1,5 +1,6 @@
 // The run's form for sorting one heap. It asks only for weights, and lists the products of earlier runs.
 import type { VNode } from 'preact';
+import { inBaseUnit, quantityOf } from '#kernel';
 import { listActiveHolders } from '#community';
 import type { LotRow } from '#custody';
 import { mayEditCatalogue } from '#web/pages/custody/lots/inline-registration.ts';
@@ -79,6 +80,7 @@ function SortedAmount({ visit, lot, facilities, lastFacility }: Props) {
       <p class="hint">{sorting.amountHint}</p>
       <div class="run-line">
         <AmountField visit={visit} name="amount" label={fields.mass} unit="KGM" />
+        <input type="hidden" name="stock" value={inBaseUnit(quantityOf(lot)).amount} />
         {lot.amount !== '0' && (
           <label class="tick-box">
             <input type="checkbox" name="all:boolean" checked={isTicked(visit, 'all:boolean')} />
