@@ -102,6 +102,8 @@ export interface HeldLot {
   readonly counts?: readonly StandingCount[] | undefined;
   /** Set if the lot began as opening stock. */
   readonly opening?: StandingCount;
+  /** Set once another lot has gone into it, or a part has come off it. */
+  readonly isHeap?: true;
 }
 
 export type Lot = { readonly status: 'absent' } | HeldLot;
@@ -140,7 +142,7 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>
   if (event.type === 'LotMerged' && event.data.into === lot.lot) {
     const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
     const { madeOf: _, ...heap } = lot;
-    return { ...heap, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
+    return { ...heap, isHeap: true, quantity: total, heldSince, heldFrom, ...defined({ madeOf, overdue: overdueBy }) };
   }
   // This stream can contain events about other lots, such as a part that was split off.
   return applyToCounts(event.data.lot === lot.lot ? applyMovementEvent(lot, event) : lot, event);
@@ -180,6 +182,7 @@ function withQuantity(lot: HeldLot, quantity: Quantity): HeldLot {
 function applyMovementEvent(lot: HeldLot, event: Recorded<AnyLotEvent>): HeldLot {
   switch (event.type) {
     case 'LotSplit':
+      return { ...withQuantity(lot, event.data.left), isHeap: true };
     case 'QuantityBooked':
       return withQuantity(lot, event.data.left);
     case 'LotMerged':
