@@ -84,7 +84,7 @@ export type LotSplit = Event<
  * The part of a stock count's difference that a late entry explains. `position` is the log position of the count's
  * booking.
  */
-export interface ExplainedDifference {
+interface ExplainedDifference {
   readonly position: number;
   readonly change: Quantity;
 }

@@ -46,7 +46,7 @@ export const isFilled = ({ quantity }: YardLot): boolean => isAboveZero(quantity
  * The heaps that the load in the form could be added to. Heaps on hold are left out, because nothing can be added to
  * them.
  */
-export function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardLot[] {
+function heapsThatCanTakeLoad(yard: Yard, fields: Fields): readonly YardLot[] {
   const lots = yard.lots.filter(({ hold }) => !hold);
   const filledFirst = [...lots.filter(isFilled), ...lots.filter((lot) => !isFilled(lot))];
   if (!fields['material']) return filledFirst.slice(0, FIRST_HEAPS);

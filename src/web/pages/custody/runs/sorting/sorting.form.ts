@@ -1,5 +1,5 @@
 // The fields of the form for sorting a heap: a run's form with one input.
-import { IsBoolean, IsUUID, Matches } from 'class-validator';
+import { IsBoolean, IsUUID, Matches, ValidateIf } from 'class-validator';
 import { AMOUNT, type Quantity } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';
@@ -23,6 +23,7 @@ export class FilledSorting extends FilledRun {
   readonly all?: boolean;
 
   /** What the page showed as all of it, in kilograms. With a stated amount, the heap stays for earlier slips. */
+  @ValidateIf(({ all }: FilledSorting) => all === true)
   @Matches(AMOUNT)
   readonly stock!: string;
 }
