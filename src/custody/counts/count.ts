@@ -1,7 +1,8 @@
 // Decides on stock counts: which lines are booked, which wait, and who ends their wait.
 import { isOnlyEligibleConfirmer } from '#community';
-import { accept, dayOf, decider, defined, isNegative, msOf, negated, type Act } from '#kernel';
+import { accept, dayOf, decider, defined, isNegative, msOf, negated, type Act, type Instant } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
+import { isLate } from '../ledger/timing.ts';
 import { loanRejections } from '../loans/rejections.ts';
 import { actsFor, isInNameOf, isOurs } from '../lot-state/holder.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
@@ -43,11 +44,16 @@ function assertMayCount(
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
 }
 
-/** Whoever counts again on the same day is checking a difference that waits. Another day's count is a fact of its own. */
-function findRecounted({ tally: { occurredAt }, dailyStock: { book, timeZone } }: Line): WaitingCount | undefined {
-  const day = dayOf(msOf(occurredAt), timeZone);
+/** Whoever goes and counts again that day is checking a difference that waits. A count from a notebook is a fact of its own. */
+function findRecounted({
+  tally: { occurredAt },
+  dailyStock: { book, timeZone },
+  context,
+}: Line): WaitingCount | undefined {
+  const isSameDay = (at: Instant): boolean => dayOf(msOf(at), timeZone) === dayOf(msOf(occurredAt), timeZone);
+  const isRecount = (at: Instant): boolean => at < occurredAt && isSameDay(at) && !isLate(occurredAt, context.now);
   return book.waiting.findLast(
-    (one) => one.because !== 'grown' && one.occurredAt <= occurredAt && dayOf(msOf(one.occurredAt), timeZone) === day,
+    (one) => one.because !== 'grown' && (one.occurredAt === occurredAt || isRecount(one.occurredAt)),
   );
 }
 

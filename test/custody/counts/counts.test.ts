@@ -34,6 +34,14 @@ test('an older count that is typed after a newer one takes the loss from it', as
   expect(lines()).toEqual(['booked 0', 'booked -30']);
 });
 
+test('a count that waits is kept, although a later one of its day is typed', async () => {
+  await types('load', 1000, MONDAY);
+  const count = await typist.counts(100, TUESDAY);
+  await typist.counts(1000, after(TUESDAY, { hours: 8 }));
+  await reviews('lea', count);
+  expect(books()).toBe('1000 in stock, 900 lost, 900 found');
+});
+
 test('a heap begins with its oldest load, whichever was typed first', async () => {
   await types('load', 60, THURSDAY);
   await types('load', 100, MONDAY);
