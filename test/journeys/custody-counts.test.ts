@@ -311,6 +311,58 @@ test('an outside party cannot get a loss back by backdating a split', async () =
   expect([await amount(lot), await booked(count)]).toEqual([20, -40]);
 });
 
+test('an outside party cannot gain material by a theft that it dates before its own count', async () => {
+  const lot = await town.lot(glass, 100, { custodian: town.meridian });
+  const theft = { cause: 'taken', quantity: kg(100), reason: 'Gone', occurredAt: await anHourAgo() };
+  const count = await town.makes(town.rana, 'POST /counts', sheet({ [lot]: 100 }));
+  await town.does(town.rana, `POST /lots/${lot}/write-offs`, theft);
+  expect([await amount(lot), await booked(count)]).toEqual([0, 0]);
+});
+
+test('a correction cannot leave less than nothing on a day before its lot was merged', async () => {
+  const lot = await town.lot(glass, 100);
+  await town.passes({ days: 1 });
+  await uses(lot, 80);
+  await town.passes({ days: 1 });
+  await town.does(town.kim, `POST /lots/${await town.lot(glass, 500)}/merges`, { lots: [lot] });
+  const { body } = await town.tries(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(10) });
+  expect(body).toMatchObject({ name: 'CorrectionBlocked', details: { missing: kg(70) } });
+});
+
+test('a late theft on the page is linked to its incident, although a count came after it', async () => {
+  const lot = await town.lot(glass, 100);
+  const when = (await anHourAgo()).slice(0, 16);
+  await counts({ [lot]: 100 });
+  const incident = await town.makes(town.kim, 'POST /incidents', { kind: 'break-in', site: town.place });
+  const kim = await browserOf(town.service, town.kim.id);
+  await kim.send(`/thefts/new/${lot}`, { amount: '30', reason: 'Fence cut', when, incident });
+  expect(await town.reads(town.kim, `/incidents/${incident}`)).toMatchObject({ thefts: [{ taken: kg(30) }] });
+});
+
+test('the page of a cancelled sale opens, although its heap is empty', async () => {
+  const lot = await town.lot(glass, 100);
+  const to = await town.party('external', 'Alder');
+  const sells = (amount: number) => town.makes(town.kim, 'POST /sales', { to, lines: [{ lot, quantity: kg(amount) }] });
+  const sale = await sells(30);
+  await anHourAgo();
+  await counts({ [lot]: 70 });
+  await sells(70);
+  const correction = await town.makes(town.kim, `POST /sales/${sale}/cancellation`, { reason: 'It never happened.' });
+  await town.does(town.lee, `POST /sales/${sale}/corrections/${correction}/confirmation`);
+  expect([await amount(lot), await page(`/sales/${sale}`)]).toEqual([0, expect.stringContaining('Enter it again')]);
+});
+
+test('whoever checks a replacement sees whose count it replaces, and a count shows the books as they are now', async () => {
+  const lot = await town.lot(glass, 100);
+  const [came, occurredAt] = [await anHourAgo(), await anHourAgo()];
+  const first = await town.makes(town.lee, 'POST /counts', sheet({ [lot]: 110 }, occurredAt));
+  await delivers(lot, 24, came);
+  const lee = await browserOf(town.service, town.lee.id);
+  expect((await lee.open(`/counts/${first}`)).text).toContain('Counted 110 kg In the books 124 kg Missing 14 kg');
+  const second = await counts({ [lot]: 124 }, occurredAt);
+  expect((await lee.open(`/counts/${second}`)).text).toContain('This would replace Lee’s count of 110 kg');
+});
+
 test.each([
   [50, 50],
   [100, 0],

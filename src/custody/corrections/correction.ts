@@ -197,7 +197,8 @@ export const correctionMadeEvent = (terms: CorrectionTerms, context: TrailContex
 
 function bookChange({ correction: id, reason }: CorrectionTerms, change: Quantity, context: CorrectionContext) {
   const { trail, lot, robbed } = context;
-  const movement = new Movement(context, [lot]);
+  // A correction that changes a count is always confirmed.
+  const movement = new Movement({ ...context, isSeconded: true }, [lot]);
   bookCorrection(movement, trail, change, { ...defined({ reason }), partOf: { kind: 'correction', id } });
   if (!robbed || !isPositive(change)) return movement.events;
   const notStolen = { quantity: change, carrier: context.newId(CARRIER) };

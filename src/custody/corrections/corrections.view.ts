@@ -135,7 +135,7 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent | RemedyEvent>
     QuantityBooked(event, rows) {
       const { data, position } = event;
       followOpeningStock(data, rows);
-      if (!data.partOf && data.corrects === undefined)
+      if ((data.partOf ?? data.corrects ?? data.settles) === undefined)
         rows.entry.open(String(position), {
           ...toEntryColumns(event, data),
           cause: entryCauseOf(data),

@@ -1,6 +1,16 @@
 // The part of a lot's history that corrections need: its entries, and the later steps that depend on them.
 import { charter, CHARTER_STREAM, type PartyId } from '#community';
-import { add, instantOf, isNegative, negated, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
+import {
+  add,
+  compare,
+  instantOf,
+  isNegative,
+  negated,
+  type Fold,
+  type Instant,
+  type Quantity,
+  type Recorded,
+} from '#kernel';
 import type { Load } from '#runtime';
 import {
   lotStream,
@@ -313,7 +323,7 @@ export interface Trail {
   readonly measurement: Entry | undefined;
   /** A count, if that is the first measurement. */
   readonly counted: Counted | undefined;
-  /** The least that there was on any day from the entry until that count, or until today. */
+  /** The least that there was on any day from the entry until that measurement, or until today. */
   readonly least: Quantity | undefined;
   /** The lot that has the material now. */
   readonly end: LotId;
@@ -347,14 +357,21 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   if (!entry) return undefined;
 
   const { leg = last, weighing: measurement, count } = findMeasurement(legs, since) ?? {};
-  const stock = loadDailyStock(leg.lot.lot, load(charter, CHARTER_STREAM), load);
+  const stockOf = ({ lot: held }: Leg) => loadDailyStock(held.lot, load(charter, CHARTER_STREAM), load);
+  const [least] = legs
+    .slice(0, legs.indexOf(leg) + 1)
+    .flatMap((one, index) => {
+      const until = one === leg ? (count?.at ?? measurement?.occurredAt) : legs[index + 1]?.start.occurredAt;
+      return leastHeld(stockOf(one), one.start.occurredAt, until) ?? [];
+    })
+    .toSorted(compare);
   const isCountOfLastLot = count?.count !== undefined && leg === last;
   return {
     entry,
     since,
     measurement,
-    counted: count && { lot: leg.lot, count, gap: isCountOfLastLot ? gapAt(stock.book, count) : undefined },
-    least: measurement ? undefined : leastHeld(stock, leg.start.occurredAt, count?.at),
+    counted: count && { lot: leg.lot, count, gap: isCountOfLastLot ? gapAt(stockOf(leg).book, count) : undefined },
+    least,
     end: last.lot.lot,
     via: last.start,
     isCancelled: history.cancelled?.includes(start) ?? false,

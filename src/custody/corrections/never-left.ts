@@ -71,7 +71,7 @@ export function putRestBack(rest: Quantity, correction: string, context: Context
   assertLotUnlocked(lot);
   assertWholePieces(rest);
 
-  const movement = new Movement(context, [lot]);
+  const movement = new Movement({ ...context, isSeconded: true }, [lot]);
   if (arrival.isWeighed) bookDifferenceChange(movement, trail, rest, { kind: 'correction', id: correction });
   else movement.bookAgainst(lot.lot, [], settlementFor(trail, negated(rest)));
 

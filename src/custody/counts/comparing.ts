@@ -34,6 +34,9 @@ function amountThen({ earlier, dailyStock, whenCounted: { quantity: then } }: Li
   return gap ? convert(add(earlier.counted, gap), then.unit) : then;
 }
 
+const mayNotAddMaterial = ({ lot, context }: Line): boolean =>
+  [context.owner, context.custodian].some(isOutside) || findIntakeViolations(lot, context) !== undefined;
+
 function whyCannotBook({ lot, whenCounted, context }: Line, change: Quantity): CountOutcome | undefined {
   if (change.amount === '0') return undefined;
   const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
@@ -55,7 +58,19 @@ export function compareWithBooks(line: Line): Compared {
   const change = subtract(counted, then);
   const outcome = whyCannotBook(line, change) ?? (counted.amount === book.amount ? 'agrees' : 'booked');
   const replaces = defined({ replaces: earlier?.count === count ? undefined : earlier?.count });
-  const comparison = { count, lot, material, owner, custodian, occurredAt, counted, book, outcome, ...replaces };
+  const comparison = {
+    count,
+    lot,
+    material,
+    owner,
+    custodian,
+    occurredAt,
+    counted,
+    book,
+    outcome,
+    ...replaces,
+    ...(mayNotAddMaterial(line) && { staysOffBooks: true as const }),
+  };
   return { ...line, comparison, change };
 }
 
@@ -93,12 +108,7 @@ export function bookDifference(line: Compared, isSeconded: boolean): readonly An
   const act = { ...context, isSeconded, dailyStocks: new Map([[lot.lot, dailyStock]]) };
   const movement = new Movement(act, [lot], comparison.occurredAt);
   if (lot.container !== undefined && !movement.hasMoreThan(lot.lot, negated(change))) movement.unpackMissing(lot.lot);
-  const staysOffBooks =
-    isNegative(change) && ([context.owner, context.custodian].some(isOutside) || findIntakeViolations(lot, context));
-  const fields = {
-    partOf: { kind: 'count', id: comparison.count },
-    ...(staysOffBooks && { staysOffBooks: true as const }),
-  } as const;
+  const fields = { partOf: { kind: 'count', id: comparison.count } } as const;
   if (earlier) movement.recount(lot.lot, earlier, change, fields);
   else movement.book(lot.lot, { cause: isNegative(change) ? 'lost' : 'found', change, ...fields });
   return movement.events;

@@ -31,6 +31,7 @@ const countRow = rowOf(stockCountsView.tables.count, {
   location: 'The name of that place.',
   countedBy: 'Id of the person who counted.',
   occurredAt: 'When the lots were counted.',
+  position: 'The log position at which the count was entered.',
   waiting: 'How many differences are waiting.',
   state: { enum: ['waiting', 'settled'], description: 'Whether any difference is still waiting.' },
 });
@@ -55,6 +56,7 @@ const lineRow = rowOf(stockCountsView.tables.line, {
     enum: [...Object.keys(WAITING_REASONS), null],
     description: `Why it waits, or else null. ${listMeanings(WAITING_REASONS)}`,
   },
+  replaces: 'Id of the lot’s earlier count for the same time, if there was one.',
   enteredBy: 'Id of the person who counted, or whose late entry made the count wait again.',
   reviewedBy: 'Id of the person who confirmed or dismissed a difference that waited.',
 });
@@ -106,9 +108,10 @@ export class StockCountController {
   @ForLinkedPersons()
   @Describes(
     'Dismiss a difference between a count and the books',
-    'For the person who counted, and anyone who could confirm it. The books stay as they are.',
+    'For the person who counted, and anyone who could confirm it. The books stay as they are. A count that a late entry ' +
+      'has reopened cannot be dismissed: confirm it, or correct that entry.',
   )
-  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount')
+  @Rejects('NoDifferenceWaiting', 'MayNotReviewCount', 'CountStillStands')
   dismiss(@Command(DismissCountedLot) command: DismissCountedLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

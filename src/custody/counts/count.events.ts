@@ -36,6 +36,10 @@ export interface Comparison extends OnLot {
   readonly because?: WaitingReason;
   /** Id of the lot’s count for the same time, which this one replaces once it agrees or is booked. */
   readonly replaces?: string;
+  /** Set if the lot’s owner or holder may not add this material to the books. */
+  readonly staysOffBooks?: true;
+  /** Set if a line that waited was booked without a second person, because it no longer needed one. */
+  readonly isOwn?: true;
 }
 
 type PlaceCounted = Event<

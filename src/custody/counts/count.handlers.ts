@@ -48,9 +48,11 @@ function loadCountLine(id: LotId, tally: Tally, findEarlier: FindEarlier, load: 
 }
 
 function loadCountReview({ count, lot }: ConfirmCountedLot, load: Load) {
-  const waiting = load(lotBookFold, lotStream(lot)).waiting.find((one) => one.count === count);
+  const book = load(lotBookFold, lotStream(lot));
+  const waiting = book.waiting.find((one) => one.count === count);
   if (!waiting) throw countRejections.NoDifferenceWaiting();
-  return { waiting, seconds: loadEligibleConfirmers(waiting.countedBy, load) };
+  const isTooOld = waiting.occurredAt < (book.forgottenUpTo ?? '');
+  return { waiting, isTooOld, seconds: loadEligibleConfirmers(waiting.countedBy, load) };
 }
 
 @CommandHandler(CountPlace)

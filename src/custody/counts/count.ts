@@ -1,6 +1,18 @@
 // Decides on stock counts: which lines are booked, which wait, and who ends their wait.
 import { isOnlyEligibleConfirmer } from '#community';
-import { accept, dayOf, decider, defined, isNegative, msOf, negated, type Act, type Instant } from '#kernel';
+import {
+  accept,
+  add,
+  dayOf,
+  decider,
+  defined,
+  isNegative,
+  msOf,
+  negated,
+  subtract,
+  type Act,
+  type Instant,
+} from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
 import { isLate } from '../ledger/timing.ts';
 import { loanRejections } from '../loans/rejections.ts';
@@ -9,7 +21,8 @@ import type { AnyLotEvent } from '../lot-state/lot.ts';
 import { custodyRejections } from '../lot-state/rejections.ts';
 import { whyNotInLotThen } from '../movements/daily-stock.ts';
 import { assertLotUnlocked } from '../movements/in-hand.ts';
-import type { WaitingCount } from '../movements/lot-book.ts';
+import { isLargeGrowth } from '../lot-state/standing-counts.ts';
+import { gapAt, type WaitingCount } from '../movements/lot-book.ts';
 import { placeFieldsOf, type Place } from '../movements/place.ts';
 import {
   bookDifference,
@@ -52,9 +65,8 @@ function findRecounted({
 }: Line): WaitingCount | undefined {
   const isSameDay = (at: Instant): boolean => dayOf(msOf(at), timeZone) === dayOf(msOf(occurredAt), timeZone);
   const isRecount = (at: Instant): boolean => at < occurredAt && isSameDay(at) && !isLate(occurredAt, context.now);
-  return book.waiting.findLast(
-    (one) => one.because !== 'grown' && (one.occurredAt === occurredAt || isRecount(one.occurredAt)),
-  );
+  const waiting = book.waiting.filter(({ because }) => because !== 'grown');
+  return waiting.find((one) => one.occurredAt === occurredAt) ?? waiting.findLast((one) => isRecount(one.occurredAt));
 }
 
 function whyLineWaits(line: Compared, isAlone: boolean): WaitingReason | undefined {
@@ -71,6 +83,31 @@ function countLot(asked: Line, place: ReturnType<typeof placeFieldsOf>, isAlone:
   const because = whyLineWaits(line, isAlone);
   if (because) return [{ type: 'LotCounted', data: { ...data, outcome: 'waiting', because } }];
   return [{ type: 'LotCounted', data }, ...bookDifference(line, isAlone)];
+}
+
+/** A large late entry reopens each count that it passes. Once the first takes it, the others are as they were. */
+function closeCountsBehind({
+  lot: { counts = [] },
+  dailyStock: { book },
+  earlier,
+  comparison,
+  change,
+  context: { charter },
+}: Compared): CountEvent[] {
+  if (!earlier || !wouldStand(comparison)) return [];
+  const events: CountEvent[] = [];
+  for (const one of counts.slice(counts.indexOf(earlier) + 1)) {
+    const waiting = book.waiting.find(({ count }) => count === one.count);
+    const gap = gapAt(book, one);
+    if (!waiting || !gap || add(gap, change).amount !== '0' || isLargeGrowth(charter, one, add(gap, change))) break;
+    const { countedBy: _, because: _grown, ...data } = waiting;
+    const outcome = one.difference.amount === '0' ? 'agrees' : 'booked';
+    events.push({
+      type: 'CountedLotReviewed',
+      data: { ...data, book: subtract(one.counted, one.difference), outcome, isOwn: true },
+    });
+  }
+  return events;
 }
 
 /** Counts need no state of their own. The deciders read everything from each lot's `LotBook`. */
@@ -113,7 +150,8 @@ export const countConfirmationDecider = decider<Events[number], null>()({
         throw isNegative(change)
           ? whyNotInLotThen(dailyStock, tally.occurredAt, negated(change))
           : rejections.CountBeforeLot({ lot: data.lot });
-      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookDifference(line, isSeconded));
+      const reviewed: CountEvent = { type: 'CountedLotReviewed', data: isSeconded ? data : { ...data, isOwn: true } };
+      return accept<Events[number]>(reviewed, ...bookDifference(line, isSeconded), ...closeCountsBehind(line));
     },
   },
 });
@@ -124,9 +162,10 @@ export const countDismissalDecider = decider<CountEvent, null>()({
     DismissCountedLot(
       _: DismissCountedLot,
       __,
-      { actor, seconds, waiting }: Review & { readonly waiting: WaitingCount },
+      { actor, seconds, waiting, isTooOld }: Review & { readonly waiting: WaitingCount; readonly isTooOld: boolean },
     ) {
       const { countedBy, because, ...comparison } = waiting;
+      if (because === 'grown' && !isTooOld) throw rejections.CountStillStands();
       // Whoever reopens a count with a late entry must not end it too.
       const isOwn = actor === countedBy && because !== 'grown';
       if (!isOwn && !seconds.includes(actor)) throw rejections.MayNotReviewCount();

@@ -50,8 +50,9 @@ export function* listCountedShortfalls(tables: ReaderOf<Tables>, place: string |
 
 /** The lot's latest count that either matched the books or was booked. */
 export function lastCountOf({ count, line }: ReaderOf<Tables>, lot: string): LastCount | undefined {
+  // Counts are typed in any order, so the latest need not be the newest row.
   return (['agrees', 'booked'] as const)
-    .flatMap((outcome) => line.list({ where: { lot, outcome }, order: 'newest', limit: 1 }).rows)
+    .flatMap((outcome) => [...line.scan({ lot, outcome })])
     .flatMap(({ count: id, counted: amount, unit }) => {
       const at = count.get(id)?.occurredAt;
       return at === undefined ? [] : { count: id, at, counted: { amount, unit } };

@@ -11,6 +11,7 @@ const tables = {
       location: 'text',
       countedBy: 'text',
       occurredAt: 'instant',
+      position: 'integer',
       waiting: 'integer',
       state: oneOf<'waiting' | 'settled'>(),
     },
@@ -28,6 +29,7 @@ const tables = {
       booked: 'text',
       outcome: oneOf<CountOutcome>(),
       because: nullable(oneOf<WaitingReason>()),
+      replaces: 'text?',
       enteredBy: 'text',
       reviewedBy: 'text?',
     },
@@ -77,8 +79,8 @@ export const stockCountsView = view<CountEvent | CountReopened | QuantityBooked>
   version: 4,
   tables,
   project: {
-    PlaceCounted: ({ data: { count, ...header } }, rows) =>
-      rows.count.open(count, { ...header, waiting: 0, state: 'settled' }),
+    PlaceCounted: ({ data: { count, ...header }, position }, rows) =>
+      rows.count.open(count, { ...header, position, waiting: 0, state: 'settled' }),
 
     LotCounted({ data, actor }, rows) {
       const { count, lot, material, outcome, supersedes } = data;
@@ -88,6 +90,7 @@ export const stockCountsView = view<CountEvent | CountReopened | QuantityBooked>
         material,
         ...toComparisonColumns(data),
         booked: '0',
+        replaces: data.replaces ?? null,
         enteredBy: actor,
         reviewedBy: null,
       });

@@ -17,6 +17,11 @@ export const countRejections = defineRejections({
     'Enter the load that came before it, with its day. If the count has the wrong time, dismiss it.',
   ],
   CountTooOld: [422, 'this lot has changed too often since the count to compare the two', 'Count it again.'],
+  CountStillStands: [
+    409,
+    'a late entry has put this count in doubt, but the counted amount still holds',
+    'If that entry is wrong, correct it. Then confirm the count.',
+  ],
   NoDifferenceWaiting: [409, 'this difference is not waiting to be confirmed', 'Reload to see what became of it.'],
   MayNotReviewCount: [
     403,

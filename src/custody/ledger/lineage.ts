@@ -40,6 +40,10 @@ export function ownersSinceCorrectedEntry(
   const givers: FormerOwner[] = [];
   let since = data.settles?.position ?? data.corrects;
   if (since === undefined) return [];
+  // A count may have been typed after the lot had left its owner.
+  const { owner } = data.settles ?? data;
+  const left = lineageOf(data.load ?? data.lot)?.formerOwners.findLast((one) => one.owner === owner)?.until;
+  if (owner !== data.owner && left !== undefined) since = Math.min(since, left);
   for (let lot: string | null = data.load ?? data.lot; lot !== null;) {
     const { formerOwners, mergedInto, mergedAt }: Lineage = lineageOf(lot) ?? NEW_LOT;
     for (const giver of formerOwners) if (giver.until >= since) givers.push(giver);

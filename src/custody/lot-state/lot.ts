@@ -122,11 +122,18 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
 function applyStockCount(lot: Lot, { type, data, position, actor }: Recorded<LotCountEvent>): Lot {
-  const { count, outcome, occurredAt: at, counted, book, owner, replaces } = data;
+  const { count, outcome, occurredAt: at, counted, book, owner, replaces, isOwn, staysOffBooks } = data;
   if (lot.status === 'absent' || lot.lot !== data.lot || (outcome !== 'agrees' && outcome !== 'booked')) return lot;
   const amounts = { counted, difference: { ...counted, amount: '0' }, agreed: subtract(counted, book) };
-  const soleAuthor = type === 'LotCounted' ? actor : undefined;
-  return { ...lot, counts: withCount(lot.counts, { count, position, at, owner, ...amounts, soleAuthor }, replaces) };
+  const soleAuthor = type === 'LotCounted' || isOwn ? actor : undefined;
+  return {
+    ...lot,
+    counts: withCount(
+      lot.counts,
+      { count, position, at, owner, ...amounts, soleAuthor, ...defined({ staysOffBooks }) },
+      replaces,
+    ),
+  };
 }
 
 /** A count's difference can be changed on another lot, such as the heap that the counted one has gone into. */

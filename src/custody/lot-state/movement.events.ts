@@ -132,16 +132,21 @@ export interface Booking {
   /** The log positions of the handovers that passed on the wrong amount. */
   readonly passedOn?: readonly number[];
   /** The count whose difference this changes, because something before it was entered, corrected or cancelled. */
-  readonly settles?: { readonly lot: LotId; readonly position: number };
+  readonly settles?: {
+    readonly lot: LotId;
+    readonly position: number;
+    /** Id of the party that owned the lot when it was counted. */
+    readonly owner: PartyId;
+    /** Set if two people agreed to the change. */
+    readonly isSeconded?: true;
+  };
   /** For a correction, the log position at which the material came into this lot. */
   readonly via?: number;
   /** When it happened, if that differs from the command's other steps. */
   readonly occurredAt?: Instant;
   /** Only before event format 10: the count difference that this late entry explains. */
   readonly explains?: ExplainedDifference;
-  /**
-   * Set on a loss found by a count if the lot's owner or holder is not allowed to put the material back on the books.
-   */
+  /** Only before event format 10: set on a count's loss that its owner or holder may not put back on the books. */
   readonly staysOffBooks?: true;
   /** Only before event format 10: set if a cancelled sale changed a count's difference. */
   readonly keepsCount?: true;

@@ -18,8 +18,9 @@ export interface StandingCount {
   /** The log position of its first loss, and of its first find. Later bookings correct these. */
   readonly lost?: number;
   readonly found?: number;
+  /** Set if its owner or holder may not add this material to the books. */
   readonly staysOffBooks?: true;
-  /** Its difference when somebody last entered or checked it. */
+  /** Its difference when it was first entered, or as two people last left it. */
   readonly agreed: Quantity;
   /** Who may replace it alone. Nobody may once it has been checked, or entered by two. */
   readonly soleAuthor?: string | undefined;
@@ -48,7 +49,8 @@ export function withCount(counts: Counts = [], one: StandingCount, replaces = on
   if (!earlier) return counts.toSpliced(counts.findLastIndex(({ at }) => at <= one.at) + 1, 0, one).slice(-MAX_COUNTS);
   const { position, difference } = earlier;
   const soleAuthor = one.soleAuthor === earlier.soleAuthor ? one.soleAuthor : undefined;
-  return counts.with(index, { ...earlier, ...one, position, difference, soleAuthor, isSetAside: false });
+  const { agreed } = one.soleAuthor === undefined ? one : earlier;
+  return counts.with(index, { ...earlier, ...one, position, difference, agreed, soleAuthor, isSetAside: false });
 }
 
 export const withCountSetAside = (counts: Counts, count: string): Counts =>
@@ -68,10 +70,11 @@ export function isBookedFor(one: StandingCount, lot: LotId, data: QuantityBooked
 
 export function withBooking(one: StandingCount, lot: LotId, { data, position }: Recorded<QuantityBooked>) {
   if (!isBookedFor(one, lot, data)) return one;
-  const { cause, change, corrects, staysOffBooks } = data;
+  const { cause, change, corrects, settles, staysOffBooks } = data;
   // A step of the command that is being decided has no position yet.
   const first = corrects === undefined && position !== Number.MAX_SAFE_INTEGER && { [cause]: position };
-  return { ...first, ...one, ...defined({ staysOffBooks }), difference: add(one.difference, change) };
+  const agreed = settles?.isSeconded ? add(one.agreed, change) : one.agreed;
+  return { ...first, ...one, ...defined({ staysOffBooks }), difference: add(one.difference, change), agreed };
 }
 
 const lossIn = (difference: Quantity): Quantity =>
@@ -100,10 +103,10 @@ export function isLargeGrowth(charter: Charter, one: Pick<StandingCount, 'differ
 }
 
 /** The bookings that change a count's difference by this much. */
-export const settlementsOf = (one: StandingCount, lot: LotId, change: Quantity): Booking[] =>
+export const settlementsOf = (one: StandingCount, lot: LotId, change: Quantity, isSeconded = false): Booking[] =>
   lostAndFound(one.difference, change).map((booking) => ({
     ...booking,
-    settles: { lot, position: one.position },
+    settles: { lot, position: one.position, owner: one.owner, ...(isSeconded && { isSeconded }) },
     occurredAt: one.at,
     ...defined({ corrects: one[booking.cause] }),
     ...(one.count !== undefined && { partOf: { kind: 'count', id: one.count } as const }),

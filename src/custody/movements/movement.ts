@@ -226,7 +226,10 @@ export class Movement {
   /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
   book(id: LotId, booking: Booking): void {
     const change = negated(booking.change);
-    const next = booking.partOf?.kind === 'transfer' ? undefined : this.nextCountOf(this.lot(id));
+    // What was stolen can be recovered, just as a part is still there.
+    const lot = this.lot(id);
+    const own = booking.cause === 'taken' && isPositive(change) ? this.countBehindSplit(lot) : this.nextCountOf(lot);
+    const next = booking.partOf?.kind === 'transfer' ? undefined : own;
     const count = this.countToTake(id, next, change);
     this.bookAgainst(id, [booking], count && { lot: this.lot(id), count, change });
   }
@@ -304,7 +307,7 @@ export class Movement {
     if (!asked) return;
     const { counts = [], opening } = this.lot(of);
     const count = [...counts, opening].find((one) => one?.position === asked.position) ?? asked;
-    for (const one of settlementsOf(count, of, change)) this.addBooking(id, { ...one, ...fields });
+    for (const one of settlementsOf(count, of, change, this.act.isSeconded)) this.addBooking(id, { ...one, ...fields });
   }
 
   /** The first count after this movement. A former owner's count is not for a new owner to change. */

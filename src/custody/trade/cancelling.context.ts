@@ -27,7 +27,7 @@ interface LastHandover {
 }
 
 function changesLot({ type, data }: AnyLotEvent): boolean {
-  if (type === 'QuantityBooked') return data.corrects === undefined;
+  if (type === 'QuantityBooked') return (data.corrects ?? data.settles) === undefined;
   if (type === 'LotSplit') return data.neverLeft === undefined;
   return type === 'LotMerged' || type === 'LotMoved' || type === 'TransferCancelled';
 }

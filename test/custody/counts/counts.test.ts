@@ -95,11 +95,11 @@ describe('a late entry that makes a difference much larger', () => {
     count = await typist.counts(990, THURSDAY);
   });
 
-  test('is booked, but the count waits for a second person, who alone can end that', async () => {
+  test('is booked, but the count waits for a second person, who cannot dismiss it', async () => {
     await types('load', 600, TUESDAY);
     expect([books(), lines()]).toEqual(['1590 in stock, 10 lost, 0 found', ['grown -10']]);
-    for (const as of [ConfirmCountedLot, DismissCountedLot])
-      expect(await refused(reviews('kaito', count, as))).toBe('MayNotReviewCount');
+    expect(await refused(reviews('kaito', count))).toBe('MayNotReviewCount');
+    expect(await refused(reviews('lea', count, DismissCountedLot))).toBe('CountStillStands');
     await reviews('lea', count);
     expect([books(), lines()]).toEqual(['990 in stock, 610 lost, 0 found', ['booked -610']]);
   });
@@ -111,10 +111,27 @@ describe('a late entry that makes a difference much larger', () => {
     expect([books(), lines()]).toEqual(['990 in stock, 10 lost, 0 found', ['booked -10']]);
   });
 
-  test('cannot be made of several small ones', async () => {
+  test('holds up the later counts too, until the first is confirmed', async () => {
+    await typist.counts(985, FRIDAY);
+    await types('load', 600, TUESDAY);
+    expect(lines()).toEqual(['grown -10', 'grown -5']);
+    await reviews('lea', count);
+    expect([books(), lines()]).toEqual(['985 in stock, 615 lost, 0 found', ['booked -610', 'booked -5']]);
+  });
+
+  test('is not asked about again once two have confirmed it as a correction', async () => {
+    await (
+      await types('load', 10, TUESDAY)
+    )(700);
+    await types('load', 1, TUESDAY);
+    expect(lines()).toEqual(['booked -711']);
+  });
+
+  test('cannot be made of several small ones, even if the count is entered again in between', async () => {
     await types('load', 300, TUESDAY);
+    await typist.counts(990, THURSDAY);
     await types('load', 300, TUESDAY);
-    expect(lines()).toEqual(['grown -310']);
+    expect(lines()).toEqual(['superseded 0', 'grown -310']);
   });
 
   test('has its find booked at once if later entries have used that up, and the count is still checked', async () => {

@@ -7,7 +7,7 @@ import { stockCountsView } from '#custody/counts/counts.view.ts';
 import { WriteOff } from '#custody/heaps/heaps.commands.ts';
 import { TakeInLoad } from '#custody/intake/intake.commands.ts';
 import { RegisterPlace } from '#custody/movements/place.commands.ts';
-import { RecordRun } from '#custody/runs/recording/run.commands.ts';
+import { ConfirmRunCorrection, CorrectRun, RecordRun } from '#custody/runs/recording/run.commands.ts';
 import { CancelSale, ConfirmSaleCorrection, CorrectSale, Sell } from '#custody/trade/trade.commands.ts';
 import { after, derivedId, Rejection, type Instant } from '#kernel';
 import { COMMUNITY, idOf, InMemoryTown, MIDSUMMER } from '../in-memory-town.ts';
@@ -64,7 +64,7 @@ export const notebooks = fc.array(draft, { minLength: 4, maxLength: 14, size: 'm
     const kilograms = amountOf({ ...one, kind }, stock);
     if (kilograms === 0 && kind !== 'count') return [];
     stock = stockAfter({ kind, kilograms }, stock);
-    const mistyped = error && kind !== 'sorting' && kilograms + error > 0 ? kilograms + error : undefined;
+    const mistyped = error && kilograms + error > 0 ? kilograms + error : undefined;
     const at = after(FIRST_MORNING, { hours: day * 24, minutes: index * 30 });
     return [{ kind, day, at, kilograms, mistyped, turn, delay }];
   });
@@ -156,8 +156,20 @@ export class Typist {
       }
       case 'sorting': {
         const batch = { inputs: [{ lot, quantity }], outputs: [{ material: 'pet-flakes', quantity }] };
-        await town.does('kaito', RecordRun, { facility: idOf('works'), ...batch, occurredAt });
-        return () => Promise.reject(new Error('no sorting is mistyped'));
+        const run = await town.makes('kaito', RecordRun, { facility: idOf('works'), ...batch, occurredAt });
+        const product = (town.events('LotRegistered').at(-1)!.data as { lot: string }).lot;
+        let booked = kilograms;
+        // In two steps, because a second correction must find the run's own entries too.
+        return async (right) => {
+          for (const amount of booked === kilograms ? [Math.ceil((booked + right) / 2), right] : [right]) {
+            if (amount !== booked)
+              await this.correctsRun(
+                run,
+                [lot, product].map((one) => ({ lot: one, quantity: kg(amount) })),
+              );
+            booked = amount;
+          }
+        };
       }
       case 'count':
         await this.counts(kilograms, occurredAt);
@@ -191,6 +203,12 @@ export class Typist {
     const { commandId, events } = await this.town.does('kaito', CorrectEntry, correction);
     if (events.some(({ type }) => type === 'CorrectionProposed'))
       await this.town.does('lea', ConfirmCorrection, { correction: derivedId(commandId) });
+  }
+
+  private async correctsRun(run: string, lots: CorrectRun['lots']): Promise<void> {
+    const { commandId, events } = await this.town.does('kaito', CorrectRun, { run, lots, reason: 'Mistyped.' });
+    if (events.some(({ type }) => type === 'RunCorrectionProposed'))
+      await this.town.does('lea', ConfirmRunCorrection, { run, correction: derivedId(commandId) });
   }
 
   private async amendsSale(sale: string, proposing: Promise<{ readonly commandId: string }>): Promise<void> {

@@ -157,7 +157,7 @@ export function assertOneIncreasePerAccount(increased: readonly Trail[]): void {
  * now. If that lot has been counted since, the count's difference is adjusted instead.
  */
 function bookRunCorrection(run: Run, correction: RunCorrection, context: Context): Decision<RunStreamEvent> {
-  const movement = new Movement(context, context.lots);
+  const movement = new Movement({ ...context, isSeconded: true }, context.lots);
   const changes = changesBetween(run, correction);
   const obstacles = changes
     .map((line) => {

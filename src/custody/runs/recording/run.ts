@@ -98,7 +98,7 @@ function evolve(run: Run | null, { type, data, actor, position }: Recorded<RunSt
     case 'LotRegistered':
       return { ...run, entries: { ...run.entries, [data.lot]: position } };
     case 'QuantityBooked':
-      return data.corrects === undefined && data.cause !== 'disposed'
+      return (data.corrects ?? data.settles) === undefined && data.cause !== 'disposed'
         ? { ...run, entries: { ...run.entries, [data.lot]: position } }
         : run;
     case 'RunReviewed':

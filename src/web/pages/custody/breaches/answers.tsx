@@ -1,4 +1,5 @@
 // What the reader can do about a report.
+import { findLotUnchecked } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { toAmountField } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
@@ -81,7 +82,7 @@ export function ReportAgainButton({ visit, custody, breach }: BreachProps) {
   if (!visit.actsAs('keeper') || (breach.state !== 'withdrawn' && breach.state !== 'declined')) return null;
   const currency = breach.lines.find(({ price }) => price?.currency)?.price?.currency;
   const lines = breach.lines.flatMap((line) => {
-    const { amount } = convert(line.quantity, custody.lot.require(line.lot).unit);
+    const { amount } = convert(line.quantity, findLotUnchecked(custody, line.lot)?.unit ?? line.quantity.unit);
     return [
       ...toLineFields(visit, line, currency),
       [fieldOf(line.lot, 'amount'), toAmountField(visit, amount)],

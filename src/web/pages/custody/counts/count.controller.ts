@@ -154,6 +154,7 @@ export class StockCountPages {
     const main = CountPage({
       visit,
       count,
+      counts: await visit.read(stockCountsView),
       tables: await visit.read(materialCustodyView),
       uncounted: await this.countOmittedLots(visit, count),
       previews: await this.previewConfirmations(visit, count),
@@ -185,9 +186,12 @@ export class StockCountPages {
    * The number of lots that were on the sheet but not counted: those in the books at the time of the count, and those
    * that had been entered when it was typed. Only members see other people's lots.
    */
-  private async countOmittedLots(visit: Visit, { place, location, occurredAt, since, lots }: Count): Promise<number> {
+  private async countOmittedLots(
+    visit: Visit,
+    { place, location, occurredAt, position: enteredAt, lots }: Count,
+  ): Promise<number> {
     const omitted = new Set<string>();
-    for (const position of [this.log.positionAt(msOf(occurredAt)), since - 1]) {
+    for (const position of [this.log.positionAt(msOf(occurredAt)), enteredAt - 1]) {
       const then = visit.atPosition(Math.min(position, visit.position));
       const loans = await then.read(loansView);
       for (const lot of lotsAt(await then.read(materialCustodyView), { key: place, name: location }))

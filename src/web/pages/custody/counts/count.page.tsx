@@ -1,7 +1,7 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
-import type { Count, CountLine } from '#custody/counts';
+import { countById, type Count, type CountLine } from '#custody/counts';
 import type { CustodyTables } from '#custody';
-import type { Rejection } from '#kernel';
+import { subtractAmounts, type Rejection } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
@@ -24,6 +24,7 @@ interface CountPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly count: Count;
+  readonly counts: Parameters<typeof countById>[0];
   /** The number of lots at the place that were not counted. */
   readonly uncounted: number;
   /** By lot id. */
@@ -66,7 +67,8 @@ function describeRevisedDifference({ visit, line, previews }: CountLineProps): s
     line.outcome === 'booked' || line.outcome === 'agrees'
       ? [revised, line.booked]
       : [confirming, previews.get(line.lot)?.difference];
-  if (amount === undefined || amount === line.difference) return undefined;
+  const staysAsBooked = line.because === 'grown' && amount === line.booked;
+  if (amount === undefined || amount === line.difference || staysAsBooked) return undefined;
   return amount === '0'
     ? words.nothing
     : words[amount.startsWith('-') ? 'lost' : 'found']({
@@ -74,12 +76,28 @@ function describeRevisedDifference({ visit, line, previews }: CountLineProps): s
       });
 }
 
-function describeOutcome({ visit, line, previews }: CountLineProps): string {
+function describeReplaced({ visit, counts, line }: CountLineProps): string | undefined {
+  const earlier = line.because === 'replaces' ? countById(counts, visit.viewer, line.replaces ?? '') : undefined;
+  const replaced = earlier?.lots.find(({ lot }) => lot === line.lot);
+  if (!earlier || !replaced) return undefined;
+  const amount = formatLineAmount(visit, replaced, replaced.counted);
+  return visit.words.custody.counts.wouldReplace({ who: visit.name(earlier.countedBy), amount });
+}
+
+/** The line with the books as they stand after later entries, as far as that is known. */
+function withCurrentBooks({ line, previews }: CountLineProps): CountLine {
+  const stands = line.outcome === 'booked' || line.outcome === 'agrees';
+  const difference = stands ? line.booked : (previews.get(line.lot)?.difference ?? line.difference);
+  return { ...line, difference, book: subtractAmounts(line.counted, difference) };
+}
+
+function describeOutcome(props: CountLineProps): string {
+  const { visit, line, previews } = props;
   const { counts: words } = visit.words.custody;
   if (line.outcome === 'booked') return line.difference.startsWith('-') ? words.lost : words.found;
   if (line.because === null) return words.outcomes[line.outcome];
   const rejection = previews.get(line.lot)?.rejection;
-  const reason = words.because[line.because]({ who: visit.name(line.enteredBy) });
+  const reason = describeReplaced(props) ?? words.because[line.because]({ who: visit.name(line.enteredBy) });
   if (rejection && rejection.name !== 'MayNotReviewCount') return `${reason} ${refusalText(visit, rejection)}`;
   if (previews.has(line.lot) && !rejection)
     return isSecondFor(visit, line) ? `${reason} ${words.check}` : words.fitsNow;
@@ -87,11 +105,16 @@ function describeOutcome({ visit, line, previews }: CountLineProps): string {
 }
 
 function CountDifferenceSection(props: CountLineProps) {
-  const { visit, count, line } = props;
+  const { visit, count } = props;
+  const line = withCurrentBooks(props);
   const { counts: words } = visit.words.custody;
   const isShort = line.difference.startsWith('-');
-  const confirms = props.previews.get(line.lot)?.difference !== undefined;
-  const dismisses = isSecondFor(visit, line) || (isOwnWaiting(visit, line) && line.because !== 'grown');
+  const preview = props.previews.get(line.lot);
+  const confirms = preview?.difference !== undefined;
+  const dismisses =
+    line.because === 'grown'
+      ? isSecondFor(visit, line) && preview?.rejection?.name === 'CountTooOld'
+      : isSecondFor(visit, line) || isOwnWaiting(visit, line);
   const path = `/counts/${line.count}/lots/${line.lot}`;
   const revised = describeRevisedDifference(props);
   return (
@@ -109,10 +132,12 @@ function CountDifferenceSection(props: CountLineProps) {
           <dt>{words.book}</dt>
           <dd>{formatLineAmount(visit, line, line.book)}</dd>
         </div>
-        <div>
-          <dt>{isShort ? words.missing : words.extra}</dt>
-          <dd>{formatLineAmount(visit, line, line.difference.replace('-', ''))}</dd>
-        </div>
+        {line.difference !== '0' && (
+          <div>
+            <dt>{isShort ? words.missing : words.extra}</dt>
+            <dd>{formatLineAmount(visit, line, line.difference.replace('-', ''))}</dd>
+          </div>
+        )}
       </dl>
       <p>
         {(line.outcome === 'waiting' || !revised) && `${describeOutcome(props)} `}

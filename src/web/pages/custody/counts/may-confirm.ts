@@ -11,6 +11,8 @@ export function isSecondFor({ viewer, people, isPast }: Visit, { outcome, entere
 export const isOwnWaiting = ({ viewer, isPast }: Visit, { outcome, enteredBy }: CountLine): boolean =>
   !isPast && outcome === 'waiting' && enteredBy === viewer.person;
 
-/** A line that does not fit needs a slip from whoever typed it. Any other needs a second person. */
-export const waitsForReader = (visit: Visit, line: CountLine): boolean =>
-  line.because === 'does-not-fit' ? isOwnWaiting(visit, line) : isSecondFor(visit, line);
+/** A line that does not fit needs a slip from whoever typed it. Any other needs a second person, and whoever reopened it must know. */
+export function waitsForReader(visit: Visit, line: CountLine): boolean {
+  if (line.because === 'does-not-fit') return isOwnWaiting(visit, line);
+  return isSecondFor(visit, line) || (line.because === 'grown' && isOwnWaiting(visit, line));
+}

@@ -92,10 +92,15 @@ export const counts = {
   because: {
     large: message<{ who: string }>('This is a large difference.'),
     replaces: message<{ who: string }>('This would replace an earlier count for the same time.'),
-    grown: message<{ who: string }>('A late entry by {who} has made this difference much larger.'),
+    grown: message<{ who: string }>(
+      'A late entry by {who} has made this difference much larger. If that entry is wrong, correct it on the lot’s page first.',
+    ),
     'does-not-fit': message<{ who: string }>('This count did not fit the books, so it is not booked yet.'),
   },
   check: 'Look at the lot and its entries yourself before you confirm.',
+  wouldReplace: message<{ who: string; amount: string }>(
+    'This would replace {who}’s count of {amount} for the same time.',
+  ),
   fitsNow: 'You can now confirm this count yourself.',
   isOpen: 'Not all of it is booked yet.',
   correct: 'Correct a mistyped amount',

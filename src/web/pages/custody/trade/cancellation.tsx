@@ -93,12 +93,12 @@ export function EnterAgainButton({ visit, sales, custody, breach, lines: all }: 
     const own = findLotUnchecked(custody, line.lot);
     const row = own && followMerges(custody, own);
     if (row !== own && isEnteredAgain(line)) return [];
-    return row?.owner === line.owner && listBuyers(visit, row) ? { ...line, lot: row.key, isInHeap: row !== own } : [];
+    return row?.owner === line.owner && listBuyers(visit, row)
+      ? { ...line, lot: row.key, heapUnit: row.unit, isInHeap: row !== own }
+      : [];
   });
   const amounts = [...Map.groupBy(lines, ({ lot }) => lot)].flatMap(([lot, some]) => {
-    const sum = some
-      .map(({ sent, unit }) => convert({ amount: sent, unit }, custody.lot.require(lot).unit))
-      .reduce(add);
+    const sum = some.map(({ sent, unit, heapUnit }) => convert({ amount: sent, unit }, heapUnit)).reduce(add);
     return some.some(({ isInHeap }) => isInHeap) ? [[fieldOf(lot, 'amount'), toAmountField(visit, sum.amount)]] : [];
   });
   if (!lines[0] || !isKeeper(visit)) return null;

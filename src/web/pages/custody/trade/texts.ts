@@ -142,8 +142,8 @@ export const trade = {
   },
   mistyped: {
     open: 'Correct an amount that was typed too high',
-    how: 'Enter how much really left, and leave the other lines empty. This is not for the buyer’s weights.',
-    amount: message<{ line: string }>('{line}: how much left?'),
+    how: 'Enter how much really went to the buyer, and leave the other lines empty. This is not for the buyer’s weights.',
+    amount: message<{ line: string }>('{line}: how much did the buyer really take?'),
     enteredAs: message<{ amount: string }>('Entered as {amount}'),
   },
   reached: {

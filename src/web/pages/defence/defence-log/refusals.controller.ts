@@ -1,7 +1,7 @@
 // Pages of siphon attempts and blocked offers, with the rules behind them. Visibility is the same as in the API.
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
-import { heapsView, listThefts, materialCustodyView } from '#custody';
+import { findLotUnchecked, heapsView, listThefts, materialCustodyView } from '#custody';
 import { describeMaterialAmount, materialInSentence } from '#web/pages/custody/lots/naming.ts';
 import { renderRefusalCases } from '#web/pages/history/cases/on-subject.tsx';
 import { Histories } from '#web/pages/history/record/histories.ts';
@@ -139,7 +139,7 @@ export class RefusalPages {
     const main = BlockedOfferPage({
       visit,
       row,
-      lot: custody.lot.require(row.lot),
+      lot: findLotUnchecked(custody, row.lot) ?? notFound('lot', row.lot),
       breach: findReportOfOffer(defence, id),
       what: describeMaterialAmount(visit, custody, row),
       rules: await loadRulesOfRefusal(visit, id),

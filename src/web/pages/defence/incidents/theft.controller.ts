@@ -37,7 +37,10 @@ class FilledTheft {
 }
 
 /** Not the lot that was chosen, if only a part of it was stolen. */
-const stolenLotOf = (done: Acknowledgement): string => done.dataOf<MovementEvent>('QuantityBooked').lot;
+function stolenLotOf({ events }: Acknowledgement): string {
+  const isTheft = ({ type, data }: MovementEvent) => type === 'QuantityBooked' && data.cause === 'taken';
+  return (events as readonly MovementEvent[]).find(isTheft)?.data.lot ?? '';
+}
 
 const lossesPath = ({ incident }: { readonly incident: string }): string => `/incidents/${incident}#losses`;
 
