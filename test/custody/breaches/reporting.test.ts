@@ -90,7 +90,7 @@ describe('a report', () => {
   });
 
   test('must be possible, refused by some rule, and name only its own blocked offers', async () => {
-    expect(await nameOf(town.report(1001, 8))).toBe('NotEnoughInLot');
+    expect(await nameOf(town.report(1001, 8))).toBe('NotInLotThen');
     expect(await nameOf(town.report(1, 11))).toBe('NotHappenedYet');
     const lines = [{ lot: await town.lot({ material: 'pet-flakes' }) }];
     expect(await nameOf(town.report(1, 10, { lines }))).toBe('NoRuleRefuses');
@@ -185,7 +185,7 @@ describe('confirming', () => {
     expect(await nameOf(town.confirm(first))).toBe('LotOnHold');
     await town.goTo(11);
     await town.confirm(first);
-    expect([await nameOf(town.confirm(second)), town.breach(second)?.state]).toEqual(['NotEnoughInLot', 'waiting']);
+    expect([await nameOf(town.confirm(second)), town.breach(second)?.state]).toEqual(['NotInLotThen', 'waiting']);
   });
 
   test('works after the author has left and the buyer has got an account, who sees no mark', async () => {

@@ -84,9 +84,14 @@ export function toLineFields(
 
 /** Opens the form for selling, with the lines that can still be sold. It is posted, to keep prices out of the address. */
 export function EnterAgainButton({ visit, sales, custody, breach, lines: all }: SaleProps) {
-  const isEnteredAgain = ({ day, material, sent }: SaleLine): boolean =>
+  const isEnteredAgain = ({ day, material, sent, offeredAt }: SaleLine): boolean =>
     [...sales.line.scan({ month: day.slice(0, 7) })].some(
-      (one) => one.state === 'accepted' && one.day === day && one.material === material && one.sent === sent,
+      (one) =>
+        one.state === 'accepted' &&
+        one.offeredAt > offeredAt &&
+        one.day === day &&
+        one.material === material &&
+        one.sent === sent,
     );
   // A part is back in its heap.
   const lines = all.filter(isCancelled).flatMap((line) => {

@@ -145,11 +145,11 @@ test('a declined, withdrawn or cancelled report can be entered again, and leaves
   const sale = `/sales/${await town.makes(town.zara, `POST ${await reportFrom(await kim.open(second))}/confirmation`)}`;
   await cancel(town, sale);
   expect(await textOf(sale)).not.toContain('went against');
-  const heavier = await reportFrom(await kim.open(sale), lineFields(lot, { amount: '5' }));
+  const heavier = await reportFrom(await kim.open(sale), lineFields(lot, { amount: '125' }));
   await zara.send(`${heavier}/confirmation`);
   expect(await town.reads(town.mara, heavier)).toMatchObject({
     state: 'booked',
-    lines: [{ quantity: kg(120) }, { quantity: kg(5) }],
+    lines: [{ quantity: kg(125) }],
   });
   expect(await refusalsOf(to)).toEqual([]);
 });
