@@ -3,6 +3,7 @@ import { isOnlyEligibleConfirmer } from '#community';
 import {
   accept,
   add,
+  after,
   dayOf,
   decider,
   defined,
@@ -14,7 +15,6 @@ import {
   type Instant,
 } from '#kernel';
 import { asUnpacked } from '../containers/container.ts';
-import { isLate } from '../ledger/timing.ts';
 import { loanRejections } from '../loans/rejections.ts';
 import { actsFor, isInNameOf, isOurs } from '../lot-state/holder.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
@@ -57,6 +57,8 @@ function assertMayCount(
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
 }
 
+const TYPED_AT_ONCE = { hours: 1 };
+
 /** Whoever goes and counts again that day is checking a difference that waits. A count from a notebook is a fact of its own. */
 function findRecounted({
   tally: { occurredAt },
@@ -64,7 +66,8 @@ function findRecounted({
   context,
 }: Line): WaitingCount | undefined {
   const isSameDay = (at: Instant): boolean => dayOf(msOf(at), timeZone) === dayOf(msOf(occurredAt), timeZone);
-  const isRecount = (at: Instant): boolean => at < occurredAt && isSameDay(at) && !isLate(occurredAt, context.now);
+  const isRecount = (at: Instant): boolean =>
+    at < occurredAt && isSameDay(at) && context.now <= after(occurredAt, TYPED_AT_ONCE);
   const waiting = book.waiting.filter(({ because }) => because !== 'grown');
   return waiting.find((one) => one.occurredAt === occurredAt) ?? waiting.findLast((one) => isRecount(one.occurredAt));
 }

@@ -122,6 +122,7 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
 function applyStockCount(lot: Lot, { type, data, position, actor }: Recorded<LotCountEvent>): Lot {
+  if (type !== 'LotCounted' && type !== 'CountedLotReviewed') return ignoreUnknown(lot, type);
   const { count, outcome, occurredAt: at, counted, book, owner, replaces, isOwn, staysOffBooks } = data;
   if (lot.status === 'absent' || lot.lot !== data.lot || (outcome !== 'agrees' && outcome !== 'booked')) return lot;
   const amounts = { counted, difference: { ...counted, amount: '0' }, agreed: subtract(counted, book) };

@@ -44,6 +44,7 @@ interface Fields {
   readonly operation?: string;
   readonly corrects?: number;
   readonly occurredAt?: string;
+  readonly neverLeft?: { readonly acceptance: number };
 }
 
 /** What an event did to the lot that it names first. */
@@ -71,7 +72,7 @@ class Returns {
   follow({ type, data }: Recorded, step: Step, row: string): void {
     const { lot, into, from, to } = step;
     const sales = this.bought.get(lot) ?? [];
-    if (type === 'LotSplit') this.bought.set((data as { part: string }).part, sales);
+    if (type === 'LotSplit' && !(data as Fields).neverLeft) this.bought.set((data as { part: string }).part, sales);
     if (into) this.bought.set(into, [...new Set([...sales, ...(this.bought.get(into) ?? [])])]);
     if (from === to) return;
     const own = sales.filter((one) => one.from === to || [one.from, to].every((party) => this.us.includes(party)));
@@ -99,7 +100,7 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
   const effects = [] as StockEffect[];
   const returns = new Returns(history);
   for (const event of history.filter((one) => lotsNamedBy(one).length > 0)) {
-    const { lot, into, load = lot, cause = 'intake', corrects, occurredAt } = event.data as Fields;
+    const { lot, into, load = lot, cause = 'intake', corrects, occurredAt, neverLeft } = event.data as Fields;
     const before = lots.get(lot);
     foldInto(lots, event);
     const after = lots.get(lot);
@@ -112,7 +113,7 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
       from: (before ?? after).owner,
       to: after.owner,
     };
-    const common = { row: rowOfLot(after), isCorrection: corrects !== undefined };
+    const common = { row: rowOfLot(after), isCorrection: (corrects ?? neverLeft) !== undefined };
     const pass = (step: Step, amount: bigint): void => {
       const { day, from, to } = step;
       returns.passed.set(step, (returns.passed.get(step) ?? 0n) + amount);
@@ -123,6 +124,8 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     steps.push(own);
     returns.follow(event, own, common.row);
     pass(own, amountIn(after));
+    const lowered = steps.find(({ position }) => position === neverLeft?.acceptance);
+    if (lowered) pass(lowered, amountIn(after) - amountIn(before));
     if (event.type !== 'LotRegistered' && event.type !== 'QuantityBooked') continue;
     // Go back to the entry, and replay what happened to its lot as if the change had been made then.
     const change = amountIn(after) - amountIn(before);

@@ -84,11 +84,11 @@ export function toLineFields(
 
 /** Opens the form for selling, with the lines that can still be sold. It is posted, to keep prices out of the address. */
 export function EnterAgainButton({ visit, sales, custody, breach, lines: all }: SaleProps) {
-  const isEnteredAgain = ({ day, material, sent, offeredAt }: SaleLine): boolean =>
+  const isEnteredAgain = ({ key, day, material, sent }: SaleLine): boolean =>
     [...sales.line.scan({ month: day.slice(0, 7) })].some(
       (one) =>
         one.state === 'accepted' &&
-        one.offeredAt > offeredAt &&
+        one.offeredAt > sales.line.require(key).offeredAt &&
         one.day === day &&
         one.material === material &&
         one.sent === sent,

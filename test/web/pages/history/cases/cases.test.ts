@@ -89,7 +89,11 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   expect(await rana.open(formFor(named))).toMatchObject({ status: 409, text: expect.stringContaining('it is final') });
 
   const entry = Number(correction.split('/').at(-1));
-  const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
+  const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, {
+    entry,
+    quantity: kg(90),
+    isLost: true,
+  });
   await town.does(town.lee, `POST /corrections/${id}/confirmation`);
   const history = (await kim.open(`/record?about=${named.lot}`)).text;
   expect(history).toMatch(
@@ -143,7 +147,11 @@ describe('the case file of a disputed handover', () => {
     for (const judge of [zara, oren])
       await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The scale is off.' });
     const entry = Number(/\/entries\/(\d+)"[^>]*>Correct the amount/.exec((await kim.open(path)).html)?.[1]);
-    const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
+    const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, {
+      entry,
+      quantity: kg(90),
+      isLost: true,
+    });
     await town.does(town.lee, `POST /corrections/${id}/confirmation`);
     file = path.replace('/cases', '/case-files/case');
   });
