@@ -1,13 +1,20 @@
 // Loads what it takes to make or answer a report.
 import { eligibleConfirmers, loadRoleHolders, type Office } from '#community';
-import { derivedId, type Act, type Fold } from '#kernel';
+import { compare, derivedId, type Act, type Fold } from '#kernel';
 import type { Load, WholeLog } from '#runtime';
 import { attemptStream, type AttemptEvent } from '../enforcement/attempt.events.ts';
-import { saleStream } from '../lot-state/lot.events.ts';
+import { lotStream, saleStream } from '../lot-state/lot.events.ts';
+import { lotFold } from '../lot-state/lot.ts';
 import { saleFold } from '../trade/sale.events.ts';
 import { loadLinesToSell } from '../trade/selling.context.ts';
 import type { ConfirmBreachReport, ReportBreach } from './breach.commands.ts';
-import { breachReportFold, breachStream, type BreachEvent, type BreachReport } from './breach.events.ts';
+import {
+  breachReportFold,
+  breachStream,
+  type BreachEvent,
+  type BreachReport,
+  type ReportedLine,
+} from './breach.events.ts';
 
 interface BlockedOffer {
   readonly to?: string;
@@ -52,11 +59,23 @@ export const listReportConfirmers = (author: string, holdersOf: (role: Office) =
 export const loadConfirmers = (report: BreachReport, load: Load): readonly string[] =>
   report.status === 'absent' ? [] : listReportConfirmers(report.enteredBy, (role) => loadRoleHolders(role, load));
 
+function toLineToSell({ quantity, isWhole, ...line }: ReportedLine, load: Load) {
+  const lot = load(lotFold, lotStream(line.lot));
+  return isWhole && lot.status === 'held' && compare(lot.quantity, quantity) === 0 ? line : { ...line, quantity };
+}
+
 export function loadConfirmingContext({ breach }: ConfirmBreachReport, load: Load, act: Act) {
   const report = load(breachReportFold, breachStream(breach));
   // The handovers take their ids from the report. So two people who confirm at once reserve a quota only once.
   const newId = (label?: string) => derivedId(breach, label);
   const lines =
-    report.status === 'waiting' ? loadLinesToSell(report, load, { ...act, actor: report.enteredBy, newId }, true) : [];
+    report.status === 'waiting'
+      ? loadLinesToSell(
+          { ...report, lines: report.lines.map((line) => toLineToSell(line, load)) },
+          load,
+          { ...act, actor: report.enteredBy, newId },
+          true,
+        )
+      : [];
   return { report, lines, confirmers: loadConfirmers(report, load) };
 }

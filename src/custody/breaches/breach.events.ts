@@ -15,6 +15,8 @@ export interface ReportedLine {
   /** The code of the purpose that it was given for. */
   readonly purpose?: string;
   readonly price?: Price;
+  /** Set if no amount was stated. The lot itself then leaves, unless its amount has changed since. */
+  readonly isWhole?: true;
   /** The rules that forbade it when it left. */
   readonly broke: readonly ForbiddingRule[];
   /** The rules that forbid it now, but did not then. */

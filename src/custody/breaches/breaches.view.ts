@@ -8,7 +8,7 @@ import type { BreachEvent, ReportedLine } from './breach.events.ts';
 export const BREACH_STATES = ['waiting', 'booked', 'declined', 'withdrawn', 'cancelled'] as const;
 export type BreachState = (typeof BREACH_STATES)[number];
 
-export interface BreachLine extends ReportedLine {
+export interface BreachLine extends Omit<ReportedLine, 'isWhole'> {
   /** Set once it is booked. */
   readonly transfer?: string;
 }
@@ -76,7 +76,15 @@ export const breachesView = view<BreachEvent | BreachRecorded | SaleEvent>()({
   project: {
     BreachReported({ data: { breach, explanation = null, ...terms }, time }, rows) {
       const waiting = { state: 'waiting', answeredBy: null, settledAt: null, reason: null, sale: null } as const;
-      rows.breach.open(breach, { ...terms, ...waiting, isReported: true, explanation, enteredAt: instantOf(time) });
+      const lines = terms.lines.map(({ isWhole: _, ...line }) => line);
+      rows.breach.open(breach, {
+        ...terms,
+        lines,
+        ...waiting,
+        isReported: true,
+        explanation,
+        enteredAt: instantOf(time),
+      });
       const rules = terms.lines.flatMap(({ broke, predates }) => [...broke, ...predates]);
       addMentions(rows, breach, terms.to, rules);
     },

@@ -82,6 +82,7 @@ export function judgeLine(
     material: lot.material,
     // The lot may grow or be counted before the report is confirmed, so "all of it" becomes an amount.
     quantity: requireValidQuantity(terms.quantity ?? lot.quantity),
+    ...(!terms.quantity && { isWhole: true as const }),
     ...defined({ purpose: terms.purpose, price: price && requireValidPrice(price, lot.quantity.unit) }),
     broke,
     predates: against.filter((rule) => !broke.map(idOfRule).includes(idOfRule(rule))),

@@ -101,7 +101,7 @@ function ShortfallsSection({ visit, row, custody, counts }: Losses) {
   const shortfalls = [...listCountedShortfalls(counts, row.place, row.openedAt, until)];
   if (shortfalls.length === 0) return null;
   const { counts: words } = visit.words.custody;
-  const outcomes = { ...words.outcomes, booked: words.lost, agrees: words.lost, waiting: words.isOpen };
+  const outcomes = { ...words.outcomes, booked: words.lost, agrees: words.lost };
   return (
     <Section title={words.shortfalls.title}>
       <p class="soft">{words.shortfalls.about}</p>
