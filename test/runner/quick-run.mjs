@@ -5,14 +5,14 @@ import { needsBuild } from './build-state.ts';
 /** Never left out, although they start a service. */
 const KEPT = [
   // The main paths over HTTP, and what the product is for once in a browser.
-  /^journeys\/(?!operator|.*-kill)|^browser\/refused-sale\.test/,
+  /^journeys\/(?!operator|undone|.*-kill)|^browser\/refused-sale\.test/,
   // What every route relies on.
   /^engine\/http\/(edge|tokens)\.test/,
 ];
 
 /** What the thorough run adds, and its suites under test/. */
 const LEFT_OUT = {
-  'every page, over HTTP and in a browser': /^browser\//,
+  'every page, over HTTP and in a browser': /^(browser|journeys\/undone)\//,
   'the checks of imports, texts, formats and docs, which "npm test -- structure" runs alone': /^structure\//,
   'the tours of every route, and the example town': /^(tours|client)\/|\/example\./,
   'crashes, races, damage and bad input': /^faults\/|(kill|killed|crash|races|disk)\.test/,

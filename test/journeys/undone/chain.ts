@@ -1,0 +1,3 @@
+import type { Scene } from './scene.ts';
+
+export const chain: Scene = () => Promise.reject(new Error('not written yet'));
