@@ -12,7 +12,7 @@ export interface Reading {
 
 /** These show every version on purpose. */
 const HISTORIES = /^\/(record|history|events|feed)\b|[?&](asOf|at)=/;
-const NOT_ABOUT_THE_TOWN = /^\/(docs|openapi|assets|sign-|clock|metrics)|[?&](language|lang)=/;
+const NOT_ABOUT_THE_TOWN = /^\/(docs|openapi|assets|sign-|clock|metrics|charter\/rules)|[?&](language|lang)=/;
 const ID = /[\da-f]{8}-[\da-f]{4}-/;
 /** Calendars and charts link to the next period for ever. */
 const MOST_OF_A_KIND = 40;
@@ -52,7 +52,7 @@ async function listRoutes({ url }: TestTown, pages: readonly string[]): Promise<
   return Object.keys(paths).flatMap((path) => {
     if (!paths[path]?.get) return [];
     const [, head, tail] = /^(.*\})(.*)$/.exec(path) ?? [];
-    if (head === undefined) return path.includes('.') ? path : [path, `${path}.csv`, `${path}.xlsx`];
+    if (head === undefined) return path;
     const pattern = new RegExp(`^${head.replaceAll(/\{\w+\}/g, '[^/?.]+')}`);
     return [...new Set(pages.flatMap((page) => pattern.exec(page) ?? []))].map((filled) => filled + tail);
   });
@@ -79,10 +79,12 @@ export async function* readEverything(
     }
   }
   const known = [...pages.values()];
-  for (const route of await listRoutes(town, known)) {
-    const isDownloaded = route.includes('.') && known.includes(route);
-    if (!isWanted(route) || isDownloaded) continue;
-    const { text } = await read(town.url + route, reader ? { authorization: `Bearer ${reader.token}` } : {});
+  const headers = reader ? { authorization: `Bearer ${reader.token}` } : {};
+  for (const route of (await listRoutes(town, known)).filter(isWanted)) {
+    const { text } = await read(town.url + route, headers);
     yield { where: `${route} (API)`, text };
+    if (!text.includes('"rows":[{')) continue;
+    for (const file of [`${route}.csv`, `${route}.xlsx`].filter((one) => !known.includes(one)))
+      yield { where: `${file} (API)`, text: (await read(town.url + file, headers)).text };
   }
 }
