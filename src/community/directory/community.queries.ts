@@ -40,6 +40,7 @@ export type HolderShown = Cells<'role'> & Named & Pick<Cells<'term'>, 'endedAt'>
 
 export interface MemberShown extends Omit<Cells<'member'>, 'admissions' | 'onPaper'>, Named {
   readonly supportedBy: readonly string[];
+  readonly stewardsNeeded: number | null;
   readonly person: string;
   /** The end dates of roles held for a fixed term. */
   readonly terms: readonly Term[];
@@ -135,10 +136,12 @@ export function readAdmission(tables: CommunityTables, applicant: string) {
   const support = (tables.support.get(applicant)?.stewards ?? []).filter(({ by }) => stewards.includes(by));
   const supportedBy = support.map(({ by }) => by);
   const rules = tables.community.get(SELF)?.rules;
+  const needed = rules ? stewardsNeededToAdmit(rules, stewards.length) : 1;
   return {
     supportedBy,
+    needed,
     awaited: stewards.filter((one) => !supportedBy.includes(one)),
-    missing: (rules ? stewardsNeededToAdmit(rules, stewards.length) : 1) - support.length,
+    missing: needed - support.length,
     /** Undefined until a steward has agreed. */
     asKeeper: support.length === 0 ? undefined : support.every(({ roles }) => roles.includes('keeper')),
   };
@@ -163,11 +166,13 @@ const createMemberMapper =
   (row: CommunityRow<'member'>): MemberShown => {
     const { key: person, status, roles, as, appliedAt, admittedAt, admittedBy, endedAt, gone, endsAt } = row;
     const name = readPersonName(tables, person, viewer, open);
+    const admission = status === 'applied' ? readAdmission(tables, person) : undefined;
     return {
       person,
       name,
       terms: listTermsOfOffice(tables, person),
-      supportedBy: status === 'applied' ? readAdmission(tables, person).supportedBy : [],
+      supportedBy: admission?.supportedBy ?? [],
+      stewardsNeeded: admission?.needed ?? null,
       appliedAt,
       admittedAt,
       admittedBy,

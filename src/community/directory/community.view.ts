@@ -70,7 +70,7 @@ export const communityView = view<
   | BackupRestored
 >()({
   name: 'community',
-  version: 23,
+  version: 24,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -174,7 +174,11 @@ export const communityView = view<
     },
     AdmissionSupported: ({ data: { person, by, roles } }, rows) =>
       rows.support.put(person, { stewards: [...(rows.support.cell(person, 'stewards') ?? []), { by, roles }] }),
-    ApplicationRefused: ({ data }, rows) => rows.member.change(data.person, { status: 'refused' }),
+    ApplicationRefused({ data }, rows) {
+      rows.member.change(data.person, { status: 'refused' });
+      const stewards = rows.support.cell(data.person, 'stewards');
+      if (stewards) rows.support.change(data.person, { stewards: stewards.filter(({ by }) => by !== data.by) });
+    },
     RefusalAppealed: ({ data }, rows) => rows.member.change(data.person, { status: 'applied' }),
     MemberAdmitted(event, rows) {
       const { person, roles, as, entered } = event.data;

@@ -301,7 +301,14 @@ function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent
     }
     case 'ApplicationRefused': {
       const { by = [], appealed = false } = state.refusal ?? {};
-      return { ...state, status: 'refused', refusal: { by: [...by, event.data.by], time: event.time, appealed } };
+      // A steward who refuses takes back her yes.
+      const support = (state.support ?? []).filter((one) => one.by !== event.data.by);
+      return {
+        ...state,
+        status: 'refused',
+        support,
+        refusal: { by: [...by, event.data.by], time: event.time, appealed },
+      };
     }
     case 'RefusalAppealed':
       return {

@@ -98,7 +98,11 @@ const MEMBER = responseSchemaFromRow(
     name,
     supportedBy: {
       ...arraySchemaOf({ type: 'string', format: 'uuid' }),
-      description: 'For an applicant, the stewards who have agreed so far.',
+      description: 'For an applicant, the stewards who have agreed so far. One who refused them later is left out.',
+    },
+    stewardsNeeded: {
+      type: ['integer', 'null'],
+      description: 'For an applicant, how many stewards must agree. Null for everybody else.',
     },
     terms: {
       ...arraySchemaOf({

@@ -14,7 +14,7 @@ export const admission: Scene = async (stage) => {
   await does(oren, `POST /members/${kai.id}/admission`);
   await stage.expectTruth({
     undone: [
-      { told: /Zara (and Oren )?ha(s|ve) agreed|Oren and Zara|Kai, as a keeper/ },
+      { told: /Zara (and Oren )?ha(s|ve) agreed|Oren and Zara|making them a keeper/ },
       { told: new RegExp(`"supportedBy":\\[[^\\]]*${zara.id}`) },
     ],
     searches: ['Kai'],

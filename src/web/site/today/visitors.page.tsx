@@ -7,6 +7,7 @@ import { Headline } from '#web/kit/headline.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
+import { describeOwnAdmission } from '#web/pages/community/membership/awaited.ts';
 import type { Visit } from '#web/visit.ts';
 import { Columns } from './columns.page.tsx';
 import { renderEntries } from './entries.page.tsx';
@@ -41,7 +42,7 @@ export function Visitors({ visit, governance, toTry, comingUp, live, stories }: 
   return (
     <>
       {hasApplied ? (
-        <Headline detail={today.appliedNext}>{today.applied}</Headline>
+        <Headline detail={`${describeOwnAdmission(visit)} ${today.appliedNext}`}>{today.applied}</Headline>
       ) : (
         <Headline>
           <Phrase of={today.whatItIs({ name: community?.name ?? '' })} />

@@ -17,3 +17,9 @@ export function describeAwaited(visit: Visit, applicant: string, agreeing?: stri
     .filter(Boolean)
     .join(' ');
 }
+
+/** What the applicant is told. She reads no member's name yet. */
+export function describeOwnAdmission({ people, viewer, words }: Visit): string {
+  const { supportedBy, needed } = readAdmission(people, viewer.person ?? '');
+  return words.joining.members.agreedSoFar({ count: supportedBy.length, needed });
+}

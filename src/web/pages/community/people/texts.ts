@@ -177,6 +177,9 @@ export const joining = {
     awaited: message<{ names: string; count: number }>(
       'They are in once {count, plural, =1 {one more steward agrees} other {<spelled>{count}</spelled> more stewards agree}}. Not yet: {names}.',
     ),
+    agreedSoFar: message<{ count: number; needed: number }>(
+      '{count} of {needed, plural, =1 {# steward} other {# stewards}} {count, plural, =1 {has} other {have}} agreed so far.',
+    ),
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
     forGood: 'Once somebody is in, only a vote can expel them or take a role away.',

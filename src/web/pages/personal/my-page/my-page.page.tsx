@@ -20,6 +20,7 @@ import { EmailAddressForm, ConfirmEmailForm } from './contact.page.tsx';
 import { SignedInDevicesSection, type DevicesProps } from './devices.page.tsx';
 import type { MyPageData } from './my-page-data.ts';
 import { OwnRolesSection } from './roles.page.tsx';
+import { describeOwnAdmission } from '#web/pages/community/membership/awaited.ts';
 import { ProgressSteps, type Step } from '#web/pages/community/people/steps.tsx';
 
 interface MyPageProps extends DevicesProps {
@@ -283,6 +284,7 @@ export function MyPage({
           {steps.length > 0 && (
             <Section title={joining.join.next}>
               <ProgressSteps steps={steps} done={0} />
+              <p>{describeOwnAdmission(visit)}</p>
             </Section>
           )}
           {brought}

@@ -47,3 +47,25 @@ test('a steward’s agreement goes with her office', async () => {
   await town.does(town.iva, `POST /members/${ana.id}/admission`, { roles: [] });
   expect(await standingOf(ana)).toMatchObject({ status: 'member' });
 });
+
+test('a steward who refuses takes back her yes, and the applicant sees how many have agreed', async () => {
+  const kai = await town.applicant('Kai');
+  expect(await sees(kai, '/')).toContain('0 of 2 stewards have agreed so far');
+  await town.does(town.zara, `POST /members/${kai.id}/admission`, { roles: ['keeper'] });
+  expect(await sees(kai, '/my-page')).toContain('1 of 2 stewards has agreed so far');
+  await town.does(town.zara, `POST /members/${kai.id}/refusal`, { reasons: 'I was mistaken about him.' });
+  await town.does(kai, 'POST /membership/appeal', { statement: 'Please look again.' });
+  expect(await town.reads(kai, `/members/${kai.id}`)).toMatchObject({ supportedBy: [], stewardsNeeded: 2 });
+  await town.does(town.oren, `POST /members/${kai.id}/admission`);
+  expect(await standingOf(kai)).toMatchObject({ status: 'applied', supportedBy: [town.oren.id] });
+  await town.does(town.zara, `POST /members/${kai.id}/admission`);
+  expect(await standingOf(kai)).toMatchObject({ status: 'member', roles: ['member'], stewardsNeeded: null });
+});
+
+test('one steward’s refusal leaves another’s yes standing', async () => {
+  const kai = await town.member('Kai');
+  await town.does(town.oren, `POST /members/${kai.id}/refusal`, { reasons: 'I do not know him.' });
+  await town.does(kai, 'POST /membership/appeal', { statement: 'Zara does.' });
+  await town.does(town.iva, `POST /members/${kai.id}/admission`);
+  expect(await standingOf(kai)).toMatchObject({ status: 'member' });
+});
