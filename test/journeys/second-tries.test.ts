@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { keeps, openHall, type Hall } from '../governance/council/hall.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';
 import { hiddenFields } from '../support/shared-phone.ts';
+import { kg } from '../support/town-builders.ts';
 import { sheetsOf } from '../support/workbook.ts';
 
 let h: Hall;
@@ -166,4 +167,27 @@ test('an erased borrower’s lot says one thing about who has it', async () => {
   expect(await h.sees(h.kim, `/lots/${lot}`)).toMatch(/held by a.member and owned by all.of.us.*It is on loan/);
   expect(await h.sees(h.kim, `/lots/${lot}`)).toMatch(/Who has held it(?!.*All.of.us since)/);
   expect(await h.sees(h.kim, '/lots')).toMatch(/Held by a.member ·[^·]*·[^·]*On loan/);
+});
+
+test('a preview shuts nobody out for a refusal that was overturned', async () => {
+  const [copper, tin] = [await h.material('Copper'), await h.material('Tin')];
+  await h.carries('members', keeps('overturned', copper));
+  await h.passes({ days: 3 });
+  const ask = (material: string) =>
+    h.tries(h.rana, 'POST /requests', { party: h.meridian, material, quantity: kg(5), purpose: 'Wire' });
+  await ask(copper);
+  await ask(tin);
+  const closes = { attempts: 1, within: { days: 1 }, lasting: { days: 30 } };
+  const clauses = [{ kind: 'barrier-response', id: 'shut', materials: [tin], closes }];
+  const proposal = await h.admitted('members', { kind: 'adopt-protocol', protocol: 'shut', clauses });
+  const preview = () => h.reads(h.mara, `/proposals/${proposal}/preview`);
+  expect(await preview()).toMatchObject({ refused: { request: 1 } });
+
+  const [{ key: refusal }] = (await h.reads<{ rows: [{ key: string }] }>(h.rana, '/refused-requests')).rows;
+  const path = `/cases/${await h.makes(h.rana, 'POST /cases', { refusal, statement: 'I asked for tin.' })}`;
+  await h.does(h.kim, `POST ${path}/statements`, { statement: 'She did.' });
+  const { judges } = await h.reads<{ judges: string[] }>(h.zara, path);
+  for (const judge of h.members.filter(({ id }) => judges.includes(id)))
+    await h.tries(judge, `POST ${path}/opinions`, { finding: 'upheld', reasons: 'A slip.' });
+  expect(await preview()).toMatchObject({ refused: { request: 0 } });
 });

@@ -15,6 +15,7 @@ import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
 import { toClauseInput, type TransferCheck } from '../enforcement/check-transfer.ts';
 import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } from './preview.replay.ts';
+import type { CaseEvent } from '../lot-state/case.events.ts';
 import type { TransferCancelled } from '../lot-state/sold-lot.events.ts';
 import { PreviewedShares } from './preview.shares.ts';
 import { QUANTITY_EVENTS, type QuantityEvent } from '../lot-state/quantities.ts';
@@ -136,11 +137,14 @@ function replayWithProposal(log: WholeLog, proposed: Binding, { since, until }: 
   const checkStay = createStayCheck(proposed, since, tally);
   const cancellations = log.events<TransferCancelled>(['TransferCancelled'], 0, Infinity);
   const cancelled = new Set(Array.from(cancellations, ({ data }) => data.transfer));
+  const rulings = log.events<Extract<CaseEvent, { type: 'CaseRuled' }>>(['CaseRuled'], 0, Infinity);
+  const overturned = new Set([...rulings].flatMap(({ data }) => (data.finding === 'upheld' ? data.subject : [])));
   let last = { position: 0, time: from };
   for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
     last = event;
     const isHandover = event.type === 'CustodyOffered' || event.type === 'OfferAccepted';
     if (isHandover && cancelled.has(event.data.transfer)) continue;
+    if (event.type === 'SiphonAttempted' && overturned.has(event.data.attempt)) continue;
     shares.addOpeningStockOnce(event.time);
     if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
       shares.recordStockChange(event, replay.community);
