@@ -5,6 +5,7 @@ import {
   FIGURE_UNITS,
   ledgerView,
   materialCustodyView,
+  sumBetween,
   sumByUnit,
   sumChanges,
   sumMaterials,
@@ -14,6 +15,7 @@ import {
   type LedgerTables,
   type MaterialFigures,
   type FigureFilter,
+  type Moments,
 } from '#custody';
 import type { ProtocolCourse } from '#governance';
 import { UNITS, type Period, type Unit } from '#kernel';
@@ -73,9 +75,13 @@ export interface StockShown {
   readonly materials: readonly (StockInUnit & { readonly material: string })[];
 }
 
-/** Only the terms of the equation, for a period of any length. */
-export function sumStock(ledger: LedgerTables, scope: Pick<Scope, 'period' | 'clearance'> & FigureFilter): StockShown {
-  const materials = sumMaterials(ledger, [scope.period], scope).flat().toSorted(largestFirst);
+/** Only the terms of the equation, for a time of any length. */
+export function sumStock(
+  ledger: LedgerTables,
+  scope: Pick<Scope, 'period' | 'clearance'> & FigureFilter & Moments,
+): StockShown {
+  const { period, since, until } = scope;
+  const materials = sumBetween(ledger, { ...period, since, until }, scope).toSorted(largestFirst);
   const units = FIGURE_UNITS.filter((unit) => materials.some((one) => one.unit === unit));
   return {
     totals: units.map((unit) => ({ unit, ...sumMasses(scope, materials, unit) })),

@@ -5,16 +5,18 @@ import {
   materialCustodyView,
   readBreachAmounts,
   sumByUnit,
-  sumMaterials,
+  sumBetween,
+  isBetween,
   toFigureFilter,
   yardView,
-  listRejects,
+  listRejectsWithTimes,
   type BreachAmount,
   type CustodyTables,
-  sumMeasure,
+  type LedgerTables,
+  type Moments,
 } from '#custody';
 import type { Clearance } from '#defence/defence-log';
-import { findResultTime, protocolStatusView, textsView, type CourseRef } from '#governance';
+import { findResultTime, protocolStatusView, textsView, type CourseRef, type Materials } from '#governance';
 import {
   dayOf,
   isInPeriod,
@@ -23,7 +25,7 @@ import {
   UNITS,
   inBaseUnit,
   quantityOf,
-  addDays,
+  type Instant,
   type Day,
   type Quantity,
   type Unit,
@@ -40,6 +42,7 @@ import {
   type SinceTheVote,
   type CoveredGroup,
   type NamedPart,
+  type TimeInForce,
   type Whereabouts,
   findLastDayUncovered,
 } from './since-the-vote.ts';
@@ -89,10 +92,18 @@ async function readOpenMatters(read: ReadView): Promise<BreachAmount[]> {
     .map((row) => ({ material: row.material, ...inBaseUnit(quantityOf(row)) }));
 }
 
-type Counted = Cover & Pick<CoveredGroup, 'from' | 'to' | 'isDropped' | 'wait'>;
+type Counted = Cover & TimeInForce & Pick<CoveredGroup, 'isDropped' | 'wait'>;
 
-const isCountedIn = (group: Counted, material: string, day: Day): boolean =>
-  coversMaterial(group, material) && isInPeriod(day, group);
+/** `at` may be left out on a day on which no group begins or ends. */
+const isCountedIn = (group: Counted, material: string, { day, at }: { day: Day; at?: Instant }): boolean =>
+  coversMaterial(group, material) && (at === undefined ? isInPeriod(day, group) : isBetween(at, group));
+
+const listPassedOn = (ledger: LedgerTables, span: Period & Moments, materials: Materials): BreachAmount[] =>
+  sumBetween(ledger, span, toFigureFilter(materials)).map(({ material, unit, passedOn: amount }) => ({
+    material,
+    unit,
+    amount,
+  }));
 
 /** Reads what all groups share, once. */
 async function loadSources(read: ReadView, { rule }: CourseRef, clearance: Clearance, isInForce: boolean) {
@@ -156,18 +167,18 @@ function sumHeld({ now, clearance }: Sources, group: Counted, stock: StockShown,
 
 /** A run's rejects go to the first group that has one of its inputs. Those that are covered themselves are `disposed`. */
 const listRejectsOf = ({ ledger }: Sources, group: Counted, all: readonly Counted[]) =>
-  listRejects(ledger, group).filter(
-    ({ material, inputs, day }) =>
-      !all.some((one) => isCountedIn(one, material, day)) &&
-      all.find((one) => inputs.some((input) => isCountedIn(one, input, day))) === group,
+  listRejectsWithTimes(ledger, group, new Set(all.flatMap(({ from, to }) => [from, to]))).filter(
+    (reject) =>
+      !all.some((one) => isCountedIn(one, reject.material, reject)) &&
+      all.find((one) => reject.inputs.some((input) => isCountedIn(one, input, reject))) === group,
   );
 
 function sumGroup(sources: Sources, group: Counted, all: readonly Counted[]): Whereabouts[] {
   const { ledger, clearance, booked, waiting } = sources;
-  const { from, to, materials, isDropped } = group;
-  const stock = sumStock(ledger, { period: { from, to }, clearance, ...toFigureFilter(materials) });
+  const { since, until, materials, isDropped } = group;
+  const stock = sumStock(ledger, { period: group, since, until, clearance, ...toFigureFilter(materials) });
   const rejects = listRejectsOf(sources, group, all);
-  const against = booked.filter(({ material, day }) => isCountedIn(group, material, day));
+  const against = booked.filter((breach) => isCountedIn(group, breach.material, breach));
   const reported = waiting.filter(({ material }) => !isDropped && coversMaterial(group, material));
   return stock.totals.map((row) => ({
     ...toEquation(row, stock),
@@ -179,27 +190,26 @@ function sumGroup(sources: Sources, group: Counted, all: readonly Counted[]): Wh
 }
 
 /** What the groups' figures leave out. A material that was added during the vote could not be named, so it counts too. */
-function listOutside(sources: Sources, whole: Cover & Period, groups: readonly Counted[]) {
+function listOutside(sources: Sources, whole: Cover & TimeInForce, groups: readonly Counted[]) {
   const { ledger, custody, governance, clearance, booked, addedAt } = sources;
-  const breaches = booked.filter(({ material, day }) => !groups.some((one) => isCountedIn(one, material, day)));
+  const breaches = booked.filter((breach) => !groups.some((one) => isCountedIn(one, breach.material, breach)));
   const since = governance.admission.get(whole.proposal)?.admittedAt ?? whole.start;
   const keepsAny = groups.some(({ materials }) => materials.length > 0);
   const added = [...addedAt].flatMap(([code, at]) => (keepsAny && at > since ? code : []));
-  const passedOn = [...Map.groupBy(added, (code) => findLastDayUncovered(groups, code) ?? whole.to)]
-    .filter(([to]) => to >= whole.from)
-    .flatMap(([to, codes]) => sumMaterials(ledger, [{ from: whole.from, to }], toFigureFilter(codes)).flat())
-    .map(({ material, unit, passedOn: amount }) => ({ material, unit, amount }));
+  const passedOn = [...Map.groupBy(added, (code) => findLastDayUncovered(groups, code) ?? whole.to)].flatMap(
+    ([to, codes]) => listPassedOn(ledger, { ...whole, to }, codes),
+  );
   return {
     otherBreaches: clearance.everything ? sumByMaterial(custody, breaches) : null,
     notCovered: sumByMaterial(custody, passedOn).slice(0, MAX_NOT_COVERED),
   };
 }
 
-function sumWait({ ledger, governance }: Sources, group: Cover & Period, timeZone: string): CoveredGroup['wait'] {
+function sumWait({ ledger, governance }: Sources, group: Cover, timeZone: string): CoveredGroup['wait'] {
   const from = dayOf(msOf(findResultTime(governance, group.proposal) ?? group.start), timeZone);
-  if (from >= group.from) return null;
-  const days = { from, to: addDays(group.from, -1) };
-  return { ...days, passedOn: sumMeasure(ledger, 'passedOn', [days], toFigureFilter(group.materials)).flat() };
+  const to = dayOf(msOf(group.start) - 1, timeZone);
+  if (from > to) return null;
+  return { from, to, passedOn: sumByUnit(listPassedOn(ledger, { from, to, until: group.start }, group.materials)) };
 }
 
 /** Undefined if no such protocol or barrier has been in force. */
@@ -218,6 +228,8 @@ export async function readSinceTheVote(
   const timeZone = readCommunity(await read(communityView))?.timeZone ?? 'UTC';
   const withDays = <T extends Cover>(cover: T) => ({
     ...cover,
+    since: cover.start,
+    until: cover.end,
     from: dayOf(msOf(cover.start), timeZone),
     to: cover.end === null ? today : dayOf(msOf(cover.end), timeZone),
   });
@@ -230,10 +242,11 @@ export async function readSinceTheVote(
     .map(withDays)
     .map((group) => ({ ...group, wait: sumWait(sources, group, timeZone) }));
   const groups = counted.map((group) => {
-    const { from, to, materials, isDropped, wait } = group;
-    return { from, to, materials, isDropped, totals: sumGroup(sources, group, counted), wait };
+    const { from, to, since, until, materials, isDropped, wait } = group;
+    return { from, to, since, until, materials, isDropped, totals: sumGroup(sources, group, counted), wait };
   });
   const outside = listOutside(sources, whole, counted);
-  const sinceFirstCovered = { from: whole.from, to: whole.to, totals: sumKeptGroups(groups), groups, ...outside };
+  const { from, to, since, until } = whole;
+  const sinceFirstCovered = { from, to, since, until, totals: sumKeptGroups(groups), groups, ...outside };
   return { ...about, sinceFirstCovered };
 }

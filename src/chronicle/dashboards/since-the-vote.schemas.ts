@@ -1,5 +1,5 @@
 // The response type of a protocol's or a barrier's figures.
-import { flag, listOf, objectOf, orNull, quantity, text, textOrNull } from '#http';
+import { flag, instant, listOf, objectOf, orNull, quantity, text, textOrNull } from '#http';
 import { UNITS } from '#kernel';
 import { amounts, materialCodes, period } from './dashboards.schemas.ts';
 import type {
@@ -61,8 +61,14 @@ const byMaterial = listOf(
   }),
 );
 
-const group = objectOf<CoveredGroup>({
+const timeInForce = {
   ...period,
+  since: instant('The moment on `from` at which it took effect. The figures count from then.'),
+  until: orNull(instant(), 'The moment on `to` at which it ended, and the figures with it. Null while it is in force.'),
+};
+
+const group = objectOf<CoveredGroup>({
+  ...timeInForce,
   materials: materialCodes('The materials that were covered from the same vote on, and for equally long.'),
   isDropped: flag('Whether an amendment dropped them. The period then ends on that day.'),
   totals: listOf(whereabouts, 'One row for each unit that has any figure.'),
@@ -71,12 +77,12 @@ const group = objectOf<CoveredGroup>({
       ...period,
       passedOn: listOf(quantity(), 'What went to outsiders. It is no breach of this vote.'),
     }),
-    'From the day of the vote’s result to the day before `from`. Null if it took effect on the same day.',
+    'From the day of the vote’s result until `since`. Null if that is no time at all.',
   ),
 });
 
 const sinceFirstCovered = objectOf<SinceFirstCovered>({
-  ...period,
+  ...timeInForce,
   totals: listOf(whereabouts, 'The sums of the groups that were not dropped, as on its page. One row for each unit.'),
   groups: listOf(group, 'The materials that it still covers come first.'),
   otherBreaches: orNull(byMaterial, 'What left against it but is in no group. Null for visitors.'),

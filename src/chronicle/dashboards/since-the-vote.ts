@@ -1,6 +1,6 @@
 // Where the material of a protocol or a barrier went since it took effect. What the reader may not see is null.
 import type { Materials } from '#governance';
-import { addDays, type Day, type Period, type Quantity, type Unit } from '#kernel';
+import { addDays, type Day, type Instant, type Period, type Quantity, type Unit } from '#kernel';
 import { coversMaterial } from '#community';
 
 export const SOURCES = [
@@ -49,18 +49,24 @@ export interface MaterialAmounts {
   readonly amounts: readonly Quantity[];
 }
 
+/** From the moment at which something took effect, until the moment at which it ended. The period has their days. */
+export interface TimeInForce extends Period {
+  readonly since: Instant;
+  readonly until: Instant | null;
+}
+
 /** The materials that were covered from the same vote on, and for equally long. */
-export interface CoveredGroup extends Period {
+export interface CoveredGroup extends TimeInForce {
   readonly materials: Materials;
   /** Whether an amendment dropped them, on the last day. */
   readonly isDropped: boolean;
   readonly totals: readonly Whereabouts[];
-  /** The days from the vote's result until it took effect, and what went to outsiders in them. Null if there were none. */
+  /** From the day of the vote's result until it took effect, and what went to outsiders in that time. */
   readonly wait: (Period & { readonly passedOn: readonly Quantity[] }) | null;
 }
 
 /** The figures across amendments. `from` is the day on which the rule last came into force. */
-export interface SinceFirstCovered extends Period {
+export interface SinceFirstCovered extends TimeInForce {
   /** The sums of the groups that were not dropped. */
   readonly totals: readonly Whereabouts[];
   readonly groups: readonly CoveredGroup[];

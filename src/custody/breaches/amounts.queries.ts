@@ -1,5 +1,5 @@
 // How much left against a protocol or a barrier. It names nobody, and does no access control.
-import { inBaseUnit, type Day, type Quantity, subtractAmounts } from '#kernel';
+import { inBaseUnit, type Day, type Instant, type Quantity, subtractAmounts } from '#kernel';
 import type { ReadView } from '#runtime';
 import { idOfRule } from '../lot-state/sold-lot.events.ts';
 import { salesView } from '../trade/sales.view.ts';
@@ -17,19 +17,20 @@ export async function readBreachAmounts(read: ReadView) {
     read(salesView),
     read(ledgerView),
   ]);
-  const listLines = (rule: string, state: BreachState): BreachLine[] =>
+  const listLines = (rule: string, state: BreachState): (BreachLine & { readonly at: Instant })[] =>
     [...mention.scan({ about: rule })]
       .map((one) => breach.require(one.breach))
-      .flatMap((row) => (row.state === state ? row.lines : []));
+      .flatMap((row) => (row.state === state ? row.lines.map((line) => ({ ...line, at: row.occurredAt })) : []));
   return {
     /** With the day and the amount that the ledger counts as passed on, so corrections and returns are included. */
-    listBooked: (rule: string): (BreachAmount & { readonly day: Day })[] =>
+    listBooked: (rule: string): (BreachAmount & { readonly day: Day; readonly at: Instant })[] =>
       listLines(rule, 'booked')
         .filter(({ broke }) => broke.some((one) => idOfRule(one) === rule))
-        .flatMap(({ transfer }) => (transfer === undefined ? [] : sales.line.require(transfer)))
-        .map(({ material, day, arrived, returned, unit }) => ({
+        .flatMap(({ transfer, at }) => (transfer === undefined ? [] : { ...sales.line.require(transfer), at }))
+        .map(({ material, day, at, arrived, returned, unit }) => ({
           material,
           day,
+          at,
           ...inBaseUnit({ amount: subtractAmounts(arrived ?? '0', countsReturnsTwice(ledger) ? '0' : returned), unit }),
         })),
     /** What has left according to the reports that wait. The ledger still counts it as stock. */

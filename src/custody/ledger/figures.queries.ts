@@ -50,7 +50,7 @@ function findSpans(ledger: LedgerTables, periods: readonly Period[]): string[][]
   });
 }
 
-const hasAnyFigure = (figures: MaterialFigures): boolean =>
+export const hasAnyFigure = (figures: MaterialFigures): boolean =>
   figures.inStock !== '0' || STOCK_CHANGES.some((measure) => figures[measure] !== '0');
 
 export interface FigureFilter {

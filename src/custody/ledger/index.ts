@@ -7,9 +7,9 @@ export * from './equation.ts';
 export * from './figures.queries.ts';
 export * from './figures.ts';
 export * from './ledger.view.ts';
+export { isBetween, listRejectsWithTimes, sumBetween, type Moments } from './moments.queries.ts';
 export { listStockChanges, type MovementRow } from './movements.queries.ts';
 export { isOfOpeningStock } from './opening.rows.ts';
-export { listRejects } from './rejects.rows.ts';
 export * from './timing.ts';
 
 export const ledgerRegistry: Registered = { views: [ledgerView] };

@@ -97,6 +97,16 @@ class MovementListing extends IntersectionType(Paging, PeriodQuery) {
   @Min(0)
   readonly after?: number;
 
+  @Doc('Only entries that happened at or after this time, and their corrections.')
+  @Optional()
+  @IsInstant()
+  readonly since?: string;
+
+  @Doc('Only entries that happened before this time, and their corrections.')
+  @Optional()
+  @IsInstant()
+  readonly until?: string;
+
   @Doc(
     'Only entries that happened by this time, and their corrections. With `after`, what has changed that moment. With `lot`, only late entries and corrections.',
   )

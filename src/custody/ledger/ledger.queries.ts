@@ -15,6 +15,7 @@ import { toPartyAudiences } from '../material-custody/material-custody.queries.t
 import { unaccountedQuantityOf, type LedgerAccount } from './equation.ts';
 import { matchesFilter, type FigureFilter } from './figures.queries.ts';
 import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
+import { isBetween, type Moments } from './moments.queries.ts';
 import { isLate, type Timing } from './timing.ts';
 import { readsNotesOf, redactPlace } from '../material-custody/redacting.ts';
 
@@ -29,7 +30,7 @@ export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | nul
 export const maySeeLedgerEntry = (viewer: Viewer, row: LedgerEntryRow): boolean =>
   maySeeBooksOf(viewer, ...partiesNamedInEntry(row));
 
-export interface EntryFilter extends FigureFilter {
+export interface EntryFilter extends FigureFilter, Moments {
   readonly lot?: string | undefined;
   readonly party?: string | undefined;
   readonly unit?: Unit | undefined;
@@ -82,12 +83,13 @@ const dateOfEntry = ({ entry }: LedgerTables, row: LedgerEntryRow): Instant =>
   row.corrects === null ? row.at : (entry.get(`${row.corrects}.0`) ?? row).at;
 
 export const entryMatcher =
-  (tables: LedgerTables, { lot, party, period, afterPosition = 0, before, ...ofMaterial }: EntryFilter) =>
+  (tables: LedgerTables, { lot, party, period, afterPosition = 0, before, since, until, ...ofMaterial }: EntryFilter) =>
   (row: LedgerEntryRow): boolean =>
     (lot ?? row.lot) === row.lot &&
     matchesFilter(row, ofMaterial) &&
     row.since > afterPosition &&
     (before === undefined || dateOfEntry(tables, row) <= before) &&
+    (!(since ?? until) || isBetween(dateOfEntry(tables, row), { since, until })) &&
     (party === undefined || partiesNamedInEntry(row).includes(party)) &&
     (period === undefined || (row.day !== null && isInPeriod(row.day, period)));
 

@@ -16,6 +16,7 @@ import { createDayCheck, sumByUnit, sumMeasure, sumTradeByParty } from './figure
 import { amountOf, FIGURE_UNITS, formulaOf, isTrade, type MaterialMeasure } from './figures.ts';
 import { entryMatcher, listLedgerEntries, maySeeLedgerEntry, redactEntry, type EntryFilter } from './ledger.queries.ts';
 import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
+import { isBetween, narrowToMoments, sumBetween, timeOfContribution, type Contribution } from './moments.queries.ts';
 
 export interface MovementFilter extends EntryFilter {
   readonly measure?: MaterialMeasure | undefined;
@@ -109,8 +110,6 @@ function entriesByDay(tables: LedgerTables, viewer: Viewer, filter: EntryFilter)
   };
 }
 
-type Contribution = NonNullable<ReturnType<LedgerTables['contribution']['get']>>;
-
 /** Finds the latest position that any of the seeks finds. Each call must start no later than the one before. */
 function joinSeeks(seeks: readonly Seek[]): Seek {
   // Positions start at 1, so 0 marks a seek that has ended.
@@ -132,7 +131,13 @@ function contributionsByDay(
 ): DatedFacts<Contribution> {
   const { material, unit, party, afterPosition } = filter;
   const [namedParty, outsideParty] = isTrade(measure) ? [undefined, party] : [party, undefined];
-  const fits = entryMatcher(tables, { ...filter, party: namedParty, period: undefined });
+  const fits = entryMatcher(tables, {
+    ...filter,
+    party: namedParty,
+    period: undefined,
+    since: undefined,
+    until: undefined,
+  });
   const { plus, minus } = formulaOf(measure);
   const changes = [...plus, ...minus];
   const lists = changes.flatMap((change) =>
@@ -153,6 +158,7 @@ function contributionsByDay(
     seekOn: (day) => joinSeeks((hasEntries(day) ? lists : []).map((list) => seekInList(day, list))),
     toRow(part) {
       if (!changes.includes(part.measure) || (outsideParty ?? part.party) !== part.party) return undefined;
+      if ((filter.since ?? filter.until) && !isBetween(timeOfContribution(tables, part), filter)) return undefined;
       const entry = tables.entry.get(part.entry);
       if (!entry || !fits(entry) || !maySeeLedgerEntry(viewer, entry)) return undefined;
       // The day and the outside party come from the entry that dates this part, so they are hidden together with it.
@@ -186,7 +192,7 @@ export function listMovements(
     const page = listLedgerEntries(tables, viewer, filter);
     return { ...page, rows: page.rows.map((row) => ({ ...row, ...NOT_COUNTED })) };
   }
-  const listed = listedPeriod(filter);
+  const listed = narrowToMoments(tables, listedPeriod(filter), filter);
   const days = listDaysWithEntries(tables).filter((day) => isInPeriod(day, listed));
   return measure === undefined
     ? listByDay(entriesByDay(tables, viewer, filter), days, filter)
@@ -211,9 +217,15 @@ export function listStockChanges(
  * figure, because of the filter or of what the viewer may see.
  */
 export function sumMovements(tables: LedgerTables, viewer: Viewer, filter: MovementFilter): Quantity[] | undefined {
-  const { measure, party, lot, before } = filter;
+  const { measure, party, lot, before, since, until } = filter;
   if (measure === undefined || !readsCommunity(viewer) || (lot ?? before) !== undefined) return undefined;
-  const periods = [listedPeriod(filter)];
+  const period = listedPeriod(filter);
+  if (since ?? until) {
+    if (party !== undefined) return undefined;
+    const figures = sumBetween(tables, { ...period, since, until }, filter);
+    return sumByUnit(figures.map((one) => ({ unit: one.unit, amount: amountOf(measure, one) })));
+  }
+  const periods = [period];
   if (party === undefined) return sumMeasure(tables, measure, periods, filter).flat();
   if (!isTrade(measure)) return undefined;
   const trade = sumTradeByParty(tables, measure, periods, filter).flat();

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { PARTS, SOURCES, type Dashboard, type SinceTheVote } from '#chronicle/dashboards';
-import { STOCK_CHANGES, type HeldLot } from '#custody';
-import { dayOf, inBaseUnit, isInPeriod, msOf, type Recorded } from '#kernel';
+import { isBetween, STOCK_CHANGES, type HeldLot } from '#custody';
+import { dayOf, inBaseUnit, instantOf, msOf, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import {
@@ -73,7 +73,7 @@ async function playEveryWay(round: number, amount: number) {
 
 const today = () => dayOf(msOf(town.in({})), 'Europe/Lisbon');
 
-/** Some of each material is sold on both days of the wait. */
+/** Some of each material is sold on both days of the wait, and a minute before its end. */
 async function amend(materials: string[], amount: number) {
   const clauses = [{ kind: 'untouchable', id: 'silk', materials, parties: [crook] }];
   await town.decides({ kind: 'adopt-protocol', protocol: 'no-crooks', clauses });
@@ -82,6 +82,19 @@ async function amend(materials: string[], amount: number) {
     for (const material of [silk, glass])
       await sell(town, town.dealer, { lot: await town.lot(material, day * amount) });
     await town.passes({ days: 1 });
+  }
+  for (const material of [silk, glass]) {
+    const lot = await town.makes(town.kim, 'POST /intakes', {
+      material,
+      quantity: kg(amount),
+      owner: town.community,
+      custodian: town.community,
+      place: town.place,
+      provenance: 'Quay',
+      confirmed: true,
+      occurredAt: town.ago(120_000),
+    });
+    await town.does(town.kim, 'POST /sales', { to: town.dealer, lines: [{ lot }], occurredAt: town.ago(60_000) });
   }
   texts.push({ materials, passed, from: today() });
 }
@@ -160,10 +173,12 @@ test('the history has every change of stock since the vote, and breaches in ever
 /** Each group's figures. */
 const listCounts = () =>
   [...answers].flatMap(([position, answer]) =>
-    answer.sinceFirstCovered!.groups.map(({ from, to, materials, totals }) => ({
+    answer.sinceFirstCovered!.groups.map(({ from, to, since, until, materials, totals }) => ({
       position,
       from,
       to,
+      since,
+      until,
       materials: materials as string[],
       totals,
     })),
@@ -202,7 +217,7 @@ test('every figure equals a count from the lots themselves', () => {
           : ([name, amount] as const),
       );
     const toCrook = effects
-      .filter(({ party, day }) => party === crook && isInPeriod(day, period))
+      .filter(({ party, time }) => party === crook && isBetween(instantOf(time), period))
       .map(({ row, change }) => [`${row} leftAgainst`, -change] as const);
     const shown = totals.flatMap((row) =>
       [...SOURCES, ...PARTS, 'leftAgainst' as const].map(
@@ -217,8 +232,10 @@ test('every figure equals a count from the lots themselves', () => {
 
 test('so does what went to outsiders in each wait', () => {
   for (const [position, answer] of answers)
-    for (const { materials, wait } of answer.sinceFirstCovered!.groups) {
-      const counted = Object.entries(expectedFigures(effectsOn(materials as string[], position), wait!));
+    for (const { materials, since, wait } of answer.sinceFirstCovered!.groups) {
+      const counted = Object.entries(
+        expectedFigures(effectsOn(materials as string[], position), { ...wait!, until: since }),
+      );
       const passedOn = counted.filter(([name]) => name.endsWith(' passedOn'));
       expect(passedOn).not.toEqual([]);
       expect(sumByName(wait!.passedOn.map(({ unit, amount }) => [`${unit} passedOn`, toBillionths(amount)]))).toEqual(

@@ -1,5 +1,5 @@
 // What the figures must be, worked out from the lots' own states and without the ledger's postings or sums.
-import type { HeldLot, MaterialFigures, StockChange } from '#custody';
+import type { HeldLot, MaterialFigures, Moments, StockChange } from '#custody';
 import type { Period, Recorded } from '#kernel';
 import { foldInto, lotsNamedBy } from '../random-acts.ts';
 
@@ -28,6 +28,7 @@ const MEASURES: Readonly<Record<string, StockChange>> = { intake: 'takenIn', fou
 
 interface StockEffect {
   readonly day: string;
+  readonly time: number;
   readonly row: string;
   readonly measure: StockChange;
   /** Negative if the stock falls. */
@@ -51,6 +52,7 @@ interface Fields {
 interface Step {
   readonly position: number;
   readonly day: string;
+  readonly time: number;
   readonly lot: string;
   readonly into: string | undefined;
   readonly from: string;
@@ -105,9 +107,11 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     foldInto(lots, event);
     const after = lots.get(lot);
     if (!after) continue;
+    const happened = occurredAt === undefined ? event.time : Date.parse(occurredAt);
     const own: Step = {
       position: event.position,
-      day: format(occurredAt === undefined ? event.time : Date.parse(occurredAt)),
+      day: format(happened),
+      time: happened,
       lot,
       into: event.type === 'LotMerged' ? into : undefined,
       from: (before ?? after).owner,
@@ -115,11 +119,11 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     };
     const common = { row: rowOfLot(after), isCorrection: (corrects ?? neverLeft) !== undefined };
     const pass = (step: Step, amount: bigint): void => {
-      const { day, from, to } = step;
+      const { day, time, from, to } = step;
       returns.passed.set(step, (returns.passed.get(step) ?? 0n) + amount);
       if (isOurs(from) === isOurs(to)) return;
-      if (isOurs(from)) effects.push({ ...common, day, measure: 'passedOn', change: -amount, party: to });
-      else effects.push({ ...common, day, measure: 'received', change: amount, party: from });
+      if (isOurs(from)) effects.push({ ...common, day, time, measure: 'passedOn', change: -amount, party: to });
+      else effects.push({ ...common, day, time, measure: 'received', change: amount, party: from });
     };
     steps.push(own);
     returns.follow(event, own, common.row);
@@ -130,11 +134,11 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
     // Go back to the entry, and replay what happened to its lot as if the change had been made then.
     const change = amountIn(after) - amountIn(before);
     const replay = steps.filter(({ position }) => position >= (corrects ?? event.position));
-    const { day, from } = replay[0]!;
+    const { day, time, from } = replay[0]!;
     const { operation } = history.find(({ position }) => position === replay[0]!.position)!.data as Fields;
     const disposal = operation === 'R1' || operation?.startsWith('D') ? 'destroyed' : 'recovered';
     const measure = cause === 'disposed' ? disposal : (MEASURES[cause] ?? (cause as StockChange));
-    if (isOurs(from)) effects.push({ ...common, day, measure, change });
+    if (isOurs(from)) effects.push({ ...common, day, time, measure, change });
     let carrier = load;
     for (const step of replay) {
       if (step.lot !== carrier) continue;
@@ -145,8 +149,8 @@ export function listStockEffects(history: readonly Recorded[], outsiders: readon
   for (const { sale, back, row, amount } of returns.listUndone()) {
     if (!isOurs(sale.from) || isOurs(sale.to)) continue;
     const undone = { row, party: sale.to, isCorrection: true };
-    effects.push({ ...undone, day: sale.day, measure: 'passedOn', change: amount });
-    effects.push({ ...undone, day: back.day, measure: 'received', change: -amount });
+    effects.push({ ...undone, day: sale.day, time: sale.time, measure: 'passedOn', change: amount });
+    effects.push({ ...undone, day: back.day, time: back.time, measure: 'received', change: -amount });
   }
   return effects;
 }
@@ -184,13 +188,17 @@ export function countEffect({ measure, change }: StockEffect): [measure: string,
 }
 
 /** A period's figures, named like `glass KGM takenIn`. */
-export const expectedFigures = (effects: readonly StockEffect[], { from, to }: Period): Figures =>
+export const expectedFigures = (
+  effects: readonly StockEffect[],
+  { from, to, since, until }: Period & Moments,
+): Figures =>
   sumByName(
     effects
-      .filter(({ day }) => day <= to)
+      .filter(({ day, time }) => day <= to && !(until && time >= Date.parse(until)))
       .flatMap((effect) => {
-        const { day, row, change } = effect;
-        const counted = day < from ? [['stockAtStart', change] as const] : countEffect(effect);
+        const { day, time, row, change } = effect;
+        const isEarlier = day < from || (since !== undefined && time < Date.parse(since));
+        const counted = isEarlier ? [['stockAtStart', change] as const] : countEffect(effect);
         return [['inStock', change] as const, ...counted].map(([name, amount]) => [`${row} ${name}`, amount] as const);
       }),
   );

@@ -1,5 +1,5 @@
 // The addresses of the entries that add up to a figure, and of the dashboard's other views.
-import type { MaterialMeasure } from '#custody';
+import type { MaterialMeasure, Moments } from '#custody';
 import { defined, type Period } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
@@ -11,10 +11,18 @@ const listOf = (path: string, { from, to }: Period, filters: Filters = {}): stri
 /** The filter `protocol` is a protocol's code or a barrier's id. */
 export const entryLinks = {
   movements: (
-    period: Period,
+    period: Period & Moments,
     measure: MaterialMeasure,
     of: Partial<Record<'material' | 'materials' | 'unit', string | undefined>>,
-  ) => listOf('/movements', period, { measure, material: of.material, materials: of.materials, unit: of.unit }),
+  ) =>
+    listOf('/movements', period, {
+      measure,
+      material: of.material,
+      materials: of.materials,
+      unit: of.unit,
+      since: period.since,
+      until: period.until ?? undefined,
+    }),
   siphonAttempts: (period: Period, filters: Filters = {}) =>
     listOf('/refused-requests', period, { ...filters, outsiders: 'true' }),
   blockedOffers: (period: Period, filters: Filters = {}) => listOf('/denied-offers', period, filters),

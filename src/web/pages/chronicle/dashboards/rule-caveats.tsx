@@ -50,7 +50,7 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
 
 function renderNotCovered({ visit, shown }: Props) {
   const renderGoods = ({ material, amounts }: MaterialAmounts) => {
-    const days = { from: shown.from, to: findLastDayUncovered(shown.groups, material) ?? shown.to };
+    const days = { ...shown, to: findLastDayUncovered(shown.groups, material) ?? shown.to };
     const goods = amounts.map((amount) =>
       describeGoods(visit, amount, materialInWords(visit, material), formatAmounts(visit, [amount])),
     );
@@ -65,8 +65,10 @@ function renderWait(visit: Visit, group: CoveredGroup) {
   const { wait } = group;
   const amounts = wait?.passedOn.filter(isPositive) ?? [];
   if (!wait || amounts.length === 0) return [];
-  const entries = entryLinks.movements(wait, 'passedOn', { materials: materialFilterOf(group) });
-  const rest = { materials: nameMaterials(visit, group.materials), day: formatDay(visit, group.from) };
+  const entries = entryLinks.movements({ ...wait, until: group.since }, 'passedOn', {
+    materials: materialFilterOf(group),
+  });
+  const rest = { materials: nameMaterials(visit, group.materials), when: visit.formatDayAndTime(group.since) };
   return (
     <p>
       <Linked to={linkEntries({ visit }, entries)}>{formatAmounts(visit, amounts)}</Linked>{' '}
@@ -87,7 +89,7 @@ function listFigureRows(props: Props): Caveat[] {
     return part.length > 0 ? [<Linked to={to}>{text}</Linked>] : [];
   }
   const later = kept
-    .filter(({ from }) => from !== shown.from)
+    .filter((group) => group.since !== shown.since)
     .map(({ materials, from }) =>
       since.later({ materials: nameMaterials(visit, materials), from: formatDay(visit, from) }),
     );

@@ -1,7 +1,7 @@
 // Where a rule's material is, summed over all that it still covers: two tiles and a bar.
 import { coversMaterial } from '#community';
-import type { Breach } from '#custody';
-import { dayOf, isPositive, msOf, type Quantity } from '#kernel';
+import { isBetween, type Breach } from '#custody';
+import { isPositive, type Quantity } from '#kernel';
 import { Tile } from '#web/kit/tile.tsx';
 import type { Visit } from '#web/visit.ts';
 import { total, type CoveredGroup, type Term, type Whereabouts } from '#chronicle/dashboards';
@@ -50,9 +50,8 @@ export function StillHereTile(props: Props) {
 
 /** Whether a breach is in the rule's figures. Those of products, and of materials that it has dropped, are not. */
 export function isInFigures(props: Props, { state, lines, occurredAt }: Breach): boolean {
-  const day = dayOf(msOf(occurredAt), props.visit.say.timeZone);
   const isCounted = (material: string) =>
-    listKept(props).some((one) => coversMaterial(one, material) && one.from <= day);
+    listKept(props).some((one) => coversMaterial(one, material) && isBetween(occurredAt, one));
   return state === 'booked' && lines.some(({ broke, material }) => broke.length > 0 && isCounted(material));
 }
 

@@ -31,7 +31,7 @@ export const since = {
   dropped: message<{ materials: string; day: string }>('<capital>{materials}</capital>, since {day}'),
   leftBefore: 'Left before it took effect',
   /** Follows an amount. */
-  waited: message<{ materials: string; day: string }>('of {materials}, between the vote and {day}'),
+  waited: message<{ materials: string; when: string }>('of {materials}, from the day of the decision until {when}'),
   exact: 'Exact figures, and who holds it',
   latestRefusals: 'The latest refusals',
   group: message<{ materials: string; from: string; to: string | undefined }>(
@@ -52,7 +52,7 @@ export const since = {
   ofWhichAllowed: 'of which not against it',
   whole: 'All that we had',
   method:
-    'This counts each material for the whole of every day on which it was covered, even the first and the last. It includes what our members, former members and facilities own.',
+    'This counts each material from the moment at which it was covered, until the moment at which that ended. It includes what our members, former members and facilities own.',
   notCovered: 'Not covered',
   aboutNotCovered: message<{ kind: Kind }>(
     '“Not covered” lists up to five materials that were added later, and that this {kind, select, barrier {barrier} other {protocol}} did not name when they went out. Their amounts are in no other figure.',

@@ -1,7 +1,7 @@
 // The exact figures of a protocol's or a barrier's material: a table for each unit, and each time that it was covered.
 import type { ComponentChildren } from 'preact';
 import type { CourseRef } from '#governance';
-import { addDays, subtractAmounts } from '#kernel';
+import { subtractAmounts } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import {
   PARTS,
@@ -31,11 +31,14 @@ export const materialFilterOf = ({ materials }: CoveredGroup) => (materials === 
 export function linkTerm({ visit, group, row }: UnitProps, term: Term): string | undefined {
   if (term === 'otherGains' || term === 'otherLosses' || isZero(row[term])) return undefined;
   const of = { materials: materialFilterOf(group), unit: row.unit };
-  const dayBefore = addDays(group.from, -1);
   const path =
     term === 'stockAtStart'
-      ? entryLinks.movements({ from: dayBefore, to: dayBefore }, 'inStock', of)
-      : entryLinks.movements(group, term === 'cameBack' ? 'stolen' : term, of);
+      ? entryLinks.movements({ from: group.from, to: group.from, until: group.since }, 'inStock', of)
+      : entryLinks.movements(
+          term === 'inStock' ? { ...group, since: undefined } : group,
+          term === 'cameBack' ? 'stolen' : term,
+          of,
+        );
   return linkEntries({ visit }, path);
 }
 

@@ -21,7 +21,7 @@ import { withLaterEntries } from './later.page.tsx';
 import { MovementsPage } from './movements.page.tsx';
 import { TracePage } from './trace.page.tsx';
 import { loadPricedOrWeighed } from '../trade/in-figures.tsx';
-import { parseLaterFilter, type LedgerProps } from './links.tsx';
+import { instantParamOf, parseLaterFilter, type LedgerProps } from './links.tsx';
 
 const ENTRIES_PER_PAGE = 12;
 
@@ -87,6 +87,8 @@ export class LedgerPages {
         measure: parseChoice(visit, 'measure', MATERIAL_MEASURES),
         unit: parseChoice(visit, 'unit', FIGURE_UNITS),
         ...parseLaterFilter(visit),
+        since: instantParamOf(visit, 'since'),
+        until: instantParamOf(visit, 'until'),
       };
       const ledger = await visit.read(ledgerView);
       const heaps = await visit.read(heapsView);

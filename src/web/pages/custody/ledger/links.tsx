@@ -1,7 +1,7 @@
 // URL, label and paging functions that the ledger's pages share.
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
-import { defined, INSTANT, type Day } from '#kernel';
+import { defined, INSTANT, type Day, type Instant } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -20,10 +20,18 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
 export const laterEntriesPath = (after: number, to: Day): string =>
   `/movements?measure=inStock&to=${to}&after=${after}`;
 
-export const parseLaterFilter = ({ query: { after = '', before = '' } }: Visit) => ({
-  afterPosition: /^\d{1,15}$/.test(after) ? Number(after) : undefined,
-  before: INSTANT.test(before) ? before : undefined,
-});
+export function instantParamOf({ query }: Visit, name: string): Instant | undefined {
+  const text = query[name] ?? '';
+  return INSTANT.test(text) && !Number.isNaN(Date.parse(text)) ? text : undefined;
+}
+
+export function parseLaterFilter(visit: Visit) {
+  const { after = '' } = visit.query;
+  return {
+    afterPosition: /^\d{1,15}$/.test(after) ? Number(after) : undefined,
+    before: instantParamOf(visit, 'before'),
+  };
+}
 
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 

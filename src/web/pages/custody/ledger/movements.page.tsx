@@ -26,7 +26,7 @@ interface Props extends Listing {
 }
 
 /** The filters that come from a link, and have no field. */
-const KEPT_FILTERS = ['from', 'to', 'measure', 'unit', 'materials', 'after', 'before'];
+const KEPT_FILTERS = ['from', 'to', 'measure', 'unit', 'materials', 'after', 'before', 'since', 'until'];
 
 function MovementFilters({ visit, custody, filter: { material, party, measure } }: Props) {
   const { movements } = visit.words.custody.ledger;
@@ -101,6 +101,14 @@ function explainList({ visit, filter, page, sums = [] }: Props): string {
     .join(' ');
 }
 
+function describeMoments({ visit, filter: { since, until } }: Props): string[] {
+  const { movements } = visit.words.custody.ledger;
+  return [
+    ...(since ? [movements.since({ when: visit.formatDayAndTime(since) })] : []),
+    ...(until ? [movements.until({ when: visit.formatDayAndTime(until) })] : []),
+  ];
+}
+
 export function MovementsPage(props: Props) {
   const { visit, filter, page } = props;
   const { lot, party, material, measure, period, afterPosition } = filter;
@@ -125,7 +133,7 @@ export function MovementsPage(props: Props) {
           <a href={visit.to(`/lots/${lot}`)}>{formatLotName(visit, lot)}</a>
         </p>
       )}
-      <Headline detail={explainList(props)} actions={downloads}>
+      <Headline detail={[...describeMoments(props), explainList(props)].join(' ')} actions={downloads}>
         <Phrase of={describeList(props)} />
       </Headline>
       {!lot && (hasEntries || (party ?? material) !== undefined) && <MovementFilters {...props} />}

@@ -79,6 +79,8 @@ export const ledger = {
     ofLot: 'Entries',
     order: 'The latest entry comes first.',
     byDay: 'The latest day comes first.',
+    since: message<{ when: string }>('It counts from {when}.'),
+    until: message<{ when: string }>('It counts until {when}.'),
     none: 'There are no entries here.',
     noneYet: 'No entries have been found yet. Try the next page.',
     list: sentence<{ what: string; when: string | undefined }>(
