@@ -38,9 +38,11 @@ let routes: Route[];
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
   await service.passTime('2030-01-01T00:00:00Z');
-  const { zara, oren } = await TestTown.found(service);
+  const { zara, oren, community, makes, does } = await TestTown.found(service);
+  const site = await makes(zara, 'POST /places', { name: 'Boiler room', party: community });
+  const { secret } = (await does(zara, 'POST /devices', { site, name: 'Gas sensor' })).body;
   // One of the routes makes Zara resign, so later ones need another steward.
-  tokens = [zara.token, await service.operatorToken(), oren.token];
+  tokens = [zara.token, await service.operatorToken(), oren.token, secret as string];
   document = (await call(service.url, 'GET', '/openapi.json')).body as unknown as ApiDescription;
   routes = routesOf(document)
     .filter(({ operation }) => operation.requestBody?.content['application/json'])
