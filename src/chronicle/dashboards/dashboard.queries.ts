@@ -45,7 +45,6 @@ function showSabotage(
     facility: (clearance.names && report.facility && people.party.get(report.facility)?.name) || null,
     at: report.occurredAt ?? report.reportedAt,
     isOpen: report.outcome === null,
-    isFalseAlarm: report.outcome === 'false-alarm',
   }));
   return { ...counted(countSabotageReports(defence, steps)), latest };
 }

@@ -155,7 +155,6 @@ export interface SabotageShown extends Counted {
     readonly facility: string | null;
     readonly at: Instant;
     readonly isOpen: boolean;
-    readonly isFalseAlarm: boolean;
   }[];
 }
 

@@ -258,7 +258,6 @@ const sabotage = objectOf<SabotageShown>({
       facility: textOrNull('The facility’s name. Null if it happened anywhere else, and for a read key.'),
       at: instant('When it happened.'),
       isOpen: flag('Whether its incident is still open.'),
-      isFalseAlarm: flag('Whether its incident was closed as a false alarm.'),
     }),
     'The latest reports of the period.',
   ),
@@ -283,7 +282,7 @@ export const dashboardSchema = objectOf<Dashboard>({
   blockedOffers: orNull(objectOf<Counted>(counted), 'The community’s own offers that a protocol or a barrier refused.'),
   reportedAttempts: orNull(objectOf<Counted>(counted), 'Siphon attempts that members reported.'),
   votes: orNull(votes, 'The votes that were decided, and their turnout.'),
-  sabotageReports: orNull(sabotage, 'Reports of sabotage.'),
+  sabotageReports: orNull(sabotage, 'Reports of sabotage, without accidents and false alarms.'),
   comparison: orNull(
     comparison,
     'The main figures of an earlier period. Null if that ended before `recordsFrom`, would overlap this one, or if this one ends after today.',

@@ -50,17 +50,18 @@ export function countRefusalsByRule({ attempts, outsider }: DefenceTables): Read
 }
 
 /**
- * A report counts on the day on which the sabotage happened, or else on which it was made. It still counts after a false
- * alarm, and if its words were withdrawn, as it is still listed.
+ * A report counts on the day on which the sabotage happened, or else on which it was made. It still counts if its
+ * words were withdrawn, but not after an accident or a false alarm.
  */
 export const countSabotageReports = (defence: DefenceTables, steps: readonly Period[]): number[] =>
   countEntriesBySteps(defence, 'sabotage', steps);
 
 /** The period's latest reports, newest first. Their statements are still encrypted. */
 export const listSabotageReportsIn = (defence: DefenceTables, period: Period, limit: number): readonly SabotageRow[] =>
-  listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id, position) =>
-    findCountedReport(defence, id, position),
-  ).rows;
+  listEntries(defence, { kind: 'sabotage', period, includes: () => true }, { limit }, (id, position) => {
+    const report = findCountedReport(defence, id, position);
+    return report?.isSuspected ? report : undefined;
+  }).rows;
 
 /** The offers that were blocked between two states of the log, and that count as refusals in the later one. */
 export function countOffersBlockedSince(before: DefenceTables, after: DefenceTables): number {

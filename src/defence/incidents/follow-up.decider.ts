@@ -1,6 +1,7 @@
 // Deciders for an incident after the alarm: adding notes and photos, closing it, and correcting the closing note.
 import { checkCorrection, evidenceRejections, holdsRole, isMember, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
+import { agreeAsReporter } from './finding.decider.ts';
 import type {
   AddIncidentNote,
   CloseFalseAlarm,
@@ -10,8 +11,9 @@ import type {
   WithdrawIncidentNote,
 } from './incident.commands.ts';
 import { sceneOf, type ClosingNote, type IncidentEvent, type IncidentEnding } from './incident.events.ts';
-import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
+import { incidentFold, OFFICER_ROLES, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
+import { findingOf } from './standing.ts';
 
 type MemberContext = Act & { readonly membership: Membership };
 export type ClosingContext = MemberContext & { readonly parts: readonly KnownIncident[] };
@@ -57,7 +59,7 @@ export function mayClose(
   outcome: IncidentEnding,
   { membership, actor }: MemberContext,
 ): boolean {
-  const isOfficer = (['keeper', 'steward', 'guardian'] as const).some((role) => holdsRole(membership, role));
+  const isOfficer = OFFICER_ROLES.some((role) => holdsRole(membership, role));
   // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
   const isOwnFalseAlarm =
     outcome === 'false-alarm' && all.flatMap(({ raisers }) => raisers).every((person) => person === actor);
@@ -72,7 +74,11 @@ function decideClosing(state: Incident, context: ClosingContext, ending: Closing
   const all = [state, ...parts];
   if (!mayClose(all, ending.outcome, context)) return refuse(incidentRejections.MayNotCloseIncident());
   const data = { scene: sceneOf(state, state.kind), by: actor, ...ending };
-  return accept(...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })));
+  const isFinding = findingOf({ state: ending.outcome, isAccident: ending.isAccident }) !== undefined;
+  return accept(
+    ...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })),
+    ...(isFinding ? agreeAsReporter(all, actor) : []),
+  );
 }
 
 /** An incident's parts were closed with the same note, so they are corrected with it. */
@@ -92,6 +98,7 @@ function decideCorrection(
   if (fault) return refuse(fault);
   return accept(
     ...all.map(({ incident }): IncidentEvent => ({ type: 'ClosingNoteCorrected', data: { incident, by, ...note } })),
+    ...(note.isAccident && !state.finding ? agreeAsReporter(all, by) : []),
   );
 }
 

@@ -95,7 +95,7 @@ export class CloseIncident extends OnIncident {
   @IsText(5_000)
   readonly change?: string;
 
-  @Doc('Whether nobody did it on purpose. Suspected sabotage is then called an accident.')
+  @Doc('Whether nobody did it on purpose. It is then called an accident, and no longer counts as sabotage.')
   @Optional()
   @IsBoolean()
   readonly isAccident?: boolean;
@@ -110,6 +110,10 @@ export class CloseFalseAlarm extends OnIncident {
 export class CorrectClosingNote extends CloseIncident {}
 
 export class CorrectFalseAlarmReason extends CloseFalseAlarm {}
+
+export class AgreeWithFinding extends OnIncident {}
+
+export class ReopenIncident extends OnIncident {}
 
 export class LinkTheft extends OnIncident {
   @Doc('Id of the stolen lot, as listed by `GET /thefts`.')

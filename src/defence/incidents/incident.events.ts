@@ -121,7 +121,19 @@ export type IncidentEvent =
       }
     >
   /** Replaces the whole closing note. The incident stays closed, and nobody is alerted. */
-  | Event<'ClosingNoteCorrected', ClosingNote & { readonly incident: string; readonly by: string }>;
+  | Event<'ClosingNoteCorrected', ClosingNote & { readonly incident: string; readonly by: string }>
+  /** A reporter or a second officer agrees that it was an accident or a false alarm. */
+  | Event<
+      'IncidentFindingAgreed',
+      {
+        readonly incident: string;
+        readonly by: string;
+        /** False while another reporter has yet to agree. Once it is true, what members wrote is no longer shown. */
+        readonly isFinal: boolean;
+      }
+    >
+  /** An accident or a false alarm is in doubt again. Nobody is alerted. */
+  | Event<'IncidentReopened', { readonly incident: string; readonly by: string }>;
 
 export const incidentEvents = describeEvents<IncidentEvent>({
   IncidentOpened: {
@@ -156,6 +168,16 @@ export const incidentEvents = describeEvents<IncidentEvent>({
   },
   ClosingNoteCorrected: {
     wire: 'incidents.closing-note-corrected.v1',
+    visibility: 'community',
+    touches: ({ incident }) => [incidentStream(incident)],
+  },
+  IncidentFindingAgreed: {
+    wire: 'incidents.finding-agreed.v1',
+    visibility: 'community',
+    touches: ({ incident }) => [incidentStream(incident)],
+  },
+  IncidentReopened: {
+    wire: 'incidents.incident-reopened.v1',
     visibility: 'community',
     touches: ({ incident }) => [incidentStream(incident)],
   },

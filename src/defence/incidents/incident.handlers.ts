@@ -6,9 +6,11 @@ import { DeciderHandler } from '#http';
 import { alarmPlanDecider, emergencyNumberDecider } from './alarm-plan.decider.ts';
 import { EMERGENCY_NUMBER_STREAM, planStream } from './alarm-plan.ts';
 import { alarmDecider } from './alarm.decider.ts';
+import { findingDecider } from './finding.decider.ts';
 import { closeIncidentDecider, incidentNoteDecider, noteWithdrawalDecider } from './follow-up.decider.ts';
 import {
   AddIncidentNote,
+  AgreeWithFinding,
   CloseFalseAlarm,
   CloseIncident,
   CorrectClosingNote,
@@ -17,6 +19,7 @@ import {
   LocateIncident,
   RaiseAlarm,
   RaiseAlarmFromLockedPhone,
+  ReopenIncident,
   SaveAlarmPlan,
   SetEmergencyNumber,
   UnlinkTheft,
@@ -102,6 +105,18 @@ export class CorrectClosingNoteHandler extends DeciderHandler(closeIncidentDecid
 
 @CommandHandler(CorrectFalseAlarmReason)
 export class CorrectFalseAlarmReasonHandler extends DeciderHandler(closeIncidentDecider, CorrectFalseAlarmReason, {
+  stream: incidentStreamForCommand,
+  context: loadIncidentContext,
+}) {}
+
+@CommandHandler(AgreeWithFinding)
+export class AgreeWithFindingHandler extends DeciderHandler(findingDecider, AgreeWithFinding, {
+  stream: incidentStreamForCommand,
+  context: loadIncidentContext,
+}) {}
+
+@CommandHandler(ReopenIncident)
+export class ReopenIncidentHandler extends DeciderHandler(findingDecider, ReopenIncident, {
   stream: incidentStreamForCommand,
   context: loadIncidentContext,
 }) {}

@@ -10,6 +10,7 @@ import {
   type IncidentKind,
   type Site,
 } from './incident.events.ts';
+import { findingOf } from './standing.ts';
 
 export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
@@ -24,6 +25,17 @@ export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by' | 'device' | 
   readonly raisedAt: Instant;
 }
 
+/** Who can close any incident. */
+export const OFFICER_ROLES = ['keeper', 'steward', 'guardian'] as const;
+
+/** That an incident was an accident or a false alarm. */
+export interface MadeFinding {
+  /** Who closed it so, or corrected its closing note to say so. */
+  readonly by: string;
+  readonly agreedBy: readonly string[];
+  readonly isAgreed: boolean;
+}
+
 export interface KnownIncident extends Site {
   readonly status: IncidentState;
   readonly incident: string;
@@ -34,6 +46,10 @@ export interface KnownIncident extends Site {
   readonly lastAlarmAt: Instant;
   /** Everybody who raised an alarm or added a report, in order. */
   readonly raisers: readonly string[];
+  /** The raisers without devices and locked phones. */
+  readonly raisingMembers: readonly string[];
+  /** The authors of its sabotage reports. */
+  readonly reporters: readonly string[];
   /** The contacts listed in any of the incident's alarms. */
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
@@ -52,9 +68,11 @@ export interface KnownIncident extends Site {
   readonly partOf?: string | undefined;
   /** The incidents that have become part of this one, including any that were moved away again. */
   readonly joinedBy: readonly string[];
-  readonly closedAt?: Instant;
+  /** Reopening keeps it, so that a doubt about an old incident does not mute its device. */
+  readonly closedAt?: Instant | undefined;
   /** Who closed it, and how often the note was corrected. Undefined while it is open. */
-  readonly closing?: Correctable & { readonly by: string };
+  readonly closing?: (Correctable & { readonly by: string }) | undefined;
+  readonly finding?: MadeFinding | undefined;
 }
 
 export type Incident = { readonly status: 'absent' } | KnownIncident;
@@ -74,6 +92,16 @@ function addEscalating(before: readonly EscalatingAlarm[], alarm: Alarm, time: n
   ];
 }
 
+const raisingMemberOf = ({ by, device, lockedPhoneOf }: Alarm): string[] => ((device ?? lockedPhoneOf) ? [] : [by]);
+
+const reporterOf = ({ by, sabotage }: Alarm): string[] => (sabotage === undefined ? [] : [by]);
+
+/** A correction that only rewords a finding keeps its agreement. */
+function withClosingNote(state: KnownIncident, { by, isAccident }: DataOf<'ClosingNoteCorrected'>): KnownIncident {
+  if (!findingOf({ state: state.status, isAccident })) return { ...state, finding: undefined };
+  return { ...state, finding: state.finding ?? { by, agreedBy: [], isAgreed: false } };
+}
+
 function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number, position: number): KnownIncident {
   const { by, kind, contacts, location, sabotage, repeats, passedOn, correctsPlace } = alarm;
   const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
@@ -82,6 +110,9 @@ function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: numb
     kinds: union(state.kinds, [kind]),
     lastAlarmAt: instantOf(time),
     raisers: passedOn ? state.raisers : union(state.raisers, [by]),
+    raisingMembers: passedOn ? state.raisingMembers : union(state.raisingMembers, raisingMemberOf(alarm)),
+    reporters: union(state.reporters, reporterOf(alarm)),
+    closedAt: undefined,
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
     ...(!repeats && { alertedByDevice: { ...state.alertedByDevice, [kind]: alarm.device !== undefined } }),
@@ -114,6 +145,8 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
       ...(device !== undefined && { alertedByDevice: { [kind]: true } }),
       escalating,
       raisers: [by],
+      raisingMembers: raisingMemberOf(data),
+      reporters: reporterOf(data),
       contacts,
       joinedBy: [],
       moves: [],
@@ -132,14 +165,25 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
       return relocate(state, data);
     case 'IncidentReportAdded': {
       const raisers = union(state.raisers, [data.by]);
-      return { ...state, kinds: union(state.kinds, ['sabotage']), raisers, isPlaceConfirmed: true };
+      const reporters = union(state.reporters, [data.by]);
+      return { ...state, kinds: union(state.kinds, ['sabotage']), raisers, reporters, isPlaceConfirmed: true };
     }
-    case 'IncidentClosed':
-      return { ...state, status: data.outcome, closedAt: instantOf(time), closing: { by: data.by, corrections: 0 } };
+    case 'IncidentClosed': {
+      const closing = { by: data.by, corrections: 0 };
+      return withClosingNote({ ...state, status: data.outcome, closedAt: instantOf(time), closing }, data);
+    }
     case 'ClosingNoteCorrected': {
       const { closing } = state;
-      return closing ? { ...state, closing: { ...closing, corrections: closing.corrections + 1 } } : state;
+      if (!closing) return state;
+      return withClosingNote({ ...state, closing: { ...closing, corrections: closing.corrections + 1 } }, data);
     }
+    case 'IncidentFindingAgreed': {
+      const { finding } = state;
+      if (!finding) return state;
+      return { ...state, finding: { ...finding, agreedBy: [...finding.agreedBy, data.by], isAgreed: data.isFinal } };
+    }
+    case 'IncidentReopened':
+      return { ...state, status: 'open', closing: undefined, finding: undefined, escalating: [] };
     case 'IncidentNoteAdded':
     case 'IncidentNoteWithdrawn':
       return state;
@@ -173,6 +217,9 @@ export const sceneFold: Fold<IncidentEvent, OpenAtScene> = {
           : { scene: data.scene, open: [...others, data.incident] };
       case 'IncidentClosed':
         return { ...state, open: others };
+      // People have had the all-clear, so a new alarm must not join a reopened incident as a repeat.
+      case 'IncidentReopened':
+      case 'IncidentFindingAgreed':
       case 'AlarmJoined':
       case 'IncidentReportAdded':
       case 'IncidentNoteAdded':

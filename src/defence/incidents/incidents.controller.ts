@@ -28,6 +28,7 @@ import { mapPage } from '#runtime';
 import { Doc, Optional } from '#validation';
 import {
   AddIncidentNote,
+  AgreeWithFinding,
   CloseFalseAlarm,
   CloseIncident,
   CorrectClosingNote,
@@ -35,6 +36,7 @@ import {
   LinkTheft,
   LocateIncident,
   RaiseAlarm,
+  ReopenIncident,
   SaveAlarmPlan,
   SetEmergencyNumber,
   UnlinkTheft,
@@ -164,6 +166,29 @@ export class IncidentsController {
     return this.commands.run(command, acting);
   }
 
+  @Post(':incident/agreement')
+  @ForLinkedPersons()
+  @Describes(
+    'Agree that an incident was an accident or a false alarm',
+    'For its reporters, and for any keeper, steward or guardian but the one who called it so. Once that officer or ' +
+      'every reporter has agreed, only their authors and auditors get the words of its reports, witnesses and notes.',
+  )
+  @Rejects('NoSuchIncident', 'NoSuchFinding', 'AgreedAlready', 'MayNotAgreeWithFinding')
+  agree(@Command(AgreeWithFinding) command: AgreeWithFinding, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
+  @Post(':incident/reopening')
+  @ForLinkedPersons()
+  @Describes(
+    'Reopen an incident that was closed as an accident or a false alarm',
+    'For its reporters and stewards. Its words are shown again, and its reports can be confirmed. Nobody is alerted.',
+  )
+  @Rejects('NoSuchIncident', 'NoSuchFinding', 'MayNotReopenIncident')
+  reopen(@Command(ReopenIncident) command: ReopenIncident, @Acting() acting: Acting) {
+    return this.commands.run(command, acting);
+  }
+
   @Post(':incident/thefts')
   @ForLinkedPersons()
   @Describes(
@@ -250,7 +275,7 @@ export class IncidentsController {
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
-    const notes = listIncidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
+    const notes = listIncidentNotes(tables, row, { viewer, open: (sealed) => this.secrets.open(sealed) });
     const wordings = listWordings(tables.wording, id);
     const heaps = await this.views.read(heapsView, { asOf: position, waitFor: position });
     const thefts = listIncidentThefts(tables, heaps.tables, row).map(

@@ -1,15 +1,22 @@
 // Queries on incidents and alarm plans. Only members may read them; the emergency number is public.
 import { listTheftsOfLot, type HeapTables, type Theft } from '#custody';
-import { maySee, type Viewer } from '#kernel';
+import { after, maySee, type Instant, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
-import { union, type IncidentState } from './incident.ts';
+import { mayAgree } from './finding.decider.ts';
+import { OFFICER_ROLES, union, type IncidentState } from './incident.ts';
 import { EMERGENCY_ROW, type incidentsView } from './incidents.view.ts';
+import { findingOf, mayReadWords, withoutSuspicion } from './standing.ts';
 
 export type IncidentTables = ReaderOf<typeof incidentsView.tables>;
 type RowIn<T extends keyof IncidentTables> = NonNullable<ReturnType<IncidentTables[T]['get']>>;
 
 /** Decrypts a personal text; undefined if its author's key was destroyed. */
 type Decrypt = (sealed: string) => string | undefined;
+
+export interface WordsReader {
+  readonly viewer: Viewer;
+  readonly open: Decrypt;
+}
 
 export type IncidentRow = RowIn<'incident'>;
 export type AlarmRow = RowIn<'alarm'>;
@@ -34,11 +41,12 @@ export const listIncidents = (
 
 /** What a read key gets: the kind, the state and the times. The rest could name a person or a place. */
 export function toIncidentForKey(row: IncidentRow) {
-  const { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident } = row;
-  const shown = { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident };
+  const { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident, agreedAt, reopenedAt } = row;
+  const shown = { key, since, kind, kinds, state, openedAt, closedAt, partOf, isAccident, agreedAt, reopenedAt };
   const places = { scene: null, place: null, facility: null, location: null, movedAt: null };
-  const peopleAndWords = { by: null, device: null, closedBy: null, cause: null, lost: null, change: null };
-  return { ...shown, ...places, ...peopleAndWords } satisfies Record<keyof IncidentRow, unknown>;
+  const people = { by: null, device: null, closedBy: null, agreedBy: null, reopenedBy: null };
+  const words = { cause: null, lost: null, change: null };
+  return { ...shown, ...places, ...people, ...words } satisfies Record<keyof IncidentRow, unknown>;
 }
 
 /** If so, closing this one is no all-clear for its place. An older one that nobody has closed does not count. */
@@ -71,16 +79,43 @@ export function listWholeIncidents(...query: Parameters<typeof listIncidents>): 
 }
 
 /** An incident's alarms, oldest first. */
-export const listIncidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] => [
-  ...tables.alarm.scan({ incident: key }),
-];
+export function listIncidentAlarms(tables: IncidentTables, row: IncidentRow): AlarmRow[] {
+  const alarms = [...tables.alarm.scan({ incident: row.key })];
+  return findingOf(row) ? alarms.map((alarm) => ({ ...alarm, kind: withoutSuspicion(alarm.kind) })) : alarms;
+}
+
+/** Somebody who cannot tell whether it was an accident is not asked for ever. The incident's page still offers it. */
+const ASKED_TO_AGREE_FOR = { days: 30 };
+
+/** The incidents with sabotage reports that were lately found to be none, and that wait for the viewer to agree. */
+export function listFindingsToAgree(tables: IncidentTables, viewer: Viewer, now: Instant): IncidentRow[] {
+  const { person, member, roles } = viewer;
+  if (!member || person === undefined) return [];
+  const isOfficer = OFFICER_ROLES.some((role) => roles.includes(role));
+  const waiting = new Map<string, IncidentRow>();
+  for (const finding of tables.finding.scan({ isAwaited: true })) {
+    if (now >= after(finding.at, ASKED_TO_AGREE_FOR)) continue;
+    const row = tables.incident.require(finding.key);
+    const reporters = listIncidentAlarms(tables, row).flatMap(({ by, sabotage }) => (sabotage === null ? [] : by));
+    const whole = wholeIncidentOf(tables, row);
+    if (mayAgree(person, isOfficer, finding, reporters)) waiting.set(whole.key, whole);
+  }
+  return [...waiting.values()];
+}
 
 const decryptOrNull = (encrypted: string | null, open: Decrypt): string | null =>
   encrypted === null ? null : (open(encrypted) ?? null);
 
 /** An incident's notes, decrypted, oldest first. */
-export const listIncidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
-  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }));
+export const listIncidentNotes = (
+  tables: IncidentTables,
+  { key, agreedAt }: IncidentRow,
+  { viewer, open }: WordsReader,
+): NoteRow[] =>
+  Array.from(tables.note.scan({ incident: key }), (row) => ({
+    ...row,
+    text: mayReadWords(viewer, row.by, agreedAt) ? decryptOrNull(row.text, open) : null,
+  }));
 
 export interface IncidentEntries {
   readonly alarms: readonly AlarmRow[];
@@ -88,11 +123,13 @@ export interface IncidentEntries {
 }
 
 /** The alarms and notes of an incident and its parts, oldest first. */
-export function listIncidentEntries(tables: IncidentTables, row: IncidentRow, open: Decrypt): IncidentEntries {
+export function listIncidentEntries(tables: IncidentTables, row: IncidentRow, reader: WordsReader): IncidentEntries {
   const all = [row, ...listIncidentParts(tables, row)];
   return {
     alarms: all.flatMap((one) => listIncidentAlarms(tables, one)).toSorted((a, b) => a.since - b.since),
-    notes: all.flatMap((one) => listIncidentNotes(tables, one, open)).toSorted((a, b) => Number(a.key) - Number(b.key)),
+    notes: all
+      .flatMap((one) => listIncidentNotes(tables, one, reader))
+      .toSorted((a, b) => Number(a.key) - Number(b.key)),
   };
 }
 

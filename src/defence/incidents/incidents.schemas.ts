@@ -8,7 +8,11 @@ import { incidentsView } from './incidents.view.ts';
 
 const INCIDENT_FIELDS = {
   key: { format: 'uuid', description: 'The incident’s id.' },
-  kind: { enum: INCIDENT_KINDS, description: 'The kind of its first alarm.' },
+  kind: {
+    enum: INCIDENT_KINDS,
+    description:
+      'The kind of its first alarm. After an accident or a false alarm, `sabotage` becomes `other`, also in `kinds` and `alarms`.',
+  },
   kinds: {
     type: 'array',
     items: { enum: INCIDENT_KINDS },
@@ -31,6 +35,12 @@ const INCIDENT_FIELDS = {
     'Id of the incident that this one joined, because it was already open at the same place; otherwise null. ' +
     'They close together.',
   isAccident: 'Whether it was closed as an accident.',
+  agreedAt:
+    'When it was agreed to be an accident or a false alarm; otherwise null. From then on, only their authors and ' +
+    'auditors get the words of its reports, witnesses and notes.',
+  agreedBy: 'Id of the member whose agreement settled that; otherwise null.',
+  reopenedAt: 'When it was last reopened, if it was.',
+  reopenedBy: 'Id of the member who last reopened it, if anybody did.',
   movedAt: 'The log position at which its place was last corrected, if it was. Earlier answers no longer count.',
 };
 
@@ -68,7 +78,7 @@ const noteRow = rowOf(incidentsView.tables.note, {
   key: 'A unique key for this row.',
   incident: 'The incident’s id.',
   by: 'Id of its author.',
-  text: 'The text; null if there is none, or if it was withdrawn or erased.',
+  text: 'The text; null if there is none, or if it was withdrawn or erased. See also the incident’s `agreedAt`.',
   isWithdrawn: 'Whether its author has withdrawn the text.',
   evidence: { type: 'array', items: { type: 'string' }, description: 'SHA-256 hashes of the attached files.' },
   at: 'When it was added.',

@@ -5,6 +5,7 @@ import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
 import { union, type IncidentState } from './incident.ts';
 import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
+import { findingOf, withoutSuspicion } from './standing.ts';
 import type { TheftLinkEvent } from './theft-link.ts';
 
 const tables = {
@@ -29,9 +30,26 @@ const tables = {
       partOf: 'text?',
       isAccident: 'boolean',
       movedAt: 'integer?',
+      agreedAt: 'instant?',
+      agreedBy: 'text?',
+      reopenedAt: 'instant?',
+      reopenedBy: 'text?',
     },
     [['state'], ['scene'], ['partOf']],
     { text: ['kind', 'location', 'cause', 'lost', 'change'], code: 'kind' },
+  ),
+  /** The incidents that stand as an accident or a false alarm, with the kinds that reopening gives them back. */
+  finding: temporal(
+    {
+      by: 'text',
+      at: 'instant',
+      agreedBy: json<readonly string[]>(),
+      /** Whether sabotage was reported, and the finding is not agreed yet. */
+      isAwaited: 'boolean',
+      kind: oneOf<IncidentKind>(),
+      kinds: json<readonly IncidentKind[]>(),
+    },
+    [['isAwaited']],
   ),
   /** One row for each alarm, and for each report that was added without one, keyed by its log position. */
   alarm: temporal(
@@ -100,29 +118,49 @@ function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeo
 
 type NoteEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentClosed' | 'ClosingNoteCorrected' }>>;
 
+function addFinding(rows: RowsOf<typeof tables>, incident: string, by: string, time: number): void {
+  if (rows.finding.current(incident)) return;
+  const { kind, kinds } = rows.incident.require(incident);
+  const isAwaited = kinds.includes('sabotage');
+  rows.finding.open(incident, { by, at: instantOf(time), agreedBy: [], isAwaited, kind, kinds });
+  rows.incident.change(incident, { kind: withoutSuspicion(kind), kinds: union(kinds.map(withoutSuspicion), []) });
+}
+
+function removeFinding(rows: RowsOf<typeof tables>, incident: string): void {
+  const finding = rows.finding.current(incident);
+  if (!finding) return;
+  rows.incident.change(incident, { kind: finding.kind, kinds: finding.kinds, agreedAt: null, agreedBy: null });
+  rows.finding.close(incident);
+}
+
+const OPEN = {
+  state: 'open',
+  closedAt: null,
+  closedBy: null,
+  cause: null,
+  lost: null,
+  change: null,
+  isAccident: false,
+  agreedAt: null,
+  agreedBy: null,
+} as const;
+
 function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>): void {
   const { incident, by, cause, lost = null, change = null, isAccident = false } = data;
   rows.incident.change(incident, { cause, lost, change, isAccident });
   rows.wording.add({ ...wordingColumns(incident, by, time), cause, lost, change });
+  if (findingOf(rows.incident.require(incident))) addFinding(rows, incident, by, time);
+  else removeFinding(rows, incident);
 }
 
 export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()({
   name: 'incidents',
-  version: 8,
+  version: 9,
   tables,
   project: {
     IncidentOpened(event, rows) {
       const { incident, kind, by, device = null, place = null, facility = null, location = null } = event.data;
       const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null, movedAt: null };
-      const open = {
-        state: 'open',
-        closedAt: null,
-        closedBy: null,
-        cause: null,
-        lost: null,
-        change: null,
-        isAccident: false,
-      } as const;
       rows.incident.open(incident, {
         kind,
         kinds: [kind],
@@ -130,7 +168,9 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
         device,
         openedAt: instantOf(event.time),
         ...site,
-        ...open,
+        ...OPEN,
+        reopenedAt: null,
+        reopenedBy: null,
       });
       addAlarm(event, rows);
     },
@@ -171,6 +211,15 @@ export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()(
       writeClosingNote(event, rows);
     },
     ClosingNoteCorrected: writeClosingNote,
+    IncidentFindingAgreed({ data: { incident, by, isFinal }, time }, rows) {
+      const { agreedBy, isAwaited } = rows.finding.require(incident);
+      rows.finding.change(incident, { agreedBy: [...agreedBy, by], isAwaited: isAwaited && !isFinal });
+      if (isFinal) rows.incident.change(incident, { agreedAt: instantOf(time), agreedBy: by });
+    },
+    IncidentReopened({ data: { incident, by }, time }, rows) {
+      removeFinding(rows, incident);
+      rows.incident.change(incident, { ...OPEN, reopenedAt: instantOf(time), reopenedBy: by });
+    },
     AlarmPlanSaved({ data }, rows) {
       const { site, contacts, firstStep = null, call = null, phone = null } = data;
       if (rows.plan.current(site)) rows.plan.close(site);

@@ -15,6 +15,7 @@ export * from './name.words.ts';
 export { readPhoneNumbers } from './phone-numbers.ts';
 export { incidentRejections } from './rejections.ts';
 export * from './site.ts';
+export * from './standing.ts';
 
 export const incidentsRegistry: Registered = {
   events: [incidentEvents, planEvents, theftLinkEvents],

@@ -1,6 +1,8 @@
 // An incident's name, which is the same on every page and in every email and alert.
 import { LOCALES, message, translatable, type Language } from '#messages';
 import type { IncidentKind } from './incident.events.ts';
+import type { IncidentState } from './incident.ts';
+import { findingOf } from './standing.ts';
 
 export const incidentNamesIn = translatable('incidentNames', {
   kinds: {
@@ -13,7 +15,8 @@ export const incidentNamesIn = translatable('incidentNames', {
     // Witnesses confirm the damage, not its cause, which may turn out to be an accident.
     sabotage: 'suspected sabotage',
   },
-  accident: 'accident',
+  findings: { accident: 'accident', 'false-alarm': 'false alarm' },
+  found: message<{ finding: string; alarm: string }>('<capital>{finding}</capital>: {alarm}'),
   named: message<{ what: string; place?: string | undefined }>(
     '<capital>{what}</capital>{hasPlace, select, true { at {place}} other {}}',
   ),
@@ -28,14 +31,24 @@ export const sortByUrgency = (kinds: readonly IncidentKind[]): IncidentKind[] =>
 export interface NamedIncident {
   readonly kinds: readonly IncidentKind[];
   readonly location?: string | null | undefined;
+  /** Left out for an open incident. */
+  readonly state?: IncidentState;
   readonly isAccident?: boolean | undefined;
 }
 
-/** For example `Injury and break-in at East yard`. An alarm of no particular kind is named only if there is no other. */
-export function nameIncident(language: Language, { kinds, location, isAccident }: NamedIncident): string {
+/**
+ * For example `Injury and break-in at East yard`, `False alarm: Injury at East yard` or `Accident at East yard`. An alarm
+ * of no particular kind is named only if there is nothing else to say.
+ */
+export function nameIncident(
+  language: Language,
+  { kinds, location, state = 'open', isAccident }: NamedIncident,
+): string {
   const words = incidentNamesIn(language);
-  const telling = sortByUrgency(kinds).filter((kind) => kind !== 'other');
-  const nameKind = (kind: IncidentKind) => (kind === 'sabotage' && isAccident ? words.accident : words.kinds[kind]);
-  const listed = telling.length > 0 ? telling.map(nameKind) : [words.kinds.other];
-  return words.named({ what: new Intl.ListFormat(LOCALES[language]).format(listed), place: location ?? undefined });
+  const finding = findingOf({ state, isAccident });
+  const place = location ?? undefined;
+  const telling = sortByUrgency(kinds).flatMap((kind) => (kind === 'other' ? [] : words.kinds[kind]));
+  if (telling.length === 0) return words.named({ what: finding ? words.findings[finding] : words.kinds.other, place });
+  const alarm = words.named({ what: new Intl.ListFormat(LOCALES[language]).format(telling), place });
+  return finding ? words.found({ finding: words.findings[finding], alarm }) : alarm;
 }

@@ -50,6 +50,18 @@ export const incidentRejections = defineRejections({
     'only the people who could have closed this incident can correct its closing note',
     'Add a note with what you know, and ask a keeper or a steward.',
   ],
+  NoSuchFinding: [
+    409,
+    'this incident is not closed as an accident or a false alarm',
+    'It is open, was closed in another way, or has joined another incident. Its page shows which.',
+  ],
+  AgreedAlready: [409, 'this has been agreed already', 'You do not need to do anything else.'],
+  MayNotAgreeWithFinding: [
+    403,
+    'only the reporter, or a second keeper, steward or guardian, can agree',
+    'Ask one of them. Whoever called it an accident or a false alarm cannot be the second.',
+  ],
+  MayNotReopenIncident: [403, 'only the reporter or a steward can reopen an incident', 'Tell a steward what you know.'],
   MayNotLinkThefts: [
     403,
     'only keepers, stewards, guardians and the place’s contacts can say which thefts belong to an incident',

@@ -144,7 +144,7 @@ export class ResponseController {
     const incident = incidentById(incidents.tables, viewer, id) ?? notFound('incident', id);
     const tasks = listIncidentTasks(tables, incident).map((task) => ({
       ...task,
-      reports: listTaskReports(tables, task, (sealed) => this.secrets.open(sealed)),
+      reports: listTaskReports(tables, task, incident, { viewer, open: (sealed) => this.secrets.open(sealed) }),
       wordings: listWordings(tables.wording, task.key),
     }));
     return answer(position, {

@@ -1,6 +1,6 @@
 // Queries on an incident's tasks and their reports. Anybody who may see the incident may read them.
 import type { ReaderOf } from '#runtime';
-import type { IncidentRow } from '../incidents/index.ts';
+import { mayReadWords, type IncidentRow, type WordsReader } from '../incidents/index.ts';
 import type { responseView } from './response.view.ts';
 
 export type ResponseTables = ReaderOf<typeof responseView.tables>;
@@ -24,9 +24,14 @@ export const listIncidentTasks = (tables: ResponseTables, { key }: IncidentRow):
   ...tables.task.scan({ incident: key }),
 ];
 
-/** A task's reports, decrypted, oldest first. `text` is null if the author's key was destroyed. */
+/** A task's reports, decrypted, oldest first. `text` is null if it was erased, or the reader may no longer read it. */
 export const listTaskReports = (
   tables: ResponseTables,
   { key }: TaskRow,
-  open: (sealed: string) => string | undefined,
-) => Array.from(tables.report.scan({ task: key }), (row) => ({ ...row, text: open(row.text) ?? null }));
+  { agreedAt }: IncidentRow,
+  { viewer, open }: WordsReader,
+) =>
+  Array.from(tables.report.scan({ task: key }), (row) => ({
+    ...row,
+    text: mayReadWords(viewer, row.by, agreedAt) ? (open(row.text) ?? null) : null,
+  }));

@@ -123,7 +123,14 @@ export class SabotageController {
     'Corroborate a sabotage report',
     'Any member but the reporter can do this once. Enough corroborations confirm the damage, but not who did it.',
   )
-  @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
+  @Rejects(
+    'MayNotReport',
+    'NoSuchReport',
+    'ConfirmingEnded',
+    'OwnReport',
+    'CorroboratedAlready',
+    'SabotageConfirmedAlready',
+  )
   corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -138,6 +145,7 @@ export class SabotageController {
   @Rejects(
     'MayNotReport',
     'NoSuchReport',
+    'ConfirmingEnded',
     'OwnReport',
     'CorroboratedAlready',
     'SabotageConfirmedAlready',
@@ -153,7 +161,7 @@ export class SabotageController {
   @Describes(
     'List sabotage reports',
     'Newest first. For members and the facility’s representatives. With `from` or `to`, reports are selected and ' +
-      'ordered by the day on which the sabotage happened. After an accident or a false alarm, `statement` is null here.',
+      'ordered by the day on which the sabotage happened. Accidents and false alarms are listed only if `state` asks for them, and without their `statement`.',
   )
   @Answers('SabotageReport', reportRow, 'page')
   @Rejects('InvalidDay', 'PeriodEndsBeforeStart')

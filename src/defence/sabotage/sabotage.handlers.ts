@@ -13,7 +13,7 @@ import {
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadChosenScene, loadSceneOfIncident } from '../incidents/index.ts';
+import { incidentFold, incidentStream, loadChosenScene, loadSceneOfIncident } from '../incidents/index.ts';
 import { reportCorrectionDecider } from './correction.decider.ts';
 import { reportSabotageDecider } from './report.decider.ts';
 import {
@@ -24,7 +24,7 @@ import {
   ReportSabotage,
   WithdrawSabotageStatement,
 } from './sabotage.commands.ts';
-import { addEvidenceDecider, corroborationDecider, sabotageStream } from './sabotage.ts';
+import { addEvidenceDecider, corroborationDecider, incidentOfReportFold, sabotageStream } from './sabotage.ts';
 
 /** Records a report for other members to corroborate, and raises the alarm there. */
 @CommandHandler(ReportSabotage)
@@ -57,18 +57,28 @@ const reportStreams = {
   context: (_: object, load: Load, act: Act) => ({ membership: load(membership, memberStream(act.actor)) }),
 };
 
+const witnessStreams = {
+  ...reportStreams,
+  context(command: { readonly sabotage: string }, load: Load, act: Act) {
+    const id = load(incidentOfReportFold, sabotageStream(command.sabotage));
+    const incident = id === null ? undefined : load(incidentFold, incidentStream(id));
+    const hasFinding = incident?.status !== 'absent' && incident?.finding !== undefined;
+    return { ...reportStreams.context(command, load, act), hasFinding };
+  },
+};
+
 @CommandHandler(CorroborateSabotage)
 export class CorroborateSabotageHandler extends DeciderHandler(
   corroborationDecider,
   CorroborateSabotage,
-  reportStreams,
+  witnessStreams,
 ) {}
 
 @CommandHandler(DeclineToCorroborate)
 export class DeclineToCorroborateHandler extends DeciderHandler(
   corroborationDecider,
   DeclineToCorroborate,
-  reportStreams,
+  witnessStreams,
 ) {}
 
 @CommandHandler(CorrectSabotageReport)

@@ -4,6 +4,7 @@ import { defined, maySee, type Period, type Viewer } from '#kernel';
 import { mapPage, readVisiblePage, toPageOptions, type Page, type RequestedPage, type Secrets } from '#runtime';
 import { countEntries, listEntries, type Selection } from '../day-counts/index.ts';
 import { fits, type DefenceTables } from '../defence-log/defence-log.queries.ts';
+import { mayReadWords } from '../incidents/index.ts';
 import { corroborationKey } from './sabotage.rows.ts';
 import { sabotageVisibility, type SabotageState } from './sabotage.ts';
 
@@ -20,9 +21,17 @@ export interface StatementReader extends Pick<Secrets, 'open'> {
 const decrypt = (reader: StatementReader, encrypted: string | null): string | null =>
   encrypted === null ? null : (reader.open(encrypted) ?? null);
 
-function withStatement(row: SabotageRow, reader: StatementReader): SabotageRow {
+/** Decrypts the words of a report or of its witnesses, if the viewer may still read them. */
+function createWordsOpener(row: SabotageRow, viewer: Viewer, reader: StatementReader) {
+  const { agreedAt } = reader.present?.sabotage.get(row.key) ?? row;
+  return (author: string, encrypted: string | null) =>
+    mayReadWords(viewer, author, agreedAt) ? decrypt(reader, encrypted) : null;
+}
+
+function withStatement(row: SabotageRow, viewer: Viewer, reader: StatementReader): SabotageRow {
   const { statement, occurredAt, correctedAt, isWithdrawn } = reader.present?.sabotage.get(row.key) ?? row;
-  return { ...row, statement: decrypt(reader, statement), occurredAt, correctedAt, isWithdrawn };
+  const open = createWordsOpener(row, viewer, reader);
+  return { ...row, statement: open(row.reporter, statement), occurredAt, correctedAt, isWithdrawn };
 }
 
 /** The report of an entry in the counts by day. Undefined if the report has since been moved to another day. */
@@ -41,8 +50,8 @@ const selectSabotage = (viewer: Viewer, { period, facility }: SabotageFilter): S
 });
 
 /**
- * Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened. A
- * suspicion that has turned out wrong is not quoted.
+ * Lists sabotage reports, newest first. With a period, they are in the order of the days on which it happened.
+ * Accidents and false alarms are listed only if `state` asks for them, and are never quoted.
  */
 export function listSabotageReports(
   tables: DefenceTables,
@@ -51,28 +60,29 @@ export function listSabotageReports(
   asked: RequestedPage & SabotageFilter & { readonly state?: SabotageState | undefined } = {},
 ): Page<SabotageRow> {
   const { period, facility, state } = asked;
+  const where = { ...defined({ facility }), ...(state ? { state } : { isSuspected: true }) };
   const visible = period
     ? listEntries(tables, selectSabotage(viewer, asked), asked, (id, position) => {
         const row = findCountedReport(tables, id, position);
-        return fits(state, row?.state) ? row : undefined;
+        return (state ? row?.state === state : row?.isSuspected) ? row : undefined;
       })
     : readVisiblePage<SabotageRow>(viewer, sabotageVisibility, (later) =>
-        tables.sabotage.list({ where: defined({ facility, state }), order: 'newest', ...toPageOptions(asked, later) }),
+        tables.sabotage.list({ where, order: 'newest', ...toPageOptions(asked, later) }),
       );
   return mapPage(visible, (row) => ({
-    ...withStatement(row, reader),
-    ...((row.isAccident || row.outcome === 'false-alarm') && { statement: null }),
+    ...withStatement(row, viewer, reader),
+    ...(!row.isSuspected && { statement: null }),
   }));
 }
 
 /** What a read key gets: the state and the times. The rest could name a person or a place. */
 export function toReportForKey(row: SabotageRow) {
   const { key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses } = row;
-  const { occurredAt, reportedAt, confirmedAt, correctedAt } = row;
+  const { occurredAt, reportedAt, confirmedAt, correctedAt, agreedAt, isSuspected } = row;
   const standing = { key, since, state, outcome, isAccident, isWithdrawn, needed, corroborations, awaitsWitnesses };
-  const times = { occurredAt, reportedAt, confirmedAt, correctedAt };
+  const times = { occurredAt, reportedAt, confirmedAt, correctedAt, agreedAt };
   const withheld = { reporter: null, statement: null, evidence: [], facility: null, place: null, location: null };
-  return { ...standing, ...times, ...withheld } satisfies Record<keyof SabotageRow, unknown>;
+  return { ...standing, isSuspected, ...times, ...withheld } satisfies Record<keyof SabotageRow, unknown>;
 }
 
 export const countVisibleSabotageReports = (tables: DefenceTables, viewer: Viewer, filter: SabotageFilter): number =>
@@ -94,6 +104,7 @@ export function findSabotageReport(
 ): SabotageReport | undefined {
   const row = tables.sabotage.get(id);
   if (!row || !maySee(viewer, sabotageVisibility(row))) return undefined;
+  const open = createWordsOpener(row, viewer, reader);
   const all = listWordings((reader.present ?? tables).reportWording, id);
   const changedAt = all.at(-1)?.since ?? 0;
   const corroborations = tables.corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
@@ -101,10 +112,10 @@ export function findSabotageReport(
     const { statement, isWithdrawn } = reader.present?.corroboration.get(one.key) ?? one;
     // A withdrawal gives the row a new position, but not a new time.
     const isOfEarlierWording = one.isWithdrawn ? one.at < (row.correctedAt ?? '') : one.since < changedAt;
-    return { ...one, statement: decrypt(reader, statement), isWithdrawn, isOfEarlierWording };
+    return { ...one, statement: open(one.by, statement), isWithdrawn, isOfEarlierWording };
   });
-  const wordings = reader.present ? [] : all.map((one) => ({ ...one, text: decrypt(reader, one.text) }));
-  return { ...withStatement(row, reader), corroborators, wordings };
+  const wordings = reader.present ? [] : all.map((one) => ({ ...one, text: open(row.reporter, one.text) }));
+  return { ...withStatement(row, viewer, reader), corroborators, wordings };
 }
 
 const hasSeenNothing = ({ declined }: DefenceTables, { person }: Viewer, { key }: { readonly key: string }): boolean =>

@@ -12,7 +12,10 @@ import { pageSchema } from '../defence-log/defence-log.schemas.ts';
 const { tables: shapes } = defenceLogView;
 const REPORT_FIELDS = {
   key: { format: 'uuid', description: 'The report’s id.' },
-  state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
+  state: {
+    enum: SABOTAGE_STATES,
+    description: 'How the report stands. An accident or a false alarm overrides a confirmation.',
+  },
   evidence: { ...listOf(text()), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
   reporter: 'Id of the person who filed the report.',
   occurredAt: 'When the sabotage happened, if known.',
@@ -28,11 +31,14 @@ const REPORT_FIELDS = {
   correctedAt: 'When its author last corrected it or withdrew their words; null if they never did.',
   isWithdrawn: 'Whether its author has withdrawn their words.',
   isAccident: 'Whether its incident was closed as an accident.',
+  isSuspected: 'Whether it counts as sabotage: false after an accident or a false alarm.',
+  agreedAt:
+    'When the accident or false alarm was agreed; otherwise null. Only their authors and auditors then get the words.',
 };
 const DECRYPTED_STATEMENT = {
   statement: {
     type: ['string', 'null'],
-    description: 'The person’s statement; null if there is none, or it was withdrawn or erased.',
+    description: 'The person’s statement; null if there is none, or it was withdrawn or erased. See also `agreedAt`.',
   },
 };
 export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, {
@@ -71,7 +77,7 @@ export class SabotageListing extends DatedListing {
   @IsUUID()
   readonly facility?: string;
 
-  @Doc('Only reports in this state.')
+  @Doc('Only reports in this state. By default, those that are `reported` or `confirmed`.')
   @Optional()
   @IsIn(SABOTAGE_STATES)
   readonly state?: SabotageState;

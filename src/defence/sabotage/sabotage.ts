@@ -20,6 +20,8 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
+import type { IncidentEvent } from '../incidents/incident.events.ts';
+import { FINDINGS } from '../incidents/standing.ts';
 import type { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from './sabotage.commands.ts';
 
 export type SabotageId = string;
@@ -144,6 +146,11 @@ export const sabotageRejections = defineRejections({
   ],
   EvidenceAttachedAlready: [409, 'this file is already part of the report', 'You do not need to do anything else.'],
   TooMuchEvidence: [422, `a report can have at most ${MAX_EVIDENCE} files`, 'Make a new report for the others.'],
+  ConfirmingEnded: [
+    409,
+    'this was closed as an accident or a false alarm, so it can no longer be confirmed',
+    'If you think that is wrong, ask the reporter or a steward to reopen it.',
+  ],
   SabotageConfirmedAlready: [
     409,
     'enough members have already confirmed this report',
@@ -151,14 +158,14 @@ export const sabotageRejections = defineRejections({
   ],
 });
 
-/** A report starts as `reported`, and becomes `confirmed` once it has enough corroborations. */
-export const SABOTAGE_STATES = ['reported', 'confirmed'] as const;
+/** A report starts as `reported`, and becomes `confirmed` with enough corroborations. Its incident's finding overrides both. */
+export const SABOTAGE_STATES = ['reported', 'confirmed', ...FINDINGS] as const;
 export type SabotageState = (typeof SABOTAGE_STATES)[number];
 
 export type Sabotage =
   | { readonly status: 'absent' }
   | {
-      readonly status: SabotageState;
+      readonly status: 'reported' | 'confirmed';
       readonly facility: string | undefined;
       readonly reporter: string;
       readonly needed: number;
@@ -177,6 +184,11 @@ export type Sabotage =
 
 export interface CorroborationContext extends Act {
   readonly membership: Membership;
+}
+
+interface WitnessContext extends CorroborationContext {
+  /** Whether the report's incident is closed as an accident or a false alarm. */
+  readonly hasFinding: boolean;
 }
 
 export interface AddEvidenceContext extends CorroborationContext {
@@ -233,6 +245,13 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
 
 export const sabotageFold: Fold<SabotageEvent, Sabotage> = { name: 'sabotage', initial: { status: 'absent' }, evolve };
 
+/** The id of a report's incident, from the alarm that was written with it. Null for a report older than incidents. */
+export const incidentOfReportFold: Fold<SabotageEvent | IncidentEvent, string | null> = {
+  name: 'incident-of-report',
+  initial: null,
+  evolve: (incident, { data }) => ('incident' in data ? data.incident : incident),
+};
+
 export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,
   decide: {
@@ -262,11 +281,12 @@ export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
 /** Runs `decide` if the report still waits for the actor to say what they saw. */
 function answerReport(
   state: Sabotage,
-  { membership, actor }: CorroborationContext,
+  { membership, actor, hasFinding }: WitnessContext,
   decide: (report: Exclude<Sabotage, { status: 'absent' }>) => Decision<SabotageEvent>,
 ): Decision<SabotageEvent> {
   if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
   if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
+  if (hasFinding) return refuse(sabotageRejections.ConfirmingEnded());
   if (actor === state.reporter) return refuse(sabotageRejections.OwnReport());
   if (state.corroborators.includes(actor)) return refuse(sabotageRejections.CorroboratedAlready());
   if (state.status === 'confirmed') return refuse(sabotageRejections.SabotageConfirmedAlready());
@@ -276,7 +296,7 @@ function answerReport(
 export const corroborationDecider = decider<SabotageEvent, Sabotage>()({
   ...sabotageFold,
   decide: {
-    CorroborateSabotage({ sabotage, statement }: CorroborateSabotage, state: Sabotage, context: CorroborationContext) {
+    CorroborateSabotage({ sabotage, statement }: CorroborateSabotage, state: Sabotage, context: WitnessContext) {
       return answerReport(state, context, ({ facility, corroborators, needed }) => {
         const report = { sabotage, ...defined({ facility }) };
         const corroborated: SabotageEvent = {
@@ -288,7 +308,7 @@ export const corroborationDecider = decider<SabotageEvent, Sabotage>()({
       });
     },
 
-    DeclineToCorroborate({ sabotage }: DeclineToCorroborate, state: Sabotage, context: CorroborationContext) {
+    DeclineToCorroborate({ sabotage }: DeclineToCorroborate, state: Sabotage, context: WitnessContext) {
       return answerReport(state, context, ({ declined }) =>
         declined.includes(context.actor)
           ? refuse(sabotageRejections.DeclinedAlready())

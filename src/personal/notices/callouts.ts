@@ -188,7 +188,7 @@ interface Ended extends Pick<AddressedNotice, 'subject' | 'facts'> {
 /** An incident that is part of another has no ending of its own: there is one message, about the whole. */
 function describeClosedIncident({ subject, since }: PendingNotice, tables: CalloutTables): Ended | undefined {
   const incident = tables.incidents.incident.get(subject);
-  if (!incident || incident.partOf !== null) return undefined;
+  if (!incident || incident.partOf !== null || incident.state === 'open') return undefined;
   const parts = listIncidentParts(tables.incidents, incident);
   return {
     facts: {

@@ -207,7 +207,7 @@ export const letterWordsIn = translatable('letters', {
   ),
   /** Replaces `incident-closed` for a false alarm. */
   falseAlarm: pair<{ at: string; alarm: string }>(
-    'False alarm: {alarm}',
+    '{alarm}',
     'The incident was closed as a false alarm on {at}. You do not need to come.',
   ),
   decides: 'The meeting can decide these proposals, in votes that last only minutes. Come if you want a say:',

@@ -12,7 +12,7 @@ import { wrongPinTasks } from '#web/pages/community/phones/tasks.ts';
 import { registerTasks } from '#web/pages/community/register/tasks.ts';
 import { materialsTasks } from '#web/pages/custody/lots/tasks.ts';
 import { callTasks } from '#web/pages/defence/calls-for-help/tasks.ts';
-import { incidentsTasks, emergencyNumberTasks } from '#web/pages/defence/incidents/tasks.ts';
+import { incidentsTasks, emergencyNumberTasks, findingTasks } from '#web/pages/defence/incidents/tasks.ts';
 import { responseTasks } from '#web/pages/defence/response/tasks.ts';
 import { sabotageTasks } from '#web/pages/defence/sabotage/tasks.ts';
 import { recorderTasks } from '#web/pages/governance/council-table/recorder-tasks.ts';
@@ -47,6 +47,7 @@ const READERS: readonly ReadTasks[] = [
   disputeTasks,
   caseTasks,
   incidentsTasks,
+  findingTasks,
   emergencyNumberTasks,
   callTasks,
   responseTasks,

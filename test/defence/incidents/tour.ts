@@ -14,6 +14,8 @@ export const incidents: YardTour = {
     TheftUnlinked: MEMBERS,
     IncidentClosed: MEMBERS,
     ClosingNoteCorrected: MEMBERS,
+    IncidentFindingAgreed: MEMBERS,
+    IncidentReopened: MEMBERS,
     AlarmPlanSaved: MEMBERS,
     EmergencyNumberSet: EVERYBODY,
   },
@@ -48,6 +50,9 @@ export const incidents: YardTour = {
       change: 'Oil it weekly.',
       isAccident: true,
     });
+    await does(zara, `POST /incidents/${incident}/reopening`);
+    await does(kim, `POST /incidents/${incident}/closure`, { cause: 'A stuck valve after all.', isAccident: true });
+    await does(zara, `POST /incidents/${incident}/agreement`);
     await reads(zara, `/incidents/${incident}`);
     await reads(zara, '/incidents?state=closed');
 

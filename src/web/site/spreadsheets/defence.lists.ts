@@ -2,7 +2,7 @@
 import { LRUCache } from 'lru-cache';
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import type { Tally } from '#defence/calls-for-help';
-import type { IncidentKind } from '#defence/incidents';
+import { standingOf, type IncidentKind, type IncidentState } from '#defence/incidents';
 import { createRuleLinker } from '#web/kit/rules.ts';
 import { type Column, type Columns, optional, type Row } from './columns.ts';
 import type { ListSheet, ListSheets } from './list.ts';
@@ -54,8 +54,11 @@ function rulingColumn(make: Columns): Column {
 
 function endingColumn(make: Columns, property: 'state' | 'outcome'): Column {
   const { states } = make.visit.words.incidents;
-  const plain = make.choice(property, states);
-  return { ...plain, of: (row) => (row['isAccident'] ? states.accident : plain.of(row)) };
+  function describe(row: Row): string {
+    const state = row[property] as IncidentState | null;
+    return state === null ? '' : states[standingOf({ state, isAccident: row['isAccident'] === true })];
+  }
+  return { ...make.choice(property, states), of: describe };
 }
 
 function incidentColumns(make: Columns): Column[] {
@@ -121,7 +124,7 @@ export const DEFENCE_LISTS: ListSheets = {
       make.text('statement'),
       make.date('occurredAt'),
       make.name('reporter'),
-      make.choice('state', make.visit.words.spreadsheets.sabotage),
+      make.choice('state', { ...make.words.incidents.states, ...make.words.spreadsheets.sabotage }),
       make.number('corroborations'),
       make.date('confirmedAt'),
       make.text('location'),

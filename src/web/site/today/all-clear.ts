@@ -22,7 +22,7 @@ export async function listClosedIncidents(visit: Visit, since: Instant): Promise
     if (hasNewerOpenIncident(tables, row)) return [];
     const href = `/incidents/${id}`;
     const closing = { name: visit.name(row.closedBy ?? ''), when: say.dayAndTime(row.closedAt) };
-    const detail = row.state === 'false-alarm' ? outcome.falseAlarmBy(closing) : outcome.by(closing);
+    const detail = outcome.by(closing);
     return [
       { subject: href, href, at: row.closedAt, title: incidentTitle(visit, withKindsOfParts(tables, row)), detail },
     ];

@@ -8,9 +8,11 @@ import type { Visit } from '#web/visit.ts';
 export async function loadDashboardMarks(visit: Visit): Promise<readonly Mark[]> {
   const decided = await loadRuleMarks(visit);
   if (!visit.isPast || !maySee(visit.viewer, ['community'])) return decided;
-  const reports = (await visit.readPresent(defenceLogView)).sabotage
-    .list({ order: 'newest', limit: MAX_MARKS })
-    .rows.filter(({ outcome }) => outcome !== 'false-alarm');
+  const reports = (await visit.readPresent(defenceLogView)).sabotage.list({
+    where: { isSuspected: true },
+    order: 'newest',
+    limit: MAX_MARKS,
+  }).rows;
   return [
     ...decided,
     ...reports.map(({ since, reportedAt, confirmedAt }): Mark => ({

@@ -37,7 +37,7 @@ export const defence = {
     'Your confirmation of the damage stays. The report says that you withdrew your words, and printouts and outsiders do not get them.',
   sabotage: 'Reports of sabotage',
   sabotageList: {
-    about: 'Each report is dated by the day on which it happened. False alarms are listed too.',
+    about: 'Each report is dated by the day on which it happened. Accidents and false alarms are left out.',
     counted: sentence<{ count: number; times: string; when?: string | undefined }>(
       'There {count, plural, =0 {are no reports} =1 {is <b>one report</b>} other {are <b>{times} reports</b>}} of sabotage{hasWhen, select, true { {when}} other {}}.',
     ),
@@ -161,7 +161,7 @@ export const defence = {
   endings: {
     confirmed: 'Witnesses have confirmed the damage',
     unconfirmed: 'Not enough witnesses confirmed the damage',
-    falseAlarm: 'The sabotage report was a false alarm',
+    unfounded: 'What was first reported',
   },
   onlyTheDamage: 'Witnesses confirm the damage, not who did it.',
   withdrawnBy: message<{ name: string; when: string }>('{name} withdrew the words of this report, {when}.'),

@@ -4,10 +4,11 @@ import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { EvidenceRow, SabotageReport } from '#defence/defence-log';
+import { standingOf } from '#defence/incidents';
 import { describeReportStatus, Witnesses } from '../sabotage/report.page.tsx';
 import { LossesSection } from './losses.tsx';
 import { ClosingNote } from './outcome.tsx';
-import { incidentTitle, endingOf } from './subject.ts';
+import { incidentTitle } from './subject.ts';
 import { listTimeline, type TimelineSources } from './timeline.ts';
 
 interface Props extends TimelineSources {
@@ -22,7 +23,7 @@ function Facts({ visit, row, alarms }: Props) {
   const facts = [
     [words.place, row.location ?? words.noPlace],
     [words.opened, say.moment(first)],
-    [words.state, row.closedAt === null ? words.stillOpen : `${states[endingOf(row)]}: ${say.moment(row.closedAt)}`],
+    [words.state, row.closedAt === null ? words.stillOpen : `${states[standingOf(row)]}: ${say.moment(row.closedAt)}`],
     [words.asOf, `${say.moment(visit.now)} (${say.timeZone})`],
   ];
   return (
@@ -57,8 +58,15 @@ function Timeline(props: Props) {
 
 export function IncidentAccount({ visit: onScreen, ...sources }: Props) {
   const visit = onScreen.withFullDates();
-  const props = { ...sources, visit };
   const { row, notes, reports, fileOf } = sources;
+  // The account leaves the community, so it does not depend on who prints it: authors and auditors get no words either.
+  const isQuoted = row.agreedAt === null;
+  const props = {
+    ...sources,
+    visit,
+    notes: isQuoted ? notes : notes.map((note) => ({ ...note, text: null })),
+    outdatedNotes: isQuoted ? sources.outdatedNotes : [],
+  };
   const { incidents: words, defence } = visit.words;
   // An earlier moment may show words that have since been withdrawn.
   if (visit.isPast) return <p class="paper incident-account">{words.account.onlyPresent}</p>;
@@ -76,12 +84,19 @@ export function IncidentAccount({ visit: onScreen, ...sources }: Props) {
       )}
       <LossesSection {...props} />
       <Timeline {...props} />
-      {reports.map((report) => (
-        <Section title={`${words.account.report}: ${describeReportStatus(visit, report)}`}>
-          <p class="soft">{defence.onlyTheDamage}</p>
-          <Witnesses visit={visit} report={report} />
-        </Section>
-      ))}
+      {isQuoted &&
+        reports.map((report) => (
+          <Section
+            title={
+              report.isSuspected
+                ? `${words.account.report}: ${describeReportStatus(visit, report)}`
+                : describeReportStatus(visit, report)
+            }
+          >
+            {report.isSuspected && <p class="soft">{defence.onlyTheDamage}</p>}
+            <Witnesses visit={visit} report={report} />
+          </Section>
+        ))}
       {files.length > 0 && (
         <Section class="long" title={words.account.files}>
           <EvidenceList visit={visit} files={files} isForPrint />

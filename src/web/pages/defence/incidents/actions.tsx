@@ -11,13 +11,15 @@ import type { Visit } from '#web/visit.ts';
 import { newCallPath } from '../calls-for-help/occasions.ts';
 import { listCallsForSubject } from '../calls-for-help/section.tsx';
 import {
+  AgreeWithFinding,
   CloseFalseAlarm,
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
   LocateIncident,
+  ReopenIncident,
 } from '#defence/incidents/incident.commands.ts';
-import type { IncidentRow } from '#defence/incidents';
+import { findingOf, type IncidentRow } from '#defence/incidents';
 import { mayLinkThefts, theftPath } from './losses.tsx';
 import type { AlarmSite } from './sites.ts';
 
@@ -29,6 +31,7 @@ export async function loadPermissions(visit: Visit, row: IncidentRow, commands: 
     !visit.isPast &&
     person !== undefined &&
     !(await commands.previewRejection(Object.assign(command, { incident: row.key }, sample), person));
+  const hasFinding = findingOf(row) !== undefined;
   const calls = await listCallsForSubject(visit, row.key);
   return {
     locate: isLive && (await mayRun(new LocateIncident(), { newPlace: '?' })),
@@ -37,6 +40,8 @@ export async function loadPermissions(visit: Visit, row: IncidentRow, commands: 
     correct:
       (row.state === 'closed' && (await mayRun(new CorrectClosingNote(), { cause: `${row.cause}?` }))) ||
       (row.state === 'false-alarm' && (await mayRun(new CorrectFalseAlarmReason(), { reason: `${row.cause}?` }))),
+    agree: hasFinding && (await mayRun(new AgreeWithFinding(), {})),
+    reopen: hasFinding && (await mayRun(new ReopenIncident(), {})),
     linkThefts: await mayLinkThefts(visit, row, commands),
     report: isLive && member,
     call: isLive && member && calls.every(({ state }) => state === 'ended'),

@@ -1,8 +1,8 @@
 // Finds incidents by kind, place and outcome. Their notes are encrypted, so they are not searched.
 import type { Finder } from '#web/finder.ts';
 import { maySeeIncidents } from '#defence/incidents/incidents.queries.ts';
-import { wholeIncidentOf, incidentNamesIn, incidentsView } from '#defence/incidents';
-import { incidentTitle, endingOf } from './subject.ts';
+import { wholeIncidentOf, incidentNamesIn, incidentsView, standingOf } from '#defence/incidents';
+import { incidentTitle } from './subject.ts';
 
 export const finder: Finder = {
   async defence(visit, wanted) {
@@ -19,7 +19,7 @@ export const finder: Finder = {
         texts: [whole.cause, whole.lost, whole.change],
         keywords: row.kind,
         at: whole.openedAt,
-        describe: () => [states[endingOf(whole)], visit.say.day(whole.openedAt)],
+        describe: () => [states[standingOf(whole)], visit.say.day(whole.openedAt)],
       };
     });
   },

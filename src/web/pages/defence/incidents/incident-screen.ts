@@ -47,7 +47,7 @@ export class IncidentScreen {
     const defence = await visit.read(defenceLogView);
     const parts = listIncidentParts(tables, row);
     const all = [row, ...parts];
-    const entries = listIncidentEntries(tables, row, visit.open);
+    const entries = listIncidentEntries(tables, row, visit);
     const reports = entries.alarms.flatMap(({ sabotage }) =>
       sabotage === null ? [] : (loadReport(visit, defence, visit, sabotage) ?? []),
     );
@@ -83,6 +83,7 @@ export class IncidentScreen {
     const main = IncidentPage({
       visit,
       row,
+      today: visit.isPast ? ((await visit.readPresent(incidentsView)).incident.get(row.key) ?? row) : row,
       site,
       sitesToChoose: may.locate && siteId === undefined ? sites.all() : undefined,
       number: findEmergencyNumber(tables),
@@ -92,6 +93,9 @@ export class IncidentScreen {
       account,
       wordings: listWordings(tables.wording, row.key),
       mayCorrect: may.correct,
+      mayAgree: may.agree,
+      mayReopen: may.reopen,
+      hasWords: reports.length > 0 || entries.notes.length > 0,
       coming: response.coming,
       work: [response.countdowns, response.tasks, await Promise.all(calls)],
       losses: h(LossesSection, { ...losses, id: 'losses', mayEdit: may.linkThefts }),

@@ -3,10 +3,12 @@ import { assertMembersOnly, hasLeft } from '#community';
 import { notFound, Post } from '#http';
 import { loadReachTest } from '#web/pages/personal/alerts/reached.tsx';
 import {
+  AgreeWithFinding,
   CloseFalseAlarm,
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
+  ReopenIncident,
   SaveAlarmPlan,
   SetEmergencyNumber,
   WithdrawIncidentNote,
@@ -17,6 +19,7 @@ import { commandForm } from '#web/command-form/command-form.ts';
 import { searchMembersWithSignIn } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { findEmergencyNumbers } from './emergency-numbers.ts';
+import { ClosingNote } from './outcome.tsx';
 import { loadLosses, LossesBeforeClosing } from './losses.tsx';
 import { readSites } from './sites.ts';
 import { requireIncident } from './subject.ts';
@@ -67,6 +70,29 @@ export const correctionForms = [
     saved: ({ row }) => ({ reason: row.cause ?? '' }),
     skipsUnchanged: true,
     sample: () => ({ reason: '?' }),
+  }),
+];
+
+/** Whoever agrees or reopens must see what the closing note says. */
+async function requireIncidentWithNote(visit: Visit) {
+  const incident = await requireIncident(visit);
+  const { row } = incident;
+  return { ...incident, details: ClosingNote({ visit, state: row.state, note: row }) };
+}
+
+export const findingForms = [
+  commandForm(AgreeWithFinding, {
+    path: 'incidents/:incident/agreement',
+    subject: requireIncidentWithNote,
+    text({ incidents: { finding } }, subject) {
+      const title = finding.agree[subject?.row.isAccident ? 'accident' : 'false-alarm'];
+      return { ...finding.agreeing, title };
+    },
+  }),
+  commandForm(ReopenIncident, {
+    path: 'incidents/:incident/reopening',
+    subject: requireIncidentWithNote,
+    text: (words) => words.incidents.finding.reopen,
   }),
 ];
 

@@ -1,8 +1,10 @@
 // The page of one incident: what to do first, whom to call and who is coming. The rest follows, mostly folded.
 import { toChildArray, type ComponentChildren } from 'preact';
+import { findingOf, type IncidentRow } from '#defence/incidents';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
+import { LaterEnding } from './finding.tsx';
 import { describeAlarm, KnownFold, NoteFold, type KnownProps } from './known.tsx';
 import { LocationForm } from './location.page.tsx';
 import { IncidentOutcomeSection, type OutcomeProps } from './outcome.tsx';
@@ -10,6 +12,8 @@ import type { AlarmSite } from './sites.ts';
 import { incidentTitle } from './subject.ts';
 
 interface Props extends KnownProps, OutcomeProps {
+  /** The incident as it is today, which differs from `row` on a page of the past. */
+  readonly today: IncidentRow;
   /** The sites to choose from, if the page should ask where the incident is. */
   readonly sitesToChoose: readonly AlarmSite[] | undefined;
   readonly number: string | null;
@@ -50,6 +54,9 @@ function IncidentHeadline(props: Props) {
       {first?.device
         ? words.list.raisedByDevice({ device: first.device, when, reading: first.reading ?? undefined })
         : words.list[phoneOf ? 'raisedFrom' : 'raisedBy']({ name: visit.name(phoneOf ?? row.by), when })}{' '}
+      {row.state === 'open' &&
+        row.reopenedAt &&
+        `${words.finding.reopenedBy({ name: visit.name(row.reopenedBy ?? ''), when: visit.formatDayAndTime(row.reopenedAt) })} `}
       {laterReadings.map((alarm) => `${describeAlarm(visit, alarm)}. `)}
       {sitesToChoose && (
         <a href="#where">
@@ -75,7 +82,7 @@ function DeviceNote({ visit, row, site, alarms }: Props) {
   return (
     <section>
       <p>
-        {row.state === 'open' && `${words.muted} `}
+        {row.state === 'open' && row.reopenedAt === null && `${words.muted} `}
         {words.ifFaulty} <a href={`/devices/${site.key}`}>{words.at({ place: site.name })}</a>
       </p>
     </section>
@@ -100,6 +107,7 @@ export function IncidentPage(props: Props) {
   return (
     <>
       <div class="incident no-print">
+        <LaterEnding visit={visit} was={findingOf(row)} is={findingOf(props.today)} href={`/incidents/${row.key}`} />
         {live(<IncidentHeadline {...props} />)}
         <ErrorSummary visit={visit} labels={labels} />
         <div class="two flush">

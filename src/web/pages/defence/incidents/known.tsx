@@ -38,7 +38,7 @@ export function describeAlarm(
   if (device !== null) return words.fromDevice({ device, what: kinds[kind], reading: reading ?? undefined });
   const name =
     lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
-  if (sabotage !== null) return words.reported({ name });
+  if (sabotage !== null) return words[kind === 'sabotage' ? 'reported' : 'madeReport']({ name });
   return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
 }
 
@@ -89,9 +89,16 @@ function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm
   );
 }
 
-function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: KnownProps & { readonly note: NoteRow }) {
+function NoteEntry({
+  visit,
+  row,
+  fileOf,
+  outdatedNotes,
+  filesInReports,
+  note,
+}: KnownProps & { readonly note: NoteRow }) {
   const { key, incident, by, at, text, evidence, isWithdrawn } = note;
-  const { known: words } = visit.words.incidents;
+  const { known: words, finding } = visit.words.incidents;
   const isOutdated = outdatedNotes.includes(key);
   const files = evidence.flatMap((hash) => (filesInReports.includes(hash) ? [] : (fileOf(hash) ?? [])));
   if (text === null && !isWithdrawn && evidence.length > 0 && files.length === 0) return null;
@@ -106,7 +113,9 @@ function NoteEntry({ visit, fileOf, outdatedNotes, filesInReports, note }: Known
         text !== null && <UserText>{text}</UserText>
       )}
       {isWithdrawn && <p class="soft">{visit.words.defence.withdrawn}</p>}
-      {text === null && !isWithdrawn && evidence.length === 0 && <p class="soft">{words.erased}</p>}
+      {text === null && !isWithdrawn && evidence.length === 0 && (
+        <p class="soft">{row.agreedAt === null ? words.erased : finding.hidden}</p>
+      )}
       {files.length > 0 && <EvidenceList visit={visit} files={files} isCredited />}
       <span>
         {visit.capitalisedName(by)}, {visit.say.dayAndTime(at)}{' '}

@@ -3,7 +3,7 @@ import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import { Headline } from '#web/kit/headline.tsx';
-import { Badge, List, ListItem } from '#web/kit/list.tsx';
+import { List, ListItem } from '#web/kit/list.tsx';
 import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
@@ -12,7 +12,7 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { IncidentRow } from '#defence/incidents';
 import { IncidentBanners, type OpenIncidents } from './open-incidents.tsx';
-import { incidentTitle, endingOf } from './subject.ts';
+import { incidentTitle } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -21,7 +21,7 @@ interface Props {
 }
 
 function ClosedIncidents({ visit, all }: Props) {
-  const { list, states } = visit.words.incidents;
+  const { list } = visit.words.incidents;
   const closed = all.rows.filter(({ state }) => state !== 'open');
   if (closed.length === 0 && all.next === undefined) return null;
   return (
@@ -32,9 +32,7 @@ function ClosedIncidents({ visit, all }: Props) {
             title={incidentTitle(visit, row)}
             href={visit.to(`/incidents/${row.key}`)}
             detail={`${visit.say.day(row.openedAt)}: ${shortenToExcerpt(row.cause ?? '', 100)}`}
-          >
-            {endingOf(row) !== 'closed' && <Badge>{states[endingOf(row)]}</Badge>}
-          </ListItem>
+          />
         ))}
       </List>
       <Pager visit={visit} next={all.next} label={list.older} class="foot" />

@@ -4,11 +4,10 @@ import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ClosingWording, IncidentRow } from '#defence/incidents';
+import { FindingNote, type FindingProps } from './finding.tsx';
 import type { AlarmSite } from './sites.ts';
 
-export interface OutcomeProps {
-  readonly visit: Visit;
-  readonly row: IncidentRow;
+export interface OutcomeProps extends FindingProps {
   readonly site: AlarmSite | undefined;
   readonly wordings: readonly ClosingWording[];
   readonly mayCorrect: boolean;
@@ -43,12 +42,13 @@ export function ClosingNote({ visit, state, note: { cause, lost, change } }: Not
   );
 }
 
-export function IncidentOutcomeSection({ visit, row, site, wordings, mayCorrect, hasThefts }: OutcomeProps) {
-  const { outcome: words, states } = visit.words.incidents;
+export function IncidentOutcomeSection(props: OutcomeProps) {
+  const { visit, row, site, wordings, mayCorrect, hasThefts } = props;
+  const { outcome: words } = visit.words.incidents;
   const isFalseAlarm = row.state === 'false-alarm';
   const showNote = (note: NoteProps['note']) => <ClosingNote visit={visit} state={row.state} note={note} />;
   return (
-    <Section class="outcome" title={isFalseAlarm ? states['false-alarm'] : words.title}>
+    <Section class="outcome" title={words.title}>
       <p class="soft">
         {words.by({ name: visit.name(row.closedBy ?? ''), when: visit.say.dayAndTime(row.closedAt ?? row.openedAt) })}
       </p>
@@ -65,6 +65,7 @@ export function IncidentOutcomeSection({ visit, row, site, wordings, mayCorrect,
           {words.stock} <a href={site.href}>{site.name}</a>
         </p>
       )}
+      <FindingNote {...props} />
     </Section>
   );
 }

@@ -5,10 +5,6 @@ import type { IncidentRow, NamedIncident } from '#defence/incidents';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-/** An accident is named as such wherever an incident's state is. */
-export const endingOf = ({ state, isAccident }: IncidentRow): IncidentRow['state'] | 'accident' =>
-  isAccident ? 'accident' : state;
-
 export const incidentTitle = ({ say }: Visit, row: NamedIncident): string => nameIncident(say.language, row);
 
 /** @param id by default, the path's `:incident` parameter */

@@ -1,5 +1,6 @@
-// One urgent task for each open incident that the reader can help with. Stewards are also asked for a missing emergency number.
-import { findEmergencyNumber, incidentsView, listWholeIncidents } from '#defence/incidents';
+// One urgent task for each open incident that the reader can help with, and one for each finding that
+// waits for them to agree. Stewards are also asked for a missing emergency number.
+import { findEmergencyNumber, incidentsView, listFindingsToAgree, listWholeIncidents } from '#defence/incidents';
 import type { ReadTasks } from '#web/task.ts';
 import { findEmergencyNumbers } from './emergency-numbers.ts';
 import { incidentTitle } from './subject.ts';
@@ -11,6 +12,17 @@ export const incidentsTasks: ReadTasks = async (visit) => {
     urgency: 'alarm',
     title: incidentTitle(visit, row),
     action: visit.words.incidents.help,
+    href: visit.to(`/incidents/${row.key}`),
+  }));
+};
+
+export const findingTasks: ReadTasks = async (visit) => {
+  if (!visit.viewer.member) return [];
+  return listFindingsToAgree(await visit.read(incidentsView), visit.viewer, visit.now).map((row) => ({
+    kind: 'findings',
+    urgency: 'normal',
+    title: incidentTitle(visit, row),
+    action: visit.words.incidents.finding.doYouAgree,
     href: visit.to(`/incidents/${row.key}`),
   }));
 };

@@ -106,6 +106,7 @@ export const incidents = {
       'The device “{device}” raised the alarm: {what}{hasReading, select, true { (“{reading}”)} other {}}',
     ),
     reported: message<{ name: string }>('{name} reported sabotage'),
+    madeReport: message<{ name: string }>('{name} made a report'),
     located: message<{ name: string; place: string }>('{name} said where it is: {place}'),
     late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
     silent: 'Nobody was alerted again.',
@@ -159,13 +160,44 @@ export const incidents = {
   outcome: {
     title: 'How it ended',
     by: message<{ name: string; when: string }>('Closed by {name} on {when}.'),
-    falseAlarmBy: message<{ name: string; when: string }>('Closed as a false alarm by {name} on {when}.'),
     done: 'What was done',
     cause: 'Cause',
     lost: 'Material lost',
     change: 'What should change',
     reason: 'What happened',
     stock: 'To take the loss off the stock, count the lots or write them off:',
+  },
+  finding: {
+    waits:
+      'Reports and notes stay here and in the account until the reporter, or a second keeper, steward or guardian, agrees.',
+    doYouAgree: 'Do you agree?',
+    agree: { accident: 'Agree that it was an accident', 'false-alarm': 'Agree that it was a false alarm' },
+    agreeing: {
+      fields: {},
+      consequence:
+        'What reporters, witnesses and notes said then leaves the page and the account. Its authors and auditors can still read it, and photos stay. If several members reported it, all of them must agree, or else a second keeper, steward or guardian.',
+      submit: 'I agree',
+    },
+    agreed: {
+      accident: message<{ name: string }>('{name} agreed that it was an accident.'),
+      'false-alarm': message<{ name: string }>('{name} agreed that it was a false alarm.'),
+    },
+    whoReads: 'Reports and notes are now shown only to their authors and to auditors.',
+    hidden: 'These words are no longer shown.',
+    reopen: {
+      title: 'Reopen the incident',
+      fields: {},
+      consequence:
+        'The incident is open again. Its reports and notes are shown as before, and members can confirm the damage. Nobody is alerted, so raise the alarm if there is danger.',
+      submit: 'Reopen the incident',
+    },
+    reopenedBy: message<{ name: string; when: string }>('Reopened by {name}, {when}.'),
+    later: {
+      accident: 'This turned out to be an accident.',
+      'false-alarm': 'This turned out to be a false alarm.',
+      undone: 'This ending was later taken back.',
+      today: 'See how it stands today',
+    },
   },
   theft: {
     title: 'Something was stolen',
@@ -222,7 +254,7 @@ export const incidents = {
   timeline: {
     title: 'What happened, in order',
     callout: 'Who was alerted, and who answered',
-    happened: message<{ name: string }>('The sabotage happened, according to {name}.'),
+    happened: message<{ name: string }>('It happened then, according to {name}.'),
     note: message<{ name: string }>('{name} added a note.'),
     photo: message<{ name: string }>('{name} added a photo or a file.'),
     setOut: message<{ name: string }>('{name} set out for the place.'),
@@ -237,6 +269,8 @@ export const incidents = {
     stolen: message<{ goods: string; name: string }>('Theft of {goods}, as booked by {name}.'),
     recovered: message<{ goods: string; name: string }>('Recovery of {goods}, as booked by {name}.'),
     closed: message<{ name: string }>('{name} closed the incident.'),
+    falseAlarm: message<{ name: string }>('{name} closed it as a false alarm.'),
+    reopened: message<{ name: string }>('{name} reopened the incident, which had been closed.'),
   },
   list: {
     heading: sentence<{ count: number }>(

@@ -80,14 +80,23 @@ function listBookings(losses: Losses, theft: Theft): Moment[] {
   ];
 }
 
+function listEndings({ visit, row }: TimelineSources): Moment[] {
+  const { timeline: words, finding } = visit.words.incidents;
+  const steps = [
+    [row.reopenedAt, row.reopenedBy, words.reopened],
+    [row.closedAt, row.closedBy, row.state === 'false-alarm' ? words.falseAlarm : words.closed],
+    [row.agreedAt, row.agreedBy, finding.agreed[row.isAccident ? 'accident' : 'false-alarm']],
+  ] as const;
+  return steps.flatMap(([at, by, tell]) => (at && by ? { at, what: tell({ name: visit.capitalisedName(by) }) } : []));
+}
+
 export function listTimeline(sources: TimelineSources): Moment[] {
-  const { visit, row, parts, thefts } = sources;
-  const { closed } = visit.words.incidents.timeline;
+  const { row, parts, thefts } = sources;
   return [
     ...listSightings(sources),
     ...sources.callout,
     ...[row, ...parts].flatMap((incident) => listResponse(sources, incident)),
     ...thefts.flatMap((theft) => listBookings(sources, theft)),
-    ...(row.closedAt ? [{ at: row.closedAt, what: closed({ name: visit.capitalisedName(row.closedBy ?? '') }) }] : []),
+    ...listEndings(sources),
   ].toSorted((a, b) => a.at.localeCompare(b.at));
 }

@@ -120,6 +120,7 @@ interface ListProps {
 export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps) {
   const { response: words } = visit.words;
   const isLive = incident.state === 'open' && !visit.isPast && visit.viewer.member;
+  const missingWords = incident.agreedAt === null ? words.erased : visit.words.incidents.finding.hidden;
   const ordered = tasks.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return (
     <Section id="tasks" class="who-does-what" title={words.title}>
@@ -137,10 +138,10 @@ export function TaskList({ visit, tables, incident, tasks, addTask }: ListProps)
               wordings={listWordings(tables.wording, task.key)}
               show={({ title }) => <UserText>{title}</UserText>}
             />
-            {listTaskReports(tables, task, visit.open).map(({ by, at, text }) => (
+            {listTaskReports(tables, task, incident, visit).map(({ by, at, text }) => (
               <UserText class="small">
                 {visit.capitalisedName(by)}, {formatShortTime(visit, at)}:{' '}
-                {text === null ? words.erased : visit.words.people.said({ text })}
+                {text === null ? missingWords : visit.words.people.said({ text })}
               </UserText>
             ))}
             {isLive && task.state !== 'done' && <TaskActions visit={visit} task={task} />}

@@ -28,7 +28,7 @@ export async function loadReportDraft(visit: Visit) {
   const id = visit.submittedField('incident') ?? visit.query['incident'];
   if (!id || !maySeeIncidents(visit.viewer)) return undefined;
   const incident = await requireIncident(visit, id);
-  const entries = listIncidentEntries(await visit.read(incidentsView), incident.row, visit.open);
+  const entries = listIncidentEntries(await visit.read(incidentsView), incident.row, visit);
   const notes = listNotesBefore(entries, visit.viewer.person, Infinity);
   const { evidence } = await visit.read(defenceLogView);
   const hashes = new Set(notes.flatMap((note) => note.evidence));

@@ -22,17 +22,11 @@ interface Props {
   readonly page: Page<SabotageRow>;
 }
 
-export const IncidentBadge = ({
-  visit,
-  state,
-}: {
-  readonly visit: Visit;
-  readonly state: IncidentState | 'accident' | undefined;
-}) =>
+export const IncidentBadge = ({ visit, state }: { readonly visit: Visit; readonly state: IncidentState | undefined }) =>
   state ? <Badge tone={state === 'open' ? 'alarm' : undefined}>{visit.words.incidents.states[state]}</Badge> : null;
 
 /**
- * One item for each incident. It quotes no suspicion that has turned out wrong.
+ * One item for each incident.
  * @param isBrief quotes a report only until its incident is closed
  */
 export function SabotageList({ visit, incidentTables, page, isBrief }: Props & { readonly isBrief?: boolean }) {
@@ -44,11 +38,11 @@ export function SabotageList({ visit, incidentTables, page, isBrief }: Props & {
         const { report, title, state } = reports.reduce((shown, one) =>
           shown.report.state === 'confirmed' ? shown : one,
         );
-        const isQuoted = state !== 'accident' && state !== 'false-alarm' && (!isBrief || state !== 'closed');
+        const isQuoted = !isBrief || state !== 'closed';
         const several = reports.length > 1 && defence.severalReports({ count: reports.length });
         const said = isQuoted && report.statement && people.said({ text: shortenToExcerpt(report.statement, 60) });
         const day = visit.say.day(report.occurredAt ?? report.reportedAt);
-        const witnessed = state !== 'false-alarm' && defence.witnessed[report.state];
+        const witnessed = defence.witnessed[report.state === 'confirmed' ? 'confirmed' : 'reported'];
         const words = report.isWithdrawn ? defence.withdrawn : said;
         return (
           <ListItem

@@ -10,7 +10,15 @@ import { IncidentScreen } from '../incidents/incident-screen.ts';
 import { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from '#defence/sabotage/sabotage.commands.ts';
 import { Statements } from '#defence/sabotage/statements.service.ts';
 import { AddEvidencePage, SabotageReportPage } from './report.page.tsx';
-import { findIncidentOfReport, reportSectionPath, requireReport, type ReportSeen, reportTitle } from './report.ts';
+import { defenceLogView } from '#defence/defence-log';
+import {
+  findIncidentOfReport,
+  findingOfReport,
+  reportSectionPath,
+  requireReport,
+  type ReportSeen,
+  reportTitle,
+} from './report.ts';
 import { AddIncidentNote } from '#defence/incidents/incident.commands.ts';
 import { derivedId, Rejection } from '#kernel';
 
@@ -32,10 +40,11 @@ export class SabotageReportPages {
     // A redirect would lose a refused form's message and what was typed.
     if (incident && visit.refused) return this.incidents.show(visit, incident);
     if (incident) return new SeeOther(`${visit.to(`/incidents/${incident.key}`)}#report-${key}`);
+    const present = visit.isPast ? (await visit.readPresent(defenceLogView)).sabotage.get(key) : undefined;
     return this.pages.show(visit, {
       title: reportTitle(visit, seen.report),
       replay: await this.histories.loadReplayControls(visit, key),
-      main: SabotageReportPage({ visit, ...seen }),
+      main: SabotageReportPage({ visit, ...seen, today: findingOfReport(present ?? seen.report) }),
     });
   }
 

@@ -12,13 +12,15 @@ import { More } from '#web/kit/more.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { findReportEnding, type ReportSeen, reportTitle } from './report.ts';
+import type { Finding } from '#defence/incidents';
+import { LaterEnding } from '../incidents/finding.tsx';
+import { findingOfReport, findReportEnding, type ReportSeen, reportTitle } from './report.ts';
 
 type Props = ReportSeen & { readonly visit: Visit };
 
 /** The report's present words, and what its witnesses have said. */
 export function Witnesses({ visit, report }: Pick<Props, 'visit' | 'report'>) {
-  const { defence, people } = visit.words;
+  const { defence, incidents, people } = visit.words;
   const { reporter, statement, reportedAt, occurredAt, correctedAt, isWithdrawn, corroborators } = report;
   const signed = (by: string, at: Instant) => ({ name: visit.name(by), when: visit.formatDayAndTime(at) });
   const facts = [
@@ -31,6 +33,7 @@ export function Witnesses({ visit, report }: Pick<Props, 'visit' | 'report'>) {
       <li>
         {isWithdrawn && <p>{defence.withdrawnBy(signed(reporter, correctedAt ?? reportedAt))}</p>}
         {statement !== null && <UserText>{people.said({ text: statement })}</UserText>}
+        {statement === null && !isWithdrawn && report.agreedAt !== null && <p>{incidents.finding.hidden}</p>}
         <span class="soft small">{facts.filter(Boolean).join(' ')}</span>
       </li>
       {corroborators.rows.map(({ by, at, statement: text, isOfEarlierWording, isWithdrawn: isTakenBack }) => (
@@ -128,7 +131,7 @@ export function ReportSections({ visit, reports, isAlone }: SectionsProps) {
     const form = { hasField: seen === reports.find(mayConfirm), takesNotes: !isAlone && report.outcome === null };
     return (
       <Section id={`report-${report.key}`} class="report" title={describeReportStatus(visit, report)}>
-        <p class="soft">{defence.onlyTheDamage}</p>
+        {report.isSuspected && <p class="soft">{defence.onlyTheDamage}</p>}
         <Witnesses visit={visit} {...seen} />
         <EarlierWordings visit={visit} {...seen} />
         {evidence.length > 0 && <EvidenceList visit={visit} files={evidence} />}
@@ -143,7 +146,7 @@ export function ReportSections({ visit, reports, isAlone }: SectionsProps) {
 /** Once sabotage is confirmed, links to a barrier and to an emergency meeting, for a `More`. */
 export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSeen[]): (VNode | false)[] {
   const { viewer, community, words } = visit;
-  const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed' && !report.isAccident);
+  const isConfirmed = reports.some(({ report }) => findReportEnding(report) === 'confirmed');
   if (!isConfirmed || !community || !mayPropose(visit)) return [];
   return [
     visit.actsAs('guardian') && <a href="/barriers/new">{words.guardians.order.title}</a>,
@@ -155,10 +158,11 @@ export function listLinksAfterSabotage(visit: Visit, reports: readonly ReportSee
 }
 
 /** For a report that is older than incidents, and for a facility's representative, who may not see the incident. */
-export function SabotageReportPage({ visit, ...seen }: Props) {
+export function SabotageReportPage({ visit, today, ...seen }: Props & { readonly today: Finding | undefined }) {
   const { defence } = visit.words;
   return (
     <div class="slim">
+      <LaterEnding visit={visit} was={findingOfReport(seen.report)} is={today} href={`/sabotage/${seen.report.key}`} />
       <Headline actions={<More visit={visit}>{listLinksAfterSabotage(visit, [seen])}</More>}>
         <b>{reportTitle(visit, seen.report)}</b>
       </Headline>

@@ -14,11 +14,12 @@ import {
 import {
   incidentsView,
   maySeeIncidents,
+  findingOf,
   wholeIncidentOf,
   type IncidentRow,
   type IncidentTables,
 } from '#defence/incidents';
-import { incidentTitle, endingOf } from '../incidents/subject.ts';
+import { incidentTitle } from '../incidents/subject.ts';
 import type { Visit } from '#web/visit.ts';
 import { corroborationKey } from '#defence/sabotage/sabotage.rows.ts';
 
@@ -28,11 +29,13 @@ export const sabotageSiteName = (
   { facility, location }: Pick<SabotageRow, 'facility' | 'location'>,
 ): string => location ?? visit.name(facility ?? '');
 
-type ReportEnding = 'falseAlarm' | 'confirmed' | 'unconfirmed';
+type ReportEnding = 'unfounded' | 'confirmed' | 'unconfirmed';
 
-/** Undefined while the report waits for witnesses. A false alarm overrides a confirmation. */
-export function findReportEnding(report: Pick<SabotageRow, 'outcome' | 'state'>): ReportEnding | undefined {
-  if (report.outcome === 'false-alarm') return 'falseAlarm';
+/** Undefined while the report waits for witnesses. */
+export function findReportEnding(
+  report: Pick<SabotageRow, 'outcome' | 'state' | 'isSuspected'>,
+): ReportEnding | undefined {
+  if (!report.isSuspected) return 'unfounded';
   if (report.state === 'confirmed') return 'confirmed';
   return report.outcome === null ? undefined : 'unconfirmed';
 }
@@ -63,7 +66,7 @@ function findReadersPart(
   if (isPast || !member || person === undefined) return undefined;
   if (report.reporter === person || tables.corroboration.get(corroborationKey(report.key, person))) return 'witness';
   if (isAskedToCorroborate(tables, viewer, report)) return 'asked';
-  return report.state === 'confirmed' || report.outcome === 'false-alarm' ? undefined : 'may-confirm';
+  return report.state === 'reported' ? 'may-confirm' : undefined;
 }
 
 export async function requireReport(visit: Visit, reader: StatementReader): Promise<ReportSeen> {
@@ -94,14 +97,17 @@ function lookUpIncident(tables: IncidentTables, sabotage: string): IncidentRow |
 export const findIncidentOfReport = async (visit: Visit, sabotage: string): Promise<IncidentRow | undefined> =>
   maySeeIncidents(visit.viewer) ? lookUpIncident(await visit.read(incidentsView), sabotage) : undefined;
 
-export const reportTitle = (
-  visit: Visit,
-  report: Pick<SabotageRow, 'facility' | 'location'> & { readonly isAccident?: boolean },
-): string =>
+type Titled = Pick<SabotageRow, 'facility' | 'location'> & Partial<Pick<SabotageRow, 'outcome' | 'isAccident'>>;
+
+const endingOfReport = ({ outcome, isAccident }: Titled) => ({ state: outcome ?? 'open', isAccident }) as const;
+
+export const findingOfReport = (report: Titled) => findingOf(endingOfReport(report));
+
+export const reportTitle = (visit: Visit, report: Titled): string =>
   incidentTitle(visit, {
-    kinds: ['sabotage'],
+    ...endingOfReport(report),
+    kinds: findingOfReport(report) ? [] : ['sabotage'],
     location: sabotageSiteName(visit, report),
-    isAccident: report.isAccident,
   });
 
 /** In a list, a report has its incident's name and state. Those who may not see incidents learn only the state. */
@@ -109,7 +115,7 @@ export function describeIncidentOfReport(visit: Visit, tables: IncidentTables, r
   const incident = lookUpIncident(tables, report.key);
   return {
     title: incident && maySeeIncidents(visit.viewer) ? incidentTitle(visit, incident) : reportTitle(visit, report),
-    state: incident && endingOf(incident),
+    state: incident?.state,
     incident: incident?.key ?? report.key,
   };
 }

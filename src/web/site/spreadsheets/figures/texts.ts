@@ -63,7 +63,7 @@ export const figures = {
     siphonAttempts: 'Requests and acceptances by outside parties that a protocol or a barrier refused.',
     blockedOffers: 'Our own offers that a protocol or a barrier refused.',
     reportedAttempts: 'Attempts to get at our material that members reported. They are counted apart.',
-    sabotageReports: 'Reports of sabotage, whether or not they were confirmed.',
+    sabotageReports: 'Reports of sabotage, whether or not they were confirmed, but without accidents and false alarms.',
     votes: 'Votes that were decided.',
     turnout: 'Those who voted, as a share of those entitled to, across the votes that were decided.',
   },

@@ -133,7 +133,7 @@ describe('a report of sabotage', () => {
   test('says that it was a false alarm, and then suggests no barrier', async () => {
     await as('zara').send(`${incident}/false-alarm`, { reason: 'The caretaker had lost the key.' });
     const { text } = await as('zara').open(incident);
-    expect(text).toContain('The sabotage report was a false alarm');
+    expect(text).toContain('False alarm at The press');
     expect(text).not.toContain('Propose a barrier');
   });
 
@@ -159,15 +159,15 @@ describe('a report of sabotage', () => {
     expect([(await asked(town.oren)).length, (await asked(town.zara)).length]).toEqual([0, 1]);
   });
 
-  test('can still be found from the overview after three newer ones', async () => {
+  test('is no longer listed after its false alarm, although the overview leads to all others', async () => {
     for (const statement of ['A belt is cut.', 'A fuse is gone.'])
       await town.zara.posts('/sabotage', { facility: press, statement, evidence: [] });
     const { html } = await as('oren').open(`/defence?waitFor=${await town.head()}`);
     expect(html).not.toContain(`href="${report}"`);
     expect(html).toContain('href="/sabotage"');
     const all = await as('oren').open('/sabotage');
-    expect(all.html).toContain(`href="${report}"`);
-    expect(all.text).toMatch(/There are 4 reports of sabotage\..*The press 21 March False alarm/);
+    expect(all.html).not.toContain(`href="${report}"`);
+    expect(all.text).toMatch(/There are 3 reports of sabotage\..*Compost bays/);
     expect(all.text).not.toContain('Somebody cut the lock');
   });
 

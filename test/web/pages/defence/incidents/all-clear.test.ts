@@ -35,7 +35,7 @@ test('a false alarm is labelled as such, and is listed below an alarm that is st
   await town.does(town.mara, `POST /incidents/${await raises('hurt')}/false-alarm`, { reason: 'A slip of the thumb.' });
   await raises('leak', town.place);
   expect(await todayOf(town.lee)).toMatch(
-    /Leak or gas at East yard Help.* All clear Injury Closed as a false alarm by Mara/,
+    /Leak or gas at East yard Help.* All clear False alarm: Injury Closed by Mara/,
   );
 });
 

@@ -39,7 +39,7 @@ test('without an emergency plan, an injury alarm shows 112 first, and can be tak
   expect((await mara.open('/defence')).text).toMatch(/One incident is open.*Injury Since today/);
   expect((await mara.open('/incidents/plans')).text).toContain('No phone can open this yet');
   await mara.send(`${path}/false-alarm`, { reason: 'Tapped by mistake.' });
-  expect((await kim.open('/incidents')).text).toMatch(/No incident is open.*Tapped by mistake\. False alarm/);
+  expect((await kim.open('/incidents')).text).toMatch(/No incident is open.*False alarm.*Tapped by mistake\./);
 });
 
 test('plain damage has its own button, name and advice, and accuses nobody of sabotage', async () => {
@@ -143,7 +143,7 @@ test('the author can correct the reason for a false alarm, and an unchanged form
 
   await mara.send(form, { ...fields, reason: 'It was fog.' });
   expect((await kim.open(path)).text).toMatch(
-    /False alarm Closed by Mara .* It was fog\. Correct this Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
+    /False alarm.*How it ended Closed by Mara .* It was fog\. Correct this Corrected by Mara .* Earlier wording, by Mara .* It was steam/,
   );
 });
 

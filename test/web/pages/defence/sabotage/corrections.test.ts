@@ -116,10 +116,10 @@ test('a report has its incident’s name, place and state on Defence and on the 
   const name = 'Break-in and suspected sabotage at Gatehouse';
   expect((await kim.open('/dashboard')).text).toContain(`${name} Help`);
   expect((await agent.open('/dashboard')).text).not.toContain('Gatehouse');
-  await town.does(town.kim, `POST ${incident}/false-alarm`, { reason: 'The wind.' });
+  await town.does(town.kim, `POST ${incident}/closure`, { cause: 'Unknown.' });
   for (const page of ['/defence', '/dashboard']) {
     const { html } = await kim.open(page);
-    expect(new RegExp(`Gatehouse.*?</li>`).exec(html)?.[0]).toContain('>False alarm</span>');
+    expect(new RegExp(`Gatehouse.*?</li>`).exec(html)?.[0]).toContain('>Closed</span>');
     expect((await kim.open(page)).text).toContain(name);
   }
 });
@@ -155,20 +155,13 @@ test('a member can decline or add a note before the field, whose words are sent 
   expect((await kim.open(incident)).text).toContain('Did you see it too? What do you know');
 });
 
-test('an accident is called one in every list, which has it once and quotes no suspicion', async () => {
+test('an accident is listed once among the incidents, and not among the reports of sabotage', async () => {
   const { incident } = await report({ newPlace: 'Ramp' });
   await report({ newPlace: 'Ramp' });
   await kim.send(`${incident}/closure`, { cause: 'A lorry backed into it.', isAccident: 'on' });
   expect(await printoutOf(incident)).toContain('<h2>Accident at Ramp</h2>');
-  expect((await town.reads<{ rows: object[] }>(town.kim, '/sabotage')).rows[0]).toMatchObject({ statement: null });
-  for (const path of ['/dashboard', '/defence', '/sabotage', '/incidents']) {
-    const { text } = await kim.open(path);
-    expect([path, text.match(/\w+ at Ramp/g), /at Ramp(?:(?! at ).)*Ugo/.test(text)]).toEqual([
-      path,
-      ['Accident at Ramp'],
-      false,
-    ]);
-  }
+  expect((await kim.open('/incidents')).text.match(/\w+ at Ramp/g)).toEqual(['Accident at Ramp']);
+  for (const path of ['/dashboard', '/defence', '/sabotage']) expect((await kim.open(path)).text).not.toContain('at Ramp');
 });
 
 test('a witness, and the author of a note, can take their words back', async () => {
