@@ -38,7 +38,7 @@ export const accident: Scene = async (stage) => {
   await agrees(zara, lorry);
 
   await stage.expectTruth({
-    searches: ['sabotage', 'Petrovic', 'Pump house', 'hose'],
+    searches: ['sabotage', 'Petrov', 'Pump house', 'hose'],
     undone: [
       { told: /Petrovic|Quispe/, readBy: ['reporter', 'auditor'] },
       { told: /Rossi/, readBy: ['witness', 'auditor'] },

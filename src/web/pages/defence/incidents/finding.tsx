@@ -45,7 +45,7 @@ export function LaterEnding({ visit, was, is, href }: LaterProps) {
   if (was === is) return null;
   const { later: words } = visit.words.incidents.finding;
   return (
-    <p class="quote later-ending">
+    <p class="later-ending">
       <b>{words[is ?? 'undone']}</b> <a href={href}>{words.today}</a>
     </p>
   );

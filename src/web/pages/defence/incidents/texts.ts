@@ -175,7 +175,7 @@ export const incidents = {
     agreeing: {
       fields: {},
       consequence:
-        'What reporters, witnesses and notes said then leaves the page and the account. Its authors and auditors can still read it, and photos stay. If several members reported it, all of them must agree, or else a second keeper, steward or guardian.',
+        'The words of reports, witnesses and notes will leave the page and the account. Their authors and auditors can still read them, and photos stay. If several members reported it, all of them must agree, or else a second keeper, steward or guardian.',
       submit: 'I agree',
     },
     agreed: {

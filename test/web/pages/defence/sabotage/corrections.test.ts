@@ -161,7 +161,8 @@ test('an accident is listed once among the incidents, and not among the reports 
   await kim.send(`${incident}/closure`, { cause: 'A lorry backed into it.', isAccident: 'on' });
   expect(await printoutOf(incident)).toContain('<h2>Accident at Ramp</h2>');
   expect((await kim.open('/incidents')).text.match(/\w+ at Ramp/g)).toEqual(['Accident at Ramp']);
-  for (const path of ['/dashboard', '/defence', '/sabotage']) expect((await kim.open(path)).text).not.toContain('at Ramp');
+  for (const path of ['/dashboard', '/defence', '/sabotage'])
+    expect((await kim.open(path)).text).not.toContain('at Ramp');
 });
 
 test('a witness, and the author of a note, can take their words back', async () => {
