@@ -20,8 +20,7 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Encrypted } from '#runtime';
-import type { IncidentEvent } from '../incidents/incident.events.ts';
-import { FINDINGS } from '../incidents/standing.ts';
+import { FINDINGS, type IncidentEvent } from '../incidents/index.ts';
 import type { AddSabotageEvidence, CorroborateSabotage, DeclineToCorroborate } from './sabotage.commands.ts';
 
 export type SabotageId = string;
@@ -249,7 +248,10 @@ export const sabotageFold: Fold<SabotageEvent, Sabotage> = { name: 'sabotage', i
 export const incidentOfReportFold: Fold<SabotageEvent | IncidentEvent, string | null> = {
   name: 'incident-of-report',
   initial: null,
-  evolve: (incident, { data }) => ('incident' in data ? data.incident : incident),
+  evolve(state, { type, data }) {
+    if (type === 'IncidentOpened' || type === 'AlarmJoined' || type === 'IncidentReportAdded') return data.incident;
+    return state;
+  },
 };
 
 export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
