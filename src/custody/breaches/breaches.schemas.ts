@@ -10,7 +10,10 @@ const line = objectOf<BreachLine, 'purpose' | 'price' | 'transfer'>(
     lot: uuid('Id of the lot that the report names or, without a report, of the lot that left.'),
     material: text(),
     quantity: quantity('How much left. While it is booked, this follows the sale’s corrections, as does the price.'),
-    broke: listOf(forbiddingRule, 'The rules that forbade it when it left. Without any, the line is no breach.'),
+    broke: listOf(
+      forbiddingRule,
+      'The rules that forbade it, as corrected, when it left. Without any, the line is no breach.',
+    ),
     predates: listOf(forbiddingRule, 'The rules that forbade it when it was reported, but not when it left.'),
   },
   {

@@ -1,7 +1,12 @@
 // The view of reports, and of the late sales that were marked as breaches without one.
 import { instantOf, type Recorded } from '#kernel';
 import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
-import { idOfRule, type BreachRecorded, type ForbiddingRule } from '../lot-state/sold-lot.events.ts';
+import {
+  idOfRule,
+  type BreachCorrected,
+  type BreachRecorded,
+  type ForbiddingRule,
+} from '../lot-state/sold-lot.events.ts';
 import type { SaleEvent } from '../trade/sale.events.ts';
 import type { BreachEvent, ReportedLine } from './breach.events.ts';
 
@@ -57,19 +62,22 @@ function openWithoutReport({ data: { sale, to, occurredAt, enteredBy }, time }: 
   rows.ofSale.open(sale, { breach: sale });
 }
 
+const markLine = (lines: readonly BreachLine[], transfer: string, broke: BreachLine['broke']): BreachLine[] =>
+  lines.map((line) => (line.transfer === transfer ? { ...line, broke } : line));
+
 function projectMark(event: Recorded<BreachRecorded>, rows: Rows): void {
   const { sale, to, lot, material, quantity, transfer, broke } = event.data;
   if (!rows.ofSale.current(sale)) openWithoutReport(event, rows);
   const { breach } = rows.ofSale.require(sale);
   const { isReported, lines } = rows.breach.require(breach);
   const marked = isReported
-    ? lines.map((line) => (line.transfer === transfer ? { ...line, broke } : line))
+    ? markLine(lines, transfer, broke)
     : [...lines, { lot, material, quantity, transfer, broke, predates: [] }];
   rows.breach.change(breach, { lines: marked });
   addMentions(rows, breach, to, broke);
 }
 
-export const breachesView = view<BreachEvent | BreachRecorded | SaleEvent>()({
+export const breachesView = view<BreachEvent | BreachRecorded | BreachCorrected | SaleEvent>()({
   name: 'breaches',
   version: 1,
   tables,
@@ -109,6 +117,10 @@ export const breachesView = view<BreachEvent | BreachRecorded | SaleEvent>()({
       rows.breach.change(breach, { lines });
     },
     BreachRecorded: projectMark,
+    BreachCorrected({ data: { sale, transfer, broke } }, rows) {
+      const { breach } = rows.ofSale.require(sale);
+      rows.breach.change(breach, { lines: markLine(rows.breach.require(breach).lines, transfer, broke) });
+    },
     SaleCancelled({ data }, rows) {
       const breach = rows.ofSale.cell(data.sale, 'breach');
       if (breach !== undefined) rows.breach.change(breach, { state: 'cancelled' });

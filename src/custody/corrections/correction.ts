@@ -47,6 +47,7 @@ import {
   type ConfirmationReason,
 } from './correction.events.ts';
 import { changesHands, findArrivalDetails, currentChangeOf, entryPartyOf, type Trail } from './history.ts';
+import { correctMarks, type MarkedLine } from './marked-lines.ts';
 import { putRestBack, type FormerStock } from './never-left.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 import { type Correctors } from '../lot-state/remedy.ts';
@@ -58,6 +59,8 @@ import { type Correctors } from '../lot-state/remedy.ts';
 export interface TrailContext extends IntakeContext {
   /** When the lot counts against its holder's quota, if a keeper stated that time. */
   readonly countsAt?: string | undefined;
+  /** How much less the quota counts than the sale's mark says left, if the sale was marked as a breach. */
+  readonly belowMark?: Quantity | undefined;
   readonly trail: Trail;
   readonly lot: HeldLot;
   readonly share?: IntakeContext['reckoning']['allotted'];
@@ -126,6 +129,8 @@ function checkIncrease(quantity: Quantity, context: TrailContext): Violations | 
   // The corrected arrival is within what was offered, so skip the quota check. Otherwise a receiver could understate a
   // load, use up the rest of the quota, and make the correction impossible.
   if (isWithinOffer(trail, lot, quantity)) return undefined;
+  // A correction that cleared a breach may have been the mistake. Taking it back marks the sale again.
+  if (context.belowMark && compare(quantity, context.belowMark) <= 0) return undefined;
   const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
   const check = {
     act: 'acceptance',
@@ -284,10 +289,15 @@ export function whyCannotDrop(proposedBy: string, { actor, seconds, decliners }:
   return seconds.includes(actor) ? rejections.InvolvedCannotDecline() : rejections.MayNotSecondCorrection();
 }
 
+type DecidingContext = CorrectionContext & { readonly marked: readonly MarkedLine[] };
+
+const acceptWithMarks = (events: readonly Events[], context: DecidingContext) =>
+  accept<Events>(...events, ...correctMarks(events, context));
+
 export const correctionDecider = decider<Events, Correction>()({
   ...correctionFold,
   decide: {
-    CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
+    CorrectEntry(command: CorrectEntry, _, context: DecidingContext) {
       const { membership, heldBy, empowered, actor } = context;
       const isHolder = actsFor(heldBy, { act: context, membership }, 'transfers');
       const keepsBooks = holdsRole(membership, 'keeper') || empowered.includes(actor);
@@ -302,16 +312,16 @@ export const correctionDecider = decider<Events, Correction>()({
       // correction.
       const events = carryOutCorrection(terms, context);
       const because = whyConfirmationIsNeeded(terms, context);
-      if (because === undefined || isOnlyEligibleConfirmer(context)) return accept(...events);
+      if (because === undefined || isOnlyEligibleConfirmer(context)) return acceptWithMarks(events, context);
       return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
     },
 
-    ConfirmCorrection(_: ConfirmCorrection, state, context: CorrectionContext) {
+    ConfirmCorrection(_: ConfirmCorrection, state, context: DecidingContext) {
       const terms = requireWaitingCorrection(state);
       if (!context.seconds.includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
       if (isOvertaken(terms, context)) return refuse(rejections.CorrectionOvertaken());
-      return accept(...carryOutCorrection(terms, context));
+      return acceptWithMarks(carryOutCorrection(terms, context), context);
     },
 
     DropCorrection(_: DropCorrection, state, context: CorrectionContext) {

@@ -1,5 +1,5 @@
 // Loads the state that the decisions in corrections.handlers.ts need.
-import type { Act } from '#kernel';
+import { subtract, type Act } from '#kernel';
 import type { Load } from '#runtime';
 import { accountFold } from '../limits/account.events.ts';
 import { loadShortfallEnd } from '../limits/freeing.ts';
@@ -12,6 +12,7 @@ import { custodyRejections } from '../lot-state/rejections.ts';
 import { affectedHandoversByAccount } from './correction-effects.ts';
 import { CARRIER, type CorrectionContext, type TrailContext } from './correction.ts';
 import { entryPartyOf, findArrivalDetails, loadRobbedHeap, loadTrail } from './history.ts';
+import { loadMarkedAmount } from './marked-lines.ts';
 import { loadFormerStock, REST } from './never-left.ts';
 import { correctionRejections } from './rejections.ts';
 import { loadAccountSummary } from '../limits/account.ts';
@@ -30,8 +31,11 @@ export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): 
     party,
     ...load(accountFold, accountStream(party)).takings.find((one) => one.transfer === transfer),
   }));
-  const countsAt = takings.findLast(({ party }) => party === lot.custodian)?.countsAt;
-  return { ...act, ...loadIntakeContext(lot, load, { ...act, actor: proposedBy }), trail, lot, countsAt };
+  const taking = takings.findLast(({ party }) => party === lot.custodian);
+  const asMarked = taking?.lot && taking.transfer && loadMarkedAmount(taking.lot, taking.transfer, load);
+  const belowMark = asMarked && taking.quantity ? subtract(asMarked, taking.quantity) : undefined;
+  const intake = loadIntakeContext(lot, load, { ...act, actor: proposedBy });
+  return { ...act, ...intake, trail, lot, countsAt: taking?.countsAt, belowMark };
 }
 
 /** The share that an arrival counted against, if the entry is such an arrival. */

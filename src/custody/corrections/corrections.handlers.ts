@@ -7,12 +7,19 @@ import { correctionStream } from './correction.events.ts';
 import { correctionAcknowledgementDecider, correctionDecider, requireWaitingCorrection } from './correction.ts';
 import { loadCorrectionContext } from './corrections.context.ts';
 import { loadTrail } from './history.ts';
+import { loadMarkedLines } from './marked-lines.ts';
 import { ReviseYields, yieldRevisionDecider } from './shares.ts';
 
 const correctionStreams: StreamsOf<typeof correctionDecider> = {
   stream: (command, act) => correctionStream('correction' in command ? command.correction : act.newId()),
-  context: (command, load, act, state) =>
-    loadCorrectionContext('correction' in command ? requireWaitingCorrection(state) : command, load, act),
+  async context(command, load, act, state) {
+    const context = loadCorrectionContext(
+      'correction' in command ? requireWaitingCorrection(state) : command,
+      load,
+      act,
+    );
+    return { ...context, marked: await loadMarkedLines([context.trail], load, act) };
+  },
 };
 
 @CommandHandler(CorrectEntry)

@@ -218,12 +218,16 @@ function correctTaking(state: Account, { transfer, change, endsShortfall }: Omit
   return { ...state, takings: state.takings.map((one) => (one.transfer === transfer ? correct(one) : one)) };
 }
 
-function evolve(state: Account, event: Recorded<AccountEvent | Extract<LotEvent, { type: 'OfferAccepted' }>>): Account {
+function evolve(
+  state: Account,
+  event: Recorded<AccountEvent | Extract<LotEvent, { type: 'OfferAccepted' }>>,
+  keptFor = MAX_WINDOW,
+): Account {
   const { takings } = state;
   switch (event.type) {
     case 'TakingReserved':
     case 'RationReserved': {
-      const current = takings.filter(({ at }) => at === undefined || msOf(at) + MAX_WINDOW > event.time);
+      const current = takings.filter(({ at }) => at === undefined || msOf(at) + keptFor > event.time);
       return { ...state, takings: [...current, reservedTakingOf(event.data)] };
     }
     case 'TakingSettled': {
@@ -256,5 +260,12 @@ function evolve(state: Account, event: Recorded<AccountEvent | Extract<LotEvent,
 export const accountFold: Fold<AccountEvent, Account> = {
   name: 'account',
   initial: { takings: [], overdue: { clauses: {}, parts: {} }, attempts: [] },
-  evolve,
+  evolve: (state, event) => evolve(state, event),
+};
+
+/** An account that drops no taking for its age, so that an old sale can be judged again. */
+export const accountHistoryFold: Fold<AccountEvent, Account> = {
+  ...accountFold,
+  name: 'account-history',
+  evolve: (state, event) => evolve(state, event, Infinity),
 };

@@ -223,6 +223,25 @@ export function collectQuotaTakings<T extends Taking>(
   );
 }
 
+/** `collectQuotaTakings`, with the affiliates that the parties' streams have. */
+export function loadQuotaTakings(
+  quotas: readonly Quota[],
+  to: PartyId,
+  takenBy: (party: PartyId) => readonly AccountTaking[],
+  load: Load,
+): Readonly<Record<PartyId, readonly AccountTaking[]>> {
+  const affiliatesOf = (id: PartyId): readonly PartyId[] => {
+    const known = load(party, partyStream(id));
+    return isKnownParty(known) ? known.affiliates : [];
+  };
+  const takenByFormerAffiliates = (id: PartyId): readonly AccountTaking[] => {
+    const known = load(party, partyStream(id));
+    const former = isKnownParty(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
+    return former.flatMap((one) => takenWhileAffiliated(takenBy(one.party), one));
+  };
+  return collectQuotaTakings(quotas, to, affiliatesOf, takenBy, takenByFormerAffiliates);
+}
+
 /** The transfer for which an account is summarised. */
 export interface AccountSummaryQuery {
   readonly charter: Charter;
@@ -258,10 +277,6 @@ function loadOverdueDuties(
 /** Loads the facts that affect a transfer to this party. Reads an account only if a clause in force needs it. */
 export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load: Load): AccountSummary {
   const { charter, material, transfer, allotTo, now, rulesThen } = query;
-  const affiliatesOf = (id: PartyId): readonly PartyId[] => {
-    const known = load(party, partyStream(id));
-    return isKnownParty(known) ? known.affiliates : [];
-  };
   const reserved = new Map<string, Quantity>();
   const loadOtherTakings = (id: string): readonly AccountTaking[] => {
     const { takings } = load(accountDecider, accountStream(id));
@@ -269,19 +284,10 @@ export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load:
     if (own) reserved.set(id, own.quantity);
     return takings.filter((one) => one !== own);
   };
-  const loadFormerAffiliatesTakings = (id: PartyId): readonly AccountTaking[] => {
-    const known = load(party, partyStream(id));
-    const former = isKnownParty(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
-    return former.flatMap((one) => takenWhileAffiliated(load(accountDecider, accountStream(one.party)).takings, one));
-  };
   // Quotas can only name registered parties, which include the community's own facilities.
-  const takings = collectQuotaTakings(
-    'party' in to ? [charter, rulesThen].flatMap((rules) => (rules ? quotasOnMaterial(rules, material) : [])) : [],
-    to.id,
-    affiliatesOf,
-    loadOtherTakings,
-    loadFormerAffiliatesTakings,
-  );
+  const quotas =
+    'party' in to ? [charter, rulesThen].flatMap((rules) => (rules ? quotasOnMaterial(rules, material) : [])) : [];
+  const takings = loadQuotaTakings(quotas, to.id, loadOtherTakings, load);
   const sharings = allotTo === undefined ? [] : allocationClausesFor(charter, material);
   const shares = sharings.map(
     (one) =>

@@ -10,7 +10,7 @@ import {
   type Recorded,
   type Role,
 } from '#kernel';
-import type { BreachRecorded, TransferCancelled, WeightStated } from './sold-lot.events.ts';
+import type { BreachCorrected, BreachRecorded, TransferCancelled, WeightStated } from './sold-lot.events.ts';
 
 export type LotId = string;
 export type TransferId = string;
@@ -197,6 +197,7 @@ type LoanExtended = Event<
 export type LotEvent =
   | LoanExtended
   | BreachRecorded
+  | BreachCorrected
   | WeightStated
   | TransferCancelled
   | Event<
@@ -354,6 +355,7 @@ export const lotEvents = describeEvents<LotEvent>({
     visibility: ({ from, owner }) => membersAnd(from, owner),
   },
   BreachRecorded: { wire: 'custody.breach-recorded.v1', touches: touchesLotStream, visibility: 'community' },
+  BreachCorrected: { wire: 'custody.breach-corrected.v1', touches: touchesLotStream, visibility: 'community' },
   WeightStated: {
     wire: 'custody.weight-stated.v1',
     touches: touchesLotStream,

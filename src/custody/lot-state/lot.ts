@@ -325,6 +325,7 @@ function applyTrustOrStayEvent(lot: HeldLot, event: Recorded<TrustOrStayEvent>):
     case 'LotRegistered':
     case 'TrustSettled':
     case 'BreachRecorded':
+    case 'BreachCorrected':
     case 'WeightStated':
       return lot;
     default:

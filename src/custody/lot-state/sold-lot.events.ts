@@ -76,3 +76,17 @@ export type BreachRecorded = Event<
     readonly broke: readonly ForbiddingRule[];
   }
 >;
+
+/**
+ * A correction or a cancellation changed whether a marked line is within its quota, as counted on the sale’s day. If
+ * `broke` is empty, the line is no breach.
+ */
+export type BreachCorrected = Event<
+  'BreachCorrected',
+  Pick<BreachRecorded['data'], 'lot' | 'material' | 'transfer' | 'to' | 'sale'> & {
+    /** How much left, as corrected. */
+    readonly quantity: Quantity;
+    /** Those of its recorded rules that it breaks as corrected. */
+    readonly broke: readonly ForbiddingRule[];
+  }
+>;

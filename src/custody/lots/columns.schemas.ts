@@ -57,12 +57,14 @@ export const TRANSFER_COLUMNS = {
   expiresAt: 'When the offer expires; null if it has no deadline.',
   settledBy: 'Who accepted, declined or otherwise ended the offer; null while it is open.',
   settledAt: 'When the offer was accepted or ended; null while it is open.',
-  amount: 'The amount offered, as a decimal. All amounts of a transfer have the same unit.',
+  amount:
+    'The amount offered, as a decimal, after any correction of its load. All amounts of a transfer have the same unit.',
   unit: { enum: UNITS },
-  arrived: 'The amount that arrived, including any refused part; null unless the offer was accepted.',
+  arrived: 'The amount that arrived, as corrected, including any refused part; null unless the offer was accepted.',
   buyersWeight:
     'What the receiver’s scale showed, if that is known. No keeper’s correction replaces a weight that the receiver entered.',
-  accepted: 'The amount that changed hands; null unless the offer was accepted.',
+  accepted:
+    'The amount that changed hands, as corrected; null unless the offer was accepted. A return is a transfer of its own.',
   refused: 'The amount of the refused part, if any.',
   refusedLot: 'Id of the lot that the refused part became, if any.',
   reason: 'What the receiver said was wrong with the load, if anything.',

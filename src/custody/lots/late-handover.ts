@@ -23,7 +23,7 @@ import type { BreachRecorded, ForbiddingRule } from '../lot-state/sold-lot.event
 import type { HeldLot, OpenOffer } from '../lot-state/lot.ts';
 
 /** When the material left, and what bound it then. */
-interface Departure {
+export interface Departure {
   readonly at: Instant;
   readonly rules: Charter;
 }
@@ -84,7 +84,7 @@ function keepTakingsUnder(rules: Charter, { material, takings = {} }: TransferCh
   return Object.fromEntries(Object.entries(takings).map(([party, all]) => [party, all.filter(counted)]));
 }
 
-function listRulesBrokenThen(check: TransferCheck, { at, rules }: Departure, now: Instant): ForbiddingRule[] {
+export function listRulesBrokenThen(check: TransferCheck, { at, rules }: Departure, now: Instant): ForbiddingRule[] {
   const takings = keepTakingsUnder(rules, check, now);
   // Barriers are those of that time, but a quota's windows reach up to the present.
   const { clauses = [] } = checkTransfer(rules, now, { ...check, takings, countsAt: at }) ?? {};

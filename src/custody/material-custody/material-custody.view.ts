@@ -34,7 +34,8 @@ import {
   projectPhotosAdded,
   projectCorrectedArrival,
   projectMistypedTransfer,
-  projectWeightStated,
+  projectBookingOnTransfers,
+  projectBreachRecorded,
   transferTables,
 } from './transfer.rows.ts';
 import { projectSeller, type SaleRecorded } from './seller.rows.ts';
@@ -105,7 +106,7 @@ type CustodyEvent =
 
 export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
-  version: 20,
+  version: 21,
   tables,
   project: {
     CommunityFounded: ({ data }, rows) => rows.holder.open(data.community, {}),
@@ -163,7 +164,7 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     LotMerged: projectLotMerged,
     QuantityBooked(event, rows) {
       projectQuantityBooked(event, rows);
-      if (event.data.reweighed) projectCorrectedArrival(event.data.reweighed, rows);
+      projectBookingOnTransfers(event, rows);
     },
     LotMoved: ({ data: { lot, place, location } }, rows) =>
       updateLotRow(rows, lot, locateAsStated(rows, lot, { place, location })),
@@ -173,7 +174,8 @@ export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent
     TransferConfirmed: projectTransferConfirmed,
     SaleRecorded: projectSeller,
     OfferAccepted: projectOfferAccepted,
-    WeightStated: projectWeightStated,
+    WeightStated: ({ data }, rows) => projectCorrectedArrival(data, rows),
+    BreachRecorded: projectBreachRecorded,
     TransferCancelled: projectTransferCancelled,
     DifferenceExplained: projectDifferenceExplained,
     ArrivalPhotosAdded: projectPhotosAdded,

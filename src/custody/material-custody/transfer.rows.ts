@@ -1,12 +1,21 @@
 // The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
-import { convert, instantOf, subtract, subtractAmounts, type Recorded, type Unit } from '#kernel';
+import {
+  addAmounts,
+  convert,
+  instantOf,
+  subtract,
+  subtractAmounts,
+  type Quantity,
+  type Recorded,
+  type Unit,
+} from '#kernel';
 import { json, nullable, oneOf, temporal, type RowsOf } from '#runtime';
 import { locateAfterHandover, locateAsStated } from './departure.rows.ts';
 import { classifyDifference, type DIFFERENCE_STATES } from '../lot-state/tolerance.ts';
 import type { DifferenceEvent } from '../handovers/difference.ts';
 import type { PhotosEvent } from '../handovers/photos.ts';
 import type { KeeperEntry, LotEvent, LapseReason, Passes } from '../lot-state/lot.events.ts';
-import type { Booking, NeverLeft } from '../lot-state/movement.events.ts';
+import type { Booking, NeverLeft, QuantityBooked } from '../lot-state/movement.events.ts';
 import { addCustodyLink, type linkTables } from './link.rows.ts';
 import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
@@ -35,7 +44,7 @@ export const transferTables = {
       confirmedBy: json<readonly string[]>(),
       /** The new protocol that made the offer lapse, if any. */
       because: nullable(json<LapseReason>()),
-      /** The amount offered. The other amounts use the same unit. */
+      /** The amount offered, as corrected. The other amounts use the same unit. */
       amount: 'text',
       unit: oneOf<Unit>(),
       arrived: 'text?',
@@ -62,6 +71,10 @@ export const transferTables = {
   ),
   /** The giver's `heldFrom` before a keeper's handover, if that was backdated. Keyed by transfer, for its cancellation. */
   heldBefore: temporal({ heldFrom: 'instant' }),
+  /** Corrections name an acceptance, or the weighing before it, by its log position. This finds its transfer. */
+  arrival: temporal({ transfer: 'text' }),
+  /** The transfers that broke a ban, which may have a quota. A row stays if a correction clears the breach. */
+  marked: temporal({ lot: 'text', material: 'text', to: 'text', occurredAt: 'instant' }),
   /** The open offers, keyed by lot id. */
   onOffer: temporal({ transfer: 'text' }),
   /** The transfers whose difference the giver has not yet explained. */
@@ -190,6 +203,7 @@ export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, r
     confirmedBy,
   });
   markTransferAccepted(event, rows);
+  rows.arrival.open(String(event.position), { transfer });
   const stored = { location: readLotColumn(rows, lot, 'location'), place: readLotColumn(rows, lot, 'place') };
   updateLotRow(rows, lot, {
     ...locateAfterHandover(rows, event.data, stored),
@@ -223,6 +237,7 @@ export function projectTransferCancelled(event: RecordedLotEvent<'TransferCancel
   const heldFrom = rows.heldBefore.cell(transfer, 'heldFrom') ?? limitsFrom;
   addCustodyLink(rows, event, 'cancelled', { lot, custodian, owner, from: to, formerOwner: to, transfer });
   rows.transfer.change(transfer, { state: 'cancelled', accepted: null });
+  if (rows.marked.current(transfer)) rows.marked.close(transfer);
   const whereabouts = locateAsStated(rows, lot, { location, place });
   updateLotRow(rows, lot, { custodian, owner, ...whereabouts, heldFrom, limitsFrom, leaveBy, overdue: null });
   reassignRequests(rows, lot, custodian);
@@ -303,9 +318,44 @@ export function projectMistypedTransfer({ transfer, sent, arrived }: NeverLeft, 
   rows.transfer.change(transfer, { arrived: amount, accepted: subtractAmounts(amount, refused ?? '0') });
 }
 
-/** A weight that needed no booking. If it differs from this row, it matches a load that was corrected since. */
-export function projectWeightStated({ data }: { readonly data: NonNullable<Booking['reweighed']> }, rows: Rows): void {
-  const row = rows.transfer.current(data.transfer);
-  if (row && convert(data.arrived, row.unit).amount === (row.arrived ?? row.amount))
-    projectCorrectedArrival(data, rows);
+/** The transfer at a log position that a correction names. A cancelled one stays as it last stood. */
+function findAcceptedAt(rows: Rows, position: number) {
+  const transfer = rows.arrival.cell(String(position), 'transfer');
+  const row = transfer === undefined ? undefined : rows.transfer.require(transfer);
+  return transfer !== undefined && row?.state === 'accepted' ? { ...row, transfer } : undefined;
+}
+
+/** Nobody weighed the load on arrival, so all its amounts follow the corrected entry. */
+function correctPassedOn(rows: Rows, position: number, change: Quantity): void {
+  const row = findAcceptedAt(rows, position);
+  if (!row) return;
+  const correct = (amount: string | null) => addAmounts(amount ?? '0', convert(change, row.unit).amount);
+  const amounts = { amount: correct(row.amount), arrived: correct(row.arrived), accepted: correct(row.accepted) };
+  rows.transfer.change(row.transfer, { ...amounts, buyersWeight: null });
+}
+
+/** The difference on arrival changes while the weight stays, so another amount must have been sent. */
+function correctSent(rows: Rows, position: number, change: Quantity): void {
+  const row = findAcceptedAt(rows, position);
+  if (!row) return;
+  const { transfer, unit } = row;
+  rows.transfer.change(transfer, { amount: subtract({ amount: row.amount, unit }, change).amount });
+  projectCorrectedArrival({ transfer, arrived: { amount: row.arrived ?? '0', unit } }, rows);
+}
+
+/** Follows a booking that weighs a handover, corrects that weight, or corrects an entry from before a handover. */
+export function projectBookingOnTransfers({ data, position }: Recorded<QuantityBooked>, rows: Rows): void {
+  const { partOf, corrects, reweighed, passedOn = [], change } = data;
+  if (partOf?.kind === 'transfer' && rows.transfer.current(partOf.id))
+    rows.arrival.open(String(position), { transfer: partOf.id });
+  if (reweighed) projectCorrectedArrival(reweighed, rows);
+  else if (corrects !== undefined) correctSent(rows, corrects, change);
+  for (const acceptance of passedOn)
+    if (!reweighed || rows.arrival.cell(String(acceptance), 'transfer') !== reweighed.transfer)
+      correctPassedOn(rows, acceptance, change);
+}
+
+export function projectBreachRecorded({ data }: RecordedLotEvent<'BreachRecorded'>, rows: Rows): void {
+  const { transfer, lot, material, to, occurredAt, broke } = data;
+  if (broke.some(({ kind }) => kind === 'untouchable')) rows.marked.open(transfer, { lot, material, to, occurredAt });
 }

@@ -88,7 +88,7 @@ async function loadLineToCancel(line: OfferedLine, context: CorrectionContext, l
 }
 
 export async function loadCancellationContext(asked: AskedCorrection, load: Load, act: Act, state: Sale) {
-  const loaded = loadSaleCorrectionContext(asked, load, act, state);
+  const loaded = await loadSaleCorrectionContext(asked, load, act, state);
   const toCancel: LineToCancel[] = [];
   for (const { line, context } of loaded.lines) toCancel.push(await loadLineToCancel(line, context, load));
   return { ...loaded, toCancel };

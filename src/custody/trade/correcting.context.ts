@@ -5,6 +5,7 @@ import type { Act, Fold } from '#kernel';
 import type { Load } from '#runtime';
 import { correctionFold, correctionStream } from '../corrections/correction.events.ts';
 import { loadCorrectionContext } from '../corrections/corrections.context.ts';
+import { loadMarkedLines } from '../corrections/marked-lines.ts';
 import { loadHolder, isOurs } from '../lot-state/holder.ts';
 import { lotStream, saleIdOf } from '../lot-state/lot.events.ts';
 import type { AnyLotEvent } from '../lot-state/lot.ts';
@@ -50,7 +51,7 @@ export interface AskedCorrection {
   readonly proposedBy: string;
 }
 
-export function loadSaleCorrectionContext(
+export async function loadSaleCorrectionContext(
   { sale, lines: changes, proposedBy }: AskedCorrection,
   load: Load,
   act: Act,
@@ -72,5 +73,7 @@ export function loadSaleCorrectionContext(
     return { line, change, context };
   });
   const lots = [...state.lines, ...changes].map(({ lot }) => lot);
-  return { ...standing, ...loadCorrectors(proposedBy, lots, load, 'sale'), lines };
+  const trails = lines.map(({ context }) => context.trail);
+  const marked = await loadMarkedLines(trails, load, act);
+  return { ...standing, ...loadCorrectors(proposedBy, lots, load, 'sale'), lines, marked };
 }

@@ -22,6 +22,7 @@ import {
   whyCannotDrop,
 } from '../corrections/correction.ts';
 import { findArrivalDetails } from '../corrections/history.ts';
+import { correctMarks } from '../corrections/marked-lines.ts';
 import { currentSentAmount, putRestBack } from '../corrections/never-left.ts';
 import { correctionRejections } from '../corrections/rejections.ts';
 import { isInNameOf } from '../lot-state/holder.ts';
@@ -46,7 +47,8 @@ import {
 } from './sale.events.ts';
 import type { CancelSale, ConfirmSaleCorrection, CorrectSale, DropSaleCorrection } from './trade.commands.ts';
 
-type Context = Act & ReturnType<typeof loadSaleCorrectionContext> & { readonly toCancel?: readonly LineToCancel[] };
+type Context = Act &
+  Awaited<ReturnType<typeof loadSaleCorrectionContext>> & { readonly toCancel?: readonly LineToCancel[] };
 type Line = Context['lines'][number];
 
 const FORBIDDEN = ['DeniedByProtocol', 'DeniedByBarrier', 'CannotHold'];
@@ -216,10 +218,15 @@ const droppedEvent = ({ sale, to, correction }: SaleCorrection): SaleEvent => ({
   data: { sale, to, correction },
 });
 
+const withMarks = (events: readonly Event[], context: Context): Event[] => [
+  ...events,
+  ...correctMarks(events, context),
+];
+
 /** The events are worked out before a correction is proposed, so that nobody is asked to confirm what is impossible. */
 function carryOutOrPropose(correction: SaleCorrection, events: readonly Event[], { waiting }: Sale, context: Context) {
   const displaced = waiting ? [droppedEvent(waiting)] : [];
-  if (isOnlyEligibleConfirmer(context)) return accept(...displaced, ...events);
+  if (isOnlyEligibleConfirmer(context)) return accept(...displaced, ...withMarks(events, context));
   return accept<SaleEvent>(...displaced, { type: 'SaleCorrectionProposed', data: correction });
 }
 
@@ -248,8 +255,10 @@ export const saleCorrectionDecider = decider<Event, Sale>()({
       const { lines: _, cancellation, ...terms } = requireWaiting(command, state);
       if (!context.seconds.includes(context.actor)) throw correctionRejections.MayNotSecondCorrection();
       assertInOwnName(context);
-      if (cancellation) return accept(...cancelSale({ ...terms, ...cancellation }, context.toCancel ?? []));
-      return accept(...correctSale(terms, context.lines, state));
+      const events = cancellation
+        ? cancelSale({ ...terms, ...cancellation }, context.toCancel ?? [])
+        : correctSale(terms, context.lines, state);
+      return accept(...withMarks(events, context));
     },
 
     DropSaleCorrection(command: DropSaleCorrection, state, context: Context) {

@@ -214,6 +214,7 @@ export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | Correcti
     CustodyOffered: projectOffer,
     OfferAccepted: projectAcceptance,
     BreachRecorded: ({ data: { transfer, broke } }, rows) => rows.line.change(transfer, { broke }),
+    BreachCorrected: ({ data: { transfer, broke } }, rows) => rows.line.change(transfer, { broke }),
     TransferCancelled: projectCancelledLine,
     OfferDeclined: endAs('declined'),
     OfferWithdrawn: endAs('withdrawn'),

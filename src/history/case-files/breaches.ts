@@ -3,12 +3,14 @@ import { CHARTER_STREAM, type CharterEvent } from '#community';
 import {
   attemptStream,
   breachStream,
+  lotStream,
   saleIdOf,
   saleStream,
   type AnyLotEvent,
   type BreachEvent,
   type ForbiddingRule,
   type LotEvent,
+  type SaleEvent,
 } from '#custody';
 import { canonicalJson, defined, instantOf, msOf, type Instant, type Recorded } from '#kernel';
 import { readStreamEvents, type WholeLog } from '#runtime';
@@ -16,8 +18,10 @@ import { filterEventsByType } from './partial-log.ts';
 
 type View = 'member' | 'limited';
 
+const MARKS = ['BreachRecorded', 'BreachCorrected'];
+
 export const keepMarksFor = <E extends Recorded>(view: View, events: readonly E[]): readonly E[] =>
-  view === 'member' ? events : events.filter(({ type }) => type !== 'BreachRecorded');
+  view === 'member' ? events : events.filter(({ type }) => !MARKS.includes(type));
 
 const readReport = (log: WholeLog, { data }: Recorded<BreachEvent>) =>
   readStreamEvents<BreachEvent>(log, breachStream(data.breach));
@@ -35,9 +39,20 @@ export function reportsOfRefusal(log: WholeLog, attempt: string): Recorded[] {
   const named = filterEventsByType(readStreamEvents<BreachEvent>(log, attemptStream(attempt)), 'BreachReported');
   const reports = named.flatMap((event) => readReport(log, event));
   const ofSales = filterEventsByType(reports, 'BreachReportConfirmed').flatMap(({ stream }) =>
-    readStreamEvents(log, stream),
+    readStreamEvents<AnyLotEvent | SaleEvent>(log, stream),
   );
-  return [...reports, ...ofSales.filter(({ type }) => type === 'BreachRecorded' || type === 'SaleCancelled')];
+  const marks = filterEventsByType(ofSales, 'BreachRecorded');
+  // A correction is written to its own stream, or to another sale's.
+  const corrections = marks.flatMap(({ data: { lot, transfer } }) =>
+    filterEventsByType(readStreamEvents<AnyLotEvent>(log, lotStream(lot)), 'BreachCorrected').filter(
+      ({ data }) => data.transfer === transfer,
+    ),
+  );
+  return [
+    ...reports,
+    ...ofSales.filter(({ type }) => type === 'BreachRecorded' || type === 'SaleCancelled'),
+    ...corrections,
+  ];
 }
 
 /** A rule that a sale broke or came before. `since` is when that version came into force, if the file has its entry. */
@@ -62,6 +77,9 @@ function findConcernedRules(
   const { lot } = offer.data;
   const sale = saleIdOf(offer);
   const mark = filterEventsByType(events, 'BreachRecorded').find(({ data }) => data.sale === sale && data.lot === lot);
+  const corrected = filterEventsByType(events, 'BreachCorrected').findLast(
+    ({ data }) => data.transfer === mark?.data.transfer,
+  );
   const confirmed = filterEventsByType(events, 'BreachReportConfirmed').find(({ data }) => data.sale === sale);
   const report = filterEventsByType(events, 'BreachReported').find(
     ({ data }) => data.breach === confirmed?.data.breach,
@@ -72,7 +90,7 @@ function findConcernedRules(
   );
   const line = report?.data.lines.find((one) => one.lot === (split?.data.lot ?? lot));
   return {
-    broke: mark ? { rules: mark.data.broke, at: msOf(mark.data.occurredAt) } : NONE,
+    broke: mark ? { rules: (corrected ?? mark).data.broke, at: msOf(mark.data.occurredAt) } : NONE,
     predates: report && line ? { rules: line.predates, at: report.time, after: msOf(report.data.occurredAt) } : NONE,
   };
 }

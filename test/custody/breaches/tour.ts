@@ -1,8 +1,9 @@
 // A tour of every route and event for material that has left against a rule.
+import type { SaleShown } from '#custody/trade/sales.queries.ts';
 import { kg } from '../../support/town-builders.ts';
 import { MEMBERS } from '../../tours/sight.ts';
 import type { YardTour } from '../../tours/tour.ts';
-import { brl, cancel } from '../trade/selling.ts';
+import { brl, cancel, correct } from '../trade/selling.ts';
 
 export const breaches: YardTour = {
   sight: {
@@ -12,6 +13,7 @@ export const breaches: YardTour = {
     BreachReportDeclined: MEMBERS,
     BreachReportWithdrawn: MEMBERS,
     BreachRecorded: MEMBERS,
+    BreachCorrected: MEMBERS,
   },
   async walk(town) {
     const { kim, zara, does, makes, reads } = town;
@@ -37,5 +39,7 @@ export const breaches: YardTour = {
     for (const path of ['/breaches', '/breaches?about=little-brass-leaves&state=booked', breach, `/sales/${sale}`])
       await reads(kim, path);
     await reads(kim, '/protocols/little-brass-leaves/since-the-vote');
+    const { lines } = await reads<SaleShown>(kim, `/sales/${sale}`);
+    await correct(town, `/sales/${sale}`, { lot: lines[0]!.lot, sent: kg(90) });
   },
 };

@@ -23,6 +23,7 @@ import {
   affectedHandoversByAccount,
 } from '../../corrections/correction-effects.ts';
 import { assertIncreaseAllowed, correctionMadeEvent, type TrailContext } from '../../corrections/correction.ts';
+import { correctMarks, type MarkedLine } from '../../corrections/marked-lines.ts';
 import { assertLotUnlocked } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
 import { assertMassBalance, normaliseLosses, NO_MASS, totalMass, withMassInKilograms } from '../balance.ts';
@@ -49,6 +50,7 @@ interface Context extends RunContext {
   readonly seconds: readonly string[];
   /** The history of each input and product since the run. */
   readonly lines: readonly TrailContext[];
+  readonly marked: readonly MarkedLine[];
 }
 
 /** The change that a correction books on one lot. */
@@ -189,6 +191,7 @@ function bookRunCorrection(run: Run, correction: RunCorrection, context: Context
     { type: 'RunCorrected', data: { ...runFieldsOf(run), ...correction } },
     ...laterHolderEvents,
     ...movement.events,
+    ...correctMarks(laterHolderEvents, context),
   );
 }
 

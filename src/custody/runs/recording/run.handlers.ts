@@ -4,6 +4,7 @@ import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import type { Load, StreamsOf } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
+import { loadMarkedLines } from '../../corrections/marked-lines.ts';
 import { loadTrailContext } from '../../corrections/corrections.context.ts';
 import { loadHolder } from '../../lot-state/holder.ts';
 import { loadIntakeContext } from '../../lots/intake.ts';
@@ -56,7 +57,7 @@ export class RecordRunHandler extends DeciderHandler(runRecordingDecider, Record
 
 const runCorrectionStreams: StreamsOf<typeof runCorrectionDecider> = {
   stream: ({ run }) => runStream(run),
-  context(command, load, act, run) {
+  async context(command, load, act, run) {
     const { facility = 'none', inputs = [], outputs = [], entries = {} } = run ?? {};
     const proposedBy = run && !('reason' in command) ? (run.waiting ?? run).by : act.actor;
     const lines = [...inputs, ...outputs].map(({ lot }) =>
@@ -70,6 +71,11 @@ const runCorrectionStreams: StreamsOf<typeof runCorrectionDecider> = {
       ...loadRunContext({ facility, lots, growing: [] }, load, act),
       seconds: loadEligibleConfirmers(proposedBy, load),
       lines,
+      marked: await loadMarkedLines(
+        lines.map(({ trail }) => trail),
+        load,
+        act,
+      ),
     };
   },
 };

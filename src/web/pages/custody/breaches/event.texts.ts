@@ -7,6 +7,7 @@ export const breachEventTexts = {
     BreachReportDeclined: 'Declined a report of material that had left',
     BreachReportWithdrawn: 'Withdrew a report of material that had left',
     BreachRecorded: null,
+    BreachCorrected: null,
   },
   recordSentences: {
     BreachReported: '{actor} [reported](/breaches/{breach}) that {goods} had gone to {to} on {occurredAt}.',
@@ -16,5 +17,9 @@ export const breachEventTexts = {
     BreachReportWithdrawn: '{actor} withdrew the [report](/breaches/{breach}) that material had gone to {to}.',
     BreachRecorded:
       'The [sale or gift](/sales/{sale}) of {what} to {to}, which {enteredBy} entered, went against {broke}.',
+    BreachCorrected:
+      'After a correction, the [sale or gift](/sales/{sale}) of {what} to {to} counts as a breach of {broke}.',
+    'BreachCorrected broke_length=0':
+      'After a correction, the [sale or gift](/sales/{sale}) of {what} to {to} is within its quota, and is no breach.',
   },
 };
