@@ -1,11 +1,23 @@
 // Reads sales. A line is visible to whoever may see its handover, and its price only to members and the buyer.
-import { compare, isInPeriod, maySee, type Period, subtractAmounts, type Viewer, readsCommunity } from '#kernel';
+import {
+  compare,
+  convert,
+  isInPeriod,
+  isPositive,
+  maySee,
+  type Period,
+  type Quantity,
+  subtractAmounts,
+  type Viewer,
+  readsCommunity,
+} from '#kernel';
 import { cursorRejections, slicePage, type Page, type Read, type ReaderOf } from '#runtime';
 import { membersAnd } from '../lot-state/lot.events.ts';
 import { type Money, decimalsOf, roundProduct } from './money.ts';
 import { valueAt, type Price } from './price.ts';
 import { whoMaySeePrice } from './sale.events.ts';
 import type { salesView } from './sales.view.ts';
+import { howSaleStands } from './standing.ts';
 
 type Tables = typeof salesView.tables;
 export type SalesTables = ReaderOf<Tables>;
@@ -24,7 +36,13 @@ export interface SaleLine extends Omit<
 }
 
 /** A price for the whole line is for what the buyer had when it was set. */
-function valueOfKept({ repriced }: SalesTables, line: LineRow, price: Price | null, amount: string, kept: string) {
+function valueOfKept(
+  { repriced }: SalesTables,
+  line: Pick<LineRow, 'key' | 'unit'>,
+  price: Price | null,
+  amount: string,
+  kept: string,
+) {
   const value = kept === '0' ? undefined : valueAt(price, { amount: kept, unit: line.unit });
   if (!value || price?.per !== 'line') return value;
   const priced = subtractAmounts(amount, repriced.get(line.key)?.returned ?? '0');
@@ -38,6 +56,17 @@ export function valueLine(tables: SalesTables, row: LineRow, price: Price | null
   const kept = row.state === 'accepted' ? subtractAmounts(amount, row.returned) : '0';
   const valueKept = row.returned === '0' ? value : valueOfKept(tables, row, price, amount, kept);
   return { amount, price, value: value ?? null, kept, valueKept: valueKept ?? null };
+}
+
+/** What a sold line would fetch with another accepted amount or a new price, less what has come back. */
+export function foreseeValue(tables: SalesTables, line: SaleLine, accepted: Quantity, newPrice?: Price | null) {
+  const { unit, returned } = line;
+  const price = newPrice === undefined ? line.price : newPrice;
+  if (returned === '0') return valueAt(price, accepted);
+  const { amount } = convert(accepted, unit);
+  const kept = { amount: subtractAmounts(amount, returned), unit };
+  if (!isPositive(kept)) return undefined;
+  return newPrice === undefined ? valueOfKept(tables, line, price, amount, kept.amount) : valueAt(price, kept);
 }
 
 function toSaleLine(tables: SalesTables, row: LineRow, viewer: Viewer): SaleLine {
@@ -80,12 +109,14 @@ export function saleById(tables: SalesTables, viewer: Viewer, sale: string) {
   const rows = [...tables.line.scan({ sale })].filter((row) => isVisible(viewer, row));
   const [first] = rows;
   if (!first) return undefined;
+  const lines = rows.map((row) => toSaleLine(tables, row, viewer));
   const cancellation = tables.cancellation.get(sale);
   const changes = rows.flatMap(({ key }) => listChangesOfLine(tables, viewer, key));
   return {
     sale,
     to: first.to,
-    lines: rows.map((row) => toSaleLine(tables, row, viewer)),
+    ...howSaleStands(lines),
+    lines,
     changes: changes.toSorted((a, b) => a.since - b.since),
     waiting: (maySee(viewer, ['community']) && tables.waiting.get(sale)) || null,
     cancellation: cancellation

@@ -45,12 +45,10 @@ const sumInBaseUnit = (all: readonly Quantity[]): string =>
 /** One sum each for kilograms, litres and pieces, if there are any. */
 export const sumAmounts = (all: readonly Quantity[]): Quantity[] => sumByUnit(all.map(inBaseUnit));
 
-export const sumValues = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ value }) => value));
-
 /** What the lines fetched, less what came back. */
 export const sumValuesKept = (lines: readonly SaleLine[]): Money[] => sumMoney(lines.map(({ valueKept }) => valueKept));
 
-const keptOf = ({ kept, unit }: SaleLine): Quantity => ({ amount: kept, unit });
+export const keptOf = ({ kept, unit }: SaleLine): Quantity => ({ amount: kept, unit });
 const sumKept = (lines: readonly SaleLine[]): string => sumInBaseUnit(lines.map(keptOf));
 
 const differenceOf = ({ sent, buyersWeight, unit }: SaleLine) => ({

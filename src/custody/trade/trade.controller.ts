@@ -30,7 +30,7 @@ import { Doc, DocsFrom, Optional } from '#validation';
 import { IsMaterialCode } from '../lot-state/material-code.commands.ts';
 import { listSoldLines, readSoldLines, saleById, type SalesFilter, type SalesTables } from './sales.queries.ts';
 import { salesView, SETTINGS } from './sales.view.ts';
-import { sumSales, sumValues } from './totals.ts';
+import { sumSales } from './totals.ts';
 import {
   AcceptSale,
   CancelSale,
@@ -151,7 +151,7 @@ export class TradeController {
     const { position, tables } = await this.views.read(salesView, at);
     const sale = saleById(tables, viewer, id) ?? notFound('sale', id);
     const lines = sale.lines.map(await this.names.createNameAdder(position, viewer, NAMED));
-    const shown = { ...sale, lines, total: sumValues(lines) };
+    const shown = { ...sale, lines };
     return this.names.answerRow(position, viewer, ['to'], shown);
   }
 

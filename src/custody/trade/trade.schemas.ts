@@ -8,6 +8,7 @@ import type { LineChange } from './sale.events.ts';
 import type { SaleLine, SaleShown } from './sales.queries.ts';
 import { SALE_KINDS } from './sales.tables.ts';
 import { salesView } from './sales.view.ts';
+import { SALE_STANDINGS } from './standing.ts';
 import type { MaterialTotal, Proceeds, SalesTotals } from './totals.ts';
 
 export const NAMED = ['owner', 'to'] as const;
@@ -60,7 +61,7 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   enteredOn: text('The day on which its offer came into the books.'),
   broke: listOf(
     forbiddingRule,
-    'The rules that it broke. Empty once it is cancelled, and for all but members and auditors.',
+    'The rules that it broke, as corrected. Empty once it is cancelled, and for all but members and auditors.',
   ),
   unit: { enum: UNITS },
   sent: text('How much was sent.'),
@@ -78,7 +79,10 @@ export const lineSchema = objectOf<SaleLine & { names: unknown }>({
   kept: text('`amount` less `returned`. Totals add this.'),
   valueKept: orNull(objectOf<Money>(money), 'The value of `kept`, if it has one. Totals add this.'),
   price: orNull(price('The agreed price.'), 'Null if none was recorded, or you may not see it.'),
-  value: orNull(objectOf<Money>(money), 'Null for a gift, without a price, or unless the line is accepted.'),
+  value: orNull(
+    objectOf<Money>(money),
+    'The value of `amount`, as on the delivery note. Null for a gift, without a price, or unless the line is accepted.',
+  ),
   names: namesSchema(NAMED),
 });
 
@@ -127,11 +131,16 @@ const cancellation = rowOf(salesView.tables.cancellation, {
   reason: { type: ['string', 'null'], description: `${reason} Null for all but members and auditors.` },
 });
 
-const total = listOf(objectOf<Money>(money), 'The sum of the lines’ values in each currency.');
+const total = listOf(objectOf<Money>(money), 'What the lines fetched in each currency, less what came back.');
 
-export const saleSchema = objectOf<SaleShown & { total: unknown; names: unknown }>({
+export const saleSchema = objectOf<SaleShown & { names: unknown }>({
   sale,
   to,
+  standing: {
+    enum: SALE_STANDINGS,
+    description:
+      'It is `sold` while the buyer keeps any of it, `returned` once all has come back, and `ended` if no line was accepted.',
+  },
   lines: listOf(lineSchema, 'The lines that you may see.'),
   total,
   changes: listOf(change, 'Every later change of a line’s amounts or price, oldest first.'),

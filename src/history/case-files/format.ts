@@ -49,6 +49,8 @@ export interface Wording {
   readonly matters: Readonly<Record<string, string>>;
   /** The terms of a loan, by the id of its transfer or lot. */
   readonly loans: Readonly<Record<string, string>>;
+  /** By transfer, what a sale comes to after a return, or a correction of what was sent. Versions before 3.0 lack it. */
+  readonly terms?: Readonly<Record<string, string>>;
   /** Who sold what to whom, by the id of the transfer. Files from earlier versions tell a sale as an offer. */
   readonly sales?: Readonly<Record<string, string>>;
   /** By transfer, what the rules forbid that a handover broke or came before, or else their finding. Versions before 2.0 lack it. */
@@ -161,6 +163,7 @@ function isCover(value: Partial<Cover> | null): boolean {
     ...Object.values(names ?? [0]),
     ...(disclosed ? listDisclosedTexts(disclosed) : []),
     ...(wording ? listWordedTexts(wording) : []),
+    ...Object.values(wording?.terms ?? {}),
   ];
   const hasTexts = texts.every((text) => typeof text === 'string');
   const hasCounts = [position, hidden].every(Number.isSafeInteger);

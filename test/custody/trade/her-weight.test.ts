@@ -39,7 +39,7 @@ test('pages give it as 20 kg, and never call the correction hers', async () => {
     expect(await sees(who, sale)).toContain('Difference at the buyer’s scale: 20 kg less');
     expect(await sees(who, `${sale}/note`)).toMatch(/300 kg.*280 kg.*292 kg/);
     expect(await sees(who, `/transfers/${transfer}/arrival`)).toMatch(
-      /Difference at the buyer’s scale 20 kg.*by \+12 kg/,
+      /sold 292 kg.*Accepted 280 kg.*Difference at the buyer’s scale 20 kg.*Keepers corrected the accepted amount to 292 kg/,
     );
   }
   for (const path of ['/dashboard', '/ledger', '/movements?measure=lost'])
@@ -61,7 +61,7 @@ test('so do the workbooks', async () => {
     [town.rana, `/sales.xlsx?buyer=${town.meridian}`],
   ] as const)
     expect(await cellsUnder(who, path, /^Difference at the buyer’s scale|^Keepers’ correction/)).toEqual([20, 12]);
-  expect(await cellsUnder(town.kim, '/transfers.xlsx', /^Originally accepted/)).toEqual([280]);
+  expect(await cellsUnder(town.kim, '/transfers.xlsx', /^Changed hands|[Aa]ccepted \(/)).toEqual([292, 280]);
   expect(JSON.stringify(await download(town.kim, '/dashboard.xlsx'))).toMatch(/20.kg short on buyers’ scales/);
   const rows = Object.values(await download(town.kim, '/movements.xlsx'))[0] ?? [];
   expect(rows.filter((row) => row.includes('Difference at the buyer’s scale'))).toEqual([

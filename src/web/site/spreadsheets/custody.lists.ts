@@ -5,6 +5,8 @@ import {
   INCOMING,
   isMixed,
   ledgerView,
+  returnedOf,
+  saleLineOf,
   type Balance,
   type RuleInForce,
   type Span,
@@ -24,7 +26,7 @@ import { lentLotColumns, loanDetailColumns, loanMovementColumns, loanTransferCol
 import { nameByToday } from './naming.ts';
 import { sortRowsByName } from './order.ts';
 import { isOutsider } from '#web/kit/members.ts';
-import { breakDownLoad, statedAmountOf } from '#web/pages/custody/handovers/load.tsx';
+import { breakDownLoad } from '#web/pages/custody/handovers/load.tsx';
 import { PAYDAY_LISTS } from './payday.lists.ts';
 
 /**
@@ -201,16 +203,31 @@ const movementColumns = async (make: Columns): Promise<Column[]> => [
   ...nestedMovementColumns(make).map(optional),
 ];
 
-const arrivalColumns = (make: Columns): Column[] =>
-  ['arrived', 'accepted', 'refused'].flatMap((name) => make.quantity(name));
+/** @param accepted Another heading for that column. A CSV file must keep its own. */
+const arrivalColumns = (make: Columns, accepted?: string): Column[] => [
+  ...make.quantity('arrived'),
+  ...make.quantity('accepted', undefined, accepted),
+  ...make.quantity('refused'),
+];
+
+/** Left out if nothing of any sale came back. */
+function returnColumns(make: Columns): Column[] {
+  const { columns } = make.words.custody.trade;
+  function amountOf({ key }: Row, part: 'returned' | 'kept'): Quantity | undefined {
+    const line = saleLineOf(make.lookups.sales, make.visit.viewer, String(key));
+    return line && returnedOf(line) && { amount: line[part], unit: line.unit };
+  }
+  return (['returned', 'kept'] as const)
+    .flatMap((part) => make.quantity(part, (row) => amountOf(row, part), columns[part]))
+    .map(optional);
+}
 
 /** What the receiver accepted, and who changed it. Left out if no row's amount was corrected. */
 function correctedArrivalColumns(make: Columns): Column[] {
   const { custody, corrections, sales } = make.lookups;
   function findOriginallyAccepted({ key }: Row): Quantity | undefined {
-    const transfer = custody.transfer.require(String(key));
-    const isCorrected = breakDownLoad(transfer).correction.amount !== '0';
-    return isCorrected ? breakDownLoad(transfer, statedAmountOf(transfer)).accepted : undefined;
+    const { accepted, corrected } = breakDownLoad(custody.transfer.require(String(key)));
+    return corrected && accepted;
   }
   function describeCorrections(row: Row): string {
     const steps = findOriginallyAccepted(row)
@@ -234,7 +251,9 @@ const transferColumns = (make: Columns): Column[] => [
   make.choice('passes', make.visit.words.spreadsheets.passes),
   make.choice('state', make.visit.words.spreadsheets.transfers),
   ...make.amount(),
-  ...arrivalColumns(make),
+  // The amount is the keepers' if they corrected it, so it is not headed as the receiver's.
+  ...arrivalColumns(make, make.words.custody.trade.columns.changedHands),
+  ...returnColumns(make),
   make.text('reason'),
   make.name('offeredBy'),
   make.date('settledAt'),
@@ -245,6 +264,7 @@ const transferColumns = (make: Columns): Column[] => [
 
 const nestedTransferColumns = (make: Columns): Column[] => [
   ...arrivalColumns(make),
+  ...returnColumns(make),
   ...loanTransferColumns(make),
   ...correctedArrivalColumns(make),
 ];

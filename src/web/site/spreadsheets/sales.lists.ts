@@ -24,12 +24,10 @@ const columnsFor =
     heading: make.words.custody.trade.columns[heading],
   });
 
-/** @param between Columns that explain why the amount is not what was sent. */
-function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
+function headColumns(make: Columns): Column[] {
   const column = columnsFor<SaleLine>(make);
   const { visit } = make;
   const { columns } = make.words.custody.trade;
-  const currency = column('text', 'currency', ({ price }) => price?.currency);
   return [
     column('day', 'day', ({ day }) => day),
     { ...make.lot('lot', 'sale'), heading: columns.reference },
@@ -40,18 +38,53 @@ function lineColumns(make: Columns, between: readonly Column[] = []): Column[] {
     make.wasteCode(),
     make.lot(),
     ...make.quantity('sent', undefined, columns.sent).map(summed),
-    ...between,
-    ...make.quantity('amount', undefined, columns.amount).map(summed),
-    { ...column('number', 'price', ({ price }) => price?.amount), currency },
-    column('text', 'basis', ({ price }) => price && visit.words.custody.trade.price.per[price.per]),
-    currency,
-    summed({ ...column('number', 'value', ({ price, value }) => price && (value?.amount ?? '0')), currency }),
-    ...make.quantity('returned', ({ returned }) => returned !== '0' && returned, columns.returned).map(summed),
-    ...make.quantity('kept', undefined, columns.kept).map(summed),
-    summed({
-      ...column('number', 'valueKept', ({ price, valueKept }) => price && (valueKept?.amount ?? '0')),
+  ];
+}
+
+const returnedColumns = (make: Columns): Column[] =>
+  make.quantity('returned', ({ returned }) => returned !== '0' && returned, make.words.custody.trade.columns.returned);
+
+function moneyColumns(make: Columns) {
+  const column = columnsFor<SaleLine>(make);
+  const currency = column('text', 'currency', ({ price }) => price?.currency);
+  return {
+    price: [
+      { ...column('number', 'price', ({ price }) => price?.amount), currency },
+      column('text', 'basis', ({ price }) => price && make.visit.words.custody.trade.price.per[price.per]),
+      currency,
+    ],
+    valueOf: (name: 'value' | 'valueKept', heading: Heading = name): Column => ({
+      ...column('number', heading, (line) => line.price && (line[name]?.amount ?? '0')),
       currency,
     }),
+  };
+}
+
+/** As in the API, a line has both what was accepted and what was kept. */
+function csvColumns(make: Columns): Column[] {
+  const { columns } = make.words.custody.trade;
+  const { price, valueOf } = moneyColumns(make);
+  return [
+    ...headColumns(make),
+    ...make.quantity('amount', undefined, columns.amount),
+    ...price,
+    valueOf('value'),
+    ...returnedColumns(make),
+    ...make.quantity('kept', undefined, columns.kept),
+    valueOf('valueKept'),
+  ];
+}
+
+/** The amount and the value are those of what the buyer kept, as on the other sheets. */
+function lineColumns(make: Columns): Column[] {
+  const { price, valueOf } = moneyColumns(make);
+  return [
+    ...headColumns(make),
+    ...differenceColumns(make),
+    ...returnedColumns(make).map((column) => optional(summed(column))),
+    ...make.quantity('kept', undefined, make.words.custody.trade.columns.amount).map(summed),
+    ...price,
+    summed(valueOf('valueKept', 'value')),
   ];
 }
 
@@ -137,11 +170,7 @@ async function salesWorkbook(make: Columns, { pages }: WholeList): Promise<Workb
   const tables = [
     {
       title,
-      columns: [
-        ...lineColumns(make, differenceColumns(make)),
-        ...lateColumns(make),
-        ...(await loadAftermathColumns(make)),
-      ],
+      columns: [...lineColumns(make), ...lateColumns(make), ...(await loadAftermathColumns(make))],
       rows,
     },
     ...sheet(report.byMaterial, sortByMaterial(visit, byMaterial)),
@@ -151,4 +180,4 @@ async function salesWorkbook(make: Columns, { pages }: WholeList): Promise<Workb
   return nameByPeriod(visit, title, tables, readAskedPeriod(visit));
 }
 
-export const SALES_LISTS: ListSheets = { '/sales': { columns: lineColumns, workbook: salesWorkbook } };
+export const SALES_LISTS: ListSheets = { '/sales': { columns: csvColumns, workbook: salesWorkbook } };

@@ -1,6 +1,6 @@
 // A load at a glance: what was offered, and how much of it is accepted, refused and missing.
 import type { CustodyTables, LoanHandoverRow, TransferRow } from '#custody';
-import { isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
+import { compare, isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
 import { describeGoods, formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -8,28 +8,27 @@ import { materialInSentence } from '../lots/naming.ts';
 import { isRecordedReturn } from '../recorded-handovers/recorded-on-behalf.ts';
 
 export interface Load {
+  /** By the receiver, before any keeper corrected that. */
   readonly accepted: Quantity;
   readonly refused: Quantity;
   /** The absolute difference between the offered amount and the amount that arrived. */
   readonly difference: Quantity;
   readonly isOver: boolean;
-  /** What keepers have added to the receiver's figure. Negative if they took some off. */
-  readonly correction: Quantity;
+  /** What counts as accepted instead, if keepers have corrected the receiver's figure. */
+  readonly corrected: Quantity | undefined;
 }
-
-/** What the receiver accepted the load as, before any keeper corrected that. */
-export const statedAmountOf = ({ buyersWeight, amount }: TransferRow): string => buyersWeight ?? amount;
 
 /** Splits a transfer into accepted, refused and missing amounts. The inputs default to the recorded amounts. */
 export function breakDownLoad(transfer: TransferRow, statedAmount?: string, refusedAmount = transfer.refused): Load {
   const offered = quantityOf(transfer);
-  const stated = { ...offered, amount: statedAmount ?? statedAmountOf(transfer) };
+  const stated = { ...offered, amount: statedAmount ?? transfer.buyersWeight ?? transfer.amount };
   const arrived = { ...offered, amount: statedAmount ?? transfer.arrived ?? offered.amount };
   const refused = { ...offered, amount: refusedAmount ?? '0' };
   const missing = subtract(offered, stated);
   const isOver = isNegative(missing);
   const difference = isOver ? negated(missing) : missing;
-  return { accepted: subtract(arrived, refused), refused, difference, isOver, correction: subtract(arrived, stated) };
+  const corrected = compare(arrived, stated) === 0 ? undefined : subtract(arrived, refused);
+  return { accepted: subtract(stated, refused), refused, difference, isOver, corrected };
 }
 
 /** Formats a quantity with non-breaking spaces, so that the number and its unit stay on one line. */

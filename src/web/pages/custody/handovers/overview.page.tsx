@@ -16,7 +16,8 @@ import { mayRequestMaterial } from './ask-link.tsx';
 import { BlockedOffers } from './blocked-offers.tsx';
 import type { HandoversOverview } from './overview.ts';
 import { describeRoute } from './route.ts';
-import { dealOf } from '../trade/wording.ts';
+import { isKept } from '../trade/lines.tsx';
+import { dealOf, describeReturns } from '../trade/wording.ts';
 import { isKeeper } from '../recorded-handovers/handover-options.ts';
 import { readsCommunity } from '#kernel';
 
@@ -75,6 +76,7 @@ function OutcomeBadge({
   const { outcomes } = visit.words.custody.handovers.overview;
   if (state !== 'offered' && state !== 'accepted') return <Badge>{outcomes[state]}</Badge>;
   if (passes === 'custody') return <LoanStepBadge visit={visit} loans={loans} transfer={key} />;
+  if (line && !isKept(line)) return <Badge>{visit.words.custody.trade.columns.returned}</Badge>;
   return <Badge tone="good">{line ? visit.words.custody.trade.deals[dealOf([line])] : outcomes.newOwner}</Badge>;
 }
 
@@ -86,15 +88,20 @@ function SettledOffers({ visit, tables, loans, sales, settled: { rows, next } }:
     if (line) return `/sales/${line.sale}`;
     return row.state === 'accepted' ? `/transfers/${row.key}/arrival` : `/lots/${row.lot}`;
   }
+  function describe(row: TransferRow) {
+    const line = lineOf(row);
+    const kept = line && isKept(line) ? line : undefined;
+    const route = describeRoute(visit, giverOf(row), row.to, happenedAtOf(row));
+    return {
+      title: describeMaterialAmount(visit, tables, { ...row, amount: kept?.kept ?? row.accepted ?? row.amount }),
+      detail: [route, kept && describeReturns(visit, tables, [kept])].filter(Boolean).join(' · '),
+    };
+  }
   return rows.length === 0 && next === undefined ? null : (
     <Section id="settled" title={words.settled}>
       <List>
         {rows.map((row) => (
-          <ListItem
-            href={visit.to(pathOf(row))}
-            title={describeMaterialAmount(visit, tables, { ...row, amount: row.accepted ?? row.amount })}
-            detail={describeRoute(visit, giverOf(row), row.to, happenedAtOf(row))}
-          >
+          <ListItem href={visit.to(pathOf(row))} {...describe(row)}>
             <OutcomeBadge visit={visit} loans={loans} line={lineOf(row)} row={row} />
           </ListItem>
         ))}

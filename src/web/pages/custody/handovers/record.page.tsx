@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { tolerancePercent } from '#custody/lot-state/tolerance.ts';
 import { viewerActsFor, type SaleLine } from '#custody';
+import { convert } from '#kernel';
 import { isLate } from '#custody/ledger';
 import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#web/kit/case-file-link.tsx';
@@ -21,18 +22,9 @@ import { describeLoanHandover } from '../loans/describe-loan.ts';
 import { describeRecordedOnBehalf } from '../recorded-handovers/recorded-on-behalf.ts';
 import type { LaterSteps } from '../trade/later-steps.ts';
 import type { ArrivalPageProps } from './arrival.page.tsx';
-import {
-  differenceInWords,
-  giverNameOf,
-  LoadBar,
-  breakDownLoad,
-  offerInWords,
-  formatNonBreaking,
-  statedAmountOf,
-} from './load.tsx';
-import { describePrice, describeSoldLine } from '../trade/wording.ts';
+import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
+import { describeSoldLine, describeTermsOfSale } from '../trade/wording.ts';
 import { materialInSentence } from '../lots/naming.ts';
-import { formatSignedAmount } from '../ledger/entries.page.tsx';
 
 interface RecordPageProps extends ArrivalPageProps {
   readonly photos: readonly EvidenceRow[];
@@ -119,9 +111,10 @@ function buildHandoverTimeline({ visit, transfer, later }: RecordPageProps) {
   const { sales } = visit.words.custody;
   const entered = describeRecordedOnBehalf(visit, transfer);
   const sent = words.sent({ giver: giverNameOf(visit, transfer), receiver: visit.name(to) });
+  const stated = transfer.buyersWeight ?? (later.firstArrived && convert(later.firstArrived, transfer.unit).amount);
   const accepted = words.accepted({
     receiver: visit.name(to),
-    amount: formatNonBreaking(visit, breakDownLoad(transfer, statedAmountOf(transfer)).accepted),
+    amount: formatNonBreaking(visit, breakDownLoad(transfer, stated).accepted),
   });
   const answer = answered({
     giver: visit.nameOf(explainedBy ?? from) ?? visit.name(from),
@@ -144,9 +137,10 @@ export function RecordPage(seen: RecordPageProps) {
   const { trade } = visit.words.custody;
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
-  const difference = differenceInWords(visit, load);
+  // A sale's headline has what the buyer kept, which is not what was short.
+  const difference = line ? undefined : differenceInWords(visit, load);
   const loan = seen.loans.handover.get(transfer.key);
-  const terms = line ? describePrice(visit, line) : loan && describeLoanHandover(visit, loan, transfer);
+  const terms = line ? describeTermsOfSale(visit, tables, line) : loan && describeLoanHandover(visit, loan, transfer);
   const detail = (terms ?? difference) && (
     <>
       {terms} {difference && <b>{difference}</b>}
@@ -182,8 +176,8 @@ export function RecordPage(seen: RecordPageProps) {
         {transfer.state === 'accepted' && (
           <>
             <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
-            {load.correction.amount !== '0' && (
-              <p class="wait">{words.corrected({ amount: formatSignedAmount({ visit, row: load.correction }) })}</p>
+            {load.corrected && (
+              <p class="wait">{words.correctedTo({ amount: formatNonBreaking(visit, load.corrected) })}</p>
             )}
             <DifferenceResponse {...seen} />
             <div class="lead">

@@ -92,8 +92,8 @@ export const handovers = {
     lot: 'See the lot',
     sent: message<{ giver: string; receiver: string }>('{giver} offered it to {receiver}.'),
     accepted: message<{ receiver: string; amount: string }>('{receiver} accepted {amount}.'),
-    corrected: message<{ amount: string }>(
-      'Keepers corrected the amount afterwards, by {amount}. The steps below say who entered what.',
+    correctedTo: message<{ amount: string }>(
+      'Keepers corrected the accepted amount to {amount}, and that is what counts. The steps below say who entered what.',
     ),
     agreed: message<{ giver: string; quote: string }>('{giver} agreed with the amount: {quote}'),
     disputed: message<{ giver: string; quote: string }>('{giver} disputed the amount: {quote}'),

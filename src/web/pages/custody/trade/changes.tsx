@@ -7,8 +7,8 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatNames } from '#web/kit/members.ts';
 import { describeCorrectors } from '../corrections/corrections.ts';
-import { sumMoney, valueAt, type Price } from '#custody/trade/price.ts';
-import type { SaleLine } from '#custody/trade/sales.queries.ts';
+import { sumMoney, type Price } from '#custody/trade/price.ts';
+import { foreseeValue, type SaleLine } from '#custody/trade/sales.queries.ts';
 import { isSold } from './lines.tsx';
 import { listTimesSold, type SaleProps } from './sale.ts';
 import { acceptedWith } from './weights.tsx';
@@ -28,12 +28,12 @@ const describeNewPrice = (visit: Visit, right: Price | null, wrong: Price | null
     ? visit.words.custody.corrections.insteadOf({ right: formatPrice(visit, right), wrong: formatPrice(visit, wrong) })
     : formatPrice(visit, right);
 
-function ProposedFigures({ visit, lines, waiting }: SaleProps & { readonly waiting: Waiting }) {
+function ProposedFigures({ visit, sales, lines, waiting }: SaleProps & { readonly waiting: Waiting }) {
   const changed = lines.filter(isSold).map((line) => ({ line, ...waiting.lines.find(({ lot }) => lot === line.lot) }));
   const { goesBack } = visit.words.custody.corrections.rest;
   const total = sumMoney(
-    changed.map(({ line, sent, arrived = line.isWeighed ? undefined : sent, price = line.price }) =>
-      valueAt(price, acceptedWith(line, arrived)),
+    changed.map(({ line, sent, arrived = line.isWeighed ? undefined : sent, price }) =>
+      foreseeValue(sales, line, acceptedWith(line, arrived), price),
     ),
   );
   return (

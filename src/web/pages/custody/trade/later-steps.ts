@@ -1,5 +1,5 @@
 // What was changed about a handover after its receiver accepted it.
-import type { Instant } from '#kernel';
+import type { Instant, Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { findArrivalEntry, findCorrections, type CorrectionTables } from '#custody/corrections/corrections.queries.ts';
@@ -10,6 +10,8 @@ import { salesView } from '#custody/trade/sales.view.ts';
 import { describeChange } from './changes.tsx';
 
 export interface LaterSteps {
+  /** What counted as arrived before the first of these steps, if one changed that. */
+  readonly firstArrived: Quantity | undefined;
   readonly steps: readonly { readonly at: Instant; readonly text: string; readonly isOfPrice: boolean }[];
 }
 
@@ -35,7 +37,7 @@ export function findLaterSteps(
     const steps = changes.map((one) =>
       toStep(one.at, describeChange(visit, one), one.proposedBy, one.confirmedBy, !one.arrived),
     );
-    return { steps };
+    return { steps, firstArrived: changes.find(({ was }) => was)?.was ?? undefined };
   }
   const made = entry
     ? findCorrections(corrections, viewer, { lot: entry.lot, entry: entry.entry, state: 'made' }).rows
@@ -47,5 +49,5 @@ export function findLaterSteps(
     });
     return toStep(settledAt ?? proposedAt, change, proposedBy, settledBy);
   });
-  return { steps };
+  return { steps, firstArrived: made.at(-1)?.was };
 }

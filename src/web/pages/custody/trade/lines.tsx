@@ -6,11 +6,13 @@ import type { Visit } from '#web/visit.ts';
 import type { Money } from '#custody/trade/money.ts';
 import { isGift, sumMoney, valueAt } from '#custody/trade/price.ts';
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
-import { sumAmounts } from '#custody/trade/totals.ts';
+import { howSaleStands } from '#custody/trade/standing.ts';
+import { keptOf, sumAmounts } from '#custody/trade/totals.ts';
 import { formatAmounts, formatMoney, formatPrice } from './wording.ts';
 
 export const isOnOffer = ({ state }: SaleLine): boolean => state === 'offered';
 export const isSold = ({ state }: SaleLine): boolean => state === 'accepted';
+export const isKept = (line: SaleLine): boolean => howSaleStands([line]).standing === 'sold';
 export const isCancelled = ({ state }: SaleLine): boolean => state === 'cancelled';
 
 /** What the lines would fetch if they were accepted as they were sent. */
@@ -33,13 +35,16 @@ export function amountColumns(visit: Visit): Column<SaleLine>[] {
   ];
 }
 
-export function priceColumns(visit: Visit, lines: readonly SaleLine[]): Column<SaleLine>[] {
+/** A delivery note has the value of what was delivered. The sale has that of what the buyer kept. */
+type Valued = 'value' | 'valueKept';
+
+export function priceColumns(visit: Visit, lines: readonly SaleLine[], of: Valued): Column<SaleLine>[] {
   const { columns, price: words } = visit.words.custody.trade;
   const currency = lines.find(({ value }) => value)?.value?.currency;
   function formatValue(line: SaleLine) {
     if (!isSold(line) || currency === undefined) return undefined;
     return line.value || isGift(line.price)
-      ? formatMoney(visit, line.value ?? { amount: '0', currency })
+      ? formatMoney(visit, line[of] ?? { amount: '0', currency })
       : words.notRecorded;
   }
   if (!lines.some(({ price }) => price)) return [];
@@ -49,11 +54,18 @@ export function priceColumns(visit: Visit, lines: readonly SaleLine[]): Column<S
   ];
 }
 
+interface TotalProps {
+  readonly visit: Visit;
+  readonly lines: readonly SaleLine[];
+  readonly of: Valued;
+}
+
 /** Nothing unless a line has a value. */
-export function SaleTotal({ visit, lines }: { readonly visit: Visit; readonly lines: readonly SaleLine[] }) {
+export function SaleTotal({ visit, lines, of }: TotalProps) {
   const { columns, price: words } = visit.words.custody.trade;
-  const total = sumMoney(lines.map(({ value }) => value));
-  const unpriced = sumAmounts(lines.filter((line) => isSold(line) && !line.price));
+  const total = sumMoney(lines.map((line) => line[of] ?? (line.value && { ...line.value, amount: '0' })));
+  const withoutPrice = lines.filter((line) => isSold(line) && !line.price);
+  const unpriced = sumAmounts(of === 'value' ? withoutPrice : withoutPrice.map(keptOf));
   return total.length === 0 ? null : (
     <p class="sale-total">
       {columns.total} <b>{formatMoney(visit, ...total)}</b>{' '}

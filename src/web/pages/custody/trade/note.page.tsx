@@ -10,7 +10,7 @@ import { altersFigure, type SaleLine } from '#custody/trade/sales.queries.ts';
 import { summariseChange } from './changes.tsx';
 import { amountColumns, isCancelled, isOnOffer, isSold, priceColumns, SaleTotal } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
-import { formatSaleName, materialNameOf, nameLine } from './wording.ts';
+import { describeReturns, formatSaleName, materialNameOf, nameLine } from './wording.ts';
 
 export const isOnNote = (line: SaleLine): boolean => isSold(line) || isOnOffer(line) || isCancelled(line);
 
@@ -50,9 +50,15 @@ export function DeliveryNotePage(props: NoteProps) {
   ];
   const shownChanges = changes.filter(altersFigure).filter(({ arrived }) => arrived || showsPrices);
   const corrections = shownChanges.map((change) => summariseChange(visit, all, change)).join(' ');
+  const returns = describeReturns(visit, custody, lines);
+  const remarks = [
+    lines.some(isOnOffer) && words.waits,
+    shownChanges.length > 0 && words.corrected,
+    returns && `${returns}.`,
+  ];
   const detail = cancellation
     ? words.cancelledOn({ day: say.dayAndYear(cancellation.at) })
-    : [lines.some(isOnOffer) && words.waits, shownChanges.length > 0 && words.corrected].filter(Boolean).join(' ');
+    : remarks.filter(Boolean).join(' ');
   const actions = (
     <>
       <PrintButton text={words.print} isMain />
@@ -89,10 +95,10 @@ export function DeliveryNotePage(props: NoteProps) {
               of: ({ material }) => custody.material.get(material)?.wasteCode,
             },
             ...amountColumns(visit),
-            ...(showsPrices ? priceColumns(visit, lines) : []),
+            ...(showsPrices ? priceColumns(visit, lines, 'value') : []),
           ]}
         />
-        {showsPrices && <SaleTotal visit={visit} lines={lines} />}
+        {showsPrices && <SaleTotal visit={visit} lines={lines} of="value" />}
         {corrections && <p class="note-changes">{corrections}</p>}
         {!cancellation && (
           <div class="sign-here">

@@ -1,7 +1,7 @@
 // A party's purchases on its page, each with its prices, corrections and disputes.
 import { listTransfers, materialCustodyView } from '#custody';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { List, ListItem } from '#web/kit/list.tsx';
+import { Badge, List, ListItem } from '#web/kit/list.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { VNode } from 'preact';
@@ -9,26 +9,28 @@ import type { Visit } from '#web/visit.ts';
 import type { Link } from '../lots/custody-pages.ts';
 import { altersFigure, saleById, type SaleLine, type SaleShown } from '#custody/trade/sales.queries.ts';
 import { salesView } from '#custody/trade/sales.view.ts';
-import { sumValues } from '#custody/trade/totals.ts';
+import { keptOf } from '#custody/trade/totals.ts';
 import { summariseChange } from './changes.tsx';
-import { isSold } from './lines.tsx';
-import { formatMoney, formatPrice, formatSaleName, nameLine } from './wording.ts';
+import { isKept, isSold } from './lines.tsx';
+import { describeReturns, formatMoney, formatPrice, formatSaleName, nameLine } from './wording.ts';
 
 const HANDOVERS_PER_PAGE = 10;
 
 type ListDisputes = (transfer: string) => Promise<readonly Link[]>;
 
-async function renderPurchase(visit: Visit, { sale, lines: all, changes }: SaleShown, listDisputes: ListDisputes) {
-  const { say } = visit;
+async function renderPurchase(visit: Visit, shown: SaleShown, listDisputes: ListDisputes) {
+  const { say, words } = visit;
+  const { sale, lines: all, changes, standing, total } = shown;
   const lines = all.filter(isSold);
   const disputes = (await Promise.all(lines.map(({ key }) => listDisputes(key)))).flat();
   const describeLine = (line: SaleLine): string =>
-    `${nameLine(visit, all, line)}, ${formatExactQuantity(visit, line)}, ${formatPrice(visit, line.price)}`;
+    `${nameLine(visit, all, line)}, ${formatExactQuantity(visit, keptOf(line))}, ${formatPrice(visit, line.price)}`;
   const detail = [
-    ...lines.map(describeLine),
+    ...lines.filter(isKept).map(describeLine),
+    describeReturns(visit, await visit.read(materialCustodyView), lines),
     ...changes.filter(altersFigure).map((change) => summariseChange(visit, all, change)),
     ...disputes.map(({ href, text }) => <a href={visit.to(href)}>{text}</a>),
-  ];
+  ].filter(Boolean);
   return (
     lines[0] && (
       <ListItem
@@ -36,7 +38,11 @@ async function renderPurchase(visit: Visit, { sale, lines: all, changes }: SaleS
         title={`${formatSaleName(visit, sale)}, ${say.day(say.noonOn(lines[0].day))}`}
         detail={detail.map((part, index) => [index > 0 && <br />, part])}
       >
-        <span>{formatMoney(visit, ...sumValues(lines))}</span>
+        {standing === 'returned' ? (
+          <Badge>{words.custody.trade.columns.returned}</Badge>
+        ) : (
+          <span>{formatMoney(visit, ...total)}</span>
+        )}
       </ListItem>
     )
   );

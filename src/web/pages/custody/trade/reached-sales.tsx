@@ -8,12 +8,12 @@ import type { Visit } from '#web/visit.ts';
 import { loaderOfCachedStreams } from '#custody/lots/leaving.ts';
 import { describeMaterialAmount } from '../lots/naming.ts';
 import type { Money } from '#custody/trade/money.ts';
-import { sumMoney, valueAt } from '#custody/trade/price.ts';
+import { sumMoney } from '#custody/trade/price.ts';
 import { findReachedLines, type PlannedCorrection, type ReachedLine } from '#custody/trade/reached-lines.ts';
 import { tradeRejections } from '#custody/trade/rejections.ts';
-import { saleById, type SaleLine } from '#custody/trade/sales.queries.ts';
+import { foreseeValue, saleById, type SaleLine } from '#custody/trade/sales.queries.ts';
 import { salesView } from '#custody/trade/sales.view.ts';
-import { sumValues } from '#custody/trade/totals.ts';
+import { howSaleStands } from '#custody/trade/standing.ts';
 import { isSold } from './lines.tsx';
 import { describeNewAmount, formatMoney, formatSaleName, materialNameOf } from './wording.ts';
 
@@ -47,8 +47,8 @@ async function foreseeSales(visit: Visit, { folds }: Executor, corrections: read
     ([sale, lines]): ReachedSale => {
       const all = saleById(tables, visit.viewer, sale)?.lines.filter(isSold) ?? [];
       const changeOf = ({ key }: SaleLine) => lines.find(({ line }) => line.key === key)?.change;
-      const after = sumMoney(all.map((line) => valueAt(line.price, amountAfter(line, changeOf(line)))));
-      return { sale, lines, before: sumValues(all), after };
+      const after = sumMoney(all.map((line) => foreseeValue(tables, line, amountAfter(line, changeOf(line)))));
+      return { sale, lines, before: howSaleStands(all).total, after };
     },
   );
 }

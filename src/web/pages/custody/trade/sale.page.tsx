@@ -11,41 +11,43 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { RefusalExplained } from '../enforcement/refusal.ts';
 import { describeRecordedOnBehalf } from '../recorded-handovers/recorded-on-behalf.ts';
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
-import { sumShortfalls, sumSurpluses, sumValues } from '#custody/trade/totals.ts';
+import { returnedOf } from '#custody/trade/standing.ts';
+import { keptOf, sumShortfalls, sumSurpluses } from '#custody/trade/totals.ts';
 import { Answers } from './answers.tsx';
 import { CancelForm, Cancellation, EnterAgainButton } from './cancellation.tsx';
 import { LaterChanges, WaitingCorrection } from './changes.tsx';
 import { LinesRefusal } from './line-fields.tsx';
-import { amountColumns, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
+import { amountColumns, isKept, isOnOffer, isSold, priceColumns, SaleTotal, sumAsOffered } from './lines.tsx';
 import type { SaleProps } from './sale.ts';
 import { MistypedForm } from './mistyped.tsx';
 import { WeightsForm } from './weights.tsx';
-import { dealOf, formatMoney, formatSaleName, nameLine } from './wording.ts';
+import { dealOf, describeReturns, formatMoney, formatSaleName, nameLine } from './wording.ts';
 import { hasNoAccount } from '#custody';
 import { mayInviteRepresentative } from '#web/pages/community/parties/parties.ts';
 import { BreachMark } from '../breaches/verdict.tsx';
 
 function SaleHeadline(props: SaleProps) {
-  const { visit, custody, sale, to, lines, cancellation } = props;
+  const { visit, custody, sale, to, lines, cancellation, standing } = props;
   const { say, words } = visit;
   const { sale: texts, note } = words.custody.trade;
   const sold = lines.filter(isSold);
   const open = lines.filter(isOnOffer);
   const [first] = [...sold, ...lines];
-  const total = sold.length > 0 ? sumValues(sold) : sumAsOffered(open);
-  const unsold = open.length > 0 ? 'offered' : cancellation ? 'cancelled' : 'ended';
-  const heading = texts.headings[sold.length > 0 ? dealOf(sold) : unsold];
+  const total = standing === 'offered' ? sumAsOffered(open) : props.total;
+  const heading = texts.headings[standing === 'sold' ? dealOf(sold.filter(isKept)) : standing];
   const transfer = first && custody.transfer.get(first.key);
   const confirmersOf = ({ key }: SaleLine) => custody.transfer.get(key)?.confirmedBy ?? [];
   const seconds = [...new Set(lines.flatMap(confirmersOf))]
     .filter((person) => open.every((line) => confirmersOf(line).includes(person)))
     .flatMap((person) => visit.nameOf(person) ?? []);
+  const returns = describeReturns(visit, custody, lines);
   const detail = [
     first &&
       texts.seller({
         seller: say.list([...new Set(lines.map(({ owner }) => visit.name(owner)))]),
         day: say.day(say.noonOn(first.day)),
       }),
+    returns && standing !== 'returned' && `${returns}.`,
     describeRecordedOnBehalf(visit, transfer),
     seconds.length > 0 && words.materials.offered.confirmed({ who: say.list(seconds) }),
   ];
@@ -99,10 +101,11 @@ function Lines({ visit, lines, cancellation }: SaleProps) {
           { heading: trade.columns.material, of: renderName },
           ...amountColumns(visit),
           { heading: trade.columns.returned, of: formatReturned },
-          ...priceColumns(visit, lines),
+          { heading: trade.columns.kept, of: (line) => returnedOf(line) && formatExactQuantity(visit, keptOf(line)) },
+          ...priceColumns(visit, lines, 'valueKept'),
         ]}
       />
-      <SaleTotal visit={visit} lines={lines} />
+      <SaleTotal visit={visit} lines={lines} of="valueKept" />
       {differences.length > 0 && !cancellation && (
         <p class="quote">{`${trade.difference}: ${visit.say.list(differences)}`}</p>
       )}

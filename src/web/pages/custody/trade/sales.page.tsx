@@ -16,11 +16,20 @@ import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../lots/naming.ts';
 import { basesFor, sumMoney } from '#custody/trade/price.ts';
 import type { SaleLine, SalesFilter, SalesTables } from '#custody/trade/sales.queries.ts';
-import { sumSales, sumValuesKept, type MaterialTotal, type SalesTotals } from '#custody/trade/totals.ts';
+import { howSaleStands } from '#custody/trade/standing.ts';
+import { sumSales, type MaterialTotal, type SalesTotals } from '#custody/trade/totals.ts';
 import { describeCancellation } from './cancellation.tsx';
-import { isSold } from './lines.tsx';
+import { isKept, isSold } from './lines.tsx';
 import { describeGoods } from './offers.ts';
-import { dealOf, formatAmounts, formatMoney, formatPrice, materialNameOf, sortByMaterial } from './wording.ts';
+import {
+  dealOf,
+  describeReturns,
+  formatAmounts,
+  formatMoney,
+  formatPrice,
+  materialNameOf,
+  sortByMaterial,
+} from './wording.ts';
 import { buildHref } from '../ledger/links.tsx';
 
 const SALES_PER_PAGE = 10;
@@ -90,13 +99,15 @@ function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: 
   const href = visit.to(`/sales/${last.sale}`);
   const title = `${visit.name(last.to)}, ${say.day(say.noonOn(last.day))}`;
   const cancellation = sales.cancellation.get(last.sale);
-  const describeLine = ({ amount, sent, unit, material }: SaleLine) =>
+  const { standing, total } = howSaleStands(lines);
+  const describeLine = ({ kept, sent, unit, material }: SaleLine) =>
     describeExactAmount(
       visit,
-      { amount: cancellation ? sent : amount, unit },
+      { amount: cancellation ? sent : kept, unit },
       materialInSentence(visit, custody, material),
     );
-  const goods = describeGoods(visit, lines.toReversed().map(describeLine));
+  const standingLines = cancellation ? lines : lines.filter(isKept);
+  const goods = describeGoods(visit, standingLines.toReversed().map(describeLine));
   if (cancellation) {
     const detail = (
       <>
@@ -109,21 +120,25 @@ function ListedSale({ visit, sales, custody, lines }: Props & { readonly lines: 
       </ListItem>
     );
   }
-  const returned = lines
-    .filter((one) => one.returned !== '0')
-    .map((one) => describeLine({ ...one, amount: one.returned }));
-  const priceless = returned.length > 0 ? '' : trade.price[dealOf(lines) === 'given' ? 'gift' : 'none'];
+  const facts = [
+    goods,
+    describeReturns(visit, custody, lines),
+    last.enteredOn > last.day && breaches.enteredOn({ day: say.day(say.noonOn(last.enteredOn)) }),
+  ];
+  const priceless = trade.price[dealOf(standingLines) === 'given' ? 'gift' : 'none'];
   const detail = (
     <>
-      {goods}
-      {returned.length > 0 && ` · ${trade.columns.returned}: ${say.list(returned)}`}
-      {last.enteredOn > last.day && ` · ${breaches.enteredOn({ day: say.day(say.noonOn(last.enteredOn)) })}`}{' '}
+      {facts.filter(Boolean).join(' · ')}{' '}
       {lines.some(({ broke }) => broke.length > 0) && <Badge tone="alarm">{breaches.labels.breach}</Badge>}
     </>
   );
   return (
     <ListItem href={href} title={title} detail={detail}>
-      <span>{formatMoney(visit, ...sumValuesKept(lines)) || priceless}</span>
+      {standing === 'returned' ? (
+        <Badge>{trade.columns.returned}</Badge>
+      ) : (
+        <span>{formatMoney(visit, ...total) || priceless}</span>
+      )}
     </ListItem>
   );
 }
@@ -157,7 +172,7 @@ export function SalesPage(props: Props) {
   const heading =
     total.length > 0
       ? words.fetched({ when, total: formatMoney(visit, ...total) })
-      : words[lines.length > 0 ? 'noPrices' : 'none']({ when });
+      : words[lines.some(isKept) ? 'noPrices' : 'none']({ when });
   const isByBuyer = visit.query['by'] === 'buyer';
   const actions = (
     <>

@@ -36,6 +36,7 @@ export const trade = {
     returned: 'Came back',
     kept: 'Kept',
     valueKept: 'Value of what was kept',
+    changedHands: 'Changed hands',
     correction: 'Keepers’ correction',
     price: 'Price',
     basis: 'The price is',
@@ -89,10 +90,12 @@ export const trade = {
       offered: sentence<{ buyer: string; total: string | undefined }>(
         'On offer to <b>{buyer}</b>{hasTotal, select, true { for {total}} other {}}.',
       ),
+      returned: sentence<{ buyer: string }>('Everything in this sale to {buyer} <b>came back.</b>'),
       cancelled: sentence<{ buyer: string }>('This sale to {buyer} <b>was cancelled.</b>'),
       ended: sentence<{ buyer: string }>('This sale to {buyer} <b>did not go through.</b>'),
     },
     seller: message<{ seller: string; day: string }>('From {seller}, {day}.'),
+    cameBack: message<{ goods: string }>('Came back: {goods}'),
     waiting: 'Waiting',
     see: 'See the sale',
     moreLines: message<{ count: number }>('{count} more lots'),
@@ -104,6 +107,7 @@ export const trade = {
     sold: message<{ seller: string; goods: string; buyer: string }>('{seller} sold {goods} to {buyer}.'),
     given: message<{ seller: string; goods: string; buyer: string }>('{seller} gave {goods} to {buyer}.'),
     unknown: message<{ seller: string; goods: string; buyer: string }>('{seller} sold or gave {goods} to {buyer}.'),
+    returned: message<{ seller: string; goods: string; buyer: string }>('{seller} got back all {goods} from {buyer}.'),
     price: message<{ price: string; value: string | undefined }>(
       'Price: {price}{hasValue, select, true {, which makes {value}} other {}}.',
     ),

@@ -34,11 +34,11 @@ export function WeightsForm(props: SaleProps) {
         <summary>{words.open}</summary>
         <PostForm id="priced" action={`/sales/${sale}/corrections`}>
           <p class="hint">{words.how}</p>
-          {sold.map(({ lot, material, sent, arrived, refused, unit, price }) => {
+          {sold.map(({ lot, material, sent, arrived, refused, returned, unit, price }) => {
             const line = { visit, lot, quantity: { amount: arrived ?? sent, unit } };
             const other = price?.currency && price.currency !== currency ? formatPrice(visit, price) : undefined;
             return (
-              <fieldset class="field" data-refused={refused !== '0' || undefined}>
+              <fieldset class="field" data-reduced={refused !== '0' || returned !== '0' || undefined}>
                 <legend>
                   {nameLine(visit, lines, { lot, material })}, {formatExactQuantity(visit, { amount: sent, unit })}
                 </legend>

@@ -1,11 +1,14 @@
 // Words for money, prices and sales.
+import type { CustodyTables } from '#custody';
 import type { Quantity } from '#kernel';
 import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { formatNonBreakingLotNumber } from '../lots/naming.ts';
+import { formatNonBreakingLotNumber, materialInSentence } from '../lots/naming.ts';
 import { formatMoneyIn, type Money } from '#custody/trade/money.ts';
 import { isGift, type Price } from '#custody/trade/price.ts';
 import type { SaleLine } from '#custody/trade/sales.queries.ts';
+import { howSaleStands, returnedOf } from '#custody/trade/standing.ts';
+import { keptOf } from '#custody/trade/totals.ts';
 
 type Reader = Pick<Visit, 'say' | 'words'>;
 
@@ -55,13 +58,32 @@ export const describePrice = (
       })
     : undefined;
 
+/** `Came back: 250 kg of cans` Undefined if nothing did. */
+export function describeReturns(visit: Visit, custody: CustodyTables, lines: readonly SaleLine[]): string | undefined {
+  const goods = lines.flatMap((line) => {
+    const returned = returnedOf(line);
+    return returned ? describeExactAmount(visit, returned, materialInSentence(visit, custody, line.material)) : [];
+  });
+  return goods.length > 0 ? visit.words.custody.trade.sale.cameBack({ goods: visit.say.list(goods) }) : undefined;
+}
+
+/** The price of what the buyer kept, and what came back. Undefined once all of it has. */
+export function describeTermsOfSale(visit: Visit, custody: CustodyTables, line: SaleLine): string | undefined {
+  if (howSaleStands([line]).standing === 'returned') return undefined;
+  const returns = describeReturns(visit, custody, [line]);
+  const price = describePrice(visit, { price: line.price, value: line.valueKept });
+  return [price, returns && `${returns}.`].filter(Boolean).join(' ') || undefined;
+}
+
 /** `Rivermouth sold 280 kg of PET to Recicla Sul.` Pass the material's name as it stands in a sentence. */
-export const describeSoldLine = (visit: Visit, line: SaleLine, material: string): string =>
-  visit.words.custody.trade.line[dealOf([line])]({
+export function describeSoldLine(visit: Visit, line: SaleLine, material: string): string {
+  const isBack = howSaleStands([line]).standing === 'returned';
+  return visit.words.custody.trade.line[isBack ? 'returned' : dealOf([line])]({
     seller: visit.capitalisedName(line.owner),
-    goods: describeExactAmount(visit, { ...line, amount: line.sent }, material),
+    goods: describeExactAmount(visit, isBack ? line : keptOf(line), material),
     buyer: visit.name(line.to),
   });
+}
 
 /** Adds the lot's number if the sale has several lines of this material. */
 export function nameLine(

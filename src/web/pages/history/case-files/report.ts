@@ -225,8 +225,10 @@ class CaseFileReportBuilder {
   private tellHandover(found: HandoverFound): string {
     const { transfer, material, from, to, offered, state, arrived, firstRecorded, refused, answer } = found;
     const { outcome } = this.words;
+    const terms = this.summary.wording?.terms?.[transfer];
     // Files from earlier versions do not say it on their page.
-    const missing = this.summary.wording && arrived && !firstRecorded && subtract(offered, arrived);
+    const missing =
+      this.summary.wording && terms === undefined && arrived && !firstRecorded && subtract(offered, arrived);
     const { price = null } = found;
     const isSold = price !== null && (state === 'accepted' || state === 'entered');
     const value = isSold ? valueAt(price, subtract(arrived ?? offered, refused ?? { ...offered, amount: '0' })) : null;
@@ -247,7 +249,7 @@ class CaseFileReportBuilder {
       missing && isPositive(missing) && outcome.short({ amount: this.formatAmount(missing) }),
       refused && outcome.refusedPart({ amount: this.formatAmount(refused) }),
       answer && outcome.answers[answer],
-      describePrice({ say: this.say, words: this.all }, { price, value: value ?? null }),
+      terms ?? describePrice({ say: this.say, words: this.all }, { price, value: value ?? null }),
     ];
     return sentences.filter(Boolean).join(' ');
   }

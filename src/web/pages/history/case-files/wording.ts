@@ -17,6 +17,7 @@ import {
   findLotUnchecked,
   saleLineOf,
   salesView,
+  sumShortfalls,
   type LoanRow,
 } from '#custody';
 import { clauseInWords } from '#web/kit/clause.ts';
@@ -28,12 +29,12 @@ import { defenceLogView, findRecordedRefusal } from '#defence/defence-log';
 import { loadBlockingRules } from '#web/pages/defence/defence-log/refusal.ts';
 import { mandatesView, protocolStatusView, sharedTermOf } from '#governance';
 import { describeNeeded, describeTermsOfVotes } from '#web/pages/governance/sessions/minutes/terms.ts';
-import { instantOf, quantityOf, type Quantity, type Recorded } from '#kernel';
+import { compare, instantOf, quantityOf, type Quantity, type Recorded } from '#kernel';
 import { RecordNames } from '../record/record-names.ts';
-import { describeExactAmount } from '#web/kit/amount.tsx';
+import { describeExactAmount, formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { capitalise } from './names.ts';
-import { describeSoldLine } from '#web/pages/custody/trade/wording.ts';
+import { describeSoldLine, describeTermsOfSale } from '#web/pages/custody/trade/wording.ts';
 
 const listOpenings = ({ entries }: Selection): CaseOpening[] =>
   entries.filter((entry): entry is CaseOpening => entry.type === 'CaseOpened');
@@ -135,6 +136,22 @@ async function describeSales(visit: Visit, things: RecordNames, { findings }: Se
   );
 }
 
+/** A handover's entries show neither a return nor the correction of its load, so they would give the wrong value. */
+async function describeChangedSales(visit: Visit, things: RecordNames, { findings }: Selection) {
+  const sales = await visit.read(salesView);
+  const terms = listHandoversFound(findings).flatMap(({ transfer, offered }) => {
+    const line = saleLineOf(sales, visit.viewer, transfer);
+    if (line?.state !== 'accepted') return [];
+    const isAsOffered = line.returned === '0' && compare({ amount: line.sent, unit: line.unit }, offered) === 0;
+    if (isAsOffered) return [];
+    const short = sumShortfalls([line]).map((sum) =>
+      visit.words.caseFiles.outcome.short({ amount: formatExactQuantity(visit, sum) }),
+    );
+    return [[transfer, [...short, describeTermsOfSale(visit, things.custody, line) ?? ''].join(' ').trim()] as const];
+  });
+  return terms.length > 0 ? { terms: Object.fromEntries(terms) } : {};
+}
+
 /** What a rule forbade, from its enactment among the file's entries. */
 async function quoteRule(visit: Visit, { entries }: Selection, rule: DatedRule): Promise<string | undefined> {
   if (rule.kind === 'expulsion') return undefined;
@@ -209,6 +226,7 @@ export async function collectSentences(
   return {
     matters,
     loans: await describeLoans(visit, things, selection, lot?.lot),
+    ...(await describeChangedSales(visit, things, selection)),
     sales: await describeSales(visit, things, selection),
     rules: await describeRules(visit, things, chains, selection),
     grounds: refusal ? await describeGrounds(visit, refusal.attempt) : [],

@@ -32,8 +32,8 @@ function valueOf(line: HTMLElement, currency: string): string | null | undefined
 }
 
 function showValues(): void {
-  // What the buyer refused is in the weight but not in the value, so only the service can work that out.
-  if (!form || !total || form.querySelector('[data-refused]')) return;
+  // What the buyer refused or gave back is in the weight but not in the value, so only the service can work that out.
+  if (!form || !total || form.querySelector('[data-reduced]')) return;
   const currency = form.querySelector<HTMLSelectElement>('#currency')?.value ?? '';
   const places = decimalsOf(currency);
   const format = (amount: string): string =>
