@@ -114,7 +114,7 @@ test.each(['member', 'buyer'])('a %s is told that the case file has prices, and 
   const reader = readerOf(name);
   expect((await reader.open(`${file}/about`)).text).toContain('It contains prices.');
   const { html, text } = await reader.open(file);
-  expect(text).toMatch(/Rivermouth sold 10 kg of glass to Meridian.*Price: R\$842.28 in all/);
+  expect(text).toMatch(/Rivermouth sold 9 kg of glass to Meridian.*Price: R\$842.28 in all/);
   const { findings } = verifyCaseFile(Buffer.from(html), await keyShownTo(reader), catalogue).summary;
   expect(findings.handover?.price).toEqual(brl(MARKS.changed, 'line'));
 });

@@ -84,7 +84,7 @@ export const breachesView = view<BreachEvent | BreachRecorded | BreachCorrected 
   project: {
     BreachReported({ data: { breach, explanation = null, ...terms }, time }, rows) {
       const waiting = { state: 'waiting', answeredBy: null, settledAt: null, reason: null, sale: null } as const;
-      const lines = terms.lines.map(({ isWhole: _, ...line }) => line);
+      const lines = terms.lines.map(({ isWhole: _isWhole, ...line }) => line);
       rows.breach.open(breach, {
         ...terms,
         lines,

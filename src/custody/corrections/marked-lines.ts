@@ -74,7 +74,7 @@ export async function loadMarkedLines(trails: readonly Trail[], load: Load, { no
   const rows = found.toSorted((a, b) => a.since - b.since);
   const loadTakings = (party: string) => load(accountHistoryFold, accountStream(party)).takings;
 
-  return rows.flatMap(({ key: transfer, lot, material, to, occurredAt }, index) => {
+  return rows.flatMap(({ key: transfer, sale, lot, material, to, occurredAt }, index) => {
     const departure = loadDeparture(occurredAt, now, load);
     const takings = loadQuotaTakings(quotasOnMaterial(departure.rules, material), to, loadTakings, load);
     const all = Object.values(takings).flat();
@@ -82,7 +82,8 @@ export async function loadMarkedLines(trails: readonly Trail[], load: Load, { no
     const mark = own && all.some((one) => affected.has(one.transfer)) && loadMark(lot, transfer, load);
     if (!mark) return [];
     // A later breach answers for its own excess. It was not counted when this line was judged, so it is not now.
-    const uncounted = new Set(rows.slice(index).map(({ key }) => key));
+    const later = rows.slice(index).filter((row) => row.sale !== sale);
+    const uncounted = new Set([transfer, ...later.map(({ key }) => key)]);
     const others = mapTakings(takings, (some) => some.filter((one) => !uncounted.has(one.transfer)));
     return { ...mark, departure, holder: loadHolder(to, departure.rules, load), own, others };
   });

@@ -74,7 +74,7 @@ export const transferTables = {
   /** Corrections name an acceptance, or the weighing before it, by its log position. This finds its transfer. */
   arrival: temporal({ transfer: 'text' }),
   /** The transfers that broke a ban, which may have a quota. A row stays if a correction clears the breach. */
-  marked: temporal({ lot: 'text', material: 'text', to: 'text', occurredAt: 'instant' }),
+  marked: temporal({ sale: 'text', lot: 'text', material: 'text', to: 'text', occurredAt: 'instant' }),
   /** The open offers, keyed by lot id. */
   onOffer: temporal({ transfer: 'text' }),
   /** The transfers whose difference the giver has not yet explained. */
@@ -356,6 +356,7 @@ export function projectBookingOnTransfers({ data, position }: Recorded<QuantityB
 }
 
 export function projectBreachRecorded({ data }: RecordedLotEvent<'BreachRecorded'>, rows: Rows): void {
-  const { transfer, lot, material, to, occurredAt, broke } = data;
-  if (broke.some(({ kind }) => kind === 'untouchable')) rows.marked.open(transfer, { lot, material, to, occurredAt });
+  const { transfer, sale, lot, material, to, occurredAt, broke } = data;
+  if (broke.some(({ kind }) => kind === 'untouchable'))
+    rows.marked.open(transfer, { sale, lot, material, to, occurredAt });
 }

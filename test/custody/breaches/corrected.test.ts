@@ -89,10 +89,11 @@ test('a later breach answers for its own excess', async () => {
   expect(rulesBrokenBy(second)).toEqual([]);
 });
 
-test('the correction of one line clears the line that it pushed over the quota', async () => {
+test('the lines of one sale count together, so the correction of one can clear both', async () => {
   const lines = [town.heap, await town.load(500)].map((lot) => ({ lot, quantity: kg(60) }));
   const sale = await town.confirm(await town.report(120, 10, { lines }));
-  expect(linesOf(sale).map(({ broke }) => broke.length)).toEqual([0, 1]);
+  await correct(sale, 'sent', 50);
+  expect(rulesBrokenBy(sale)).toEqual(['untouchable', 'untouchable']);
   await correct(sale, 'sent', 40);
   expect(rulesBrokenBy(sale)).toEqual([]);
 });

@@ -59,11 +59,11 @@ const sum = (values: readonly unknown[]): number =>
 const sumDownloads = async (
   path: string,
   query: string,
-  heading: string,
+  heading: string | readonly [inCsv: string, inWorkbook: string],
   keep: (row: Record<string, string>) => boolean = () => true,
 ) =>
-  [await readCsv(`${path}.csv?${query}`), await readWorkbook(`${path}.xlsx?${query}`)].map((rows) =>
-    sum(rows.filter(keep).map((row) => row[heading])),
+  [await readCsv(`${path}.csv?${query}`), await readWorkbook(`${path}.xlsx?${query}`)].map((rows, n) =>
+    sum(rows.filter(keep).map((row) => row[typeof heading === 'string' ? heading : heading[n]!])),
   );
 
 /** Pages round a large weight to tonnes. */
@@ -148,9 +148,12 @@ test('what the sales of each material weighed and fetched', async () => {
     expectShownAs(cell('Amount'), Number(amount));
     expect([
       numberIn(cell('Value')),
-      ...(await sumDownloads('/sales', query, 'Value of what was kept', isToOutsider)),
+      ...(await sumDownloads('/sales', query, ['Value of what was kept', 'Value'], isToOutsider)),
     ]).toEqual([value, value, value]);
-    expect(await sumDownloads('/sales', query, 'Kept (kg)', isToOutsider)).toEqual([Number(amount), Number(amount)]);
+    expect(await sumDownloads('/sales', query, ['Kept (kg)', 'Amount (kg)'], isToOutsider)).toEqual([
+      Number(amount),
+      Number(amount),
+    ]);
   }
 });
 

@@ -137,8 +137,8 @@ export function RecordPage(seen: RecordPageProps) {
   const { trade } = visit.words.custody;
   const { record: words } = visit.words.custody.handovers;
   const load = breakDownLoad(transfer);
-  // A sale's headline has what the buyer kept, which is not what was short.
-  const difference = line ? undefined : differenceInWords(visit, load);
+  // A sale's headline already has what the buyer kept, so a difference is named there only while it needs an answer.
+  const difference = line && transfer.difference !== 'open' ? undefined : differenceInWords(visit, load);
   const loan = seen.loans.handover.get(transfer.key);
   const terms = line ? describeTermsOfSale(visit, tables, line) : loan && describeLoanHandover(visit, loan, transfer);
   const detail = (terms ?? difference) && (

@@ -260,7 +260,7 @@ test('workbooks name the difference at the buyer’s scale, and total in the pag
     expect.stringMatching(/Zinc .* 100 \| 2 \| 98/),
     expect.stringContaining('Brass'),
     '',
-    'Total | 110 | 2 | 108 | BRL | 201.5 | 108 | 201.5',
+    'Total | 110 | 2 | 108 | BRL | 201.5',
     '',
     expect.stringMatching(/up to \d+ March 2147\. Foundry$/),
   ]);

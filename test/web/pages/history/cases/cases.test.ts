@@ -101,7 +101,7 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   );
   expect((await kim.open(`/lots/${named.lot}`)).text).toContain('Sale of glass: 90 kg instead of 100 kg');
   expect((await rana.open(`/transfers/${named.transfer}/arrival`)).text).toContain(
-    'Accepted 90 kg Refused 0 kg Difference at the buyer’s scale 0 kg Keepers corrected the amount afterwards, by −10 kg',
+    'Accepted 100 kg Refused 0 kg Difference at the buyer’s scale 0 kg Keepers corrected the accepted amount to 90 kg',
   );
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
