@@ -91,7 +91,7 @@ describe('a weight that keepers correct', () => {
     const [handover = ''] = /\/transfers\/[^"]+\/arrival/.exec((await pageOf(bea, sale)).html) ?? [];
     expect(await textOf(bea, handover)).toContain('Difference at the buyer’s scale 30 kg');
     await correct({ arrived: kg(495) });
-    expect(await textOf(bea, handover)).toMatch(/buyer’s scale 30 kg.*by \+25 kg.*accepted 470 kg/);
+    expect(await textOf(bea, handover)).toMatch(/buyer’s scale 30 kg.*accepted amount to 495 kg.*accepted 470 kg/);
   });
 
   test('is not her scale’s either if she accepted without weighing', async () => {

@@ -37,7 +37,9 @@ interface RecordPageProps extends ArrivalPageProps {
 function DifferenceResponse({ visit, transfer }: RecordPageProps) {
   const { record: words, load } = visit.words.custody.handovers;
   const { key, lot, from, difference } = transfer;
-  if (difference === 'tolerated') return <p>{load.tolerated({ percent: tolerancePercent(transfer) })}</p>;
+  // After a correction, the tolerance is about the keepers' figure, and not the difference that is shown.
+  if (difference === 'tolerated' && !breakDownLoad(transfer).corrected)
+    return <p>{load.tolerated({ percent: tolerancePercent(transfer) })}</p>;
   if (difference !== 'open') return null;
   if (visit.isPast || !viewerActsFor(visit, from, 'transfers')) return <p>{load.open({ giver: visit.name(from) })}</p>;
   return (
