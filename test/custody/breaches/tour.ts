@@ -40,6 +40,6 @@ export const breaches: YardTour = {
       await reads(kim, path);
     await reads(kim, '/protocols/little-brass-leaves/since-the-vote');
     const { lines } = await reads<SaleShown>(kim, `/sales/${sale}`);
-    await correct(town, `/sales/${sale}`, { lot: lines[0]!.lot, sent: kg(90) });
+    await correct(town, `/sales/${sale}`, { lot: lines[0]!.lot, arrived: kg(90) });
   },
 };
