@@ -73,6 +73,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   OfferWithdrawn: 'The party `from` took back its offer of `lot`.',
   OfferAccepted: 'The party `to` accepted `lot`. `passes` says whether ownership passed along with custody.',
   SaleRecorded: 'The `lines` were sold or offered together to the party `to`. Each has its own events as a handover.',
+  BreachCorrected:
+    'A correction or a cancellation changed whether the marked line `transfer` is within its quota. It now breaks the rules in `broke`; without any, it is no breach.',
   BreachReported:
     'A keeper says that the `lines` went to the party `to`, although a rule refuses that. Nothing is booked yet.',
   SaleCancelled: '`sale` was entered by mistake, and counts nowhere. Each of its lines has its own event.',
