@@ -24,9 +24,10 @@ import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { findLotUnchecked } from '../material-custody/lots.queries.ts';
 import type { CustodyTables } from '../material-custody/material-custody.queries.ts';
 import { materialCustodyView } from '../material-custody/material-custody.view.ts';
+import { listAncestry } from './ancestry.ts';
 import { ChainQuery, NAMED, SPAN } from './custody-chain.schemas.ts';
 import { CustodyChains } from './custody-chain.service.ts';
-import { isDuring, listAncestry, type Span } from './custody-chain.ts';
+import { isDuring, type Span } from './custody-chain.ts';
 
 @Controller('lots/:lot/custody')
 export class CustodyChainController {
@@ -42,7 +43,8 @@ export class CustodyChainController {
   @ForLinkedPersons()
   @Describes(
     'Get a lot’s chain of custody: who held it, when, and under which rules',
-    'For members and auditors. Oldest first, from the intake on, without cancelled sales. `on` asks for a day as we ' +
+    'For members and auditors. Oldest first, without cancelled sales. No span covers a time when the lot was empty, ' +
+      'and a load that was struck out has none. `on` asks for a day as we ' +
       'know it now, and with `asOf` as it was known then. If the lot had not been split off by then, its heap answers.',
   )
   @Answers('CustodySpan', SPAN, 'page')

@@ -5,6 +5,7 @@ import { instant, listOf, objectOf, orNull, text, uuid, withProperties } from '#
 import { Doc, Optional } from '#validation';
 import { SPAN_BEGINNINGS, type Span } from './custody-chain.ts';
 import { FINDINGS, RULE_KINDS, type HandoverJudged, type RuleInForce } from './finding.ts';
+import { EMPTYINGS, type Emptying } from './stretches.ts';
 
 export class ChainQuery {
   @Doc('Only the spans of this day in the community’s time zone, such as `2147-03-11`. A day can have several.')
@@ -19,6 +20,8 @@ const RULE = objectOf<RuleInForce>({
   title: text('The title of this version.'),
   proposal: uuid('Id of the proposal, or the guardian’s order, that made this version.'),
   since: orNull(instant(), 'When this version came into force. Null for an expulsion.'),
+  until: orNull(instant(), 'When this version ended. Null while it is in force.'),
+  isReplaced: { type: 'boolean', description: 'Whether an amendment or a renewal took its place at `until`.' },
 });
 
 const HANDOVER = objectOf<HandoverJudged>({
@@ -38,6 +41,11 @@ const HANDOVER = objectOf<HandoverJudged>({
   ),
 });
 
+const EMPTYING = objectOf<Emptying>({
+  how: { enum: EMPTYINGS, description: '`taken` means stolen, and `counted` that a count found nothing.' },
+  into: orNull(uuid(), 'Id of the lot that it went into, if it was merged or split.'),
+});
+
 export const NAMED = ['custodian', 'owner'] as const;
 
 export const SPAN = withProperties(
@@ -48,7 +56,9 @@ export const SPAN = withProperties(
     owner: uuid('Id of the party that owned it.'),
     from: instant('When the span began.'),
     to: orNull(instant(), 'When the next one began, or nothing was left of the lot. Null while it lasts.'),
+    emptied: orNull(EMPTYING, 'How the last of the lot went, if that ended the span.'),
     enteredAt: instant('When its beginning was entered, which can be later than `from`.'),
+    rules: listOf(RULE, 'Each version of a protocol or barrier that covered the material at some time of the span.'),
     handover: orNull(HANDOVER, 'The handover that began it, if one did.'),
   }),
   { names: namesSchema(NAMED) },

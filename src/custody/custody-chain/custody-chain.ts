@@ -1,33 +1,42 @@
 // A lot's chain of custody: who held it and when, dated by when it happened and not by when it was entered.
-import type { Instant, Viewer } from '#kernel';
+import { readsCommunity, type Instant, type Viewer } from '#kernel';
 import type { LedgerTables } from '../ledger/ledger.view.ts';
 import { chainOfCustody, withoutCancelledLinks } from '../material-custody/links.queries.ts';
-import { findLotUnchecked } from '../material-custody/lots.queries.ts';
-import type { CustodyTables, LinkRow } from '../material-custody/material-custody.queries.ts';
-import type { HandoverJudged } from './finding.ts';
+import type { LinkRow } from '../material-custody/material-custody.queries.ts';
+import { readAmounts } from './amounts.ts';
+import { listAncestry, type Ancestor, type ChainTables } from './ancestry.ts';
+import type { HandoverJudged, RuleInForce } from './finding.ts';
+import {
+  FILLINGS,
+  joinStretches,
+  listStretches,
+  listStretchesBehind,
+  type Emptying,
+  type Filling,
+  type Stretch,
+} from './stretches.ts';
 
-export const SPAN_BEGINNINGS = [
-  'taken-in',
-  'found',
-  'made',
-  'handed-over',
-  'entrusted',
-  'returned',
-  'given-up',
-] as const;
+export const SPAN_BEGINNINGS = [...FILLINGS, 'handed-over', 'entrusted', 'returned', 'given-up'] as const;
 
-/** A time during which a lot had one holder and one owner. */
-export interface Span {
+/** A time during which a lot had one holder and one owner, and something was in it. */
+export interface Tenure {
   /** The lot when the span began. Before a part was split off, that is its heap. */
   readonly lot: string;
-  readonly how: LinkRow['how'];
+  readonly how: LinkRow['how'] | Filling;
   readonly custodian: string;
   readonly owner: string;
   readonly from: Instant;
   /** Null while it lasts. */
   readonly to: Instant | null;
+  /** Set if it ended because nothing was left. */
+  readonly emptied: Emptying | null;
   readonly enteredAt: Instant;
-  /** Null unless a handover began it, and the reader may know of breaches. */
+}
+
+/** A tenure, with what the rules said. Only those who may know of breaches are told that. */
+export interface Span extends Tenure {
+  readonly rules: readonly RuleInForce[];
+  /** Null unless a handover began it. */
   readonly handover: HandoverJudged | null;
 }
 
@@ -37,63 +46,105 @@ export interface DatedLink extends LinkRow {
   readonly enteredAt: Instant;
 }
 
-export interface ChainTables {
-  readonly custody: CustodyTables;
-  readonly ledger: LedgerTables;
+const later = (a: Instant, b: Instant): Instant => (a > b ? a : b);
+
+const withStatedTime = ({ entry }: LedgerTables, link: LinkRow): DatedLink => {
+  const statedAt = entry.get(`${link.since}.0`)?.at ?? link.at;
+  return { ...link, at: statedAt, statedAt, enteredAt: link.at };
+};
+
+/** Late entries are checked by the day only, so one can be dated before the link that it follows. */
+function keepInOrder(links: readonly DatedLink[]): DatedLink[] {
+  let latest = '';
+  return links.map((link) => ({ ...link, at: (latest = later(latest, link.at)) }));
 }
 
 /** Dates each link by when it happened, which is earlier than when it was recorded if it was entered late. */
-export function datedAsItHappened({ entry }: LedgerTables, chain: readonly LinkRow[]): DatedLink[] {
-  let latest = '';
-  return chain.map((link) => {
-    const statedAt = entry.get(`${link.since}.0`)?.at ?? link.at;
-    // Late entries are checked by the day only, so one can be dated before the link that it follows.
-    if (statedAt > latest) latest = statedAt;
-    return { ...link, at: latest, statedAt, enteredAt: link.at };
-  });
-}
+export const datedAsItHappened = (ledger: LedgerTables, chain: readonly LinkRow[]): DatedLink[] =>
+  keepInOrder(chain.map((link) => withStatedTime(ledger, link)));
 
-/**
- * Yields the lot, then the one that it was split off, and so on. `before` is the log position of that split: what
- * happened to a heap afterwards did not happen to its part, whatever day it was given.
- */
-export function* listAncestry(
-  { custody, ledger }: ChainTables,
-  id: string,
-): Generator<{ lot: string; before: number }> {
-  for (let one = { lot: id, before: Infinity }; ;) {
-    yield one;
-    const [first] = custody.link.list({ where: { lot: one.lot }, limit: 1 }).rows;
-    if (first?.how !== 'split-off') return;
-    one = { lot: ledger.entry.require(`${first.since}.0`).lot, before: first.since };
+/** A trust begins by the books. If a late entry shows that the lot had left by then, it was never in trust. */
+function withoutOvertakenTrusts(links: readonly DatedLink[]): DatedLink[] {
+  const kept: DatedLink[] = [];
+  const isTrustAfter = (at: Instant, link: DatedLink | undefined): boolean =>
+    (link?.how === 'entrusted' || link?.how === 'returned') && link.at > at;
+  for (const link of links) {
+    while (isTrustAfter(link.at, kept.at(-1))) kept.pop();
+    kept.push(link);
   }
+  return kept;
 }
 
 /** The links from the intake on, through every split. A split is no link itself, since nothing changes hands. */
-export function listLinksSinceIntake(tables: ChainTables, viewer: Viewer, id: string): DatedLink[] {
-  const links = [...listAncestry(tables, id)]
-    .toReversed()
-    .flatMap(({ lot, before }) =>
-      withoutCancelledLinks(chainOfCustody(tables.custody, viewer, lot)).filter(
-        ({ how, since }) => how !== 'split-off' && since < before,
-      ),
-    );
-  return datedAsItHappened(tables.ledger, links);
+function listLinks({ custody, ledger }: ChainTables, viewer: Viewer, ancestry: readonly Ancestor[]): DatedLink[] {
+  const links = ancestry.flatMap(({ lot, parting }) =>
+    withoutCancelledLinks(chainOfCustody(custody, viewer, lot)).filter(
+      ({ how, since }) => how !== 'split-off' && since < (parting?.since ?? Infinity),
+    ),
+  );
+  return withoutOvertakenTrusts(links.map((link) => withStatedTime(ledger, link)));
 }
 
-/** When the last of a lot was merged, used or written off. Null while something is left. */
-export function findEndOfLot({ custody, ledger }: ChainTables, lot: string): Instant | null {
-  if (findLotUnchecked(custody, lot)?.amount !== '0') return null;
-  const { rows } = ledger.entry.list({ where: { lot }, order: 'newest' });
-  return rows.find(({ amount }) => amount !== '0')?.at ?? null;
+const listStretchesThroughSplits = (ledger: LedgerTables, ancestry: readonly Ancestor[]): Stretch[] =>
+  ancestry.reduce<Stretch[]>((inherited, { lot, parting }) => {
+    const stretches = joinStretches(inherited, listStretches(readAmounts(ledger, lot, parting?.since)));
+    return parting ? listStretchesBehind(stretches, parting.at) : stretches;
+  }, []);
+
+const isOrigin = ({ how }: LinkRow): boolean => FILLINGS.some((one) => one === how);
+
+/** Whoever took the lot in has held whatever came first. Nothing is handed over before it has come. */
+function fitLink(link: DatedLink, stretches: readonly Stretch[]): DatedLink {
+  if (isOrigin(link)) return { ...link, at: '' };
+  const stretch = stretches.find(({ to }) => to === null || to >= link.at);
+  const isEarly = link.transfer !== null && stretch !== undefined && stretch.entry.since < link.since;
+  return isEarly ? { ...link, at: later(link.at, stretch.from) } : link;
 }
 
-/** A span ends when the next begins, and the last one when the lot does. */
-export function toSpan(link: DatedLink, end: Instant | null, handover: Span['handover']): Span {
-  const { lot, how, custodian, owner, at: from, enteredAt } = link;
-  return { lot, how, custodian, owner, from, to: end !== null && end < from ? from : end, enteredAt, handover };
+/** A lot lasts at least until its last handover. */
+function fitStretches(stretches: readonly Stretch[], links: readonly DatedLink[]): readonly Stretch[] {
+  const last = stretches.at(-1);
+  const handover = links.findLast(({ transfer }) => transfer !== null);
+  return last?.to && handover ? stretches.with(-1, { ...last, to: later(last.to, handover.at) }) : stretches;
+}
+
+/** `link` is set if it began the tenure. */
+export interface LinkedTenure extends Tenure {
+  readonly link: DatedLink | undefined;
+}
+
+/** The part of a stretch that lies between a link and the next one. */
+function intersect(link: DatedLink, next: DatedLink | undefined, stretch: Stretch): LinkedTenure[] {
+  const isPassedOn = next !== undefined && (stretch.to === null || next.at <= stretch.to);
+  const from = later(link.at, stretch.from);
+  const end = isPassedOn ? { to: next.at, emptied: null } : { to: stretch.to, emptied: stretch.emptied };
+  if (end.to !== null && end.to < from) return [];
+  const { custodian, owner } = link;
+  const { how, entry } = stretch;
+  const beginning =
+    link.at < stretch.from
+      ? { lot: entry.lot, how, enteredAt: entry.recordedAt, link: undefined }
+      : { lot: link.lot, how: link.how, enteredAt: link.enteredAt, link };
+  return [{ ...beginning, custodian, owner, from, ...end }];
+}
+
+/** When our heaps were filled and empty is our business, so an outsider's links lie in one stretch without gaps. */
+const toOutsidersStretches = (stretches: readonly Stretch[]): Stretch[] =>
+  stretches.slice(-1).map((last) => ({ ...last, from: '' }));
+
+/** Oldest first, and empty for a load that was struck out. Non-members get only those that they had a part in. */
+export function listTenures(tables: ChainTables, viewer: Viewer, lot: string): LinkedTenure[] {
+  const ancestry = [...listAncestry(tables, lot)].toReversed();
+  const stated = listLinks(tables, viewer, ancestry);
+  const isOurReader = readsCommunity(viewer);
+  const filled = isOurReader
+    ? listStretchesThroughSplits(tables.ledger, ancestry)
+    : toOutsidersStretches(listStretches(readAmounts(tables.ledger, lot)));
+  const links = keepInOrder(isOurReader ? stated.map((link) => fitLink(link, filled)) : stated);
+  const stretches = fitStretches(filled, links);
+  return links.flatMap((link, index) => stretches.flatMap((one) => intersect(link, links[index + 1], one)));
 }
 
 /** Whether any part of a span lies from `start` until just before `end`. A span can be a single instant. */
-export const isDuring = ({ from, to }: Span, start: Instant, end: Instant): boolean =>
+export const isDuring = ({ from, to }: Tenure, start: Instant, end: Instant): boolean =>
   from < end && (to === null || to > start || from >= start);

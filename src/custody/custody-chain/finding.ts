@@ -18,7 +18,14 @@ export interface RuleInForce {
   readonly proposal: string;
   /** Null for an expulsion. */
   readonly since: Instant | null;
+  /** Null while it is in force. */
+  readonly until: Instant | null;
+  /** Whether another version took its place then. */
+  readonly isReplaced: boolean;
 }
+
+/** A version, before anybody has looked up how it ended. */
+export type RuleVersion = Omit<RuleInForce, 'until' | 'isReplaced'>;
 
 export interface HandoverJudged {
   readonly transfer: string;
@@ -34,7 +41,7 @@ export interface Covering {
   readonly barriers: readonly StandingBarrier[];
 }
 
-export const listRules = ({ protocols, barriers }: Covering): RuleInForce[] => [
+export const listRules = ({ protocols, barriers }: Covering): RuleVersion[] => [
   ...protocols.map(({ protocol: rule, title, proposal, enactedAt: since }) => ({
     kind: 'protocol' as const,
     rule,
@@ -55,7 +62,7 @@ export const listRules = ({ protocols, barriers }: Covering): RuleInForce[] => [
 type RuleAt = readonly [rule: ForbiddingRule, at: Instant];
 
 /** Each rule once, in the earliest of its versions. */
-function listVersions(governance: GovernanceTables, rules: readonly RuleAt[]): RuleInForce[] {
+function listVersions(governance: GovernanceTables, rules: readonly RuleAt[]): RuleVersion[] {
   const latestFirst = rules.toSorted(([, a], [, b]) => msOf(b) - msOf(a));
   return [...new Map(latestFirst.map((one) => [idOfRule(one[0]), one]))].map(([rule, [one, at]]) => {
     if (one.kind === 'expulsion')
@@ -66,7 +73,10 @@ function listVersions(governance: GovernanceTables, rules: readonly RuleAt[]): R
   });
 }
 
-type Outcome = Pick<HandoverJudged, 'finding' | 'because'>;
+export interface Outcome {
+  readonly finding: Finding;
+  readonly because: readonly RuleVersion[];
+}
 
 const ALLOWED: Outcome = { finding: 'allowed', because: [] };
 

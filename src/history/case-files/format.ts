@@ -53,6 +53,10 @@ export interface Wording {
   readonly sales?: Readonly<Record<string, string>>;
   /** By transfer, what the rules forbid that a handover broke or came before, or else their finding. Versions before 2.0 lack it. */
   readonly rules?: Readonly<Record<string, string>>;
+  /** One paragraph for each span of the lot's chain of custody. Only in a member's file, and not before version 3.0. */
+  readonly chain?: readonly string[];
+  /** Who entered each figure of the lot or the handover. Versions before 3.0 lack it. */
+  readonly figures?: readonly string[];
   /** Why a refusal was made, as its page says it. */
   readonly grounds: readonly string[];
   /** What a meeting's votes were on, and the majority that each needed. Files from earlier versions lack it. */
@@ -139,10 +143,22 @@ const listDisclosedTexts = ({ people, statements, claims = [] }: Disclosure): un
   ...claims.map(({ text = '' }) => text),
 ];
 
-const listWordedTexts = ({ matters, loans, sales, grounds, votes, options, majorities }: Wording): unknown[] => [
+const listWordedTexts = ({
+  matters,
+  loans,
+  sales,
+  chain = [],
+  figures = [],
+  grounds,
+  votes,
+  options,
+  majorities,
+}: Wording): unknown[] => [
   ...Object.values(matters),
   ...Object.values(loans),
   ...Object.values(sales ?? {}),
+  ...chain,
+  ...figures,
   ...grounds,
   ...Object.values(majorities ?? {}),
   ...Object.values(options ?? {}).flatMap((names) => Object.values(names)),

@@ -12,6 +12,10 @@ const DEFAULT_CASE_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
 export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
   rule && rule.arbiters > 0 ? rule : DEFAULT_CASE_RULE;
 
+/** Members who are parties themselves, and those who represent the others. */
+export const listPeopleOfParties = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
+  parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
+
 /**
  * The people who may not judge a case: those who acted, members who are parties, and the parties' representatives.
  * The community's own officers are not excluded. Otherwise a small community could never judge a buyer's complaint
@@ -19,5 +23,5 @@ export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
  */
 export const listBarred = ({ acted }: Matter, parties: readonly PartyId[], load: LoadNow, now: Instant): string[] => [
   ...acted,
-  ...parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]),
+  ...listPeopleOfParties(parties, load, now),
 ];

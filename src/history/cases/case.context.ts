@@ -15,6 +15,7 @@ import { evidenceFilerFold, type Speaker } from './case.decider.ts';
 import { docketFold, type Case } from './case.ts';
 import { listLeftOutOfDraw } from './cases.queries.ts';
 import { casesView } from './cases.view.ts';
+import { listFormerHolders } from './former-holders.ts';
 import { findLastAmountChange, findLastSaleChange } from './later-changes.ts';
 import { loadCaseMatter, type Matter, type NamedSubject } from './matter.ts';
 import { isOurPartyInLog, findPartySpokenFor, findStanding, type Standing } from './sides.ts';
@@ -42,6 +43,10 @@ export const loadEarlierCases = (subject: string, position: number, load: Load) 
     steppedAsideBefore: listLeftOutOfDraw(tables, subject),
     earlierComplainants: [...tables.case.scan({ subject })].map(({ by }) => by),
   }));
+
+/** As known at `position`, so that what is entered during a case does not change its draw. */
+export const loadFormerHolders = (matter: Matter, position: number, load: Load, { now }: Act) =>
+  listFormerHolders(matter, (view) => load.closedSet(view, position, (tables) => tables), load, now);
 
 async function loadStanding(matter: Matter, load: Load, { actor, now }: Act): Promise<Standing | undefined> {
   const ours = load(charter, CHARTER_STREAM);

@@ -54,6 +54,7 @@ interface OpeningContext extends Speaker, Candidates, Act {
   readonly firstNames: readonly string[] | null;
   /** The people who may not judge, whoever is named. */
   readonly barred: readonly string[];
+  readonly formerHolders: readonly string[];
   /** Whoever stepped aside from an earlier case about the same subject, or spoke in it. */
   readonly steppedAsideBefore: readonly string[];
   readonly holds: Holds;
@@ -98,7 +99,8 @@ function checkCaseNames(named: readonly string[], context: OpeningContext): Reje
       ? undefined
       : rejections.FirstNamesKept({ named: firstNames });
   const isBarred = (person: string): boolean => person === actor || barred.includes(person);
-  return checkNames(named, { holders, members, isBarred, steppedAside }, ruleForCases(rule).arbiters, context);
+  const terms = { holders, members, isBarred, steppedAside, lastResort: context.formerHolders };
+  return checkNames(named, terms, ruleForCases(rule).arbiters, context);
 }
 
 export const caseEventFields = ({ case: id, subject, isLoad, parties }: KnownCase): OfCase => ({

@@ -23,6 +23,7 @@ import {
   loadComplaint,
   loadDocketStream,
   loadEarlierCases,
+  loadFormerHolders,
   loadLastChange,
   loadRemediesStream,
   loadSpeaker,
@@ -55,6 +56,8 @@ export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
         matter && command.named?.length
           ? (await loadEarlierCases(matter.subject, load.positionAt(act.now), load)).steppedAsideBefore
           : [],
+      formerHolders:
+        matter && command.named?.length ? await loadFormerHolders(matter, load.positionAt(act.now), load, act) : [],
       holds: createRoleCheck(load),
       firstNames: matter ? load(firstNamesFold, docketStream(matter)) : null,
       matter,
@@ -111,15 +114,16 @@ export class FileCaseEvidenceHandler extends DeciderHandler(caseEvidenceDecider,
 
 const drawStreams: StreamsOf<typeof drawJudgesDecider> = {
   stream: caseStreamForCommand,
-  async context(_, load, { now }, state) {
+  async context(_, load, act, state) {
     const holds = createRoleCheck(load);
     const matter = state.status === 'absent' ? undefined : loadCaseMatter(toNamedSubject(state), load);
     if (state.status === 'absent' || !matter)
-      return { ...NO_CANDIDATES, holds, barred: [], steppedAsideBefore: [], seed: '' };
+      return { ...NO_CANDIDATES, holds, barred: [], formerHolders: [], steppedAsideBefore: [], seed: '' };
     return {
       ...(await loadCandidatesAt(state.openedAt, matter.happenedAt, load)),
       holds,
-      barred: listBarred(matter, state.parties, load, now),
+      barred: listBarred(matter, state.parties, load, act.now),
+      formerHolders: await loadFormerHolders(matter, state.openedAt, load, act),
       ...(await loadEarlierCases(state.subject, state.openedAt, load)),
       seed: drawSecretOf(load.key('lot'), docketStream(state), 1),
     };

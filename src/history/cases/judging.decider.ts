@@ -32,6 +32,8 @@ interface DrawContext extends Candidates, Act {
    * one.
    */
   readonly barred: readonly string[];
+  /** They are drawn only if nobody else is left. */
+  readonly formerHolders: readonly string[];
   /**
    * The seed for the random draw. It depends only on the case's subject, so withdrawing and reopening a case draws the
    * same judges.
@@ -44,12 +46,21 @@ interface DrawContext extends Candidates, Act {
 
 const drawTermsFor = (
   { statements, steppedAside }: KnownCase,
-  { holders, stewardsThen = [], members, barred, steppedAsideBefore, earlierComplainants = [] }: DrawContext,
+  {
+    holders,
+    stewardsThen = [],
+    members,
+    barred,
+    formerHolders,
+    steppedAsideBefore,
+    earlierComplainants = [],
+  }: DrawContext,
 ): DrawTerms => ({
   holders,
   stewardsThen,
   members,
   earlierComplainants,
+  lastResort: formerHolders,
   steppedAside: [...steppedAsideBefore, ...steppedAside],
   isBarred: (person) => barred.includes(person) || statements.some(({ by }) => by === person),
 });

@@ -45,7 +45,7 @@ describe('a sale that was forbidden on its day, and entered after the repeal', (
 
   test('is a breach of the version that was in force then, and the chain goes back through the heap', async () => {
     const { heap, part, protocol, takenInAt, enactedAt, soldAt, enteredAt } = sold;
-    const rule = { kind: 'protocol', rule: protocol, title: protocol, proposal: expect.any(String), since: enactedAt };
+    const rule = { kind: 'protocol', rule: protocol, title: protocol, since: enactedAt, until: enteredAt };
     expect(await town.chainOf(part)).toMatchObject([
       { lot: heap, how: 'taken-in', custodian: town.community, from: takenInAt, to: soldAt, handover: null },
       {

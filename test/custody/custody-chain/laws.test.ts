@@ -110,10 +110,13 @@ test('the generated history has every kind of act and of judged sale, and no err
   expect(findings).toEqual(expect.arrayContaining(['allowed', 'breach', 'before-the-rule']));
 });
 
-test('a chain begins with an intake, and each span begins exactly when the one before it ends', () => {
+test('a chain begins with a load, and each span begins when the one before it ends, unless the lot was empty', () => {
   for (const { spans } of chains) {
-    expect(spans[0]?.how).toBe('taken-in');
-    expect(spans.slice(1).map(({ from }) => from)).toEqual(spans.slice(0, -1).map(({ to }) => to));
+    expect(['taken-in', 'refilled']).toContain(spans[0]?.how);
+    const pairs = spans.slice(1).map((next, index) => ({ span: spans[index]!, next }));
+    expect(pairs.filter(({ span, next }) => (span.emptied ? span.to! >= next.from : span.to !== next.from))).toEqual(
+      [],
+    );
     expect(spans.filter(({ from, to, enteredAt }) => (to !== null && to < from) || enteredAt < from)).toEqual([]);
   }
 });

@@ -11,8 +11,8 @@ export const keepsAtHome = (material: string) => [
   { kind: 'untouchable', id: 'kept', materials: [material], parties: 'all-external' },
 ];
 
-export async function openDealingTown() {
-  const town = await openDisputingTown({ reading: { seconds: 0 }, voting: { hours: 1 } });
+export async function openDealingTown(argv: string[] = []) {
+  const town = await openDisputingTown({ reading: { seconds: 0 }, voting: { hours: 1 } }, argv);
   const { kim, lee, mara, makes, does, reads } = town;
   const dealer = await town.party('external', 'Dealer');
   const terms = (lot: string, amount: number, occurredAt?: string) => ({
@@ -35,6 +35,17 @@ export async function openDealingTown() {
   return Object.assign(town, {
     dealer,
     decide,
+    takeIn(amount: number, more: object = {}, keeper = kim) {
+      const { glass: material, community, place } = town;
+      const load = { material, quantity: kg(amount), provenance: 'Quay', owner: community, custodian: community };
+      return makes(keeper, 'POST /intakes', { ...load, place, confirmed: true, ...more });
+    },
+    /** Kim corrects an entry or strikes it out, and Lee confirms that if somebody must. */
+    async correct(lot: string, terms: object = {}) {
+      const correction = await makes(kim, `POST /lots/${lot}/corrections`, { reason: 'A slip', ...terms });
+      const { state } = await reads<{ state: string }>(kim, `/corrections/${correction}`);
+      if (state === 'waiting') await does(lee, `POST /corrections/${correction}/confirmation`);
+    },
     async sell(...sold: Parameters<typeof terms>) {
       const sale = await makes(kim, 'POST /sales', terms(...sold));
       return { sale, part: await findNewestSoldLot() };

@@ -9,8 +9,8 @@ import { kg, openTownWithYard } from '../../support/town-builders.ts';
 
 export type DisputingTown = Awaited<ReturnType<typeof openDisputingTown>>;
 
-export async function openDisputingTown(rules: object = {}) {
-  const town = await openTownWithYard({ rules });
+export async function openDisputingTown(rules: object = {}, argv: string[] = []) {
+  const town = await openTownWithYard({ rules, argv });
   const { does, makes, kim, rana } = town;
   const glass = await town.material();
   return Object.assign(town, {

@@ -135,6 +135,7 @@ describe('the draw', () => {
       holders: { arbiter, steward },
       members: () => [],
       barred,
+      formerHolders: [],
       steppedAsideBefore: [],
       seed: 'seed',
     }).when('DrawCaseJudges', on);

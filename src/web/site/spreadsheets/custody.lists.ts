@@ -1,4 +1,5 @@
 // Spreadsheet columns for the lists of stock, movements, handovers and production.
+import { nameRule } from '#web/pages/custody/custody-chain/wording.ts';
 import {
   ACCOUNTED,
   isAboutOurStock,
@@ -265,6 +266,7 @@ function factorColumns(make: Columns): Column[] {
 function spanColumns(make: Columns): Column[] {
   const { beginnings, findings } = make.visit.words.spreadsheets;
   const titleOf = ({ title }: RuleInForce) => title;
+  const onPaper = make.visit.withFullDates();
   return [
     make.date('from'),
     make.date('until', ({ to }) => to),
@@ -276,6 +278,7 @@ function spanColumns(make: Columns): Column[] {
     make.choice('finding', findings),
     make.joined('rule', titleOf, 'because'),
     make.joined('inForce', titleOf),
+    make.joined('during', (rule: RuleInForce) => nameRule(onPaper, rule), 'rules'),
   ];
 }
 

@@ -1,12 +1,12 @@
 // A lot's chain of custody, as a list and as bars along its time.
-import { isLate, type Span } from '#custody';
+import type { Span } from '#custody';
 import { msOf } from '#kernel';
 import { toTimeLeft } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { placeLabels, splitIntoStays, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
 import { describeOwner, partyRelativeToReader } from '../lots/naming.ts';
-import { describeFinding } from './wording.ts';
+import { describeSpan } from './wording.ts';
 
 const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
 
@@ -158,23 +158,13 @@ interface ChainProps {
   readonly spans: readonly Span[];
 }
 
-/** Each holder, with when the lot came to them and what the rules said. */
+/** Each holder, with when the lot came to them, what the rules said, and how the last of it went. */
 export function ChainList({ visit, spans, disputed }: ChainProps & { readonly disputed?: string }) {
-  const { hands } = visit.words.materials;
-  function describe({ enteredAt, handover, custodian, owner, ...span }: Span) {
-    const from = handover?.statedAt ?? span.from;
-    const began = visit.say.dayAndTime(from);
-    const isDisputed = handover !== null && handover.transfer === disputed;
-    const isUneventful = handover?.finding === 'allowed' && handover.inForce.length === 0;
-    const facts = [
-      isDisputed && hands.disputed,
-      isLate(from, enteredAt) ? hands.fromLate({ began, day: visit.say.day(enteredAt) }) : hands.from({ began }),
-      owner !== custodian && `${hands.owned.first(describeOwner(visit, owner))}.`,
-    ];
-    const finding = handover && (isDisputed || !isUneventful) && describeFinding(visit, handover);
+  function describe(span: Span) {
+    const { beginning, finding, sequel } = describeSpan(visit, span, disputed);
     return (
       <p>
-        {facts.filter(Boolean).join(' ')} {handover?.finding === 'breach' ? <strong>{finding}</strong> : finding}
+        {beginning} {span.handover?.finding === 'breach' ? <strong>{finding}</strong> : finding} {sequel}
       </p>
     );
   }
@@ -206,16 +196,20 @@ export function CustodyTimeline({ visit, spans }: ChainProps) {
   const to = Math.max(end ? msOf(end) : visit.say.now, from + 1);
   const stays = splitIntoStays(spans, 'custodian', to);
   const owners = splitIntoStays(spans, 'owner', to);
+  // A bar would show somebody as holding the lot while it was empty.
+  const hasGap = spans.slice(0, -1).some(({ emptied }) => emptied);
+  const hasHoldersBar = stays.length > 1 && !hasGap;
+  const hasOwnersBar = owners.length > 1 && !hasGap;
   // The labels speak of the last holder as the present one.
-  const placed = stays.length > 1 && !end ? placeLabels(stays, (party) => nameHolder(visit, party)) : undefined;
+  const placed = hasHoldersBar && !end ? placeLabels(stays, (party) => nameHolder(visit, party)) : undefined;
   return (
     <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
       {placed && <StayLabelsAbove visit={visit} placed={placed} />}
-      {stays.length > 1 && <StaysBar stays={stays} kind="custody" height={56} />}
+      {hasHoldersBar && <StaysBar stays={stays} kind="custody" height={56} />}
       {placed && <StayLabelsBelow visit={visit} placed={placed} />}
       <p>{describeOwners(visit, owners)}</p>
-      {owners.length > 1 && <StaysBar stays={owners} kind="community" height={20} />}
-      {owners.length > 1 && <TimelineAxis visit={visit} from={from} to={to} />}
+      {hasOwnersBar && <StaysBar stays={owners} kind="community" height={20} />}
+      {hasOwnersBar && <TimelineAxis visit={visit} from={from} to={to} />}
       <ChainList visit={visit} spans={spans} />
     </Section>
   );

@@ -27,6 +27,23 @@ export function splitIntoStays(chain: readonly Span[], by: 'custodian' | 'owner'
   });
 }
 
+/**
+ * The spans for a lot's own page. If it never changed hands, that is the time since it was last filled, and only if a
+ * theft or a rule that has ended makes it differ from what the rest of the page says.
+ */
+export function listSpansWorthShowing(spans: readonly Span[]): readonly Span[] {
+  const hands = new Set(spans.map(({ custodian, owner }) => `${custodian} ${owner}`));
+  if (hands.size > 1) return spans;
+  const latest = spans.slice(
+    Math.max(
+      0,
+      spans.findLastIndex(({ how }) => how === 'refilled'),
+    ),
+  );
+  const hasEndedRule = latest.some(({ rules }) => rules.some(({ until, isReplaced }) => until !== null && !isReplaced));
+  return latest.length > 1 || hasEndedRule ? latest : [];
+}
+
 /** The assumed width of the bar, in px. */
 const WIDTH = 900;
 /** The width of one letter, in px. */

@@ -19,6 +19,7 @@ import { LotActions } from './actions.page.tsx';
 import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts, Link } from './custody-pages.ts';
 import { CustodyTimeline } from '../custody-chain/custody-timeline.page.tsx';
+import { listSpansWorthShowing } from '../custody-chain/custody-timeline.ts';
 import {
   describeEventsSinceViewedTime,
   describeDifferencesFromToday,
@@ -221,7 +222,7 @@ export function LotPage(props: LotPageProps) {
   const isMixed = parts.some((part) => part.isMixed);
   const custodian = parts.find((part) => part.holder)?.holder ?? row.custodian;
   const isStillLent = custodian !== row.custodian && chain.at(-1)?.how === 'entrusted';
-  const shown = isStillLent ? withoutLastSpan(spans) : spans;
+  const shown = listSpansWorthShowing(isStillLent ? withoutLastSpan(spans) : spans);
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
   const origin = (
     <>
@@ -240,7 +241,7 @@ export function LotPage(props: LotPageProps) {
       {actions && <PendingAnswers visit={visit} row={row} actions={actions} parts={parts} />}
       <div class="lead">
         {props.availability}
-        {shown.length > 1 && <CustodyTimeline visit={visit} spans={shown} />}
+        <CustodyTimeline visit={visit} spans={shown} />
       </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
         <div>

@@ -132,6 +132,20 @@ export const materials = {
     fromLate: message<{ began: string; day: string }>('From {began}, entered on {day}.'),
     disputed: 'This is the disputed handover.',
     rule: message<{ rule: string; day: string }>('{rule} (in force from {day})'),
+    endedRule: message<{ rule: string; day: string; end: string }>('{rule} (in force from {day} until {end})'),
+    replacedRule: message<{ rule: string; day: string; end: string }>(
+      '{rule} (in force from {day}, and replaced by a new version on {end})',
+    ),
+    inForce: message<{ rules: string }>('Rules during this time: {rules}.'),
+    alsoInForce: message<{ rules: string }>('Other rules during this time: {rules}.'),
+    emptied: {
+      used: message<{ day: string }>('The last of it was used on {day}.'),
+      disposed: message<{ day: string }>('The last of it was disposed of on {day}.'),
+      lost: message<{ day: string }>('The last of it was lost on {day}.'),
+      taken: message<{ day: string }>('The last of it was taken without permission on {day}.'),
+      counted: message<{ day: string }>('A count on {day} found nothing left.'),
+    },
+    wentInto: message<{ day: string; number: string }>('The last of it went into lot {number} on {day}.'),
     noRule: 'No rule covered the material then.',
     findings: {
       allowed: message<{ rules: string }>('This was allowed under {rules}.'),

@@ -191,6 +191,10 @@ export function tellAccount(telling: Telling, record: readonly string[]): Chapte
   const isRecordFirst = disputes.length === 0 || (summary.kind !== 'case' && summary.kind !== 'vote');
   const numbered = (index: number, heading: string): string =>
     disputes.length === 1 ? heading : headings.ofDispute({ number: index + 1, heading });
+  const ofRecord: Draft[] = [
+    [words.materials.hands.title, summary.wording?.chain ?? []],
+    [headings.figures, summary.wording?.figures ?? []],
+  ];
   function tellDispute(dispute: Dispute, index: number): Draft[] {
     const { hearing, status, handover } = dispute;
     return [
@@ -198,6 +202,7 @@ export function tellAccount(telling: Telling, record: readonly string[]): Chapte
       [numbered(index, headings.answer), hearing ? tellAnswers(telling, hearing, status === 'open') : []],
       [numbered(index, headings.others), hearing ? tellWitnesses(telling, hearing) : []],
       [headings.record, index === 0 && !isRecordFirst ? record : []],
+      ...(index === 0 && !isRecordFirst ? ofRecord : []),
       [numbered(index, headings.handover), [handover && tellHandover(handover)]],
       [numbered(index, headings.opinions), hearing ? tellOpinions(telling, hearing, status === 'open') : []],
       [
@@ -210,8 +215,8 @@ export function tellAccount(telling: Telling, record: readonly string[]): Chapte
     const matter = summariseDispute(telling, dispute);
     return disputes.length === 1 ? titles.case({ matter }) : numbered(index, matter);
   });
-  const opening: Draft = [headings.record, isRecordFirst ? [...record, ...inBrief] : []];
-  return [opening, ...disputes.flatMap(tellDispute)]
+  const opening: Draft[] = isRecordFirst ? [[headings.record, [...record, ...inBrief]], ...ofRecord] : [];
+  return [...opening, ...disputes.flatMap(tellDispute)]
     .map(([heading, drafts]) => ({
       heading,
       paragraphs: drafts.flatMap((one) => (one ? [typeof one === 'string' ? capitalise(one) : one] : [])),

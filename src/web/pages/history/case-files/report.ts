@@ -71,6 +71,7 @@ class CaseFileReportBuilder {
       { word: [words.word.complete, words.word.actors, words.word.inEffect] },
       { word: [meeting ? words.word.members : wording ? words.word.wording : words.word.names] },
       { word: [Object.keys(wording?.votes ?? wording?.majorities ?? {}).length > 0 && words.word.terms] },
+      { word: [wording?.chain && words.word.chain] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.describeLot(lot) : {},
       { outcome: [handover && this.tellHandover(handover)] },

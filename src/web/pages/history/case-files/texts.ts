@@ -55,6 +55,7 @@ export const caseFiles = {
     others: 'What others said',
     record: 'What the record shows',
     handover: 'The disputed handover',
+    figures: 'Who entered the figures',
     opinions: 'How each judge ruled',
     ending: 'How it ended',
     standing: 'Where it stands',
@@ -114,6 +115,21 @@ export const caseFiles = {
     answers: { agreed: 'The giver agreed with the difference.', disputed: 'The giver disputed the difference.' },
     refusal: message<{ party: string; goods: string }>('{party} was not allowed to have {goods}, on these grounds:'),
   },
+  figures: {
+    labels: {
+      split: 'The amount that was split off',
+      merged: 'A load that was added',
+      recovered: 'Recovered',
+      counted: 'Counted',
+      offered: 'The amount that was offered',
+      arrived: 'The amount that arrived',
+      price: 'The price',
+    },
+    entered: message<{ label: string; amount: string | undefined; who: string; day: string }>(
+      '{label}{hasAmount, select, true {, {amount}} other {}}: entered by {who} on {day}.',
+    ),
+    corrected: message<{ who: string }>('Corrected by {who}.'),
+  },
   people: {
     complainant: message<{ number: number; count: number }>(
       '{count, plural, =1 {the complainant} other {complainant {number}}}',
@@ -125,6 +141,7 @@ export const caseFiles = {
     inBrief: message<{ matter: string; ending: string }>('{matter}. {ending}'),
     speaksFor: message<{ name: string; party: string }>('{name}, speaking for {party},'),
     otherSide: 'the other side',
+    heldBy: message<{ holder: string }>('Held by {holder}.'),
     complained: {
       handover: message<{ who: string; day: string }>('{who} disputed this handover on {day}.'),
       loan: message<{ who: string; day: string }>('{who} disputed this loan on {day}.'),
@@ -203,6 +220,7 @@ export const caseFiles = {
     members: 'How many members the community had, and the counts of votes. Each vote has a case file of its own.',
     terms: 'How the texts that were voted on, and the majorities that they needed, are put into words.',
     complete: 'That no entry has been left out. A signed proof of a missing entry would show otherwise.',
+    chain: 'The chain of custody, and the rules that it names. The file need not have every entry behind them.',
     actors: 'Who made each entry, and when.',
     inEffect: 'That each entry took effect, and was not overtaken by another made at the same moment.',
     names: 'The title, and the names of parties and materials.',

@@ -9,6 +9,7 @@ import {
   streamCaseFile,
   type Cover,
   type Disclosure,
+  type ListedEvidence,
   type Selection,
   type Subject,
 } from '#history/case-files';
@@ -32,6 +33,7 @@ import { createEventDescriber } from '../record/sentences.ts';
 import { RecordNames } from '../record/record-names.ts';
 import type { Visit } from '#web/visit.ts';
 import { collectNames, keepLabelsInFindings, labelPeople, withNamesOfFile } from './cover.ts';
+import { describeCustody, readCustodyOfFile, withPeopleInCustody } from './custody.ts';
 import { renderEntryTable, splitEntries } from './entries.tsx';
 import { encloseExhibits, listExhibits, type Enclosure } from './exhibits.ts';
 import { CaseFileDocument, withoutEndTags } from './file.page.tsx';
@@ -53,6 +55,12 @@ async function* withPauses(pieces: Iterable<string>, { pause }: Download): Async
   }
 }
 
+const toListedEvidence = ({ hash, entry, cleaned, leftOut }: Enclosure): ListedEvidence => ({
+  hash,
+  position: entry.position,
+  ...defined({ cleaned, leftOut }),
+});
+
 @Injectable()
 export class CaseFileWriter {
   constructor(
@@ -64,18 +72,21 @@ export class CaseFileWriter {
   ) {}
 
   /**
-   * With `disclosed`, the file also encloses as much of the evidence as a verifier can take.
+   * With `ofDispute`, the file also encloses as much of the evidence as a verifier can take.
    * @throws Rejection TooMuchForOneFile, TooManyDownloads
    */
   async write(
     reader: Visit,
     subject: Subject,
     selection: Selection,
-    disclosed: Disclosure | undefined,
+    ofDispute: Disclosure | undefined,
     download: Download,
   ): Promise<CompressedFile> {
     const { position, say, words } = reader;
     const { entries, hidden, findings } = selection;
+    const custody = await readCustodyOfFile(reader, selection, this.chains);
+    const isForMember = selection.stated.view === 'member';
+    const disclosed = ofDispute && isForMember ? withPeopleInCustody(reader, ofDispute, custody) : ofDispute;
     const minuted = findings.meeting?.text;
     const began = minuted?.called && minuted.began;
     const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
@@ -86,16 +97,18 @@ export class CaseFileWriter {
     const called = new CaseFileNames(findings, { names, ...defined({ disclosed }) }, labels, words.caseFiles.people);
     const visit = withNamesOfFile(reader, called);
     const title = await buildCaseFileTitle(visit, subject, selection);
+    const timeAt = createPositionTimeLookup(this.log);
     const wording = {
       labels: keepLabelsInFindings(labels, findings),
       ...(await collectSentences(visit, subject, selection, this.chains)),
+      ...describeCustody(visit, custody, timeAt),
     };
     const proposal = await describeProposal(visit, subject);
     const tell = await createEventDescriber(visit, IN_FULL);
     // An outside party is not told who its judges are, which "judge 2 founded the community" would give away.
     const nameless = withNamesOfFile(reader, { person: () => words.people.somebody });
     const tellSupport = stated.view === 'limited' ? await createEventDescriber(nameless, IN_FULL) : tell;
-    const timing = (event: Recorded) => timingOf(event, (at) => instantOf(createPositionTimeLookup(this.log)(at)));
+    const timing = (event: Recorded) => timingOf(event, (at) => instantOf(timeAt(at)));
     const exhibits = disclosed ? await listExhibits(visit, selection, proposal.attached) : [];
     if (exhibits.reduce((sum, { row }) => sum + (row?.size ?? 0), 0) > MAX_SMALL_EVIDENCE) await download.takeTurn();
     const parts = splitEntries(selection);
@@ -107,11 +120,6 @@ export class CaseFileWriter {
     const excerpt = await this.proofs.createExcerpt(entries.map((entry) => entry.position));
 
     const compose = (enclosures: readonly Enclosure[]) => {
-      const evidence = enclosures.map(({ hash, entry, cleaned, leftOut }) => ({
-        hash,
-        position: entry.position,
-        ...defined({ cleaned, leftOut }),
-      }));
       const cover: Cover = {
         ...subject,
         title,
@@ -119,7 +127,7 @@ export class CaseFileWriter {
         at: visit.now,
         timeZone: say.timeZone,
         names,
-        ...(disclosed && { disclosed: { ...disclosed, evidence } }),
+        ...(disclosed && { disclosed: { ...disclosed, evidence: enclosures.map(toListedEvidence) } }),
         wording,
         hidden,
         stated,

@@ -7,6 +7,7 @@ import { after, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { listBarred, ruleForCases } from '#history/cases/bench.ts';
+import { listFormerHolders } from '#history/cases/former-holders.ts';
 import { casesView, findStanding, firstNamesFold, listLeftOutOfDraw } from '#history/cases';
 import { loadCaseMatter, type Matter, type NamedSubject, type SubjectOrLoad } from '#history/cases/matter.ts';
 
@@ -48,6 +49,7 @@ export class CaseOutlooks {
       ...candidatesIn(people, matter.happenedAt),
       isBarred: (person: string) => barred.includes(person),
       steppedAside: listLeftOutOfDraw(await visit.read(casesView), matter.subject),
+      lastResort: await listFormerHolders(matter, (view) => visit.read(view), this.load, now),
     };
     const { arbiters: panel, ruling } = ruleForCases(ours.rules.disputes);
     const { arbiters, seats: judges } = planPanel(terms, panel, firstNames ?? []);
