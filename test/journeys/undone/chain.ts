@@ -31,7 +31,7 @@ export const chain: Scene = async (stage) => {
   await stage.expectTruth({
     undone: [
       { told: /The last of it was lost/ },
-      { told: /Held by Phantom|Phantom (\d+ \w+ |until [^.]+ )From / },
+      { told: /Held by Phantom|Phantom (\d+ \w+ |until [^.]+ )From /, histories: /^\/movements/ },
       { told: /Taken in, 7,331/ },
       { told: /“copper-stays” \(in force from (?![^)]* until )/ },
       { told: new RegExp(`"lot":"${struck}","how":"taken-in"`) },
