@@ -45,15 +45,15 @@ export class CustodyChains {
     const [first] = tenures;
     const row = findLotUnchecked(tables.custody, lot);
     if (!first || !row || !readsCommunity(viewer))
-      return tenures.map(({ link: _, ...tenure }) => ({ ...tenure, rules: [], handover: null }));
+      return tenures.map(({ tenure }) => ({ ...tenure, rules: [], handover: null }));
 
     const governance = await this.readAt(protocolStatusView, position);
     const past = new PastRules(this.views, this.log);
     const covered = { material: row.material, madeOf: row.madeOf ?? [] };
-    const versions = await listVersionsCovering(governance, past, covered, first.from);
+    const versions = await listVersionsCovering(governance, past, covered, first.tenure.from);
     const readHandover = await this.createHandoverReader(tables.custody, past, versions, position);
     const spans: Span[] = [];
-    for (const [index, { link, ...tenure }] of tenures.entries()) {
+    for (const [index, { tenure, link }] of tenures.entries()) {
       if (index % SPANS_PER_TURN === SPANS_PER_TURN - 1) await nextStep();
       const rules = versions.filter((one) => overlaps(one, tenure));
       spans.push({ ...tenure, rules, handover: link ? await readHandover(link) : null });

@@ -109,7 +109,8 @@ function fitStretches(stretches: readonly Stretch[], links: readonly DatedLink[]
 }
 
 /** `link` is set if it began the tenure. */
-export interface LinkedTenure extends Tenure {
+interface LinkedTenure {
+  readonly tenure: Tenure;
   readonly link: DatedLink | undefined;
 }
 
@@ -121,11 +122,11 @@ function intersect(link: DatedLink, next: DatedLink | undefined, stretch: Stretc
   if (end.to !== null && end.to < from) return [];
   const { custodian, owner } = link;
   const { how, entry } = stretch;
-  const beginning =
-    link.at < stretch.from
-      ? { lot: entry.lot, how, enteredAt: entry.recordedAt, link: undefined }
-      : { lot: link.lot, how: link.how, enteredAt: link.enteredAt, link };
-  return [{ ...beginning, custodian, owner, from, ...end }];
+  const isBegunByLink = link.at >= stretch.from;
+  const beginning = isBegunByLink
+    ? { lot: link.lot, how: link.how, enteredAt: link.enteredAt }
+    : { lot: entry.lot, how, enteredAt: entry.recordedAt };
+  return [{ tenure: { ...beginning, custodian, owner, from, ...end }, link: isBegunByLink ? link : undefined }];
 }
 
 /** When our heaps were filled and empty is our business, so an outsider's links lie in one stretch without gaps. */

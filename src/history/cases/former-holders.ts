@@ -21,6 +21,6 @@ export async function listFormerHolders(
     ledger: await read(ledgerView),
     corrections: await read(correctionsView),
   };
-  const parties = listTenures(tables, ANY_MEMBER, lot).flatMap(({ custodian, owner }) => [custodian, owner]);
+  const parties = listTenures(tables, ANY_MEMBER, lot).flatMap(({ tenure }) => [tenure.custodian, tenure.owner]);
   return listPeopleOfParties([...new Set(parties)], load, now);
 }
