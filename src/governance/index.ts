@@ -112,7 +112,7 @@ export { trusteesView, votesAwaitingKey, type AwaitedKey, type TrusteeTables } f
 export type { UnsealingEvent } from './privacy/unsealing.ts';
 export type { Certificate, Counted, Extended } from './proposal-state/certificate.ts';
 export { allowedChoicesFor, canonicalChoice } from './proposal-state/choice.ts';
-export { generateTitle, hasGeneratedTitle, type NameOf } from './proposal-state/generated-titles.ts';
+export { generateTitle, hasGeneratedTitle, inMood, type NameOf } from './proposal-state/generated-titles.ts';
 export { isAccusation, isVoterOrSubject } from './proposal-state/involvement.ts';
 export { PENDING_STATES, type ProposalState } from './proposal-state/machine.ts';
 export {
@@ -244,7 +244,14 @@ export {
 } from './sessions/sessions.queries.ts';
 export { sessionsView } from './sessions/sessions.view.ts';
 export { listCouncilVotes, type CouncilVote } from './council-table/council-votes.queries.ts';
-export { TIME_TO_TELL, whyRecordLapsed, type RecordTables } from './council-table/standing.ts';
+export {
+  findRecordInPlaceOf,
+  listLapsedRecords,
+  TIME_TO_TELL,
+  whyRecordLapsed,
+  type RecordTables,
+} from './sessions/records/standing.ts';
+export type { AgreementShown } from './sessions/records/tasks.queries.ts';
 export { councilTableRegistry } from './council-table/index.ts';
 export {
   evolveTableVote,

@@ -78,7 +78,7 @@ inBrowser('a council’s evening', (browser) => {
     }
     const dogs = main(zara).getByRole('listitem').filter({ hasText: 'Dogs in the yard' });
     expect(await readText(dogs)).toMatch(
-      /No dogs in the yard\.\s+Carried\. Yes: Iva, Oren and Zara\. No: Noor and Paz/,
+      /No dogs in the yard\.\s+Recorded, but not confirmed\. Yes: Iva, Oren and Zara\. No: Noor and Paz/,
     );
     await inspect(zara, 'evening-recorded');
     await tap(link(zara, 'Close the meeting'));
@@ -87,7 +87,7 @@ inBrowser('a council’s evening', (browser) => {
     await tap(button(zara, 'Print'));
     const minutes = zara.url();
 
-    async function expectPlainMinutes(page: Page, name: string) {
+    async function expectPlainMinutes(page: Page, name: string, verdict = 'Decided') {
       await page.goto(minutes);
       await inspect(page, name);
       expect(await countSheets(page, name)).toBeLessThanOrEqual(2);
@@ -98,11 +98,11 @@ inBrowser('a council’s evening', (browser) => {
           text.indexOf(ITEMS[index]!),
           text.indexOf(ITEMS[index + 1]!, text.indexOf(decision) + decision.length),
         );
-        expect(underItem).toContain(`Decided: ${decision}`);
+        expect(underItem).toContain(`${verdict}: ${decision}`);
         expect(text.split(decision)).toHaveLength(2);
       }
     }
-    await expectPlainMinutes(zara, 'evening-that-night');
+    await expectPlainMinutes(zara, 'evening-that-night', 'Not confirmed yet');
 
     await h.passes({ days: 1 });
     let oren = await opensToday(h.oren);

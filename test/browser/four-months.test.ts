@@ -88,8 +88,8 @@ inBrowser('four months', (browser) => {
     await oren.getByRole('radio', { name: /^Keeper/ }).check();
     await oren.getByLabel('Why?').fill('She knows the yard.');
     await submit(oren, 'See what it would do');
-    await propose('Mara becomes a keeper');
-    await carry('Mara becomes a keeper');
+    await propose('Mara – proposed as a keeper');
+    await carry('Mara – proposed as a keeper');
   }
 
   async function meet(): Promise<void> {

@@ -114,7 +114,7 @@ test('an outsider can stand as auditor, and is not called a member', async () =>
   const proposal = await h.makes(h.mara, 'POST /proposals', text);
   await h.does(h.mara, `POST /proposals/${proposal}/submission`);
   await h.does(h.zara, `POST /proposals/${proposal}/admission`);
-  expect(await h.sees(undefined, `/proposals/${proposal}`)).toContain('Somebody becomes an auditor');
+  expect(await h.sees(undefined, `/proposals/${proposal}`)).toContain('Somebody – proposed as an auditor');
 });
 
 test('a spreadsheet calls a cancelled sale that', async () => {

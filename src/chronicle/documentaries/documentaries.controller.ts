@@ -45,6 +45,8 @@ const documentaryRow = rowOf(documentariesView.tables.documentary, {
     'the end of the period if that is later. Null without a period, and for an older report that counts entries ' +
     'when they were recorded.',
   isGross: 'Whether its report shows `received` and `passedOn`. Reports from before 1.1 show `wentOut` instead.',
+  saysProposed:
+    'Whether its report titles a vote about a person as only proposed, unless it was carried out. Reports from before 3.0 do not.',
   publishedAt: 'When it was published.',
   changedAt: 'When it was last changed; null if it never was.',
   restatements: {

@@ -17,6 +17,7 @@ const tables = {
     period: nullable(json<Period>()),
     figuresAsOf: 'integer?',
     isGross: 'boolean',
+    saysProposed: 'boolean',
     publishedAt: 'instant',
     changedAt: 'instant?',
     restatements: json<readonly Restatement[]>(),
@@ -36,7 +37,7 @@ const toDocumentaryColumns = ({ title, introduction, stories, period }: Contents
 
 export const documentariesView = view<DocumentaryEvent>()({
   name: 'documentaries',
-  version: 4,
+  version: 5,
   tables,
   project: {
     DocumentaryPublished: ({ data, time, position }, rows) =>
@@ -44,6 +45,7 @@ export const documentariesView = view<DocumentaryEvent>()({
         ...toDocumentaryColumns(data),
         figuresAsOf: data.countsByDay ? position : null,
         isGross: data.isGross === true,
+        saysProposed: data.saysProposed === true,
         publishedAt: instantOf(time),
         changedAt: null,
         restatements: [],
@@ -53,7 +55,11 @@ export const documentariesView = view<DocumentaryEvent>()({
       const replacesFigures = figuresAsOf !== null && (data.countsByDay === true || !data.period);
       rows.documentary.change(data.documentary, {
         ...toDocumentaryColumns(data),
-        ...(data.countsByDay && { figuresAsOf: position, isGross: data.isGross === true }),
+        ...(data.countsByDay && {
+          figuresAsOf: position,
+          isGross: data.isGross === true,
+          saysProposed: data.saysProposed === true,
+        }),
         ...(!data.period && { figuresAsOf: null, isGross: false }),
         ...(replacesFigures && { restatements: [...restatements, { position, at: instantOf(time) }] }),
         changedAt: instantOf(time),

@@ -27,6 +27,11 @@ export interface Contents {
    * itself. Earlier reports keep their net figure.
    */
   readonly isGross?: true;
+  /**
+   * Set with `countsByDay` since 3.0. The report then titles a vote about a person as only proposed, unless it was
+   * carried out. Earlier reports keep their titles.
+   */
+  readonly saysProposed?: true;
 }
 
 interface OfDocumentary {

@@ -74,7 +74,7 @@ function toContents({ title, introduction, stories = [], from, to }: PublishDocu
     title,
     stories,
     ...defined({ introduction, period }),
-    ...(isNewPeriod && { countsByDay: true, isGross: true }),
+    ...(isNewPeriod && { countsByDay: true, isGross: true, saysProposed: true }),
   };
 }
 
@@ -113,7 +113,14 @@ export const restateDocumentaryDecider = decider<DocumentaryEvent, Documentary>(
       if (!contents) return refuse(rejections.NoSuchDocumentary());
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       if (!hasFigures || today <= (contents.period?.to ?? today)) return refuse(rejections.NothingToRestate());
-      const data = { ...contents, documentary, countsByDay: true, isGross: true, isRestated: true } as const;
+      const data = {
+        ...contents,
+        documentary,
+        countsByDay: true,
+        isGross: true,
+        saysProposed: true,
+        isRestated: true,
+      } as const;
       return accept({ type: 'DocumentaryChanged', data });
     },
   },

@@ -91,6 +91,7 @@ const narrowed = {
   material: text('The material that a total is limited to.'),
   unit: { enum: FIGURE_UNITS, description: 'The unit of a total of material. Kilograms if left out.' },
   countsByDay: { const: true, description: 'Set on a total that has the dashboard’s figures.' },
+  saysProposed: { const: true, description: 'Set on a vote whose title says so if something was only proposed.' },
 };
 
 const resolvedQuoteSchema = objectOf<ResolvedQuote, keyof typeof narrowed>(

@@ -26,6 +26,8 @@ export interface Reference {
    * that they had: by when entries were recorded, and with outside owners' loads.
    */
   readonly countsByDay?: true;
+  /** Set on a vote since 3.0. One about a person is then titled as only proposed, unless it was carried out. */
+  readonly saysProposed?: true;
   readonly position: number;
 }
 

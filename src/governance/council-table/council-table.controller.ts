@@ -24,16 +24,23 @@ import {
   objectOf,
   parsePeriod,
   rowOf,
+  LogReader,
+  momentOf,
+  ServiceClock,
+  timeDependentAnswer,
 } from '#http';
 import { ALL_TIME, type Viewer } from '#kernel';
 import { mapPage, toListOptions } from '#runtime';
 import { DocsFrom } from '#validation';
 import { BEYOND_THE_COUNCIL } from '../proposal-state/council.ts';
+import { RECORD_STANDINGS } from '../proposal-state/record-standing.ts';
 import { TABLE_MARKS, TABLE_VOTE_STATES, type CouncillorVote } from '../proposal-state/table-vote.ts';
 import { COUNCILLOR_VOTES, findLatestTableVote, type CouncillorLine } from '../protocol-status/council.queries.ts';
 import { sliceVotes } from '../protocol-status/decided.queries.ts';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import { findVotesDecidedIn } from '../protocol-status/votes.queries.ts';
+import { readRecordStanding } from '../sessions/records/standing.ts';
+import { sessionsView } from '../sessions/sessions.view.ts';
 import {
   ConfirmCouncilVote,
   DisownCouncilVote,
@@ -45,29 +52,43 @@ import { toCouncilVote, type CouncilVote } from './council-votes.queries.ts';
 const councillorIds = (description: string) => listOf({ type: 'string', format: 'uuid' }, description);
 const person = { type: 'string', format: 'uuid', description: 'The councillor’s id.' };
 
-const tableVoteRow = rowOf(protocolStatusView.tables.tableVote, {
-  key: '`<ProposalId>.<round>`.',
-  proposal: 'The proposal’s id.',
-  round: 'The round of voting that the record is for.',
-  record: 'The record’s id, which you send to confirm it, disown it or take it back.',
-  session: 'Id of the session that took the vote.',
-  item: 'Id of the agenda item that it was taken under, if one was given.',
-  heldAt: 'When that session began.',
-  textRevision: 'The revision of the text that was voted on. A record that still waits lapses if that changes.',
-  state: { enum: TABLE_VOTE_STATES, description: 'Whether it waits for witnesses, was counted, or no longer stands.' },
-  recordedBy: 'Id of the steward or secretary who recorded it.',
-  votes: listOf(
-    objectOf<CouncillorVote>({
-      person,
-      vote: { type: 'string', enum: TABLE_MARKS, description: 'How they are recorded.' },
-    }),
-    'One for each councillor.',
-  ),
-  inOffice: councillorIds('The councillors who were in office when it was made.'),
-  witnesses: councillorIds('The councillors who have confirmed their own marks.'),
-  restsOnTwo: 'Whether it was counted before 2.0, when any two who took part could vouch for all.',
-  disownedBy: councillorIds('The councillors who said that it is wrong about them.'),
-});
+const tableVoteRow = rowOf(
+  protocolStatusView.tables.tableVote,
+  {
+    key: '`<ProposalId>.<round>`.',
+    proposal: 'The proposal’s id.',
+    round: 'The round of voting that the record is for.',
+    record: 'The record’s id, which you send to confirm it, disown it or take it back.',
+    session: 'Id of the session that took the vote.',
+    item: 'Id of the agenda item that it was taken under, if one was given.',
+    heldAt: 'When that session began.',
+    textRevision: 'The revision of the text that was voted on. A record that still waits lapses if that changes.',
+    state: {
+      enum: TABLE_VOTE_STATES,
+      description: 'What councillors have done with it. `standing` also knows of lapses and annulments.',
+    },
+    recordedBy: 'Id of the steward or secretary who recorded it.',
+    votes: listOf(
+      objectOf<CouncillorVote>({
+        person,
+        vote: { type: 'string', enum: TABLE_MARKS, description: 'How they are recorded.' },
+      }),
+      'One for each councillor.',
+    ),
+    inOffice: councillorIds('The councillors who were in office when it was made.'),
+    witnesses: councillorIds('The councillors who have confirmed their own marks.'),
+    restsOnTwo: 'Whether it was counted before 2.0, when any two who took part could vouch for all.',
+    disownedBy: councillorIds('The councillors who said that it is wrong about them.'),
+  },
+  {
+    standing: {
+      type: 'string',
+      enum: RECORD_STANDINGS,
+      description:
+        'How it stands now. Only `carried` and `rejected` have decided anything. `set-aside`: a veto or a change of the council undid its result.',
+    },
+  },
+);
 
 const councilVoteSchema = objectOf<CouncilVote>({
   key: { type: 'string', description: '`<ProposalId>.<round>`.' },
@@ -80,7 +101,10 @@ const councilVoteSchema = objectOf<CouncilVote>({
     description: 'When the vote was counted. For one at a table, when its session began.',
   },
   outcome: { type: 'string', enum: OUTCOMES, description: '`passed`, or why the proposal failed.' },
-  stands: { type: 'boolean', description: 'False if the proposal went back to discussion after this vote.' },
+  stands: {
+    type: 'boolean',
+    description: 'False if the proposal went back to discussion after this vote, or was annulled.',
+  },
   votes: listOf(
     objectOf<CouncillorLine>({
       person,
@@ -117,6 +141,8 @@ export class CouncilTableController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Post('proposals/:proposal/council-vote')
@@ -190,7 +216,16 @@ export class CouncilTableController {
     assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(protocolStatusView, at);
     const row = tables.proposal.get(proposal) ?? notFound('proposal', proposal);
-    return answer(position, findLatestTableVote(tables, row) ?? notFound('council vote', proposal));
+    const table = findLatestTableVote(tables, row) ?? notFound('council vote', proposal);
+    const same = { asOf: position, waitFor: position };
+    const { tables: sessions } = await this.views.read(sessionsView, same);
+    const { tables: community } = await this.views.read(communityView, same);
+    const standing = readRecordStanding(
+      { governance: tables, sessions, community },
+      table,
+      momentOf(at, this.log, this.clock),
+    );
+    return timeDependentAnswer(position, { ...table, standing });
   }
 
   @Get('council/votes')

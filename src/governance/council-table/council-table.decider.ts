@@ -43,9 +43,9 @@ import {
   type TableMeeting,
   whyMeetingTakesNoRecord,
   listTimesHeld,
-} from './meeting.ts';
-import { tableRejections } from './rejections.ts';
-import { checkWitness } from './standing.ts';
+} from '../sessions/records/meeting.ts';
+import { tableRejections } from '../sessions/records/rejections.ts';
+import { checkWitness } from '../sessions/records/standing.ts';
 
 type TableEvent = TableVoteEvent | ProposalEvent | BallotEvent;
 

@@ -26,8 +26,8 @@ import {
   TakeBackCouncilVote,
 } from './council-table.commands.ts';
 import { councilTableDecider } from './council-table.decider.ts';
-import { loadCouncilThatMet, readCouncil, readTableMeeting, type TableMeeting } from './meeting.ts';
-import { hasWaitingRecord, listRecorders } from './standing.ts';
+import { loadCouncilThatMet, readCouncil, readTableMeeting, type TableMeeting } from '../sessions/records/meeting.ts';
+import { hasWaitingRecord, listRecorders } from '../sessions/records/standing.ts';
 
 /** The fold of sessions forgets those that have ended, so this reads the view as of their last change. */
 function loadTableMeeting(session: string, load: Load): Promise<TableMeeting | undefined> {

@@ -15,7 +15,7 @@ export interface CouncilVote {
   readonly title: string;
   readonly decidedAt: Instant;
   readonly outcome: Outcome;
-  /** False if the proposal went back to discussion, so that this vote decided nothing. */
+  /** False if the proposal went back to discussion or was annulled, so that this vote decided nothing. */
   readonly stands: boolean;
   readonly votes: readonly CouncillorLine[];
   /** Set if it was taken at a table. */
@@ -35,7 +35,7 @@ export function toCouncilVote(tables: GovernanceTables, vote: VoteRow, people: C
     title: then.title,
     decidedAt: table?.heldAt ?? decidedAt,
     outcome,
-    stands: now.frozenAt === then.frozenAt,
+    stands: now.frozenAt === then.frozenAt && now.state !== 'annulled',
     votes: listCouncillorLines(tables, then, { people, now: decidedAt }),
     session: table?.session ?? null,
     witnesses: table?.witnesses ?? [],

@@ -25,9 +25,24 @@ const wordsIn = translatable('generatedTitles', {
   } satisfies Record<Office, string>,
 });
 
+/**
+ * What a proposal is called until it is carried out. A form may send these back, so they are recognised and fixed too.
+ * The dash keeps them apart from the titles that people write.
+ */
+const proposedIn = translatable('proposedTitles', {
+  grant: message<{ role: string }>('– proposed as {role}'),
+  recall: message<{ role: string }>('– proposed recall as {role}'),
+  expel: '– proposed expulsion',
+});
+
+/** Whether a title says that something has happened to a person, or only that it was proposed. */
+export type Mood = 'done' | 'proposed';
+const MOODS: readonly Mood[] = ['proposed', 'done'];
+
 /** Builds the title of a proposal about a person. Omit `name` to get the anonymous title that views store. */
-export function generateTitle(measure: OrderOnPerson, language: Language, name?: string): string {
-  const { unnamed, somebody, grant, recall, expel, roles } = wordsIn(language);
+export function generateTitle(measure: OrderOnPerson, language: Language, name?: string, mood: Mood = 'done'): string {
+  const { unnamed, somebody, roles, ...done } = wordsIn(language);
+  const { grant, recall, expel } = mood === 'done' ? done : proposedIn(language);
   if (measure.kind === 'expel-member') return `${name ?? unnamed} ${expel}`;
   const who = name ?? (measure.role === 'auditor' ? somebody : unnamed);
   return `${who} ${(measure.kind === 'grant-role' ? grant : recall)({ role: roles[measure.role] })}`;
@@ -53,16 +68,29 @@ export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, lang
     return { ...text, measure: { ...measure, options } };
   }
   if (!('person' in measure)) return text;
-  const generatedIn = findTitleLanguage(text);
-  if (!generatedIn) return text;
-  return { ...text, title: generateTitle(measure, language ?? generatedIn, nameOf(measure.person)) };
+  const form = findTitleForm(text);
+  if (!form) return text;
+  return { ...text, title: generateTitle(measure, language ?? form.language, nameOf(measure.person), form.mood) };
 }
 
-function findTitleLanguage({ title, measure }: Titled): Language | undefined {
-  return 'person' in measure ? LANGUAGES.find((one) => title.endsWith(generateTitle(measure, one, ''))) : undefined;
+const FORMS = LANGUAGES.flatMap((language) => MOODS.map((mood) => ({ language, mood })));
+
+function findTitleForm({ title, measure }: Titled) {
+  if (!('person' in measure)) return undefined;
+  return FORMS.find(({ language, mood }) => title.endsWith(generateTitle(measure, language, '', mood)));
 }
 
-export const hasGeneratedTitle = (text: Titled): boolean => findTitleLanguage(text) !== undefined;
+export const hasGeneratedTitle = (text: Titled): boolean => findTitleForm(text) !== undefined;
+
+/** Rewords a generated title, and a text that only repeats it. An election's options stay as they are. */
+export function inMood<T extends Titled & { readonly prose?: string }>(text: T, mood: Mood): T {
+  const { measure, prose } = text;
+  const form = findTitleForm(text);
+  if (!form || !('person' in measure)) return text;
+  const name = text.title.slice(0, -generateTitle(measure, form.language, '', form.mood).length);
+  const title = generateTitle(measure, form.language, name, mood);
+  return { ...text, title, ...(prose === text.title && { prose: title }) };
+}
 
 /** Removes names from generated titles, so that anyone may read the text. */
 export const withoutNames = <T extends Titled>(text: T): T => regenerateTitles(text, () => undefined);

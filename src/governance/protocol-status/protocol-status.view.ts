@@ -20,7 +20,7 @@ import {
 import { winnersOf, type SeatOrder } from '../proposal-state/seats.ts';
 import { addMilestone, tables } from './protocol-status.tables.ts';
 import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.rows.ts';
-import { withoutNames } from '../proposal-state/generated-titles.ts';
+import { inMood, withoutNames, type Mood } from '../proposal-state/generated-titles.ts';
 import type { SponsorEvent } from '../deliberation/sponsoring.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
@@ -125,6 +125,13 @@ function shiftSwingStart(closesAt: Instant, rows: Rows, proposal: string): { rea
 const setState = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
   rows.proposal.change(event.data.proposal, { state });
 
+/** A generated title says "Ada is expelled" only while she is. */
+function retitle(rows: Rows, proposal: string, mood: Mood): void {
+  const row = rows.proposal.require(proposal);
+  const { title, prose } = inMood(row, mood);
+  if (title !== row.title) rows.proposal.change(proposal, { title, prose });
+}
+
 /** Sets a final state, and removes the proposal from the admission queue if it is there. */
 const setFinalState = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
   removeFromAdmissionQueue(rows, event.data.proposal);
@@ -174,7 +181,7 @@ export const protocolStatusView = view<
   | TableVoteEvent
 >()({
   name: 'protocol-status',
-  version: 42,
+  version: 43,
   tables,
   parts: [
     charterProjection,
@@ -191,7 +198,7 @@ export const protocolStatusView = view<
         state: 'draft',
         shown: 'community',
         proposer,
-        ...textColumnsOf(withoutNames(data)),
+        ...textColumnsOf(withoutNames(inMood(data, 'proposed'))),
         textRevision: 1,
         writtenAgainst,
         renews,
@@ -210,7 +217,7 @@ export const protocolStatusView = view<
     },
     ProposalRevised({ data, time }, rows) {
       rows.proposal.change(data.proposal, {
-        ...textColumnsOf(withoutNames(data)),
+        ...textColumnsOf(withoutNames(inMood(data, 'proposed'))),
         textRevision: data.textRevision,
         writtenAgainst: data.writtenAgainst,
         standsSince: instantOf(time),
@@ -224,7 +231,7 @@ export const protocolStatusView = view<
       const textRevision = rows.proposal.require(data.proposal).textRevision + 1;
       rows.proposal.change(data.proposal, {
         state: 'deliberation',
-        ...textColumnsOf(withoutNames(data)),
+        ...textColumnsOf(withoutNames(inMood(data, 'proposed'))),
         textRevision,
         writtenAgainst: data.writtenAgainst,
         standsSince: instantOf(time),
@@ -383,8 +390,14 @@ export const protocolStatusView = view<
     VoteRecounted: (event, rows) => {
       if (!event.data.annuls) adjustDisputeCount(-1)(event, rows);
     },
-    ProposalAnnulled: ({ data }, rows) => rows.proposal.change(data.proposal, { state: 'annulled', disputes: 0 }),
-    ProposalEnacted: setState('enacted'),
+    ProposalAnnulled({ data: { proposal } }, rows) {
+      rows.proposal.change(proposal, { state: 'annulled', disputes: 0 });
+      retitle(rows, proposal, 'proposed');
+    },
+    ProposalEnacted({ data: { proposal } }, rows) {
+      rows.proposal.change(proposal, { state: 'enacted' });
+      retitle(rows, proposal, 'done');
+    },
     MeasureOrdered: ({ data: { proposal, orders } }, rows) =>
       orders && rows.proposal.change(proposal, { orders: orders.map((order) => ({ ...order, isDone: false })) }),
     RoleGranted: markOrderDone,

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { communityView, pickNoticeLanguage, readCommunity, readPersonName } from '#community';
 import { NameIndex } from '#community/directory/name-index.service.ts';
 import { createPositionTimeLookup, Inquiries, LogReader, NOBODY, notFound, Secrets, Views, type Reading } from '#http';
-import { maySee, type Viewer } from '#kernel';
+import { instantOf, maySee, type Viewer } from '#kernel';
 import type { Language } from '#messages';
 import { protocolStatusView } from '../protocol-status/protocol-status.view.ts';
 import type { Minutes } from './minutes/document.ts';
@@ -14,6 +14,7 @@ import type { TermsOfVotes } from './paper/annex.ts';
 import { createVoice } from './paper/line.ts';
 import { composePaper, type CountedMinutes } from './paper/paper.ts';
 import { renderAgenda, renderMinutes } from './paper/record.ts';
+import { listLapsedRecords } from './records/standing.ts';
 import { sessionsView } from './sessions.view.ts';
 
 /** The web app provides this, because it has the sentences for clauses and settings. */
@@ -48,7 +49,8 @@ export class SessionDocuments {
     for (const minutes of await this.inquiries.answer(minutesInquiry, { sessions }, asking)) {
       const { called, began = position } = minutes.text;
       const then = called && (await this.views.read(communityView, { asOf: began, waitFor: began }));
-      counted.push({ ...minutes, readAt, ...(then && findInvited(then.tables, minutes.text)) });
+      const lapsed = minutes.uncounted.length > 0 ? await this.readLapsed(minutes.text.session, position, readAt) : [];
+      counted.push({ ...minutes, readAt, lapsed, ...(then && findInvited(then.tables, minutes.text)) });
     }
     return counted;
   }
@@ -66,6 +68,14 @@ export class SessionDocuments {
     const terms = await this.terms.describe(request, position, voice.language, minutes);
     const paper = composePaper(voice, { ...minutes, terms });
     return { position, markdown: renderMinutes(voice, community, row, paper) };
+  }
+
+  private async readLapsed(session: string, position: number, readAt: number): Promise<string[]> {
+    const at = { asOf: position, waitFor: position };
+    const { tables: governance } = await this.views.read(protocolStatusView, at);
+    const { tables: sessions } = await this.views.read(sessionsView, at);
+    const { tables: community } = await this.views.read(communityView, at);
+    return listLapsedRecords({ governance, sessions, community }, session, instantOf(readAt));
   }
 
   /** Markdown is in the community's language. */

@@ -1,6 +1,7 @@
 // The API's types for sessions, minutes and agreements.
 import { makeNullable, objectOf, rowOf, text } from '#http';
 import { AGREEMENT_STATES, MINUTES_STATES } from './minutes/minutes.rows.ts';
+import { RECORD_STANDINGS } from '../proposal-state/record-standing.ts';
 import { SHORTFALLS } from './minutes/shortfall.ts';
 import { RHYTHMS, type Series } from './series.ts';
 import { SESSION_KINDS } from './session.events.ts';
@@ -113,16 +114,21 @@ export const agreementRow = rowOf(
         '`standing` names no member and no day, so nothing is left to do. `not-in-force`: its `decision` has not taken effect, or has ended.',
     },
     text: 'What was agreed.',
-    who: 'Id of the member who does it, if that was said.',
-    due: 'The day by which it is to be done, if that was said.',
+    who: 'Id of the member who does it, if that was said. Null unless its `vote`, if it has one, is `carried`.',
+    due: 'The day by which it is to be done, if that was said. Null unless its `vote`, if it has one, is `carried`.',
     item: { ...item, description: 'Its item on the agenda, if it has one.' },
     agreedAt: 'When its session began.',
     tickedBy: 'Id of the person who ticked it as done.',
     replaces: 'Id of the earlier agreement that it replaces, once its minutes are approved.',
     replacedBy: 'Id of the later agreement that has replaced it.',
-    decision: 'Id of the council’s proposal that it carries out, if it has that proposal’s words.',
+    decision: 'Id of the council’s proposal that it carries out, if it is a decision’s task.',
   },
   {
+    vote: makeNullable({
+      type: 'string',
+      enum: RECORD_STANDINGS,
+      description: 'How the session’s record of the vote on its `decision` stands. Only with `carried` was it agreed.',
+    }),
     approvedIn: makeNullable(text(approval.approvedIn)),
     approvedBy: makeNullable(text(approval.approvedBy)),
     approvalLacks: approval.approvalLacks,

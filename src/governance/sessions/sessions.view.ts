@@ -71,7 +71,7 @@ export const sessionsView = view<
   SessionEvent | MinutesEvent | AttendeeEvent | CharterEvent | ProposalEvent | TableVoteEvent
 >()({
   name: 'sessions',
-  version: 14,
+  version: 15,
   tables,
   parts: [textProjection, minutesProjection, taskProjection],
   project: {

@@ -44,6 +44,8 @@ export interface StatedFacts {
   readonly members?: number;
   /** For a council's meeting, the ids of those who sat on it then. */
   readonly councillors?: readonly string[];
+  /** The ids of that meeting's records that had lapsed. The cause may lie outside the file. */
+  readonly lapsed?: readonly string[];
 }
 
 /** The context passed to each function that selects a case file's entries. */

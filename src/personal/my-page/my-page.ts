@@ -45,6 +45,8 @@ import {
   amendmentsAwaiting,
   listAppealsForSteward,
   proposalsAwaitingAdmission,
+  findRecordInPlaceOf,
+  type ProposalRow,
   proposalsAwaitingTakeover,
   proposalsAwaitingRebase,
   votesAwaitingBallot,
@@ -241,18 +243,21 @@ function charterAwaitingAcceptance(
 }
 
 function listStewardWork(
-  { community, governance, comments }: Pick<MyPageTables, 'community' | 'governance' | 'comments'>,
+  tables: Pick<MyPageTables, 'community' | 'governance' | 'sessions' | 'comments'>,
   viewer: Somebody,
+  now: Instant,
 ): Pick<MyPage['waiting'], 'applications' | 'proposals' | 'freezes' | 'appeals'> {
+  const { community, governance, comments } = tables;
   const { person, roles } = viewer;
   if (!roles.includes('steward')) return { applications: [], proposals: [], freezes: [], appeals: [] };
   // List the newest first. Otherwise abandoned items would pile up and hide the recent ones.
   const applied = community.member.list({ where: { status: 'applied' }, order: 'newest', limit: MAX_ROWS }).rows;
   const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MAX_ROWS }).rows;
+  const needsStewards = (row: ProposalRow): boolean => !findRecordInPlaceOf(tables, row, now);
   return {
     applications: applied.map(({ key }) => key).filter((applicant) => awaitsSteward(community, applicant, person)),
-    proposals: proposalsAwaitingAdmission(governance, viewer, MAX_ROWS).map(toTitledProposal),
-    freezes: freezes.map(toTitledProposal),
+    proposals: proposalsAwaitingAdmission(governance, viewer, MAX_ROWS).filter(needsStewards).map(toTitledProposal),
+    freezes: freezes.filter(needsStewards).map(toTitledProposal),
     appeals: listAppealsForSteward(
       comments,
       person,
@@ -314,7 +319,7 @@ export function listAwaitingAttention(
         needed,
       }),
     ),
-    ...listStewardWork(tables, viewer),
+    ...listStewardWork(tables, viewer, now),
     suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MAX_ROWS),
     sessions: isEligibleForNewRolls(admissions)
       ? sessionsToAttend(tables.sessions, tables.governance, viewer, MAX_ROWS)

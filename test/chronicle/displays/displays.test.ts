@@ -26,7 +26,9 @@ describe('the wall', () => {
     expect(text).toMatch(
       /[Ss]abotage at Loom\. Since [^.]+\. Emergency decision\. “Wieder.* unless a vote ratifies it\./,
     );
-    expect(text).toMatch(/Open votes A member becomes a steward Closes tomorrow, \d\d:\d\d\. 3 of 6 voted Soup on/);
+    expect(text).toMatch(
+      /Open votes A member – proposed as a steward Closes tomorrow, \d\d:\d\d\. 3 of 6 voted Soup on/,
+    );
     expect(text).toMatch(/Soup on Sundays Closes tomorrow, \d\d:\d\d\. 3 yes, 0 no/);
     expect(text).toContain('In force Glass stays Refused in 30 days: 2 siphon attempts 2');
     expect(text).toContain('Largest stocks Glass 29.5 t');
@@ -42,7 +44,7 @@ describe('the wall', () => {
 
   test('tells a visitor of the votes, but not how they stand, and nothing of sabotage', async () => {
     const { text, html } = await visitor.open('/?wall');
-    expect(text).toContain('A member becomes a steward');
+    expect(text).toContain('A member – proposed as a steward');
     expect(text).not.toMatch(/3 yes|of \d+ voted|[Ss]abotage|Loom/);
     expect(html).not.toContain('class="roll"');
   });

@@ -22,7 +22,15 @@ test('a report needs no stories', () => {
     .when('ChangeDocumentary', { documentary, title: 'Report', ...year })
     .then({
       type: 'DocumentaryChanged',
-      data: { documentary, title: 'Report', stories: [], period: year, countsByDay: true, isGross: true },
+      data: {
+        documentary,
+        title: 'Report',
+        stories: [],
+        period: year,
+        countsByDay: true,
+        isGross: true,
+        saysProposed: true,
+      },
     });
 });
 
@@ -35,7 +43,10 @@ test('a report from before the dashboard keeps its figures until its period is c
     .then({ type: 'DocumentaryChanged', data: { ...report, period: year, title: 'Mended' } });
   given(publishDocumentaryDecider, old, WRITER)
     .when('ChangeDocumentary', { ...report, ...half })
-    .then({ type: 'DocumentaryChanged', data: { ...report, period: half, countsByDay: true, isGross: true } });
+    .then({
+      type: 'DocumentaryChanged',
+      data: { ...report, period: half, countsByDay: true, isGross: true, saysProposed: true },
+    });
 });
 
 test.each([

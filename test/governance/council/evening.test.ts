@@ -90,7 +90,7 @@ describe('“All present said yes”', () => {
     const { at, records } = await meets();
     await records('Paint the door', { [`votes.${h.noor.id}`]: 'no' });
     expect(await h.sees(h.rui, at)).toContain(
-      'The gutter Paint the door Carried. Yes: Iva, Oren and Zara. No: Noor. Absent: Paz.',
+      'The gutter Paint the door Recorded, but not confirmed. Yes: Iva, Oren and Zara. No: Noor. Absent: Paz.',
     );
     expect(await h.sees(h.rui, `${at}/minutes`)).toContain('4 of 5 councillors were present');
     expect(await h.sees(undefined, at)).not.toContain('Paint the door');
@@ -103,6 +103,7 @@ describe('a decision’s task', () => {
     await records('Mend the roof\r\nbefore winter', { who: h.oren.id });
     for (const _ of [1, 2])
       expect((await records('Mend the roof\r\nbefore winter', { who: h.kim.id })).status).toBe(303);
+    await confirms('Mend the roof', h.oren, h.iva);
     expect(await listTasks(session)).toMatchObject([{ who: h.kim.id, item: { words: 'The gutter' } }]);
     for (const page of [at, `${at}/minutes`]) {
       const text = await h.sees(h.rui, page);
@@ -119,8 +120,9 @@ describe('a decision’s task', () => {
       expect(JSON.stringify(await h.reads(h.noor, '/agreements?state=to-do')).includes(title)).toBe(state === 'to-do');
     };
     await expectTask('not-in-force');
-    expect(await h.sees(h.oren, `${at}/council-votes/confirmation`)).toMatch(/van.*Task: Noor/);
+    expect(await h.sees(h.oren, `${at}/council-votes/confirmation`)).not.toContain('Task:');
     const proposal = await confirms(title, h.oren, h.iva);
+    expect(await h.sees(h.oren, `${at}/council-votes/confirmation`)).toMatch(/van.*Task: Noor/);
     await h.passes({ days: 2 });
     await expectTask('to-do');
     await h.carries('members', { kind: 'resolution', ends: proposal });

@@ -71,7 +71,12 @@ describe('a council’s minutes', () => {
   test('say under its item what was decided, who does it and how each voted, that night and once vouched for', async () => {
     const { session, at, idOf, decides, closes } = await meets(['Gutter', 'Bees', 'Accounts']);
     const gutter = await decides('Gutter', GUTTER, 'yes yes yes no no');
-    await h.does(h.zara, `POST ${at}/agreements`, { itemId: idOf('Gutter'), text: GUTTER, who: h.iva.id });
+    await h.does(h.zara, `POST ${at}/agreements`, {
+      itemId: idOf('Gutter'),
+      text: GUTTER,
+      who: h.iva.id,
+      decision: gutter.proposal,
+    });
     await decides('Bees', 'We keep bees', 'yes yes no absent absent');
     await closes();
     const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'Europe/Lisbon' }).format(
@@ -79,11 +84,10 @@ describe('a council’s minutes', () => {
     );
     const result = `The council voted on ${day}: 3 yes, 2 no, 0 abstentions.`;
     for (const copy of await copiesOf(session)) {
-      expect(copy).toMatch(
-        /Gutter Decided: We mend the gutter before winter \(?responsible: .*Not confirmed yet.*Bees/,
-      );
+      expect(copy).toMatch(/Gutter Not confirmed yet: Gutter We mend the gutter before winter The council.*Bees/);
+      expect(copy).not.toMatch(/Decided:|Rejected:|responsible/);
       expect(copy).toContain(result);
-      expect(copy).toMatch(/Bees Rejected: We keep bees.*3 of its 5 councillors had to say yes.*Accounts No outcome/);
+      expect(copy).toMatch(/Bees Not confirmed yet: Bees We keep bees.*Accounts No outcome/);
       expect(timesIn(copy, 'No outcome was noted')).toBe(1);
     }
     const forVisitors = await minutesOf(session, undefined);
@@ -92,13 +96,14 @@ describe('a council’s minutes', () => {
     await h.passes({ days: 2 });
     for (const one of [h.oren, h.iva]) await gutter.answers(one, 'confirmation');
     for (const copy of await copiesOf(session)) {
-      expect([GUTTER, result, '3 yes, 2 no, 0', 'Not confirmed yet'].map((words) => timesIn(copy, words))).toEqual([
+      expect([GUTTER, result, '3 yes, 2 no, 0', 'Not confirmed yet:'].map((words) => timesIn(copy, words))).toEqual([
         1, 1, 1, 1,
       ]);
+      expect(copy).toMatch(/Decided: Gutter \(?responsible: .* We mend the gutter/);
       expect(copy).not.toContain('Texts and counts');
     }
     expect(await minutesOf(session, h.rui)).toContain('Yes: Iva, Oren, Zara. No: Noor, Paz.');
-    expect(await minutesOf(session, undefined)).toMatch(/Gutter Decided: We mend .* 3 yes, 2 no/);
+    expect(await minutesOf(session, undefined)).toMatch(/Decided: Gutter .*We mend .* 3 yes, 2 no/);
   });
 
   test('have two decisions under one item, and keep an item that was taken off the agenda after its vote', async () => {
@@ -110,7 +115,7 @@ describe('a council’s minutes', () => {
     await closes();
     for (const copy of await copiesOf(session))
       expect(copy).toMatch(
-        /Roof Decided: We buy tiles.*Decided \(“Ladder”\): We hire a ladder.*Gate Decided: We paint it/,
+        /Roof Not confirmed yet: Roof We buy tiles.*yet: Ladder We hire a ladder.*yet: Gate We paint it/,
       );
   });
 
@@ -125,11 +130,9 @@ describe('a council’s minutes', () => {
     await closes();
     for (const copy of await copiesOf(session)) {
       expect(copy).toMatch(
-        /Shed Decided: We build a shed The council voted on [^:]+: 4 yes.*Pond No outcome was noted/,
+        /Not confirmed yet: Shed We build a shed The council voted on [^:]+: 4 yes.*Pond No outcome was noted/,
       );
-      expect(copy).toMatch(
-        /Path Put to the vote: We lay a path.*That was not my vote.*does not count.*Well Put to the vote.*does not count/,
-      );
+      expect(copy).toMatch(/Does not count: Path We lay a path.*That was not my vote.*Does not count: Well/);
       expect(copy).not.toMatch(/5 yes|We dig a pond/);
     }
     const next = await meets([]);
@@ -139,12 +142,12 @@ describe('a council’s minutes', () => {
     await next.closes();
   });
 
-  test('no longer call a vote decided once its 30 days are over', async () => {
+  test('say that a record does not count once its 30 days are over', async () => {
     const { session, decides, closes } = await meets(['Skip']);
     await decides('Skip', 'We hire a skip', 'yes yes yes no no');
     await closes();
     await h.passes({ days: 32 });
-    for (const copy of await copiesOf(session)) expect(copy).toMatch(/Put to the vote: We hire a skip.*does not count/);
+    for (const copy of await copiesOf(session)) expect(copy).toMatch(/Does not count: Skip We hire a skip/);
   });
 
   test('tell a record without an item under its proposal, if that is on the agenda', async () => {
@@ -153,16 +156,22 @@ describe('a council’s minutes', () => {
     await records(proposal, 'yes yes yes no no');
     await closes();
     const [, markdown] = await copiesOf(session);
-    expect(markdown).toMatch(/\d\. As told \(proposal [^)]+\) Decided: As told/);
-    expect(timesIn(markdown ?? '', 'Decided:')).toBe(1);
+    expect(markdown).toMatch(/\d\. As told \(proposal [^)]+\) Not confirmed yet: As told/);
+    expect(timesIn(markdown ?? '', 'Not confirmed yet:')).toBe(1);
   });
 
   test('of a meeting on paper tell a decision and its task together', async () => {
     const [proposal, session] = [await h.admitted('council'), await h.metOnPaper()];
-    await h.does(h.zara, `POST /proposals/${proposal}/council-vote`, h.marked(session, 'yes yes yes no no'));
-    await h.does(h.zara, `POST /sessions/${session}/agreements`, { text: 'As told', who: h.iva.id });
+    const path = `POST /proposals/${proposal}/council-vote`;
+    const record = await h.makes(h.zara, path, h.marked(session, 'yes yes yes no no'));
+    for (const one of [h.oren, h.iva]) await h.does(one, `${path}/confirmation`, { record });
+    await h.does(h.zara, `POST /sessions/${session}/agreements`, {
+      text: 'As told',
+      who: h.iva.id,
+      decision: proposal,
+    });
     for (const copy of await copiesOf(session)) {
-      expect(copy).toMatch(/Decided: As told\. \(?responsible: /);
+      expect(copy).toMatch(/Decided: As told \(?responsible: /);
       expect(copy).not.toContain('We agreed');
     }
   });

@@ -59,7 +59,11 @@ export const council: CastTour = {
     }
     await does(zara, `POST ${atTable}/withdrawal`, await records());
     await does(oren, `POST ${atTable}/disowning`, await records());
-    await does(zara, `POST /sessions/${table}/agreements`, { text: 'The yard opens at nine', who: iva.id });
+    await does(zara, `POST /sessions/${table}/agreements`, {
+      text: 'The yard opens at nine',
+      who: iva.id,
+      decision: hours,
+    });
     await does(iva, `POST ${atTable}/confirmation`, await records(oren));
     await town.passes({ days: 4 });
     await town.expectState(hours, 'enacted');

@@ -43,6 +43,28 @@ test.each(PINNED)('generated titles keep their words in %s', (language, unnamed,
   expect(title('expel-member')).toBe(`${unnamed} ${expel}`);
 });
 
+test.each([
+  ['en', '– proposed as a steward', '– proposed recall as a steward', '– proposed expulsion'],
+  ['de', '– Antrag: künftig in der Verwaltung', '– Antrag: nicht mehr in der Verwaltung', '– Antrag auf Ausschluss'],
+  [
+    'pt',
+    '– proposta para o cargo de administrador',
+    '– proposta de destituição do cargo de administrador',
+    '– proposta de exclusão',
+  ],
+  [
+    'pt-BR',
+    '– proposta para o cargo de administrador',
+    '– proposta de destituição do cargo de administrador',
+    '– proposta de exclusão',
+  ],
+] as const)('the titles of what is only proposed keep their words in %s', (language, ...words) => {
+  const titles = ['grant-role', 'recall-role', 'expel-member'].map((kind) =>
+    generateTitle({ kind, role: 'steward' } as OrderOnPerson, language, 'Ada', 'proposed'),
+  );
+  expect(titles).toEqual(words.map((one) => `Ada ${one}`));
+});
+
 test('a language translates either none of these words, or all of them and is pinned above', () => {
   const keysIn = (language: Language) =>
     Object.keys(readCatalogue(language)).filter((key) => key.startsWith('generatedTitles.'));

@@ -1,6 +1,6 @@
 // Titles that name a member are kept without the name.
 import { expect, test } from '@jest/globals';
-import { regenerateTitles, withoutNames } from '#governance/proposal-state/generated-titles.ts';
+import { inMood, regenerateTitles, withoutNames } from '#governance/proposal-state/generated-titles.ts';
 import { NOOR } from '../village.ts';
 
 const recall = { kind: 'recall-role', person: NOOR, role: 'steward' } as const;
@@ -18,6 +18,12 @@ test.each([
 test('a reader gets it in their own language', () => {
   const { title } = regenerateTitles({ title: 'A member is no longer a steward', measure: recall }, () => 'Noor', 'pt');
   expect(title).toBe('Noor deixa o cargo de administrador');
+});
+
+test('a title of what is only proposed loses its name too, and can be turned back', () => {
+  const proposed = inMood({ title: 'Noor is no longer a steward', measure: recall }, 'proposed');
+  expect(withoutNames(proposed).title).toBe('A member – proposed recall as a steward');
+  expect(inMood(proposed, 'done').title).toBe('Noor is no longer a steward');
 });
 
 test('a title that somebody wrote stays as it is', () => {

@@ -43,7 +43,7 @@ const ticked = (by: string, done = true): MinutesEvent => ({
 });
 const approved = (session = 's'): MinutesEvent => ({
   type: 'MinutesApproved',
-  data: { session, by: ZARA, approvedIn: 'later', edition: 5 },
+  data: { session, by: ZARA, approvedIn: 'later', edition: 6 },
 });
 const revised = (...agenda: AgendaItem[]): SessionEvent => ({
   type: 'AgendaRevised',

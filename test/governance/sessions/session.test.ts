@@ -611,7 +611,16 @@ describe('a session’s papers', () => {
       excused: [],
       proxies: [],
       approvedHere: [],
-      votes: [{ proposal: P, wording: { ...text, title: 'Suppe', prose: 'Für alle.' }, span: [5], entries, later: [] }],
+      votes: [
+        {
+          proposal: P,
+          wording: { ...text, title: 'Suppe', prose: 'Für alle.' },
+          span: [5],
+          edition: 6,
+          entries,
+          later: [],
+        },
+      ],
       uncounted: [],
       objections: [],
       agreementOutcomes: [],

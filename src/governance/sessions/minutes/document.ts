@@ -26,7 +26,6 @@ import {
 } from './since.ts';
 import {
   evolveText,
-  isEarlierEdition,
   itemsInMinutes,
   NO_TEXT,
   titlePositionOf,
@@ -183,7 +182,7 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText) {
     const history = histories.get(item.proposal) ?? [];
     const freezes = history.filter(({ type }) => type === 'ProposalFrozen').map(({ position }) => position);
     const position = titlePositionOf(text, item, freezes) ?? Infinity;
-    const wording = wordingAt(history, position);
+    const wording = wordingAt(text, history, position);
     const isPublic = !wording?.isAccusation && wasPublic(history, position, text.approved?.position ?? Infinity);
     if (!wording) return [];
     const { prose: _, ...titled } = wording;
@@ -191,9 +190,7 @@ function describeProposals(events: readonly SourceEvent[], text: MinutesText) {
   });
   const onAgenda = new Set(items.map(({ proposal }) => proposal));
   const votes = [...histories].flatMap(([id, history]) => listVotes(text, id, history, onAgenda.has(id)));
-  const uncounted = isEarlierEdition(text)
-    ? []
-    : [...histories.values()].flatMap((one) => listUncountedRecords(text, one));
+  const uncounted = text.edition < 4 ? [] : [...histories.values()].flatMap((one) => listUncountedRecords(text, one));
   return { titles: Object.fromEntries(titles), votes, uncounted };
 }
 
@@ -213,7 +210,7 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
-  const atTable = isEarlierEdition(text) ? tables.flatMap(listPresent) : listPresentByRecords(tables);
+  const atTable = text.edition < 4 ? tables.flatMap(listPresent) : listPresentByRecords(tables);
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {

@@ -71,6 +71,11 @@ export class RecordAgreement extends ReplacingAgreement {
   @Optional()
   @IsUUID()
   readonly itemId?: string;
+
+  @Doc('Id of the proposal that this task carries out. The session must have recorded the council’s vote on it.')
+  @Optional()
+  @IsUUID()
+  readonly decision?: string;
 }
 
 /** Replaces all of the agreement's terms. */

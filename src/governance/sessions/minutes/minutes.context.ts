@@ -9,6 +9,7 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
+import { proposalStream } from '../../proposal-state/proposal.ts';
 import { isPresent, presence, presenceStream } from '../../voting/presence.ts';
 import { SESSIONS_STREAM } from '../session.events.ts';
 import { sessionsView } from '../sessions.view.ts';
@@ -25,6 +26,7 @@ interface Asked {
   readonly person?: string;
   readonly replaces?: EarlierAgreement;
   readonly approvedIn?: string;
+  readonly decision?: string;
 }
 
 /** The position of the last event in any of these streams. Loading them guards the append against later ones. */
@@ -63,7 +65,7 @@ async function loadLaterSession(
  * and its minutes come from the view, as of the last event that could have changed them.
  */
 export async function loadMinutesContext(
-  { session, agreement, who, person, replaces, approvedIn }: Asked,
+  { session, agreement, who, person, replaces, approvedIn, decision }: Asked,
   load: Load,
   act: Act,
 ): Promise<Omit<MinutesContext, keyof Act>> {
@@ -72,6 +74,7 @@ export async function loadMinutesContext(
     SESSIONS_STREAM,
     minutesStream(session),
     ...(replaces ? [minutesStream(replaces.session)] : []),
+    ...(decision ? [proposalStream(decision)] : []),
     ...(person ? [presenceStream(session, person)] : []),
   );
   const { isListed, text, ...rows } = await load.closedSet(sessionsView, others, (tables) => {
@@ -83,6 +86,7 @@ export async function loadMinutesContext(
       session: tables.session.get(session),
       text: tables.text.get(session)?.text,
       minutes: tables.minutes.get(session),
+      recorded: tables.recorded.get(session)?.proposals,
       ownObjections: [...tables.objection.scan({ session, by: act.actor })],
       isListed: person !== undefined && isListedAt(tables, session, person),
       agreement: findAgreement(session, agreement),

@@ -1,6 +1,7 @@
 // Routes for agreements, and for writing minutes, approving them and objecting to them.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
+import { communityView } from '#community';
 import {
   Acting,
   answer,
@@ -11,16 +12,22 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
+  LogReader,
+  momentOf,
   notFound,
   Paging,
   PathId,
   Public,
   Reading,
   Rejects,
+  ServiceClock,
+  timeDependentAnswer,
   Views,
 } from '#http';
 import { mapPage, toListOptions } from '#runtime';
 import { Doc, Optional } from '#validation';
+import { protocolStatusView } from '../../protocol-status/protocol-status.view.ts';
+import { showAgreement, type AgreementShown } from '../records/tasks.queries.ts';
 import { agreementRow, minutesRow } from '../session.schemas.ts';
 import { sessionsView } from '../sessions.view.ts';
 import {
@@ -37,7 +44,7 @@ import {
   TickAgreement,
   WithdrawMinutesObjection,
 } from './minutes.commands.ts';
-import { withStanding } from './minutes.queries.ts';
+import { withStanding, type AgreementRow } from './minutes.queries.ts';
 import { AGREEMENT_STATES, type AgreementState } from './minutes.rows.ts';
 
 class AgreementFilter extends Paging {
@@ -50,11 +57,16 @@ class AgreementFilter extends Paging {
 const NOT_WRITING = ['NoSuchSession', 'MayNotConvene', 'SessionNotOpen', 'MinutesAreApproved'];
 const BAD_TERMS = ['DueBeforeSession', 'DoerIsNoMember', 'NotAnEarlierAgreement'];
 
+/** A record lapses by time alone, so an answer that tells of it must not be cached. */
+const canLapse = ({ vote }: AgreementShown): boolean => vote === 'unconfirmed' || vote === 'lapsed';
+
 @Controller()
 export class MinutesController {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
   ) {}
 
   @Post('sessions/:session/agreements')
@@ -65,7 +77,7 @@ export class MinutesController {
       'record, but nothing is enforced by it.',
   )
   @Creates()
-  @Rejects(...NOT_WRITING, 'NoSuchItem', 'TooManyAgreements', ...BAD_TERMS)
+  @Rejects(...NOT_WRITING, 'NoSuchItem', 'TooManyAgreements', 'NoSuchRecordedVote', ...BAD_TERMS)
   record(@Command(RecordAgreement) command: RecordAgreement, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -209,16 +221,14 @@ export class MinutesController {
   @Describes('List what sessions agreed', 'The most recently recorded first.')
   @Answers('Agreement', agreementRow, 'page')
   async list(@Reading() at: Reading, @Listing(AgreementFilter) { state, ...paging }: AgreementFilter) {
-    const { position, tables } = await this.views.read(sessionsView, at);
-    const page = tables.agreement.list({
+    const { position, sessions, show } = await this.readAgreements(at);
+    const page = sessions.agreement.list({
       ...toListOptions(paging),
       order: 'newest',
       ...(state && { where: { state } }),
     });
-    return answer(
-      position,
-      mapPage(page, (row) => withStanding(tables, row)),
-    );
+    const shown = mapPage(page, show);
+    return (shown.rows.some(canLapse) ? timeDependentAnswer : answer)(position, shown);
   }
 
   @Get('agreements/:agreement')
@@ -226,7 +236,19 @@ export class MinutesController {
   @Describes('Get an agreement')
   @Answers('Agreement', agreementRow)
   async one(@PathId('agreement') id: string, @Reading() at: Reading) {
-    const { position, tables } = await this.views.read(sessionsView, at);
-    return answer(position, withStanding(tables, tables.agreement.get(id) ?? notFound('agreement', id)));
+    const { position, sessions, show } = await this.readAgreements(at);
+    const shown = show(sessions.agreement.get(id) ?? notFound('agreement', id));
+    return (canLapse(shown) ? timeDependentAnswer : answer)(position, shown);
+  }
+
+  private async readAgreements(at: Reading) {
+    const { position, tables: sessions } = await this.views.read(sessionsView, at);
+    const same = { asOf: position, waitFor: position };
+    const { tables: governance } = await this.views.read(protocolStatusView, same);
+    const { tables: community } = await this.views.read(communityView, same);
+    const now = momentOf(at, this.log, this.clock);
+    const show = (row: AgreementRow) =>
+      withStanding(sessions, showAgreement({ sessions, governance, community }, row, now));
+    return { position, sessions, show };
   }
 }

@@ -18,6 +18,10 @@ export interface AgreementTerms {
   readonly replaces?: string;
 }
 
+/** The wording of minutes: 1 before version 1.4, 2 with 1.4, 3 with 1.5, 4 with 1.6, 5 with 2.0, and 6 since 3.0. */
+export type Edition = 1 | 2 | 3 | 4 | 5 | 6;
+export const LATEST_EDITION = 6;
+
 type InMinutes = { readonly session: string; readonly by: string };
 type OnAgreement = InMinutes & { readonly agreement: string };
 
@@ -27,7 +31,16 @@ export type MinutesEvent =
   /** Without `item`, it was agreed outside the agenda. `withSession` marks those entered together with a past session. */
   | Event<
       'AgreementRecorded',
-      OnAgreement & AgreementTerms & { readonly item?: AgendaItem; readonly withSession?: true }
+      OnAgreement &
+        AgreementTerms & {
+          readonly item?: AgendaItem;
+          readonly withSession?: true;
+          /**
+           * At a council’s session: the id of the proposal that this task carries out, or null for none. Before 3.0 it was
+           * unset, and a task had its proposal’s words.
+           */
+          readonly decision?: string | null;
+        }
     >
   | Event<'AgreementCorrected', OnAgreement & AgreementTerms>
   /** The agreement was recorded by mistake. */
@@ -79,8 +92,8 @@ export type MinutesEvent =
       InMinutes & {
         /** Id of the later session. */
         readonly approvedIn: string;
-        /** Minutes keep the words that they were approved with. It is 2 from version 1.4, 3 from 1.5, 4 from 1.6, and 5 from 2.0. */
-        readonly edition?: 2 | 3 | 4 | 5;
+        /** Minutes keep the words that they were approved with. It is 2 from version 1.4, 3 from 1.5, 4 from 1.6, 5 from 2.0, and 6 from 3.0. */
+        readonly edition?: 2 | 3 | 4 | 5 | 6;
       }
     >;
 

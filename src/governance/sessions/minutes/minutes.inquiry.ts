@@ -12,7 +12,7 @@ import { APOLOGY_EVENTS, PRESENCE_EVENTS, type AttendeeEvent } from './attendee.
 import { buildMinutes, foldText, listPeopleNamed, type Minutes, type SourceEvent } from './document.ts';
 import { minutesStream, type MinutesEvent } from './minutes.events.ts';
 import { isOfDispute, NAME_EVENTS, type NameEvent } from './since.ts';
-import { isEarlierEdition, spanOf, type MinutesText, type TextEvent } from './text.ts';
+import { spanOf, type MinutesText, type TextEvent } from './text.ts';
 import { concernsMinutes } from './votes.ts';
 
 /** What says when and under which title another session was held, and whether its minutes are approved. */
@@ -72,7 +72,7 @@ export function createSourceReader(log: WholeLog): (session: string) => SourceEv
     const later = readOwn(approved.approvedIn).filter(({ position }) => position < approved.position);
     return [
       ...outlineOf(later),
-      ...later.filter(({ type }) => type === 'AttendanceCorrected' && isForCouncil(text) && !isEarlierEdition(text)),
+      ...later.filter(({ type }) => type === 'AttendanceCorrected' && isForCouncil(text) && text.edition >= 4),
       ...readAttendance(PRESENCE_EVENTS, foldText(later, approved.approvedIn), approved.position),
     ];
   }

@@ -56,9 +56,8 @@ export function findItemTitle(
   const position = titlePositionOf(text, item, freezes);
   if (!now || position === undefined) return now?.title;
   const then = governance.proposal.getAt(item.proposal, position);
-  return readsCommunity(viewer) || then?.shown !== 'community' || then?.textRevision === now.textRevision
-    ? then?.title
-    : undefined;
+  if (then?.textRevision === now.textRevision) return now.title;
+  return readsCommunity(viewer) || then?.shown !== 'community' ? then?.title : undefined;
 }
 
 /** The titles of a session's agenda, in order. */
@@ -85,7 +84,7 @@ export const writtenOf = (tables: SessionTables, session: string): Pick<Minutes,
 });
 
 /** An agreement with what a reader needs to weigh it: whether its minutes are approved, and how it came on record. */
-export function withStanding(tables: SessionTables, row: AgreementRow) {
+export function withStanding<Row extends AgreementRow>(tables: SessionTables, row: Row) {
   const { approvedIn, approvedBy, approvalLacks } = tables.minutes.require(row.session);
   const { entered } = tables.text.require(row.session).text;
   const changed = [...tables.change.scan({ subject: row.key })].findLast(({ change }) => change.isLate)?.change;

@@ -58,8 +58,13 @@ export const minutesTables = {
     ['session', 'by'],
     ['agreement'],
   ]),
-  /** The council's proposals, by id, each with the ids of its tasks. */
-  motion: temporal({ words: json<readonly string[]>(), tasks: json<readonly string[]>(), isInForce: 'boolean' }),
+  /** The council's proposals, by id, each with the ids of its tasks. `takenAt` is the session at whose table it was counted. */
+  motion: temporal({
+    words: json<readonly string[]>(),
+    tasks: json<readonly string[]>(),
+    takenAt: 'text?',
+    isInForce: 'boolean',
+  }),
   /** The proposals on which a session has recorded a vote. */
   recorded: temporal({ proposals: json<readonly string[]>() }),
   /** The proposals that enacted or changed each protocol. */
@@ -78,8 +83,10 @@ export const termsOf = ({ text, who, due, replaces }: Agreement): AgreementTerms
 
 function withState({ motion }: Rows, row: Omit<Agreement, 'state'>): Agreement {
   if (row.replacedBy !== null) return { ...row, state: 'replaced' };
-  if (row.tickedBy === null && row.decision !== null && !motion.cell(row.decision, 'isInForce'))
-    return { ...row, state: 'not-in-force' };
+  const decision = row.decision === null ? undefined : motion.require(row.decision);
+  // A later vote on the same proposal does not revive the task of a record that fell.
+  const isInForce = !decision || (decision.isInForce && decision.takenAt === row.session);
+  if (row.tickedBy === null && !isInForce) return { ...row, state: 'not-in-force' };
   if (row.who === null && row.due === null) return { ...row, state: 'standing' };
   return { ...row, state: row.tickedBy === null ? 'to-do' : 'done' };
 }

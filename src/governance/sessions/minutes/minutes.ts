@@ -42,7 +42,7 @@ import type {
   StrikeAgreement,
   TickAgreement,
 } from './minutes.commands.ts';
-import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+import { LATEST_EDITION, type AgreementTerms, type MinutesEvent } from './minutes.events.ts';
 import { approvesMinutesOf, type AgreementRow, type MinutesRow } from './minutes.queries.ts';
 import { termsOf } from './minutes.rows.ts';
 import { minutesRejections } from './rejections.ts';
@@ -78,6 +78,8 @@ export interface MinutesContext extends Act {
         readonly isPresent: boolean;
       })
     | undefined;
+  /** The ids of the proposals on which this session has recorded a vote of the council. */
+  readonly recorded?: readonly string[] | undefined;
   /** Those who recorded the council's votes at this session. */
   readonly recorders?: readonly string[];
   readonly approving?: Approving | undefined;
@@ -157,13 +159,21 @@ export const minutesDecider = decider<MinutesEvent, number>()({
     },
 
     RecordAgreement(command: RecordAgreement, _, context: MinutesContext): Decision<MinutesEvent> {
-      return withEditableMinutes(context, ({ session: { beginsAt }, minutes }) => {
+      return withEditableMinutes(context, ({ session: { beginsAt, council }, minutes }) => {
         const item = (command.itemId ?? command.item) === undefined ? undefined : findNamedItem(command, context);
         if (item && isRejection(item)) return refuse(item);
         if (minutes.agreements.length >= MAX_AGREEMENTS) return refuse(minutesRejections.TooManyAgreements());
         const terms = checkTerms(command, beginsAt, context);
         if (isRejection(terms)) return refuse(terms);
-        const recorded = { session: command.session, agreement: context.newId(), by: context.actor };
+        const { decision = null } = command;
+        if (decision !== null && !context.recorded?.includes(decision))
+          return refuse(minutesRejections.NoSuchRecordedVote());
+        const recorded = {
+          session: command.session,
+          agreement: context.newId(),
+          by: context.actor,
+          ...(council && { decision }),
+        };
         return accept({ type: 'AgreementRecorded', data: { ...recorded, ...terms, ...defined({ item }) } });
       });
     },
@@ -226,7 +236,13 @@ export const minutesDecider = decider<MinutesEvent, number>()({
         },
         ...agreements.map(({ text }, index) => ({
           type: 'AgreementRecorded' as const,
-          data: { ...entered, agreement: newId(`agreement ${index}`), text, withSession: true as const },
+          data: {
+            ...entered,
+            agreement: newId(`agreement ${index}`),
+            text,
+            withSession: true as const,
+            ...(isForCouncil(command) && { decision: null }),
+          },
         })),
       );
     },
@@ -256,7 +272,7 @@ export const minutesDecider = decider<MinutesEvent, number>()({
       if (command.revision !== minutes.revision) return refuse(minutesRejections.MinutesChanged());
       return accept({
         type: 'MinutesApproved',
-        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: 5 },
+        data: { session: command.session, by: actor, approvedIn: command.approvedIn, edition: LATEST_EDITION },
       });
     },
   },

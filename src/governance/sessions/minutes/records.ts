@@ -14,13 +14,14 @@ export interface UncountedRecord {
 }
 
 /** A record that was corrected is left out, because the new one replaces it. */
-export function listUncountedRecords({ session, approved }: MinutesText, all: History): UncountedRecord[] {
+export function listUncountedRecords(text: MinutesText, all: History): UncountedRecord[] {
+  const { session, approved } = text;
   const history = all.filter(({ position }) => position <= (approved?.position ?? Infinity));
   const rounds = Map.groupBy(history.filter(isTableVoteEvent), ({ data }) => data.round);
   return [...rounds.values()].flatMap((events) => {
     const table = events.reduce<TableVote | undefined>(evolveTableVote, undefined);
     const position = events.findLast(({ type }) => type === 'CouncilVoteRecorded')?.position ?? 0;
-    const wording = wordingAt(history, position);
+    const wording = wordingAt(text, history, position);
     const since = history.filter((one) => one.position > position && !isTableVoteEvent(one));
     const frozen = since.find(({ type }) => type === 'ProposalFrozen');
     if (table?.session !== session || !wording || (frozen && 'atTable' in frozen.data)) return [];

@@ -8,6 +8,11 @@ export const minutesRejections = defineRejections({
     'A later meeting can replace an agreement with a new one.',
   ],
   NoSuchAgreement: [404, 'these minutes have no such agreement', 'It may have been struck out. Read the minutes.'],
+  NoSuchRecordedVote: [
+    422,
+    'this meeting has recorded no vote on that decision',
+    'Record the vote first, and then its task.',
+  ],
   AgreementUnchanged: [409, 'the agreement is the same as before', 'There is nothing to save.'],
   TooManyAgreements: [409, 'these minutes already have 100 agreements', 'Put several things in one agreement.'],
   NotAnEarlierAgreement: [

@@ -1,6 +1,6 @@
 // What a meeting needs to approve minutes. Before 2.0 the API asked for less, so copies say what was missing.
 import { dayOf } from '#kernel';
-import { heldAtOf, isEarlierEdition, type MinutesText } from './text.ts';
+import { heldAtOf, type MinutesText } from './text.ts';
 
 export const SHORTFALLS = ['same-day', 'too-few'] as const;
 export type Shortfall = (typeof SHORTFALLS)[number];
@@ -31,5 +31,5 @@ export const approvingOf = (
 ): Approving => ({
   heldAt: heldAtOf(earlier),
   laterAt: heldAtOf(later),
-  checkedIn: Math.max(attendance.checkedIn, later.council && !isEarlierEdition(earlier) ? attendance.listed : 0),
+  checkedIn: Math.max(attendance.checkedIn, later.council && earlier.edition >= 4 ? attendance.listed : 0),
 });

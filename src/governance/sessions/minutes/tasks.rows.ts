@@ -1,4 +1,4 @@
-// Ties a task to the council's decision whose words it has, so that it starts and ends with that decision.
+// Ties a task to the council's decision, so that it starts and ends with that decision.
 import { isForCouncil, type CharterEvent } from '#community';
 import type { Projection } from '#runtime';
 import type { ProposedText } from '../../proposal-state/measure.ts';
@@ -17,15 +17,20 @@ function noteWording(
   motion.put(proposal, {
     words: [title, prose].map(inOneLine),
     tasks: motion.cell(proposal, 'tasks') ?? [],
+    takenAt: null,
     isInForce: false,
   });
 }
 
-function tieTasks(rows: Rows, decision: string, agreements: readonly string[]): void {
-  const { words, tasks } = rows.motion.require(decision);
-  const added = agreements.filter((key) => words.includes(inOneLine(rows.agreement.require(key).text)));
-  for (const key of added) changeAgreement(rows, key, { decision });
-  rows.motion.change(decision, { tasks: [...tasks, ...added] });
+function tieTask(rows: Rows, decision: string, agreement: string): void {
+  changeAgreement(rows, agreement, { decision });
+  rows.motion.change(decision, { tasks: [...rows.motion.require(decision).tasks, agreement] });
+}
+
+/** Before 3.0, a task had its decision's words in place of its id. */
+function tieByWords(rows: Rows, decision: string, agreement: string): void {
+  const words = inOneLine(rows.agreement.require(agreement).text);
+  if (rows.motion.require(decision).words.includes(words)) tieTask(rows, decision, agreement);
 }
 
 function setInForce(rows: Rows, decision: string | undefined, isInForce: boolean): void {
@@ -44,11 +49,19 @@ export const taskProjection: Projection<ProposalEvent | TableVoteEvent | Minutes
   ProposalRebased: noteWording,
   CouncilVoteRecorded({ data: { session, proposal } }, rows) {
     rows.recorded.put(session, { proposals: [...(rows.recorded.cell(session, 'proposals') ?? []), proposal] });
-    tieTasks(rows, proposal, rows.minutes.require(session).agreements);
+    const { agreements } = rows.text.require(session).text;
+    for (const { agreement, decision, isStruck } of agreements)
+      if (decision === undefined && !isStruck) tieByWords(rows, proposal, agreement);
   },
-  AgreementRecorded({ data: { session, agreement } }, rows) {
-    for (const proposal of rows.recorded.cell(session, 'proposals') ?? []) tieTasks(rows, proposal, [agreement]);
+  AgreementRecorded({ data: { session, agreement, decision } }, rows) {
+    if (decision) tieTask(rows, decision, agreement);
+    if (decision !== undefined) return;
+    for (const proposal of rows.recorded.cell(session, 'proposals') ?? []) tieByWords(rows, proposal, agreement);
   },
+  ProposalFrozen({ data: { proposal, atTable, room = null } }, { motion }) {
+    if (motion.current(proposal)) motion.change(proposal, { takenAt: atTable ? room : null });
+  },
+  ProposalAnnulled: ({ data }, rows) => setInForce(rows, data.proposal, false),
   ProposalEnacted: ({ data }, rows) => setInForce(rows, data.proposal, true),
   ResolutionAdopted: ({ data: { replaces, ends } }, rows) => setInForce(rows, replaces ?? ends, false),
   ProtocolEnacted: ({ data: { protocol, proposal } }, { enacted }) =>

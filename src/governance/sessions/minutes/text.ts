@@ -4,7 +4,7 @@ import { after, defined, ignoreUnknown, instantOf, msOf, type Instant, type Reco
 import { itemIdOf, withId } from '../agenda.ts';
 import type { AgendaItem, SessionEvent, SessionKind } from '../session.events.ts';
 import { announcedEndOf } from '../session.ts';
-import type { AgreementTerms, MinutesEvent } from './minutes.events.ts';
+import { LATEST_EDITION, type AgreementTerms, type Edition, type MinutesEvent } from './minutes.events.ts';
 import { councilFlagOf, type ByCouncil } from '#community';
 
 /** A log position, and its time in milliseconds. */
@@ -33,6 +33,8 @@ export interface Agreed {
   /** The id of its item, unless it was agreed outside the agenda. */
   readonly item?: string;
   readonly terms: AgreementTerms;
+  /** As in `AgreementRecorded`. */
+  readonly decision?: string | null;
   readonly isStruck?: true;
 }
 
@@ -66,14 +68,8 @@ export interface MinutesText extends ByCouncil {
   /** Set if the minutes were begun after the session. */
   readonly entered?: Signed;
   readonly approved?: Signed & { readonly approvedIn: string };
-  /** Set if they were approved before 1.4, and so keep the words of that time. */
-  readonly isFirstEdition?: true;
-  /** Likewise, if they were approved with 1.4. */
-  readonly isSecondEdition?: true;
-  /** Likewise, with 1.5. */
-  readonly isThirdEdition?: true;
-  /** Likewise, with 1.6. */
-  readonly isFourthEdition?: true;
+  /** Approved minutes keep the words of the edition that they were approved in. Others have the latest. */
+  readonly edition: Edition;
   /** The agenda, followed by what was taken off it while the session was open. */
   readonly items: readonly MinutesItem[];
   readonly agreements: readonly Agreed[];
@@ -94,6 +90,7 @@ export const NO_TEXT: MinutesText = {
   title: '',
   place: '',
   beginsAt: instantOf(0),
+  edition: LATEST_EDITION,
   items: [],
   agreements: [],
   changes: [],
@@ -126,10 +123,6 @@ export const spanOf = ({
   opened ? (closed?.position ?? Infinity) : began,
 ];
 
-/** Whether they were approved before 1.6. */
-export const isEarlierEdition = (text: Omit<MinutesText, 'changes'>): boolean =>
-  Boolean(text.isFirstEdition ?? text.isSecondEdition ?? text.isThirdEdition);
-
 export const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 export const hasOutcome = ({ agreements }: MinutesText, { id, note }: MinutesItem): boolean =>
@@ -147,7 +140,7 @@ export const itemsInMinutes = ({ items, agreements }: MinutesText): MinutesItem[
 export function titlePositionOf(text: MinutesText, { since }: MinutesItem, freezes: readonly number[]) {
   if (text.began === undefined) return undefined;
   const [, end] = spanOf(text);
-  return Math.max(text.began, since, ...freezes.filter((position) => position <= end && !text.isFirstEdition));
+  return Math.max(text.began, since, ...freezes.filter((position) => position <= end && text.edition > 1));
 }
 
 function withChange(text: MinutesText, event: Written, change: Omit<Change, keyof Signed | 'isLate'>): MinutesText {
@@ -257,8 +250,8 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
     case 'ItemNoted':
       return noteItem(text, event, event.data.item, event.data.note);
     case 'AgreementRecorded': {
-      const { agreement, item } = event.data;
-      const agreed = { agreement, ...(item && { item: itemIdOf(item) }), terms: termsIn(event.data) };
+      const { agreement, item, decision } = event.data;
+      const agreed = { agreement, ...defined({ item: item && itemIdOf(item), decision }), terms: termsIn(event.data) };
       const added = { of: 'agreement', subject: agreement, after: agreed.terms } as const;
       return withChange({ ...text, agreements: [...text.agreements, agreed] }, event, added);
     }
@@ -274,10 +267,7 @@ export function evolveText(text: MinutesText, event: Recorded<TextEvent>): Minut
       return {
         ...text,
         approved: { ...signed(event), approvedIn: event.data.approvedIn },
-        ...(event.data.edition === undefined && { isFirstEdition: true }),
-        ...(event.data.edition === 2 && { isSecondEdition: true }),
-        ...(event.data.edition === 3 && { isThirdEdition: true }),
-        ...(event.data.edition === 4 && { isFourthEdition: true }),
+        edition: event.data.edition ?? 1,
       };
     case 'SessionCalledOff':
     case 'RepeatingStopped':

@@ -1,6 +1,6 @@
 // What minutes say about a proposal: its title at the meeting, and its votes.
 import { defined, type Recorded } from '#kernel';
-import { withoutNames } from '../../proposal-state/generated-titles.ts';
+import { inMood, withoutNames, type Mood } from '../../proposal-state/generated-titles.ts';
 import { accuses, hasSameClauses, type ProposedText } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
 import type { ClosedPrivacy } from '../../proposal-state/privacy.ts';
@@ -10,6 +10,7 @@ import {
   type TableVoteEvent,
   isTableVoteEvent,
 } from '../../proposal-state/table-vote.ts';
+import type { Edition } from './minutes.events.ts';
 import { spanOf, type MinutesText, type Stamp } from './text.ts';
 
 const MINUTED_EVENTS = [
@@ -53,7 +54,7 @@ export interface MinutedVote {
   readonly privacy?: ClosedPrivacy;
   /** Set if this session started it, to be decided in the room. */
   readonly isInRoom?: true;
-  readonly isFirstEdition?: true;
+  readonly edition: Edition;
   /** Set if the council took it at this meeting's table: its record, as it stood when the minutes were approved. */
   readonly table?: TableVote;
   readonly entries: readonly Entry[];
@@ -84,7 +85,15 @@ function hasAccused(history: History): boolean {
     .some(({ data }) => accuses(data.measure));
 }
 
-export function wordingAt(history: History, position: number): Wording | undefined {
+/** A title about a person says that it is done only if it was when the minutes were approved. Before edition 6, it always did. */
+function moodOf({ edition, approved }: MinutesText, history: History): Mood {
+  const last = history
+    .filter(({ position }) => position <= (approved?.position ?? Infinity))
+    .findLast(({ type }) => type === 'ProposalEnacted' || type === 'ProposalAnnulled');
+  return edition < 6 || last?.type === 'ProposalEnacted' ? 'done' : 'proposed';
+}
+
+export function wordingAt(text: MinutesText, history: History, position: number): Wording | undefined {
   const wordings = history.filter(isWording).filter((event) => event.position <= position);
   const [first] = wordings;
   const last = wordings.at(-1);
@@ -94,7 +103,7 @@ export function wordingAt(history: History, position: number): Wording | undefin
     first?.type === 'ProposalDrafted' && first.data.renews && hasSameClauses(first.data.measure, measure);
   const isAccusation = hasAccused(history);
   return {
-    ...withoutNames({ title, prose, measure }),
+    ...inMood(withoutNames({ title, prose, measure }), moodOf(text, history)),
     ...(isRenewal && { isRenewal }),
     ...(isAccusation && { isAccusation }),
   };
@@ -143,7 +152,7 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
   );
   return rounds.flatMap((round) => {
     const [frozen] = round;
-    const wording = frozen && wordingAt(history, frozen.position);
+    const wording = frozen && wordingAt(text, history, frozen.position);
     if (frozen?.type !== 'ProposalFrozen' || !wording) return [];
     const isOwn = (frozen.data.emergency?.session ?? frozen.data.meeting ?? frozen.data.room) === text.session;
     const isDecidedMeanwhile = round.some(
@@ -159,7 +168,8 @@ export function listVotes(text: MinutesText, proposal: string, history: History,
     const span: MinutedVote['span'] = next ? [frozen.position, next.position] : [frozen.position];
     const { privacy, room } = frozen.data;
     const terms = {
-      ...defined({ privacy, isFirstEdition: text.isFirstEdition, table: readTableVote(history, frozen, last) }),
+      edition: text.edition,
+      ...defined({ privacy, table: readTableVote(history, frozen, last) }),
       ...(room === text.session && { isInRoom: true as const }),
     };
     return { proposal, wording, span, ...terms, entries, later: told.slice(entries.length) };

@@ -1,10 +1,10 @@
 // Puts the annex into words: what each vote was on and how it was counted, and who came late or left early.
 import { ballotsNeededForQuorum, isForCouncil, votesNeededAgainstAllOthers } from '#community';
 import type { Certificate } from '../../proposal-state/certificate.ts';
+import { inMood } from '../../proposal-state/generated-titles.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import type { Election } from '../../voting/election.ts';
 import type { Minutes } from '../minutes/document.ts';
-import { isEarlierEdition } from '../minutes/text.ts';
 import { listResults, type MinutedVote } from '../minutes/votes.ts';
 import { datedFact, fact, type Line, type Passage, type Voice } from './line.ts';
 import { describeVoteResult, minutedLabelLookup, withNames } from './results.ts';
@@ -77,16 +77,17 @@ function describeProcedure(
 
 function describeResults(voice: Voice, vote: MinutedVote, termsOfVotes: TermsOfVotes, { text }: Minutes): Passage[] {
   const { title, measure } = withNames(voice, vote.wording);
+  const { title: effect } = withNames(voice, inMood(vote.wording, 'done'));
   const labelOf = minutedLabelLookup(voice, measure);
   // A record that was disowned or taken back decided nothing.
   if (vote.table && vote.table.state !== 'counted') return [];
   // Its item has the count already, and a resolution's whole text.
-  const isUnderItem = vote.table !== undefined && !isEarlierEdition(text);
+  const isUnderItem = vote.table !== undefined && text.edition >= 4;
   if (isUnderItem && measure.kind === 'resolution') return [];
   return listResults(vote).map(({ position, time, certificate }) => {
     const terms = termsOfVotes[position];
     // The title of a proposal about a person is already its effect.
-    const effects = terms?.effects.filter((one) => one !== `${title}.`) ?? [];
+    const effects = terms?.effects.filter((one) => one !== `${effect}.`) ?? [];
     const quotes = effects.map((one): Line => ({ kind: 'quote', text: one }));
     if (isUnderItem && certificate.atTable && !certificate.override) return { title, lines: quotes };
     const lines = [

@@ -1,10 +1,11 @@
 // Puts a vote by ballot or by hands into words, as minutes do since 2.0: first what was decided, and then the count.
 import { isForCouncil } from '#community';
 import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificate.ts';
+import { inMood } from '../../proposal-state/generated-titles.ts';
 import { sharedTermOf } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
-import { inOneLine } from '../minutes/text.ts';
 import { listResults, type MinutedEvent, type MinutedVote } from '../minutes/votes.ts';
+import { describeLead } from './lead.ts';
 import { fact, type Line, type Voice } from './line.ts';
 import {
   describeCounts,
@@ -35,15 +36,17 @@ function describeResult(
 ): Line[] {
   const { words } = voice;
   const { certificate, position, time } = result;
-  const { title, prose, measure } = withNames(voice, vote.wording);
   const told = toldOutcomeOf(certificate);
   const isVoid = vote.entries.some(({ what }) => VOIDING.includes(what.type));
   const isLost = told === 'NotApproved' && !('election' in certificate);
-  const outcome = isVoid || (told !== 'passed' && !isLost) ? 'void' : isLost ? 'lost' : 'carried';
+  const counted = isLost ? 'rejected' : told === 'passed' ? 'carried' : 'undecided';
+  const verdict = isVoid && counted !== 'undecided' ? 'void' : counted;
+  const { title, prose, measure } = withNames(
+    voice,
+    verdict === 'carried' ? inMood(vote.wording, 'done') : vote.wording,
+  );
   // Only a resolution's text is what was decided. Any other's gives the proposer's reasons.
   const text = measure.kind === 'resolution' ? prose : title;
-  const isTitleSaid = title === heading || inOneLine(text).startsWith(title.replace(/…$/, ''));
-  const label = words.table.decided({ outcome, title: isTitleSaid ? undefined : title });
   const counts =
     'election' in certificate
       ? words.decision.ballots({ ballots: certificate.ballots, abstain: certificate.abstain })
@@ -54,8 +57,8 @@ function describeResult(
   });
   const tellers = voice.names(certificate.hands?.tellers ?? []);
   return [
-    { kind: outcome === 'void' ? 'quote' : 'decision', label, text },
-    ...describeWinners(voice, vote, certificate),
+    ...describeLead(voice, vote.edition, { verdict, title, text, heading }),
+    ...(isVoid && vote.edition >= 6 ? [] : describeWinners(voice, vote, certificate)),
     {
       kind: 'result',
       text:

@@ -18,7 +18,7 @@ export interface Line {
   readonly detail?: string;
   /** The part of the text to emphasise. */
   readonly strong?: string;
-  /** The id of an agreement. */
+  /** The id of the agreement that it tells, or a change to which it tells. */
   readonly agreement?: string;
   /** What a change is to. */
   readonly of?: Change['of'];

@@ -76,7 +76,7 @@ export function describeAgreement(
   const [kind, label] = isStruck ? (['struck', words.struck] as const) : (['agreement', words.agreed] as const);
   return [
     { kind, label, text: terms.text, detail: describeTerms(voice, terms), agreement },
-    ...marksOn(voice, text, 'agreement', agreement),
+    ...marksOn(voice, text, 'agreement', agreement).map((line) => ({ ...line, agreement })),
     ...describeObjections(
       voice,
       objections.filter((one) => one.agreement === agreement),

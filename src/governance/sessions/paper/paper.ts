@@ -7,14 +7,7 @@ import { runoffOf } from '../../proposal-state/measure.ts';
 import { itemOf } from '../../proposal-state/table-vote.ts';
 import type { Minutes } from '../minutes/document.ts';
 import { listShortfalls, type Shortfall } from '../minutes/shortfall.ts';
-import {
-  heldAtOf,
-  isEarlierEdition,
-  itemsInMinutes,
-  type Change,
-  type MinutesItem,
-  type MinutesText,
-} from '../minutes/text.ts';
+import { heldAtOf, itemsInMinutes, type Change, type MinutesItem, type MinutesText } from '../minutes/text.ts';
 import type { MinutedVote, Wording } from '../minutes/votes.ts';
 import { describeAnnex, type TermsOfVotes } from './annex.ts';
 import { describeDecision } from './decision.ts';
@@ -29,7 +22,9 @@ import {
 } from './outcomes.ts';
 import { describeVote, withNames } from './results.ts';
 import { describeSequels } from './sequels.ts';
-import { describeVoteAtTable, findTaskOf, isHiddenFrom, listVotesAtTable, type VoteAtTable } from './table.ts';
+import { describeVoteAtTable, isHiddenFrom } from './table.ts';
+import { listTasksOf, withoutVoidDuties } from './tasks.ts';
+import { isPrinted, listVotesAtTable, type ReadMinutes, type VoteAtTable } from './votes-at-table.ts';
 
 export interface Part {
   /** `objections`, `since` and `annex` are no part of the approved text. */
@@ -57,14 +52,12 @@ export interface Paper {
 }
 
 /** Minutes, with what the views add to them. */
-export interface CountedMinutes extends Minutes {
+export interface CountedMinutes extends ReadMinutes {
   /** How many the community had when the meeting began. It is unknown for one held without the service. */
   readonly members?: number | undefined;
   /** For a council's meeting, who sat on the council then. */
   readonly councillors?: readonly string[] | undefined;
   readonly terms?: TermsOfVotes | undefined;
-  /** The log's time at the position as of which they are read. A record can lapse by time alone. */
-  readonly readAt?: number;
 }
 
 /** A meeting that nobody closed has no end time: it only ran out. */
@@ -184,11 +177,10 @@ function itemIdOfVote(text: MinutesText, { proposal, wording }: MinutedVote): st
 }
 
 const noteIfRenewal = ({ words }: Voice, text: MinutesText, wording?: Pick<Wording, 'isRenewal'>): Line[] =>
-  wording?.isRenewal && !text.isFirstEdition && !text.isSecondEdition ? [fact(words.renewal)] : [];
+  wording?.isRenewal && text.edition >= 3 ? [fact(words.renewal)] : [];
 
 /** Minutes that were approved before 2.0 tell a vote step by step. */
-const describeVoteIn = (text: MinutesText) =>
-  isEarlierEdition(text) || text.isFourthEdition ? describeVote : describeDecision;
+const describeVoteIn = (text: MinutesText) => (text.edition < 5 ? describeVote : describeDecision);
 
 /** Also has the subjects that were taken off the agenda after a vote at the table. */
 function listItems(text: MinutesText, atTable: readonly VoteAtTable[]): MinutesItem[] {
@@ -199,13 +191,13 @@ function listItems(text: MinutesText, atTable: readonly VoteAtTable[]): MinutesI
 
 function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
   const { text } = minutes;
-  const atTable = listVotesAtTable(minutes, minutes.readAt);
+  const atTable = listVotesAtTable(minutes).filter(isPrinted);
   const items = listItems(text, atTable);
   const atTableByItem = Map.groupBy(atTable, ({ table }) => items.find(({ id }) => id === itemOf(table)));
-  const votes = minutes.votes.filter(({ table }) => !table || isEarlierEdition(text));
+  const votes = minutes.votes.filter(({ table }) => !table || text.edition < 4);
   const votesByItem = Map.groupBy(votes, (vote) => itemIdOfVote(text, vote));
   // A decision's task is told with its vote, and hidden with it. By itself it would read as agreed.
-  const tasks = new Set(atTable.map((vote) => findTaskOf(minutes, vote)));
+  const tasks = new Set(atTable.flatMap((vote) => listTasksOf(text, vote, atTable)));
   const written = { ...minutes, text: { ...text, agreements: text.agreements.filter((one) => !tasks.has(one)) } };
   const listed = items.map((item, index): Passage => {
     const titled = titleOfItem(voice, minutes, item);
@@ -213,7 +205,9 @@ function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
     const lines = [
       ...describeOutcome(voice, written, item),
       ...(votesByItem.get(item.id) ?? []).flatMap((vote) => describeVoteIn(text)(voice, vote, setting)),
-      ...(atTableByItem.get(item) ?? []).flatMap((vote) => describeVoteAtTable(voice, minutes, vote, titled.title)),
+      ...(atTableByItem.get(item) ?? []).flatMap((vote) =>
+        describeVoteAtTable(voice, minutes, vote, atTable, titled.title),
+      ),
     ];
     const isWithheld = !voice.isMember && minutes.titles[item.id]?.isAccusation;
     if (lines.length === 0 && text.closed && !isWithheld) lines.push(fact(voice.words.noOutcome));
@@ -222,7 +216,7 @@ function describeAgenda(voice: Voice, minutes: CountedMinutes): Passage[] {
   });
   const unlisted = (atTableByItem.get(undefined) ?? []).map((vote): Passage => {
     const { title } = withNames(voice, vote.wording);
-    const lines = describeVoteAtTable(voice, minutes, vote, title);
+    const lines = describeVoteAtTable(voice, minutes, vote, atTable, title);
     if (isHiddenFrom(voice, vote)) return { title: voice.words.unseen, lines };
     const isForMembers = !('span' in vote);
     return {
@@ -303,7 +297,12 @@ function tellingNamesakesApart(voice: Voice, { text, present, excused, proxies }
 export function composePaper(reader: Voice, all: CountedMinutes, { withWithdrawn = false } = {}): Paper {
   const voice = tellingNamesakesApart(reader, all);
   const votes = all.votes.filter(({ wording }) => voice.isMember || !wording.isAccusation);
-  const minutes = { ...all, votes, objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn) };
+  const minutes = {
+    ...all,
+    text: withoutVoidDuties(all.text, listVotesAtTable(all)),
+    votes,
+    objections: all.objections.filter(({ withdrawn }) => withWithdrawn || !withdrawn),
+  };
   const { text, approvedHere } = minutes;
   const { words, day, timeZone } = voice;
   const last = approvedHere.flatMap((one) => [

@@ -96,6 +96,14 @@ export const paperWordsIn = translatable('papers', {
     ),
     disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
   },
+  verdicts: {
+    carried: 'Decided:',
+    rejected: 'Rejected:',
+    undecided: 'Put to the vote:',
+    unconfirmed: 'Not confirmed yet:',
+    void: 'Does not count:',
+  },
+  task: 'Task:',
   decision: {
     voted: message<{ day: string; counts: string }>('The members voted on {day}: {counts}.'),
     outcome: message<{ outcome: string }>('Result: {outcome}.'),

@@ -45,8 +45,8 @@ export function describeVoteResult(
   return `${words.outcome[toldOutcomeOf(certificate)]} (${describeCounts(certificate, words, titleOf)})`;
 }
 
-const nameOutcome = ({ words }: Voice, { isFirstEdition }: MinutedVote, certificate: Certificate): string =>
-  words.outcome[isFirstEdition ? certificate.outcome : toldOutcomeOf(certificate)];
+const nameOutcome = ({ words }: Voice, { edition }: MinutedVote, certificate: Certificate): string =>
+  words.outcome[edition === 1 ? certificate.outcome : toldOutcomeOf(certificate)];
 
 function describeEvent(voice: Voice, vote: MinutedVote, what: MinutedEvent): string {
   const { wording, isInRoom } = vote;

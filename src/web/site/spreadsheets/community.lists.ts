@@ -2,6 +2,7 @@
 import type { Clause, RepresentativeShown, Body, Office } from '#community';
 import { findVisibleProposal, type DecidedVote, type ProposalRow } from '#governance';
 import { optionTitleLookup } from '#web/pages/governance/counting/count.ts';
+import { describeRecordInPlaceOf } from '#web/pages/governance/council-table/standing.ts';
 import { describeMeasureEffects } from '#web/pages/governance/proposals/effect.ts';
 import { INSTANT, type Role } from '#kernel';
 import { describeProposalState } from '#web/pages/governance/proposals/state.ts';
@@ -57,15 +58,29 @@ const bodyColumn = (make: Columns): Column => ({
   isNeededBy: ({ decidedBy }) => decidedBy === 'council',
 });
 
+const describeState = ({ visit, lookups: { governance, sessions } }: Columns, row: ProposalRow): string =>
+  describeRecordInPlaceOf(visit, { governance, sessions, community: visit.people }, row) ??
+  describeProposalState(visit, row, governance);
+
+/** An annulled vote has no outcome. */
+function describeOutcome(
+  { visit: { words } }: Columns,
+  row: ProposalRow,
+  vote: Pick<ProposalRow, 'round' | 'outcome'>,
+) {
+  if (row.state === 'annulled' && row.round === vote.round) return words.disputes.voided;
+  return vote.outcome && words.decisions.outcome[vote.outcome];
+}
+
 const proposalColumns = (make: Columns): Column[] => [
   make.text('title'),
-  make.text('state', (row) => describeProposalState(make.visit, row as ProposalRow, make.lookups.governance)),
+  make.text('state', (row) => describeState(make, row as ProposalRow)),
   make.name('proposer'),
   make.date('draftedAt'),
   make.date('closesAt'),
   make.number('rollSize'),
   ...voteColumns(make),
-  make.choice('outcome', make.visit.words.decisions.outcome),
+  make.text('outcome', (row) => describeOutcome(make, row as ProposalRow, row as ProposalRow)),
   winnerColumn(make),
   bodyColumn(make),
 ];
@@ -86,11 +101,10 @@ function decidedVoteColumns({ visit: { query }, date, number }: Columns): Column
 function proposalOrVoteColumns(make: Columns): Column[] {
   const ofVote = decidedVoteColumns(make);
   if (ofVote.length === 0) return proposalColumns(make);
-  const outcome: Readonly<Record<string, string>> = make.visit.words.decisions.outcome;
   return [
     make.text('title', (row) => decidedVoteOf(row).title),
     ...ofVote,
-    make.text('outcome', (row) => outcome[decidedVoteOf(row).outcome]),
+    make.text('outcome', (row) => describeOutcome(make, row as ProposalRow, decidedVoteOf(row))),
   ];
 }
 

@@ -1,5 +1,12 @@
 // The spreadsheets of meetings and agreements. The meetings' workbook has a second sheet, with a row for each line of the minutes.
-import { composePaper, lineAsText, listAgendaTitles, titleOfPassage, type CountedMinutes } from '#governance';
+import {
+  composePaper,
+  lineAsText,
+  listAgendaTitles,
+  titleOfPassage,
+  type AgreementShown,
+  type CountedMinutes,
+} from '#governance';
 import { describeOrigin } from '#web/pages/governance/sessions/minutes/agreed.tsx';
 import { voiceOf } from '#web/pages/governance/sessions/minutes/lines.tsx';
 import type { PagedRows } from '#http';
@@ -49,7 +56,7 @@ function minutesTables({ visit, lookups, date, text }: Columns): Table[] {
 
 /** Whether an agreement was changed later, is objected to, or has an approval that falls short. */
 const remarksColumn = ({ text, visit, lookups: { sessions } }: Columns): Column =>
-  text('remarks', ({ key }) => describeOrigin(visit, sessions, sessions.agreement.require(String(key))).join('; '));
+  text('remarks', (row) => describeOrigin(visit, sessions, row as Row & AgreementShown).join('; '));
 
 /** Those to come, soonest first, and then the others, latest first. */
 async function sortMeetings(pages: PagedRows): Promise<Row[]> {

@@ -90,10 +90,13 @@ export class Documentaries {
    * Undefined for a documentary without a period.
    * @throws Rejection PeriodTooLong
    */
-  async buildReport(visit: Visit, { period, figuresAsOf, isGross }: DocumentaryRow): Promise<Report | undefined> {
+  async buildReport(
+    visit: Visit,
+    { period, figuresAsOf, isGross, saysProposed }: DocumentaryRow,
+  ): Promise<Report | undefined> {
     const dayAt = (position: number) => dayOf(createPositionTimeLookup(this.log)(position), visit.say.timeZone);
     const published = figuresAsOf === null ? undefined : { position: figuresAsOf, day: dayAt(figuresAsOf) };
-    return period ? buildPeriodReport(visit, period, { published, isGross }) : undefined;
+    return period ? buildPeriodReport(visit, period, { published, isGross, saysProposed }) : undefined;
   }
 
   /**
@@ -107,7 +110,7 @@ export class Documentaries {
     const report =
       period && before && isSamePeriod(period, before.period)
         ? await this.buildReport(visit, before)
-        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true }));
+        : period && (await buildPeriodReport(visit, period, { published: now, isGross: true, saysProposed: true }));
     const published = await readStories(visit);
     return ReportPreview({
       visit,

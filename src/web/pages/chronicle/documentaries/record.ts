@@ -1,6 +1,6 @@
 // Builds a download's proof record: the log entries it can prove, and the figures it can only assert.
 import type { BundleRecord, StatedFigure } from '#chronicle/documentaries/bundle';
-import { protocolStatusView, type Milestone } from '#governance';
+import { inMood, protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
 import type { PublishedStory, QuoteKind } from '#chronicle/stories';
 import type { Resolved } from '#chronicle/stories/story-resolver.service.ts';
@@ -39,11 +39,11 @@ async function findProvableEntries(visit: Visit, chapters: Chapters, report: Rep
   const certified = [
     ...quoted
       .filter(({ what }) => what === 'vote-decided')
-      .map(({ about, since }) => ({
-        proposal: about,
-        position: since,
-        title: proposal.getAt(about, since)?.title ?? about,
-      })),
+      .map(({ about, since }) => {
+        const row = proposal.getAt(about, since);
+        // The list of proofs says what each vote was on, in the words that were put to it.
+        return { proposal: about, position: since, title: row ? inMood(row, 'done').title : about };
+      }),
     ...votes,
   ];
   return {

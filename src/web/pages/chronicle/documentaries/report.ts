@@ -1,7 +1,14 @@
 // Gathers a period's decisions and tonnage, using only what the public may see.
 import { nextStep } from '#runtime';
 import { documentaryRejections, MAX_VOTES, type Period } from '#chronicle/documentaries';
-import { decidedTextOf, protocolStatusView, type Certificate, type ProposalRow, isVoidedAtTable } from '#governance';
+import {
+  decidedTextOf,
+  inMood,
+  protocolStatusView,
+  type Certificate,
+  type ProposalRow,
+  isVoidedAtTable,
+} from '#governance';
 import { runInSteps } from '#http';
 import { boundsOfDay, type Instant, readsCommunity } from '#kernel';
 import { describeProposalState } from '#web/pages/governance/proposals/state.ts';
@@ -56,7 +63,7 @@ export function describeVoteResult(
 const findWinningTitle = ({ title, prose, measure, elected, winners }: ProposalRow): string | undefined =>
   elected === null || winners?.length !== 1 ? undefined : decidedTextOf({ title, prose, measure }, elected).title;
 
-async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<DecidedVote[]> {
+async function findDecidedVotes(visit: Visit, { start, end }: Span, saysProposed: boolean): Promise<DecidedVote[]> {
   const { report: words } = visit.words.documentaries;
   const tables = await visit.read(protocolStatusView);
   function* scanDecidedVotes() {
@@ -84,7 +91,7 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
       proposal,
       position,
       at,
-      title: then.title,
+      title: inMood(then, saysProposed && !(isLatest && now.state === 'enacted') ? 'proposed' : 'done').title,
       result: certificate.override ? `${words.override} ${result}` : result,
       fate: now.certificate === null || isLatest ? status : words.votedAgain,
     });
@@ -97,13 +104,14 @@ interface Counting {
   /** Undefined for a report from before the dashboard. */
   readonly published: Publication | undefined;
   readonly isGross: boolean;
+  readonly saysProposed: boolean;
 }
 
 /** @throws Rejection PeriodTooLong */
 export async function buildPeriodReport(
   reader: Visit,
   period: Period,
-  { published, isGross }: Counting,
+  { published, isGross, saysProposed }: Counting,
 ): Promise<Report> {
   const visit = reader.asVisitor();
   const { timeZone, now } = visit.say;
@@ -115,7 +123,7 @@ export async function buildPeriodReport(
     period,
     isOver: until <= now,
     ...span,
-    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, span) : undefined,
+    votes: visit.viewer.decisionsArePublic ? await findDecidedVotes(visit, span, saysProposed) : undefined,
     figures: figures ? (isGross ? figures : toOlderFigures(figures)) : await readRecordedFigures(visit, span),
   };
 }

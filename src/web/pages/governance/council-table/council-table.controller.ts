@@ -13,7 +13,7 @@ import { protocolStatusView } from '#governance/protocol-status/protocol-status.
 import { minutesRejections } from '#governance/sessions/minutes/rejections.ts';
 import { sessionRejections } from '#governance/sessions/rejections.ts';
 import { RecordCouncilVote } from '#governance/council-table/council-table.commands.ts';
-import { checkMarks, whyCouncilTakesNoRecord } from '#governance/council-table/meeting.ts';
+import { checkMarks, whyCouncilTakesNoRecord } from '#governance/sessions/records/meeting.ts';
 import { CouncilPage } from './council.page.tsx';
 import {
   FilledCouncilVote,

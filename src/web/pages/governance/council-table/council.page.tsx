@@ -103,6 +103,7 @@ export function describeCouncilResult(visit: Visit, tables: GovernanceTables, vo
   const row = tables.proposal.require(vote.proposal);
   const record = vote.session === null ? undefined : tables.tableVote.get(vote.key)?.state;
   if (record && record !== 'counted') return councilTable.voided[record === 'disowned' ? 'Disowned' : 'TakenBack'];
+  if (row.state === 'annulled' && row.round === vote.round) return councilTable.voided.Annulled;
   const verdict = vote.outcome === 'passed' ? room.result.carried : room.result.notCarried;
   const state = vote.stands && vote.outcome === 'passed' && describeProposalState(visit, row, tables);
   const names = visit.say.list(vote.witnesses.map((one) => visit.name(one)));

@@ -2,7 +2,7 @@
 import { isForCouncil } from '#community';
 import { readsCommunity } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { isCarried } from '#governance/proposal-state/table-vote.ts';
+import { isAgreed, showAgreement } from '#governance/sessions/records/tasks.queries.ts';
 import { describeProposalStatus } from '../proposals/board.page.tsx';
 import type { RoomProps } from '../room/room.ts';
 import type { AgendaItemOnPage } from '../sessions/agenda.ts';
@@ -10,14 +10,14 @@ import { Lines } from '../sessions/minutes/lines.tsx';
 import type { Line } from '#governance/sessions/paper/line.ts';
 import { wordsOfDecision } from './recording.form.ts';
 import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
-import { assessRecord, describeRecordState, mayRecordAt, recordingPath } from './table-vote.ts';
+import { nameStanding } from './standing.ts';
+import { assessRecord, describeRecordState, mayRecordAt, recordingPath, standingOf } from './table-vote.ts';
 import { describeTableVote } from './witnesses.ts';
 
-export function describeVerdict({ visit, tables, row, table }: RoomProps & RecordedVote): string | false {
-  const { carried, notCarried } = visit.words.room.result;
-  if (assessRecord(visit, tables, row, table).isWaiting) return `${isCarried(table) ? carried : notCarried}.`;
-  const isCurrent = table.state === 'counted' && row.round === table.round && row.frozenAt !== null;
-  return isCurrent && describeProposalStatus(visit, row, tables.governance);
+export function describeVerdict({ visit, tables, row, table }: RoomProps & RecordedVote): string {
+  const standing = standingOf(visit, tables, table);
+  const isCounted = standing === 'carried' || standing === 'rejected';
+  return isCounted ? describeProposalStatus(visit, row, tables.governance) : `${nameStanding(visit, standing)}.`;
 }
 
 function ItemVote(props: RoomProps & RecordedVote) {
@@ -48,16 +48,17 @@ interface OutcomeProps extends RoomProps {
   readonly lines: readonly Line[];
 }
 
-/** A decision's task has the decision's words. They are not shown twice, nor to somebody who may not see the vote. */
+/** A task is shown once its vote has carried. The decision's own words are not shown twice. */
 export function ItemOutcome({ votes, lines, ...room }: OutcomeProps) {
-  const { tableVote, proposal } = room.tables.governance;
-  const records = [...tableVote.scan({ session: room.meeting.key })].filter(({ state }) => state !== 'taken-back');
-  const decisions = records.map((table) => wordsOfDecision(proposal.require(table.proposal)));
-  const shown = lines.flatMap(({ detail = '', ...line }): Line[] => {
-    const isTask = line.kind === 'agreement' && decisions.includes(line.text);
-    const hasVote = isTask && votes.some(({ row }) => wordsOfDecision(row) === line.text);
-    if (hasVote) return [{ ...line, label: room.visit.words.councilTable.giveTask.label, text: detail || line.text }];
-    return isTask && !readsCommunity(room.visit.viewer) ? [] : [{ ...line, detail }];
+  const { visit, tables } = room;
+  const shown = lines.flatMap((line): Line[] => {
+    const row = line.agreement === undefined ? undefined : tables.sessions.agreement.get(line.agreement);
+    if (!row?.decision) return [line];
+    if (!isAgreed(showAgreement({ ...tables, community: visit.people }, row, visit.now))) return [];
+    if (line.kind !== 'agreement') return [line];
+    const { detail = '', ...task } = { ...line, label: visit.words.councilTable.giveTask.label };
+    const isSaid = votes.some((vote) => wordsOfDecision(vote.row) === line.text);
+    return [isSaid ? { ...task, text: detail || line.text } : { ...task, detail }];
   });
   return (
     <>

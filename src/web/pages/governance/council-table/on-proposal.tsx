@@ -15,12 +15,13 @@ import type { RoomTables } from '#governance/room/room.queries.ts';
 import {
   assessRecord,
   describeRecordState,
-  type RecordStanding,
+  type RecordOptions,
   isRecordable,
   mayRecordAt,
   recordingPath,
   checkCouncilOf,
 } from './table-vote.ts';
+import { findRecordInPlaceOf } from '#governance/sessions/records/standing.ts';
 import { vouchingPath } from './records.ts';
 import { describeTableVote } from './witnesses.ts';
 
@@ -33,7 +34,7 @@ interface Props {
   readonly table: TableVote;
 }
 
-function OwnAnswer({ visit, table, standing: { may } }: Props & { readonly standing: RecordStanding }) {
+function OwnAnswer({ visit, table, standing: { may } }: Props & { readonly standing: RecordOptions }) {
   const { councilTable: words, council } = visit.words;
   const mark = markOf(table, visit.viewer.person);
   const at = `/proposals/${table.proposal}/council-vote`;
@@ -112,13 +113,13 @@ export async function renderTableParts(
   governance: GovernanceTables,
   row: ProposalRow,
 ): Promise<TableParts> {
-  if (!isForCouncil(row)) return { isWaiting: false };
+  if (!isForCouncil(row)) return {};
   const tables = await readRoomTables(visit);
   const table = findLatestTableVote(governance, row);
   // Visitors learn of a record only once it has been counted.
   const isShown = table && (readsCommunity(visit.viewer) || table.round === row.round);
   return {
-    isWaiting: table !== undefined && assessRecord(visit, tables, row, table).isWaiting,
+    standing: findRecordInPlaceOf({ ...tables, community: visit.people }, row, visit.now),
     record: isShown && <RecordSection visit={visit} tables={tables} row={row} table={table} />,
     offer: isRecordable(visit, governance, row) && (await renderRecordingOffer({ visit, tables, row })),
   };

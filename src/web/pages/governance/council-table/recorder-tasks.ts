@@ -6,7 +6,7 @@ import { canStillBeDisowned } from '#governance/proposal-state/table-vote.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { voteKey } from '#governance/voting/vote-key.ts';
-import { TIME_TO_TELL, whyRecordLapsed } from '#governance/council-table/standing.ts';
+import { TIME_TO_TELL, whyRecordLapsed } from '#governance/sessions/records/standing.ts';
 
 /** Only the newest records are looked at, so that Today stays cheap. */
 const MAX_RECORDS = 100;

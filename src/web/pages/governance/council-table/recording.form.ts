@@ -4,7 +4,6 @@ import { edgeRejections } from '#http';
 import { defined } from '#kernel';
 import { IsDay, IsText, Optional } from '#validation';
 import { isCarried, TABLE_MARKS, type CouncillorVote, type TableVote } from '#governance/proposal-state/table-vote.ts';
-import { findWaitingTableVote } from '#governance/protocol-status/council.queries.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { titleOfMotion } from '../room/room.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
@@ -14,7 +13,6 @@ import {
   RecordAgreement,
   StrikeAgreement,
 } from '#governance/sessions/minutes/minutes.commands.ts';
-import { textOf } from '#governance/sessions/minutes/minutes.queries.ts';
 
 /** The value of `question` for one that is typed. Otherwise it is a proposal's id and the revision that was shown. */
 export const NEW_QUESTION = 'new';
@@ -134,16 +132,14 @@ export function toTaskCommand(
   const row = governance.proposal.get(proposal);
   const words = row ? wordsOfDecision(row) : typed.trim();
   const text = words.length > MAX_AGREEMENT_LENGTH ? titleOfMotion(words) : words;
-  const itemBefore = (row && findWaitingTableVote(governance, row)?.item) ?? item;
-  const before = textOf(sessions, session).agreements.find(
-    (one) => !one.isStruck && one.item === itemBefore && one.terms.text === text,
-  );
-  const earlier = before && { session, agreement: before.agreement };
+  const tasks = [...sessions.agreement.scan({ decision: proposal })].filter((one) => one.session === session);
+  const before = tasks.find((one) => one.text === text) ?? tasks[0];
+  const earlier = before && { session, agreement: before.key };
   if (!isCarried({ votes, disownedBy: [] })) return earlier && Object.assign(new StrikeAgreement(), earlier);
-  const isUnchanged = (who ?? due) === undefined || (before?.terms.who === who && before?.terms.due === due);
+  const isUnchanged = (who ?? due) === undefined || (before?.who === (who ?? null) && before.due === (due ?? null));
   if (isUnchanged) return undefined;
-  const terms = { session, text, ...defined({ who, due }) };
+  const terms = { session, text: before?.text ?? text, ...defined({ who, due }) };
   return earlier
     ? Object.assign(new CorrectAgreement(), terms, earlier)
-    : Object.assign(new RecordAgreement(), terms, defined({ itemId: item }));
+    : Object.assign(new RecordAgreement(), terms, { decision: proposal }, defined({ itemId: item }));
 }

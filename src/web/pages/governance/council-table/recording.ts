@@ -12,8 +12,8 @@ import { listAgendaProposals } from '#governance/room/room.queries.ts';
 import { findItemTitle, isListedAt, textOf } from '#governance/sessions/minutes/minutes.queries.ts';
 import { itemsInMinutes } from '#governance/sessions/minutes/text.ts';
 import { requireSession } from '../sessions/subject.ts';
-import { listTimesHeld, whyCouncilTakesNoRecord } from '#governance/council-table/meeting.ts';
-import { tableRejections } from '#governance/council-table/rejections.ts';
+import { listTimesHeld, whyCouncilTakesNoRecord } from '#governance/sessions/records/meeting.ts';
+import { tableRejections } from '#governance/sessions/records/rejections.ts';
 import { renderRevisedSince } from './revised-since.tsx';
 import { findMeetingObstacle, isRecordable, loadCouncilOf, mayRecordAt } from './table-vote.ts';
 

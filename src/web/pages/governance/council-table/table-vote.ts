@@ -25,8 +25,8 @@ import {
   readTableMeeting,
   whyCouncilTakesNoRecord,
   whyMeetingTakesNoRecord,
-} from '#governance/council-table/meeting.ts';
-import { mayVouch, whyRecordLapsed } from '#governance/council-table/standing.ts';
+} from '#governance/sessions/records/meeting.ts';
+import { mayVouch, readRecordStanding, whyRecordLapsed } from '#governance/sessions/records/standing.ts';
 
 /** Why the votes of this meeting cannot be recorded or confirmed now. */
 export const findMeetingObstacle = (visit: Visit, { sessions, rules }: RoomTables, session: string) =>
@@ -55,7 +55,10 @@ export const isRecordable = (visit: Visit, tables: GovernanceTables, row: Propos
   !isBasedOnOutdatedCharter(tables, row) &&
   [undefined, 'CouncilTooSmall'].includes(findCouncilObstacle(visit, tables, row)?.name);
 
-export interface RecordStanding {
+export const standingOf = (visit: Visit, tables: RoomTables, table: TableVote) =>
+  readRecordStanding({ ...tables, community: visit.people }, table, visit.now);
+
+export interface RecordOptions {
   /** Whether it waits for witnesses, and can still get them. */
   readonly isWaiting: boolean;
   /** Why a record that waits can no longer be confirmed. */
@@ -64,7 +67,7 @@ export interface RecordStanding {
   readonly may: Readonly<Record<'confirm' | 'disown' | 'takeBack', boolean>>;
 }
 
-export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): RecordStanding {
+export function assessRecord(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): RecordOptions {
   const { person = '' } = visit.viewer;
   const isUnconfirmed = awaitsWitnesses(table, row.state, row);
   const obstacle = isUnconfirmed
@@ -101,14 +104,18 @@ function describeAwaited(visit: Visit, table: TableVote): string {
 /** The state of a record, and what follows from it. */
 export function describeRecordState(visit: Visit, tables: RoomTables, row: ProposalRow, table: TableVote): string {
   const { councilTable: words, refusals } = visit.words;
-  if (table.state === 'disowned') return words.voided.Disowned;
-  if (table.state === 'taken-back') return words.voided.TakenBack;
-  if (table.state === 'waiting') {
-    const { isWaiting, obstacle } = assessRecord(visit, tables, row, table);
-    if (isWaiting) return describeAwaited(visit, table);
+  const standing = standingOf(visit, tables, table);
+  if (standing === 'unconfirmed') return describeAwaited(visit, table);
+  if (standing === 'disowned') return words.voided.Disowned;
+  if (standing === 'taken-back') return words.voided.TakenBack;
+  if (standing === 'annulled') return words.voided.Annulled;
+  if (standing === 'lapsed') {
+    const { obstacle } = assessRecord(visit, tables, row, table);
     return [words.lapsed, obstacle && refusals(obstacle.name)].filter(Boolean).join(' ');
   }
-  const isCurrent = row.round === table.round && row.frozenAt !== null;
-  if (!isCurrent) return `${visit.words.room.result.undecided}. ${visit.words.room.result.returned}`;
+  if (standing === 'set-aside')
+    return row.state === 'veto-upheld'
+      ? visit.words.council.vetoed
+      : `${visit.words.room.result.undecided}. ${visit.words.room.result.returned}`;
   return describeConsequence(visit, tables.governance, row) ?? '';
 }

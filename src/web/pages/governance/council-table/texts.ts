@@ -11,6 +11,8 @@ export const councilTable = {
   votesComeNext: 'Leave out what the council voted on: you record its votes in the next step.',
   voted: 'The council voted on this at its table.',
   unconfirmed: 'Recorded, but not confirmed',
+  doesNotCount: 'Recorded, but does not count',
+  recordedVotes: 'Waiting for councillors to confirm',
   step: 'Councillors confirmed the record of the council’s vote.',
   waits: 'It waits, so that members can dispute it.',
   recorded: message<{ name: string }>('The vote was taken at the table, and recorded by {name}.'),
@@ -25,6 +27,7 @@ export const councilTable = {
   voided: {
     Disowned: 'This record does not count, because a councillor disowned it.',
     TakenBack: 'This record does not count, because it was taken back.',
+    Annulled: 'This vote does not count, because it was annulled after a dispute.',
   },
   yourMark: message<{ mark: string }>('You are recorded as: {mark}'),
   task: message<{ day: string; marks: string }>('The council voted on {day}. You are recorded as: {marks}'),
@@ -68,6 +71,7 @@ export const councilTable = {
     title: 'Give somebody a task',
     label: 'Task:',
     text: 'What is to be done?',
+    decision: 'Which decision does it carry out?',
     submit: 'Record the task',
   },
   confirm: {

@@ -11,6 +11,7 @@ import { findVisibleProposal } from '#governance/protocol-status/protocol-status
 import type { RoomProps } from '../room/room.ts';
 import { splitMotion, Wording } from '../room/vote.tsx';
 import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
+import { showAgreement } from '#governance/sessions/records/tasks.queries.ts';
 import { describeTask } from '../sessions/minutes/agreed.tsx';
 import { describeVerdict } from './on-meeting.tsx';
 import { describeMarks, listRecordedVotes, vouchingPath, type RecordedVote } from './records.ts';
@@ -24,6 +25,7 @@ async function renderRecord({ visit, tables, meeting }: RoomProps, { row, table 
   const { heading, rest } = splitMotion(visit, row);
   const mark = markOf(table, visit.viewer.person);
   const tasks = [...tables.sessions.agreement.scan({ decision: row.key })]
+    .map((one) => showAgreement({ ...tables, community: visit.people }, one, visit.now))
     .map((one) => describeTask(visit, termsOf(one)))
     .filter(Boolean);
   const besides = listRecordedAt(tables.governance, meeting.key);

@@ -9,7 +9,7 @@ import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AmendmentShown } from '#governance/deliberation/amendments.queries.ts';
 import type { RevisionRow } from '#governance/deliberation/texts.queries.ts';
-import { regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
+import { inMood, regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import {
   describeTextFields,
@@ -110,7 +110,7 @@ interface TextChangesProps extends Pick<AmendmentPageProps, 'sources' | 'before'
 export function TextChanges({ sources, title, before, after, children }: TextChangesProps) {
   const { visit } = sources;
   const describe = (text: ComparedText) => {
-    const named = regenerateTitles(text, (person) => visit.nameOf(person), visit.say.language);
+    const named = regenerateTitles(inMood(text, 'proposed'), (person) => visit.nameOf(person), visit.say.language);
     return describeTextFields(named, sources);
   };
   return (

@@ -13,13 +13,14 @@ import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { countStandingComments, type CommentTables } from '#governance/deliberation/comments.queries.ts';
 import { hasVoted } from '#governance/protocol-status/awaiting.queries.ts';
-import { findWaitingTableVote } from '#governance/protocol-status/council.queries.ts';
 import {
   certifiedCountsOf,
   isVotingOpen,
   type GovernanceTables,
   type ProposalRow,
 } from '#governance/protocol-status/protocol-status.queries.ts';
+import type { RecordTables } from '#governance/sessions/records/standing.ts';
+import { describeRecordInPlaceOf } from '../council-table/standing.ts';
 import { describeNoWinner, nameWinners, optionTitleLookup } from '../counting/count.ts';
 import { findDecidingVote, type Board, type BoardEntry, type DecidedEntry, type Group } from './board.ts';
 import { hasMissedSeat } from './seating.ts';
@@ -96,10 +97,9 @@ function VotedBadge({ visit: { viewer, words }, tables, row }: BoardContext & { 
 function OpenItem({ visit, tables, row, isAwaited }: BoardContext & BoardEntry) {
   const { vote } = visit.words.decisions;
   const href = visit.to(`/proposals/${row.key}`);
-  const detail =
-    NAMED_BY_GROUP.includes(row.state) && !findWaitingTableVote(tables, row)
-      ? withBody(visit, row, describeProposer(visit, row))
-      : describeProposalStatus(visit, row, tables);
+  const detail = NAMED_BY_GROUP.includes(row.state)
+    ? withBody(visit, row, describeProposer(visit, row))
+    : describeProposalStatus(visit, row, tables);
   return (
     <ListItem title={<ProposalTitle row={row} />} href={href} detail={detail}>
       {isAwaited && !visit.isPast && (
@@ -185,7 +185,7 @@ function BoardHeadline({ visit, tables, detail, children }: BoardHeadlineProps) 
   );
 }
 
-const GROUP_ORDER: readonly Group[] = ['open', 'called', 'counting', 'toAdmit', 'talked', 'drafts'];
+const GROUP_ORDER: readonly Group[] = ['open', 'called', 'counting', 'recorded', 'toAdmit', 'talked', 'drafts'];
 
 interface OpenPageProps extends BoardContext {
   readonly board: Board;
@@ -202,7 +202,7 @@ export function OpenPage({ visit, tables, board, comments }: OpenPageProps) {
         <b>{headline.open({ count: board.open.length })}</b>
       </BoardHeadline>
       {GROUP_ORDER.filter((group) => board[group].length > 0).map((group) => (
-        <Section title={decisions[group]}>
+        <Section title={group === 'recorded' ? visit.words.councilTable.recordedVotes : decisions[group]}>
           <List>
             {board[group].map((entry) =>
               group === 'drafts' ? (
@@ -258,7 +258,12 @@ export function DecidedPage({ visit, tables, decided, agreed }: DecidedProps) {
   );
 }
 
-export function AllPage({ visit, tables, all: { rows, next } }: BoardContext & { readonly all: Page<ProposalRow> }) {
+interface AllProps extends BoardContext {
+  readonly records: RecordTables;
+  readonly all: Page<ProposalRow>;
+}
+
+export function AllPage({ visit, tables, records, all: { rows, next } }: AllProps) {
   const { decisions } = visit.words;
   return (
     <>
@@ -276,7 +281,7 @@ export function AllPage({ visit, tables, all: { rows, next } }: BoardContext & {
                 <ListItem
                   title={<ProposalTitle row={row} />}
                   href={visit.to(`/proposals/${row.key}`)}
-                  detail={describeProposalStatus(visit, row)}
+                  detail={describeRecordInPlaceOf(visit, records, row) ?? describeProposalStatus(visit, row)}
                 >
                   <VotedBadge visit={visit} tables={tables} row={row} />
                 </ListItem>

@@ -1,5 +1,5 @@
 // Builds the lists of proposals: the open ones, grouped by what people can do with them now, and the decided ones. Pure.
-import { seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
+import { readsCommunity, seesAllDecisions, type Instant, type Period, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import type { CommentTables } from '#governance/deliberation/comments.queries.ts';
@@ -14,6 +14,7 @@ import {
   type ProposalRow,
 } from '#governance/protocol-status/protocol-status.queries.ts';
 import { addUpVotes } from '#governance/protocol-status/votes.queries.ts';
+import { findRecordInPlaceOf, type RecordTables } from '#governance/sessions/records/standing.ts';
 import { listSharedIdeas } from './ideas/shared.ts';
 
 export interface BoardEntry {
@@ -22,9 +23,9 @@ export interface BoardEntry {
   readonly isAwaited: boolean;
 }
 
-export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting';
+export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'recorded' | 'drafts' | 'counting';
 
-type ProposalGroup = Exclude<Group, 'drafts'>;
+type ProposalGroup = Exclude<Group, 'drafts' | 'recorded'>;
 
 const STATES_BY_GROUP: Readonly<Record<ProposalGroup, readonly ProposalState[]>> = {
   open: ['voting', 'override-voting'],
@@ -51,8 +52,11 @@ function listIdeas(tables: GovernanceTables, comments: CommentTables, viewer: Vi
     .map((row) => ({ row, isAwaited: false }));
 }
 
-export function buildProposalBoard(visit: Visit, tables: GovernanceTables, comments: CommentTables): Board {
-  const { viewer } = visit;
+export function buildProposalBoard(visit: Visit, records: RecordTables, comments: CommentTables): Board {
+  const { viewer, now } = visit;
+  const tables = records.governance;
+  const recordOf = ({ row }: BoardEntry) =>
+    readsCommunity(viewer) ? findRecordInPlaceOf(records, row, now) : undefined;
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, visit);
   const listGroupEntries = (of: ProposalGroup): readonly BoardEntry[] => {
@@ -64,13 +68,15 @@ export function buildProposalBoard(visit: Visit, tables: GovernanceTables, comme
         : listed.toSorted((a, b) => b.row.since - a.row.since);
     return sorted.slice(0, MAX_PER_GROUP);
   };
+  const [talked, toAdmit] = [listGroupEntries('talked'), listGroupEntries('toAdmit')];
   return {
     open: listGroupEntries('open'),
     called: listGroupEntries('called'),
-    talked: listGroupEntries('talked'),
+    talked: talked.filter((one) => !recordOf(one)),
     drafts: listIdeas(tables, comments, viewer),
     counting: listGroupEntries('counting'),
-    toAdmit: listGroupEntries('toAdmit'),
+    toAdmit: toAdmit.filter((one) => !recordOf(one)),
+    recorded: [...talked, ...toAdmit].filter((one) => recordOf(one) === 'unconfirmed'),
   };
 }
 

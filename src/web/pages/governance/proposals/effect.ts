@@ -7,7 +7,7 @@ import { isolate } from '#messages';
 import { describeTerm, materialInWords, formatDuration, measureInWords } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
-import { regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
+import { inMood, regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
 import {
   isElection,
   sharedTermOf,
@@ -103,12 +103,9 @@ export function writtenProseOf(
   visit: Visit,
   { title, prose, measure }: Pick<ProposalRow, 'title' | 'prose' | 'measure'>,
 ) {
-  const asTitle = regenerateTitles(
-    { title: prose, measure },
-    (person) => visit.nameOf(person),
-    visit.say.language,
-  ).title;
-  return asTitle === title ? undefined : prose;
+  const plain = (words: string): string =>
+    regenerateTitles(inMood({ title: words, measure }, 'done'), () => undefined, visit.say.language).title;
+  return plain(prose) === plain(title) ? undefined : prose;
 }
 
 function describeOption(visit: Visit, option: Option, tables?: GovernanceTables, vote?: Called): OptionShown {

@@ -14,6 +14,8 @@ import {
   type ProposalRow,
 } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import type { RecordTables } from '#governance/sessions/records/standing.ts';
+import { describeRecordInPlaceOf, readRecordTables } from '../council-table/standing.ts';
 import { describeEndIfResolution } from './resolution.tsx';
 import { describeStart } from './start.ts';
 import { describeProposalState } from './state.ts';
@@ -61,7 +63,8 @@ export const findProposals = oncePerSearch(async (visit, wanted): Promise<readon
   ];
 });
 
-function toCandidate(visit: Visit, tables: GovernanceTables, row: ProposalRow): Candidate {
+function toCandidate(visit: Visit, records: RecordTables, row: ProposalRow): Candidate {
+  const tables = records.governance;
   const { words, say } = visit;
   const { key, title, prose, protocol, closesAt, standsSince } = row;
   const { certificate } = row;
@@ -70,7 +73,7 @@ function toCandidate(visit: Visit, tables: GovernanceTables, row: ProposalRow): 
     isVotingOpen(row) && closesAt !== null
       ? [words.search.voteOpen({ when: visit.formatDeadline(closesAt) })]
       : [
-          describeProposalState(visit, row, tables),
+          describeRecordInPlaceOf(visit, records, row) ?? describeProposalState(visit, row, tables),
           certificate !== null &&
             'yes' in certificate &&
             words.search.votes({ yes: say.number(certificate.yes), no: say.number(certificate.no) }),
@@ -96,8 +99,8 @@ const listProtocols = (visit: Visit, tables: GovernanceTables): Candidate[] =>
 
 export const finder: Finder = {
   async decisions(visit, wanted) {
-    const tables = await visit.read(protocolStatusView);
+    const tables = await readRecordTables(visit);
     const proposals = await findProposals(visit, wanted);
-    return [...listProtocols(visit, tables), ...proposals.map((row) => toCandidate(visit, tables, row))];
+    return [...listProtocols(visit, tables.governance), ...proposals.map((row) => toCandidate(visit, tables, row))];
   },
 };

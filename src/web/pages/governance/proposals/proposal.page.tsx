@@ -77,7 +77,7 @@ function ProposalHeader(props: Props) {
   const { visit } = props;
   const { row, headline, stage, explanation, possible } = props.seen;
   const { decisions } = visit.words;
-  const needsSupport = row.state === 'submitted' && !props.seen.table.isWaiting && admittersOf(visit, row).length === 0;
+  const needsSupport = row.state === 'submitted' && !props.seen.table.standing && admittersOf(visit, row).length === 0;
   const state = needsSupport ? decisions.awaitsSupport : props.seen.state;
   const prose = writtenProseOf(visit, row);
   // Once the vote is over, its result is the headline.
@@ -149,7 +149,7 @@ function VoteStandingSection({ visit, seen: { row, standing, possible, council }
 
 function describeWait({ visit, seen: { row, table, council } }: Props): string | undefined {
   const { step } = visit.words.decisions;
-  if (table.isWaiting) return undefined;
+  if (table.standing) return undefined;
   if (row.state === 'submitted') return describeSupportNeeded(visit, row) ?? describeAdmission(visit, council.isCurbed);
   return row.state === 'deliberation' ? step.talked : undefined;
 }
@@ -158,6 +158,7 @@ export function ProposalPage({ visit, seen }: Props) {
   const { isPast } = visit;
   const { decisions } = visit.words;
   const isEffectFirst = leadsWithEffect(seen);
+  const hasFallen = seen.table.standing !== undefined && seen.table.standing !== 'unconfirmed';
   const waitingNote = describeWait({ visit, seen });
   return (
     <>
@@ -189,7 +190,8 @@ export function ProposalPage({ visit, seen }: Props) {
           {seen.table.record}
           {seen.council.returned}
           <VoteStandingSection visit={visit} seen={seen} />
-          {!seen.table.isWaiting && <ProposalActions visit={visit} seen={seen} />}
+          {!seen.table.standing && <ProposalActions visit={visit} seen={seen} />}
+          {hasFallen && seen.table.offer}
           {seen.procedures}
           <VetoesSection visit={visit} row={seen.row} />
           {seen.possible.vote && <ProposalButtons visit={visit} seen={seen} />}

@@ -9,6 +9,7 @@ import type { InterimTally } from '#governance/delegation/interim-tally.ts';
 import type { AmendmentShown } from '#governance/deliberation/amendments.queries.ts';
 import type { CommentShown } from '#governance/deliberation/comments.queries.ts';
 import { toldOutcomeOf, type ElectionCounts } from '#governance/proposal-state/certificate.ts';
+import type { RecordStanding } from '#governance/proposal-state/record-standing.ts';
 import { winnersOf } from '#governance/proposal-state/seats.ts';
 import type { ReplaceableItem } from '../room/in-place.tsx';
 import type { AllowedProposalActions } from '#governance/proposals/possible.ts';
@@ -30,8 +31,8 @@ import { readsCommunity } from '#kernel';
 
 /** What the page shows of a vote at the council's table. */
 export interface TableParts {
-  /** While a record waits for its witnesses, nobody needs to admit the proposal or call its vote. */
-  readonly isWaiting: boolean;
+  /** Set if the proposal stands and falls with its record. Nobody is then asked to admit it or to call its vote. */
+  readonly standing?: RecordStanding | undefined;
   readonly record?: ComponentChildren;
   readonly offer?: ComponentChildren;
 }

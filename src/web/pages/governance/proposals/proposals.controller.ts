@@ -21,6 +21,7 @@ import { Pages, type Mark } from '#web/pages.ts';
 import { Histories } from '#web/pages/history/record/histories.ts';
 import { describeHoldLocation } from '#web/kit/hold-words.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
+import { describeRecordInPlaceOf, readRecordTables } from '../council-table/standing.ts';
 import { renderTableParts } from '../council-table/on-proposal.tsx';
 import { findMeantItem, listReplaceableItems, toItemReplacement } from '../room/in-place.tsx';
 import { renderAwaitedMeeting, renderMotionOffer, renderRoomOutcome } from '../room/on-proposal.page.tsx';
@@ -116,7 +117,7 @@ export class ProposalPages {
     const period = parsePeriod(visit.query, visit.say.timeZone);
     const renderList = async () => {
       if (period) return TurnoutPage({ visit, period, ...listVotesIn(visit, tables, period) });
-      if (all) return AllPage({ visit, tables, all: listAll(visit, tables) });
+      if (all) return AllPage({ visit, tables, records: await readRecordTables(visit), all: listAll(visit, tables) });
       if (show === 'decided')
         return DecidedPage({
           visit,
@@ -125,7 +126,12 @@ export class ProposalPages {
           agreed: await renderLatestAgreements(visit),
         });
       const comments = await visit.read(commentsView);
-      return OpenPage({ visit, tables, comments, board: buildProposalBoard(visit, tables, comments) });
+      return OpenPage({
+        visit,
+        tables,
+        comments,
+        board: buildProposalBoard(visit, await readRecordTables(visit), comments),
+      });
     };
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
@@ -152,12 +158,14 @@ export class ProposalPages {
       possible.admit && !isForMeeting && !council.obstacle && canOpenOnAdmission(visit, tables, row);
     const message = composeVoteMessage(visit, row, shareableOriginOf(visit.origin, this.site));
     const awaitsMeeting = await isCalledToDecide(visit, row);
+    const table = await renderTableParts(visit, tables, row);
     const seen = {
       row,
       possible,
       headline: proposalHeadlineOf(visit, tables, row),
       stage: proposalStageOf(tables, row),
-      state: describeProposalState(visit, row, tables),
+      state:
+        describeRecordInPlaceOf(visit, await readRecordTables(visit), row) ?? describeProposalState(visit, row, tables),
       explanation: explainProposalStatus(visit, tables, row, moves),
       again: renderProposeAgain(visit, tables, row),
       correction: renderCorrectionLink(visit, tables, row),
@@ -169,11 +177,11 @@ export class ProposalPages {
       steps: [
         ...listPastSteps(visit, row, moves),
         ...listDoneStep(visit, tables, row),
-        ...listUpcomingSteps(visit, row),
+        ...(table.standing ? [] : listUpcomingSteps(visit, row)),
       ],
       opensOnAdmission,
       council,
-      table: await renderTableParts(visit, tables, row),
+      table,
       suitsEmergency: suitsEmergency(visit, tables, row),
       awaitsMeeting,
       inRoom,

@@ -17,7 +17,6 @@ import {
 } from '#governance/proposal-state/measure.ts';
 import { hasConflictOfInterest } from '#governance/proposal-state/proposal.ts';
 import { isAboutViewer } from '#governance/protocol-status/awaiting.queries.ts';
-import { findWaitingTableVote } from '#governance/protocol-status/council.queries.ts';
 import type { GovernanceTables, ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { findEarlierRival, isOvertakenWhileWaiting } from '#governance/protocol-status/rivals.queries.ts';
 import { explainForgoneTerms, explainUndoneOrders, isPartlyEnacted } from './seating.ts';
@@ -106,11 +105,10 @@ export const proposalTabOf = ({ certificate, state }: ProposalRow): 'open' | 'de
  * force.
  */
 export function describeProposalState(
-  { words: { decisions, room, councilTable } }: Visit,
+  { words: { decisions, room } }: Visit,
   row: ProposalRow,
   tables?: GovernanceTables,
 ): string {
-  if (tables && findWaitingTableVote(tables, row)) return councilTable.unconfirmed;
   if (isPartlyEnacted(row)) return decisions.elections.partly;
   if (isWhollyForgone(row) && WAITING_STATES.includes(row.state)) return decisions.state['enactment-failed'];
   if (row.room !== null && WAITING_STATES.includes(row.state)) return room.result.carried;

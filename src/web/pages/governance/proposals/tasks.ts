@@ -5,9 +5,10 @@ import type { Visit } from '#web/visit.ts';
 import { findChosenDelegate, ignoresDelegations } from '#governance/delegation/delegation.queries.ts';
 import { sessionOfScope } from '#governance/delegation/delegation.ts';
 import { delegationsView } from '#governance/delegation/delegation.view.ts';
-import { findWaitingTableVote } from '#governance/protocol-status/council.queries.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
+import { findRecordInPlaceOf } from '#governance/sessions/records/standing.ts';
+import { readRecordTables } from '../council-table/standing.ts';
 import { findAwaitedMeeting } from '../room/on-proposal.page.tsx';
 import { isCalledToDecide } from '../sessions/emergency-offer.page.tsx';
 import { proposalActionsFor } from '#governance/proposals/possible.ts';
@@ -53,14 +54,14 @@ export async function decisionsTasks(visit: Visit, waiting: Waiting): Promise<Ta
       const row = governance.proposal.get(proposal);
       return !row || !isLeftOut(row);
     });
-  const isRecorded = (row: ProposalRow) => findWaitingTableVote(governance, row);
-  const nobodyCanCall = (row: ProposalRow) => isRecorded(row) ?? findCouncilObstacle(visit, governance, row);
+  const records = await readRecordTables(visit);
+  const nobodyCanCall = (row: ProposalRow) =>
+    findRecordInPlaceOf(records, row, visit.now) ?? findCouncilObstacle(visit, governance, row);
   const cannotCall = (row: ProposalRow) =>
     nobodyCanCall(row) ?? !proposalActionsFor(governance, visit.viewer, row, visit).freeze;
   const from = createTaskListMapper(visit, {
     ...waiting,
     ballots: await withDelegationWarnings(visit, waiting.ballots),
-    proposals: without(waiting.proposals, isRecorded),
     freezes: await withoutMeetingBusiness(visit, without(waiting.freezes, cannotCall)),
     ownFreezes: await withoutMeetingBusiness(visit, without(waiting.ownFreezes, nobodyCanCall)),
   });

@@ -2,6 +2,7 @@
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { listRecordedVotes, type RecordedVote } from '../council-table/records.ts';
+import { describeRecordInPlaceOf } from '../council-table/standing.ts';
 import { itemOf } from '#governance/proposal-state/table-vote.ts';
 import { awaitsBallot } from '#governance/protocol-status/awaiting.queries.ts';
 import {
@@ -132,7 +133,9 @@ export function loadAgendaItems(
     return {
       ...common,
       proposal,
-      line: describeProposalStatus(visit, proposal, governance),
+      line:
+        describeRecordInPlaceOf(visit, { governance, sessions, community: visit.people }, proposal) ??
+        describeProposalStatus(visit, proposal, governance),
       isAwaited: person !== undefined && isVotingOpen(proposal) && awaitsBallot(governance, proposal, person, visit),
       ...(await proposalStatusAtSession(visit, row, proposal, item.textRevision, governance)),
     };

@@ -16,11 +16,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { EndPoll } from '#governance/polls/poll.commands.ts';
 import type { ProposalState } from '#governance/proposal-state/machine.ts';
-import {
-  admittedFilter,
-  type GovernanceTables,
-  type ProposalRow,
-} from '#governance/protocol-status/protocol-status.queries.ts';
+import { admittedFilter, type ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { protocolStatusView } from '#governance/protocol-status/protocol-status.view.ts';
 import {
   sessionKindsCallableBy,
@@ -33,6 +29,8 @@ import { emergencyRuleOf } from '#governance/sessions/session.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
 import { CallSessionPage, ReviseAgendaPage } from './calling.page.tsx';
+import { findRecordInPlaceOf } from '#governance/sessions/records/standing.ts';
+import { readRecordTables } from '../council-table/standing.ts';
 import { renderEmergencyStarts } from './emergency-starts.page.tsx';
 import { requireSession } from './subject.ts';
 
@@ -47,11 +45,16 @@ const UNDECIDED: readonly ProposalState[] = [
 ];
 const MAX_PROPOSALS_OFFERED = 40;
 
-function listUndecidedProposals({ proposal }: GovernanceTables, { viewer }: Visit): ProposalRow[] {
-  const shown = admittedFilter(viewer);
+/** What the council has already voted on at its table is not offered. */
+async function listUndecidedProposals(visit: Visit): Promise<ProposalRow[]> {
+  const tables = await readRecordTables(visit);
+  const { proposal } = tables.governance;
+  const shown = admittedFilter(visit.viewer);
   return UNDECIDED.flatMap(
     (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_PROPOSALS_OFFERED }).rows,
-  ).slice(0, MAX_PROPOSALS_OFFERED);
+  )
+    .filter((row) => !findRecordInPlaceOf(tables, row, visit.now))
+    .slice(0, MAX_PROPOSALS_OFFERED);
 }
 
 @Controller('sessions')
@@ -72,7 +75,7 @@ export class CallingPages {
     const kind: SessionKind = (asked ?? kinds[0]) === 'emergency' ? 'emergency' : 'ordinary';
     const limits = emergencyRuleOf({ rules });
     const governance = await visit.read(protocolStatusView);
-    const all = listUndecidedProposals(governance, visit);
+    const all = await listUndecidedProposals(visit);
     const tables = await visit.read(sessionsView);
     const calling = {
       lastPlace: tables.session.list({ order: 'newest' }).rows.find(({ enteredAt }) => enteredAt === null)?.place,
@@ -117,7 +120,7 @@ export class CallingPages {
     );
     const proposals = [
       ...listed,
-      ...listUndecidedProposals(governance, visit).filter(({ key }) => !listed.some((one) => one.key === key)),
+      ...(await listUndecidedProposals(visit)).filter(({ key }) => !listed.some((one) => one.key === key)),
     ];
     const isPossible = sessionActionsFor({ sessions, governance, rules }, viewer, row, [], visit.now).revise;
     return this.pages.show(visit, {

@@ -4,6 +4,8 @@ import type { Candidate, Finder, Wanted } from '#web/finder.ts';
 import type { Visit } from '#web/visit.ts';
 import type { SessionRow } from '#governance/sessions/sessions.queries.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
+import { showAgreement } from '#governance/sessions/records/tasks.queries.ts';
+import { readRecordTables } from '../council-table/standing.ts';
 import { findProposals, mayReadEveryDecision } from '../proposals/finder.ts';
 import { describeOrigin, describeState } from './minutes/agreed.tsx';
 
@@ -46,13 +48,16 @@ async function findMeetings(visit: Visit, wanted: Wanted): Promise<Candidate[]> 
 
 async function findAgreements(visit: Visit, wanted: Wanted): Promise<Candidate[]> {
   if (!mayReadEveryDecision(visit)) return [];
-  const tables = await visit.read(sessionsView);
-  return tables.agreement.find(wanted).rows.map((row) => ({
+  const tables = await readRecordTables(visit);
+  return tables.sessions.agreement.find(wanted).rows.map((row) => ({
     href: `/agreements/${row.key}`,
     title: shortenToExcerpt(row.text, 120),
     texts: [row.text],
     at: row.agreedAt,
-    describe: () => [...describeOrigin(visit, tables, row), describeState(visit, row)],
+    describe() {
+      const shown = showAgreement(tables, row, visit.now);
+      return [...describeOrigin(visit, tables.sessions, shown), describeState(visit, shown)];
+    },
   }));
 }
 

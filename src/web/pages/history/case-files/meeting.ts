@@ -16,6 +16,7 @@ export function tellMeeting({ summary, say, names }: Telling, minutes: Minutes):
       ...minutes,
       members: summary.stated.members,
       councillors: summary.stated.councillors,
+      lapsed: summary.stated.lapsed,
       readAt: Date.parse(summary.at),
       terms: summary.wording?.votes,
     },

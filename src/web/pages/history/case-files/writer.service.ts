@@ -16,7 +16,8 @@ import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { timingOf } from '#custody';
-import { findInvited } from '#governance';
+import { findInvited, listLapsedRecords } from '#governance';
+import { readRecordTables } from '#web/pages/governance/council-table/standing.ts';
 import {
   compressFile,
   Inquiries,
@@ -79,7 +80,12 @@ export class CaseFileWriter {
     const minuted = findings.meeting?.text;
     const began = minuted?.called && minuted.began;
     const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
-    const stated = { ...selection.stated, ...(then && minuted && findInvited(then, minuted)) };
+    const lapsed = minuted?.council && listLapsedRecords(await readRecordTables(reader), minuted.session, reader.now);
+    const stated = {
+      ...selection.stated,
+      ...(then && minuted && findInvited(then, minuted)),
+      ...(lapsed && { lapsed }),
+    };
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
     const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
     const names = collectNames(reader, await RecordNames.of(reader), findings);

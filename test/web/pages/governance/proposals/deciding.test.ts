@@ -349,15 +349,18 @@ describe('a comment', () => {
 test('a generated title shows a member’s name only to members, even if the name was stored in it', async () => {
   // Today lists only the first few open votes.
   await town.passes({ days: 10 });
-  const title = 'Mara becomes a keeper';
-  const at = await voting({ title, measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
+  const title = 'Mara – proposed as a keeper';
+  const at = await voting({
+    title: 'Mara becomes a keeper',
+    measure: { kind: 'grant-role', person: mara.id, role: 'keeper' },
+  });
   const results = (await browsers.iva.open('/proposals?search=mara')).location ?? '';
   expect(results).toBe('/search?q=mara&in=decisions');
   for (const path of [at, '/proposals', results, '/']) expect((await browsers.iva.open(path)).text).toContain(title);
   expect((await town.iva.reads(at)).body.title).toBe(title);
 
   await town.passes({ days: 3 });
-  expect((await visitor.open(at)).text).toContain('A member becomes a keeper');
+  expect((await visitor.open(at)).text).toContain('A member – proposed as a keeper');
   for (const path of [at, '/proposals', '/']) expect((await visitor.open(path)).html).not.toContain('Mara');
   const { anybody } = town;
   for (const path of [at, '/proposals', `${at}/revisions`, `${at}/revisions/1`])

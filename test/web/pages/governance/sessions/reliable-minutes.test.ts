@@ -153,7 +153,7 @@ test('the minutes say what a registrar asks for, also of a vote that was decided
   expect(text).toMatch(/12 March 2147, 09:00 to 11:00 The shed Called on 11 March 2147, 09:00 by Zara/);
   expect(text).toContain('2 of 4 members were present: Mara, Oren. 1 member sent apologies: Iva.');
   expect(text).toMatch(
-    /Decided: Why: Paint the shed\. The members voted on 11 March 2147: 2 yes, 0 no, 1 abstention\. Quorum: 2 of 4 had to vote, not counting abstentions, and 2 did\./,
+    /Decided: Paint the shed Why: Paint the shed\. The members voted on 11 March 2147: 2 yes, 0 no, 1 abstention\. Quorum: 2 of 4 had to vote, not counting abstentions, and 2 did\./,
   );
   expect(text).not.toMatch(/Admitted|Entry \d|Minutes of Weekly|enforces nothing/);
 });

@@ -71,7 +71,9 @@ test('any member gets a text to share in a chat, which names nobody whom visitor
   });
   const [, message] = /<code[^>]*>(Please vote[^<]*)/.exec((await browsers.mara.open(at)).html) ?? [];
   expect(message?.split('\n')).toEqual([
-    expect.stringMatching(/^Please vote on “A member becomes a keeper” by \w+ \d+ \w+, \d\d:\d\d \(Lisbon time\)\.$/),
+    expect.stringMatching(
+      /^Please vote on “A member – proposed as a keeper” by \w+ \d+ \w+, \d\d:\d\d \(Lisbon time\)\.$/,
+    ),
     town.service.url + at,
   ]);
   expect((await visitor.open(at)).text).not.toContain('Please vote');

@@ -1,7 +1,7 @@
 // Generates titles for proposals that need no wording of their own, such as one to repeal a protocol.
 import { withoutIsolates } from '#messages';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
-import { generateTitle, regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
+import { generateTitle, inMood, regenerateTitles } from '#governance/proposal-state/generated-titles.ts';
 import { sharedTermOf, type Measure, type ProposedText } from '#governance/proposal-state/measure.ts';
 import { seatsOf } from '#governance/proposal-state/seats.ts';
 import { isElectionSheet } from './election.fields.tsx';
@@ -36,5 +36,5 @@ export function generateProposalTitle(sheet: Sheet, measure: Measure): string | 
 }
 
 export const hasGeneratedTitle = (sheet: Sheet, text: ProposedText): boolean =>
-  regenerateTitles(text, () => undefined, sheet.visit.say.language).title ===
+  regenerateTitles(inMood(text, 'done'), () => undefined, sheet.visit.say.language).title ===
   generateProposalTitle(sheet, text.measure);

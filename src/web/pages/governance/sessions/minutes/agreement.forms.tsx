@@ -24,6 +24,10 @@ import { textOf } from '#governance/sessions/minutes/minutes.queries.ts';
 import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
 import { MAX_AGREEMENTS } from '#governance/sessions/minutes/minutes.ts';
 import type { SessionTables } from '#governance/sessions/sessions.queries.ts';
+import type { RecordStanding } from '#governance/proposal-state/record-standing.ts';
+import { readRecordStanding } from '#governance/sessions/records/standing.ts';
+import { listRecordedVotes } from '../../council-table/records.ts';
+import { readRecordTables } from '../../council-table/standing.ts';
 import { loadSession } from '../subject.ts';
 
 class FilledAgreement extends StatedAgreement {
@@ -36,6 +40,10 @@ class FilledNewAgreement extends FilledAgreement {
   @Optional()
   @IsUUID()
   readonly itemId?: string;
+
+  @Optional()
+  @IsUUID()
+  readonly decision?: string;
 }
 
 class FilledCorrection extends FilledAgreement {
@@ -58,7 +66,9 @@ async function loadAgreement(visit: Visit) {
   return { ...subject, href: `/agreements/${id}`, agreement };
 }
 
-/** The session, and the item that the agreement comes under, if any. */
+const canHaveTask = (standing: RecordStanding): boolean => standing === 'unconfirmed' || standing === 'carried';
+
+/** The session, the item that the agreement comes under, if any, and the council's votes under that item. */
 async function loadItem(visit: Visit) {
   const subject = await loadSession(visit);
   const itemId = visit.submittedField('hidden.itemId') ?? visit.query['item'];
@@ -66,7 +76,13 @@ async function loadItem(visit: Visit) {
   const details = listed && 'words' in listed && (
     <p class="soft">{visit.words.minutes.under({ item: listed.words })}</p>
   );
-  return { ...subject, details, itemId };
+  const tables = await readRecordTables(visit);
+  const votes = listRecordedVotes(visit, tables.governance, subject.row.key).filter(
+    ({ table }) =>
+      (table.item ?? (listed && table.proposal)) === itemId &&
+      canHaveTask(readRecordStanding(tables, table, visit.now)),
+  );
+  return { ...subject, details, itemId, decisions: votes.map(({ row }) => ({ id: row.key, name: row.title })) };
 }
 
 type SessionSubject = Awaited<ReturnType<typeof loadSession>>;
@@ -94,17 +110,29 @@ const withEarlierSession = <T extends FilledAgreement>({ replaces, ...filled }: 
   ...(replaces && { replaces: { session: agreement.get(replaces)?.session ?? filled.session, agreement: replaces } }),
 });
 
+/** Asked only under an item that has a vote. Its latest is preselected. */
+const decisionKind: FieldKind = {
+  Input({ field, options }) {
+    if (options.length === 0) return <></>;
+    const choices = [...options.map(({ id, name }) => [id, name] as const), ['', field.visit.words.form.none] as const];
+    return <Radios {...field} options={choices} value={options.at(-1)?.id} />;
+  },
+  read: (typed, name) => typed.get(name) || undefined,
+};
+
 const agreementForm = commandForm(FilledNewAgreement, {
   path: 'sessions/:session/agreements',
   subject: loadItem,
   hidden: ({ itemId }) => defined({ itemId }),
   text({ minutes: { record }, councilTable }, subject) {
-    if (!subject?.row.council) return record;
-    const { title, text: label, submit } = councilTable.giveTask;
-    return { ...record, title, fields: { ...record.fields, text: { label } }, submit };
+    const { title, text: label, decision, submit } = councilTable.giveTask;
+    const fields = { ...record.fields, decision: { label: decision } };
+    return subject?.row.council
+      ? { ...record, title, fields: { ...fields, text: { label } }, submit }
+      : { ...record, fields };
   },
-  pickers,
-  lists: { text: focusedText, due: dayKind },
+  pickers: { ...pickers, decision: (_visit, _search, { decisions }) => decisions },
+  lists: { text: focusedText, due: dayKind, decision: decisionKind },
   sample: () => ({ text: '…' }),
   sends: (filled, { tables }) => Object.assign(new RecordAgreement(), withEarlierSession(filled, tables)),
   next: ({ session, itemId }) => `/sessions/${session}#item-${itemId ?? 'other'}`,

@@ -14,9 +14,10 @@ import { writtenOf, type AgreementRow } from '#governance/sessions/minutes/minut
 import { termsOf } from '#governance/sessions/minutes/minutes.rows.ts';
 import { describeChange, describeObjections } from '#governance/sessions/paper/outcomes.ts';
 import { mayWriteMinutes } from '#governance/sessions/possible.ts';
-import type { SessionTables } from '#governance/sessions/sessions.queries.ts';
-import { sessionsView } from '#governance/sessions/sessions.view.ts';
-import { AgreementBadge, AgreementList, describeTask } from './agreed.tsx';
+import type { RecordTables } from '#governance/sessions/records/standing.ts';
+import { isAgreed, showAgreement, type AgreementShown } from '#governance/sessions/records/tasks.queries.ts';
+import { nameStanding, readRecordTables } from '../../council-table/standing.ts';
+import { AgreementBadge, AgreementList, describeState, describeTask } from './agreed.tsx';
 import { ApprovalStatus, mayTick } from './approval.tsx';
 import { Lines, voiceOf } from './lines.tsx';
 
@@ -24,19 +25,19 @@ const MAX_UNDER_DECIDED = 5;
 
 interface Props {
   readonly visit: Visit;
-  readonly tables: SessionTables;
+  readonly tables: RecordTables;
 }
 
 /** What the agreement replaces, or what replaced it. */
 function Replacement({ visit, tables, row }: Props & { readonly row: AgreementRow }) {
   const words = visit.words.minutes.replacing;
-  const isApproved = tables.minutes.require(row.session).state === 'approved';
+  const isApproved = tables.sessions.minutes.require(row.session).state === 'approved';
   const related = [
     [words.replacedBy, row.replacedBy],
     [isApproved ? words.replaces : words.willReplace, row.replaces],
   ] as const;
   return related.map(([title, id]) => {
-    const other = id === null ? undefined : tables.agreement.get(id);
+    const other = id === null ? undefined : tables.sessions.agreement.get(id);
     return (
       other && (
         <Section title={title}>
@@ -47,7 +48,7 @@ function Replacement({ visit, tables, row }: Props & { readonly row: AgreementRo
   });
 }
 
-function AgreementActions({ visit, tables, row }: Props & { readonly row: AgreementRow }) {
+function AgreementActions({ visit, tables: { sessions: tables }, row }: Props & { readonly row: AgreementShown }) {
   const { viewer, community } = visit;
   const words = visit.words.minutes;
   const { key, session, state } = row;
@@ -85,15 +86,21 @@ const ProtocolLink = ({ visit, row }: { readonly visit: Visit; readonly row: Agr
   </ButtonLink>
 );
 
-export function AgreementPage({ visit, tables, row }: Props & { readonly row: AgreementRow }) {
+export function AgreementPage({ visit, tables, agreement }: Props & { readonly agreement: AgreementRow }) {
+  const row = showAgreement(tables, agreement, visit.now);
   const { say } = visit;
   const words = visit.words.minutes;
-  const session = tables.session.require(row.session);
-  const [first, rest] = words.headline({ day: say.day(row.agreedAt) });
+  const session = tables.sessions.session.require(row.session);
+  const [first, rest] =
+    row.vote === null || isAgreed(row)
+      ? words.headline({ day: say.day(row.agreedAt) })
+      : [`${nameStanding(visit, row.vote)}:`];
   const voice = voiceOf(visit);
-  const { text, objections } = writtenOf(tables, row.session);
+  const { text, objections } = writtenOf(tables.sessions, row.session);
+  // A change would name whoever was to do it.
+  const changes = isAgreed(row) ? text.changes.filter(({ subject }) => subject === row.key) : [];
   const marks = [
-    ...text.changes.filter(({ subject }) => subject === row.key).map((one) => describeChange(voice, one, true)),
+    ...changes.map((one) => describeChange(voice, one, true)),
     ...describeObjections(
       voice,
       objections.filter(({ agreement }) => agreement === row.key),
@@ -109,7 +116,7 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
       </Headline>
       <ErrorSummary visit={visit} />
       <UserText class="big">{row.text}</UserText>
-      {row.state !== 'standing' && (
+      {describeState(visit, row) && (
         <p>
           {describeTask(visit, termsOf(row))} <AgreementBadge visit={visit} row={row} />
         </p>
@@ -121,11 +128,11 @@ export function AgreementPage({ visit, tables, row }: Props & { readonly row: Ag
         </div>
       )}
       <section class="lead">
-        <p>{words.notEnforced}</p>
+        <p>{row.decision === null ? words.notEnforced : words.ofVote}</p>
         {text.entered && (
           <p>{words.enteredBy({ day: say.dayAndYear(text.entered.time), name: visit.name(text.entered.by) })}</p>
         )}
-        <ApprovalStatus visit={visit} tables={tables} session={session.key} />
+        <ApprovalStatus visit={visit} tables={tables.sessions} session={session.key} />
       </section>
       <Replacement visit={visit} tables={tables} row={row} />
     </div>
@@ -161,11 +168,12 @@ export function AgreementsPage({ visit, tables, page }: Props & { readonly page:
 /** The latest agreements, for the first page of Decided. */
 export async function renderLatestAgreements(visit: Visit) {
   if (!seesAllDecisions(visit.viewer) || visit.query['after'] !== undefined) return undefined;
-  const tables = await visit.read(sessionsView);
-  const { rows, next } = tables.agreement.list({ order: 'newest', limit: MAX_UNDER_DECIDED });
+  const tables = await readRecordTables(visit);
+  const { rows: latest, next } = tables.sessions.agreement.list({ order: 'newest', limit: MAX_UNDER_DECIDED });
+  const rows = latest.filter((row) => isAgreed(showAgreement(tables, row, visit.now)));
   const { all } = visit.words.minutes;
   return (
-    rows.length > 0 && (
+    (rows.length > 0 || next !== undefined) && (
       <Section title={all.title}>
         <p class="soft">{all.means}</p>
         <AgreementList visit={visit} tables={tables} rows={rows} />

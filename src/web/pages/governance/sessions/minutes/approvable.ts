@@ -2,7 +2,7 @@
 import { isForCouncil } from '#community';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { hasWaitingRecord, listRecorders } from '#governance/council-table/standing.ts';
+import { hasWaitingRecord, listRecorders } from '#governance/sessions/records/standing.ts';
 import { readRoomTables } from '../../room/room.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
 import {

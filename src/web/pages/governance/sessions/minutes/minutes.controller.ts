@@ -22,6 +22,7 @@ import { SHARE_SCRIPTS } from '../../proposals/share.tsx';
 import type { SessionTables } from '#governance/sessions/sessions.queries.ts';
 import { sessionsView } from '#governance/sessions/sessions.view.ts';
 import { requireSession, timelineMarksOf } from '../subject.ts';
+import { readRecordTables } from '../../council-table/standing.ts';
 import { AgreementPage, AgreementsPage } from './agreement.page.tsx';
 import { voiceOf } from './lines.tsx';
 import { MinutesPage } from './minutes.page.tsx';
@@ -89,7 +90,7 @@ export class MinutesPages {
       order: 'newest',
       ...defined({ after: visit.query['after'], where: state && { state } }),
     });
-    const main = AgreementsPage({ visit, tables, page });
+    const main = AgreementsPage({ visit, tables: await readRecordTables(visit), page });
     return this.pages.show(visit, { title: visit.words.minutes.all.title, main });
   }
 
@@ -105,7 +106,7 @@ export class MinutesPages {
     if (last?.change.of === 'agreement' && !last.change.after)
       return new SeeOther(visit.to(`/sessions/${last.session}/minutes`));
     const row = requireAgreement(visit, tables);
-    const main = AgreementPage({ visit, tables, row });
+    const main = AgreementPage({ visit, tables: await readRecordTables(visit), agreement: row });
     return this.pages.show(visit, { title: shortenToExcerpt(row.text, 70), main });
   }
 

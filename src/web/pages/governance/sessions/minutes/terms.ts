@@ -12,7 +12,6 @@ import { TermsWriter } from '#governance/sessions/documents.service.ts';
 import type { Minutes } from '#governance/sessions/minutes/document.ts';
 import { listResults } from '#governance/sessions/minutes/votes.ts';
 import type { Certificate } from '#governance/proposal-state/certificate.ts';
-import { isEarlierEdition } from '#governance/sessions/minutes/text.ts';
 import { describeMajorityNeeded, type TermsOfVotes, type VoteTerms } from '#governance/sessions/paper/annex.ts';
 import { withNames } from '#governance/sessions/paper/results.ts';
 import { voiceOf } from './lines.tsx';
@@ -30,7 +29,7 @@ export async function describeTermsOfVotes(visit: Visit, { votes, text }: Minute
       terms[position] = {
         effects: [
           ...describeMeasureEffects(then, measure, await then.read(protocolStatusView), row),
-          ...(row && !isEarlierEdition(text) ? noteEmergencyLimit(then, row) : []),
+          ...(row && text.edition >= 4 ? noteEmergencyLimit(then, row) : []),
         ],
         majority: describeMajority(then, certificate.rule),
       };

@@ -16,6 +16,7 @@ export const minutes = {
   notApproved: 'Minutes not yet approved',
   headline: pair<{ day: string }>('We agreed', 'on {day}:'),
   notEnforced: 'This is an agreement, not a vote. It is on record, but only a vote makes it a protocol.',
+  ofVote: 'This task belongs to a vote of the council, and holds only while that decision does.',
   toProtocol: 'Make it a protocol',
   asProtocol: message<{ day: string; text: string }>('Our meeting of {day} agreed: {text}'),
   tick: 'It is done',

@@ -1,7 +1,7 @@
 // Which meetings' votes can be recorded and confirmed. Decisions and pages both ask here.
 import { hasCouncil, isForCouncil, listCouncillors, readCommunity, type CommunityTables, type Rules } from '#community';
 import { after, type Instant, type Rejection } from '#kernel';
-import { checkCouncilSize, councilRejections, isHandedToCouncil } from '../proposal-state/council.ts';
+import { checkCouncilSize, councilRejections, isHandedToCouncil } from '../../proposal-state/council.ts';
 import {
   areMajorityOf,
   listYes,
@@ -9,11 +9,11 @@ import {
   tookPart,
   MIN_WITNESSES,
   type CouncillorVote,
-} from '../proposal-state/table-vote.ts';
-import type { MinutesRow } from '../sessions/minutes/minutes.queries.ts';
-import { minutesRejections } from '../sessions/minutes/rejections.ts';
-import { sessionRejections } from '../sessions/rejections.ts';
-import type { SessionRow, SessionTables } from '../sessions/sessions.queries.ts';
+} from '../../proposal-state/table-vote.ts';
+import type { MinutesRow } from '../minutes/minutes.queries.ts';
+import { minutesRejections } from '../minutes/rejections.ts';
+import { sessionRejections } from '../rejections.ts';
+import type { SessionRow, SessionTables } from '../sessions.queries.ts';
 import { tableRejections } from './rejections.ts';
 
 export interface TableMeeting {
