@@ -87,7 +87,7 @@ export function toCalendarEntries(
 ) {
   const written = pickNoticeLanguage(language);
   return deadlines.map(({ id, at, until, location, what, title, fact, path, since, isCalledOff = false }) => {
-    const outcome = what === 'closes' ? outcomeWordsIn(written)[fact as Outcome] : undefined;
+    const outcome = what === 'closes' ? outcomeWordsIn(written)[fact as Outcome | 'annulled'] : undefined;
     const details = { outcome, protocol: fact, place: fact, until: fact, lot: fact };
     const [summary, description] = wordsIn(written)[what](details);
     const isEnd = !BEGINNINGS.includes(what);

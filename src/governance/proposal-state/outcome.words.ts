@@ -10,4 +10,5 @@ export const outcomeWordsIn = translatable('papers.outcome', {
   Tied: 'tied, so nothing changes',
   Unopened: 'void, as its ballots were not opened in time',
   NoMajorityOfAll: 'not carried, as it lacked the majority of all members',
-} satisfies Record<Outcome | 'Uncounted', string>);
+  annulled: 'annulled after a dispute',
+} satisfies Record<Outcome | 'Uncounted' | 'annulled', string>);

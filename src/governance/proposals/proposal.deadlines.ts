@@ -68,6 +68,7 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
     at === null
       ? []
       : [{ id: `${vote}.${what}`, at, what, title, path: `/proposals/${key}`, since, ...(fact ? { fact } : {}) }];
+  if (state === 'annulled') return [...deadlineIfSet('opens', opensAt), ...deadlineIfSet('closes', closesAt, state)];
   return [
     ...deadlineIfSet('opens', opensAt),
     ...deadlineIfSet('closes', closesAt, outcome),

@@ -14,7 +14,10 @@ const vote = { kind: 'vote', subject: 'blockade', position: 7 } as const;
 
 const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...wording } };
 const saved = (more: object): StoryEvent => ({ type: 'StoryDraftSaved', data: { story, ...wording, ...more } });
-const quoted = (number: number): StoryEvent => ({ type: 'QuoteAdded', data: { story, quote: { number, ...vote } } });
+const quoted = (number: number): StoryEvent => ({
+  type: 'QuoteAdded',
+  data: { story, quote: { number, ...vote, saysProposed: true } },
+});
 const removed: StoryEvent = { type: 'StoryItemRemoved', data: { story, number: 1 } };
 const discarded: StoryEvent = { type: 'StoryDraftDiscarded', data: { story } };
 const content = { story, ...wording, quotes: [], media: [] };

@@ -37,7 +37,12 @@ export function withoutVoidDuties(text: MinutesText, records: readonly VoteAtTab
     if (!(vote ?? one.decision) || vote?.standing === 'carried') return one;
     emptied.add(one.agreement);
     const terms = { text: one.terms.text, ...defined({ replaces: one.terms.replaces }) };
-    return { ...one, terms, ...(!(vote && isPrinted(vote)) && { isStruck: true }) };
+    return {
+      ...one,
+      terms,
+      ...defined({ decision: vote?.proposal }),
+      ...(!(vote && isPrinted(vote)) && { isStruck: true }),
+    };
   });
   return { ...text, agreements, changes: text.changes.filter(({ subject }) => !emptied.has(subject)) };
 }
