@@ -12,12 +12,10 @@ import {
   type Selection,
   type Subject,
 } from '#history/case-files';
-import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { timingOf } from '#custody';
-import { findInvited, listLapsedRecords } from '#governance';
-import { readRecordTables } from '#web/pages/governance/council-table/standing.ts';
+import { readMeetingFacts } from './meeting-facts.ts';
 import {
   compressFile,
   Inquiries,
@@ -78,14 +76,7 @@ export class CaseFileWriter {
     const { position, say, words } = reader;
     const { entries, hidden, findings } = selection;
     const minuted = findings.meeting?.text;
-    const began = minuted?.called && minuted.began;
-    const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
-    const lapsed = minuted?.council && listLapsedRecords(await readRecordTables(reader), minuted.session, reader.now);
-    const stated = {
-      ...selection.stated,
-      ...(then && minuted && findInvited(then, minuted)),
-      ...(lapsed && { lapsed }),
-    };
+    const stated = { ...selection.stated, ...(minuted && (await readMeetingFacts(reader, minuted))) };
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
     const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
     const names = collectNames(reader, await RecordNames.of(reader), findings);
