@@ -13,11 +13,10 @@ import {
   type Selection,
   type Subject,
 } from '#history/case-files';
-import { communityView } from '#community';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { CustodyChains } from '#custody/custody-chain/custody-chain.service.ts';
 import { timingOf } from '#custody';
-import { findInvited } from '#governance';
+import { readMeetingFacts } from './meeting-facts.ts';
 import {
   compressFile,
   Inquiries,
@@ -88,9 +87,7 @@ export class CaseFileWriter {
     const isForMember = selection.stated.view === 'member';
     const disclosed = ofDispute && isForMember ? withPeopleInCustody(reader, ofDispute, custody) : ofDispute;
     const minuted = findings.meeting?.text;
-    const began = minuted?.called && minuted.began;
-    const then = began === undefined ? undefined : await reader.atPosition(began).read(communityView);
-    const stated = { ...selection.stated, ...(then && minuted && findInvited(then, minuted)) };
+    const stated = { ...selection.stated, ...(minuted && (await readMeetingFacts(reader, minuted))) };
     const asking = { by: reader.viewer.person ?? 'case-files', asOf: position };
     const labels = labelPeople(reader, selection, await this.inquiries.answer(caseFileRoster, subject, asking));
     const names = collectNames(reader, await RecordNames.of(reader), findings);
