@@ -93,6 +93,8 @@ export const communityTables = {
   restore: temporal({ lastPosition: 'integer', upTo: 'instant', at: 'instant' }, []),
   /** The stewards who have agreed to admit an applicant, keyed by the applicant. */
   support: temporal({ stewards: json<readonly { readonly by: string; readonly roles: readonly Role[] }[]>() }),
+  /** The latest refusal of an application, and the appeal if there was one. Keyed by the applicant, and encrypted. */
+  refusal: temporal({ by: 'text', reasons: 'text', appeal: 'text?' }),
   /**
    * Proposed and active suspensions, keyed by person. If several are proposed, the row describes the latest. The
    * reasons and the statement are encrypted.

@@ -70,7 +70,7 @@ export const communityView = view<
   | BackupRestored
 >()({
   name: 'community',
-  version: 24,
+  version: 25,
   tables: communityTables,
   parts: [partyProjection],
   project: {
@@ -157,6 +157,7 @@ export const communityView = view<
 
     MembershipApplied({ data, time }, rows) {
       closeIfOpen(rows.support, data.person);
+      closeIfOpen(rows.refusal, data.person);
       const applied = { status: 'applied', appliedAt: instantOf(time) } as const;
       if (rows.member.current(data.person)) return rows.member.change(data.person, applied);
       rows.member.open(data.person, {
@@ -176,10 +177,15 @@ export const communityView = view<
       rows.support.put(person, { stewards: [...(rows.support.cell(person, 'stewards') ?? []), { by, roles }] }),
     ApplicationRefused({ data }, rows) {
       rows.member.change(data.person, { status: 'refused' });
+      const appeal = rows.refusal.cell(data.person, 'appeal') ?? null;
+      rows.refusal.put(data.person, { by: data.by, reasons: data.reasons, appeal });
       const stewards = rows.support.cell(data.person, 'stewards');
       if (stewards) rows.support.change(data.person, { stewards: stewards.filter(({ by }) => by !== data.by) });
     },
-    RefusalAppealed: ({ data }, rows) => rows.member.change(data.person, { status: 'applied' }),
+    RefusalAppealed({ data }, rows) {
+      rows.member.change(data.person, { status: 'applied' });
+      rows.refusal.change(data.person, { appeal: data.statement });
+    },
     MemberAdmitted(event, rows) {
       const { person, roles, as, entered } = event.data;
       const time = entered?.time ?? event.time;
@@ -200,6 +206,7 @@ export const communityView = view<
       else rows.member.open(person, { appliedAt: null, ...admitted });
       closeIfOpen(rows.striking, person);
       closeIfOpen(rows.support, person);
+      closeIfOpen(rows.refusal, person);
       for (const role of officesAmongRoles(event.data)) {
         beginTerm(rows, {
           role,

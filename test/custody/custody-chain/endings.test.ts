@@ -1,6 +1,7 @@
 // Every way in which we stop holding a lot, dated by when it happened.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
+import { browserOf } from '../../support/plain-browser.ts';
 import { SEED } from '../../support/seed.ts';
 import { kg } from '../../support/town-builders.ts';
 import { openDealingTown, type DealingTown } from './town.ts';
@@ -114,6 +115,16 @@ describe('what was struck out', () => {
     for (const lot of [alone, merged]) await town.correct(lot);
     expect([await timesOf(alone), await timesOf(merged)]).toEqual([[], []]);
     expect(await timesOf(heap)).toEqual(['taken-in 0–2 used']);
+  });
+
+  test('is not told as used up on its page', async () => {
+    const [struck, used] = [await takeIn(50, 0), await takeIn(50, 0)];
+    await town.correct(struck);
+    await writeOff(used, 'used', 2);
+    await town.passes({});
+    const mara = await browserOf(town.service, town.mara.id);
+    expect((await mara.open(`/lots/${struck}`)).text).toMatch(/This lot of \w+ was struck out/);
+    expect((await mara.open(`/lots/${used}`)).text).toContain('Nothing is left');
   });
 
   test('does not begin a heap', async () => {

@@ -202,6 +202,8 @@ export const today = {
   join: 'Join',
   howToJoin: 'Members invite new people, with a link or a code to scan. Ask somebody you know here.',
   applied: 'You have applied to join.',
+  refused: 'Your application was refused.',
+  readReasons: 'Read why, and what you can do',
   appliedNext: 'Once the stewards admit you, you will see what members see and can vote on new proposals.',
   nothingWaits: sentence<{ parties: string }>('Nothing is waiting for <b>{parties}</b>.'),
   asked: message<{ parties: string }>('What {parties} asked for'),

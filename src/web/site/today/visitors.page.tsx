@@ -1,5 +1,6 @@
 // Today for a visitor: the charter, the protocols in force, and what was published.
 import type { ComponentChildren } from 'preact';
+import type { MembershipState } from '#community';
 import type { GovernanceTables } from '#governance';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
@@ -35,19 +36,27 @@ function renderProtocolsInForce(visit: Visit, { protocol }: GovernanceTables) {
   return renderEntries(visit, today.inForce, entries, <a href={visit.to('/protocols')}>{today.allProtocols}</a>);
 }
 
+function renderHeadline(visit: Visit, status: MembershipState | undefined) {
+  const { today } = visit.words;
+  if (status === 'applied')
+    return <Headline detail={`${describeOwnAdmission(visit)} ${today.appliedNext}`}>{today.applied}</Headline>;
+  if (status === 'refused')
+    return <Headline actions={<ButtonLink href="/my-page">{today.readReasons}</ButtonLink>}>{today.refused}</Headline>;
+  return (
+    <Headline>
+      <Phrase of={today.whatItIs({ name: visit.community?.name ?? '' })} />
+    </Headline>
+  );
+}
+
 export function Visitors({ visit, governance, toTry, comingUp, live, stories }: Props) {
   const { viewer, people, community, words } = visit;
   const { today } = words;
-  const hasApplied = !visit.isPast && people.member.get(viewer.person ?? '')?.status === 'applied';
+  const status = visit.isPast ? undefined : people.member.get(viewer.person ?? '')?.status;
+  const hasApplied = status === 'applied' || status === 'refused';
   return (
     <>
-      {hasApplied ? (
-        <Headline detail={`${describeOwnAdmission(visit)} ${today.appliedNext}`}>{today.applied}</Headline>
-      ) : (
-        <Headline>
-          <Phrase of={today.whatItIs({ name: community?.name ?? '' })} />
-        </Headline>
-      )}
+      {renderHeadline(visit, status)}
       <Columns
         main={[
           toTry,

@@ -4,6 +4,7 @@ import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeAwaited } from './awaited.ts';
+import { RefusalOf } from './refusal.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -54,6 +55,7 @@ export function AdmissionPage(props: Props) {
       <Headline detail={describeAwaited(visit, person, visit.viewer.person)}>
         <b>{members.admit({ name })}</b>
       </Headline>
+      <RefusalOf visit={visit} person={person} />
       <PostForm action={visit.path}>
         <ErrorSummary visit={visit} />
         {namesakes.length > 0 && <NamesakeQuestion {...props} />}

@@ -5,6 +5,7 @@ import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeAwaited } from './awaited.ts';
+import { RefusalOf } from './refusal.tsx';
 
 /** A poster can bring in dozens of applications. The ones after these are folded away. */
 const APPLICATIONS_SHOWN = 5;
@@ -34,6 +35,7 @@ function ApplicationItem({
     <li>
       <h3>{name}</h3>
       <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.formatDayAndTime(appliedAt) })}</p>
+      <RefusalOf visit={visit} person={person} />
       {awaited && <p>{awaited}</p>}
       {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
       {awaitsReader(visit, person) && (
@@ -67,7 +69,7 @@ function AdmitSeveralForm({ visit, applicants }: Props) {
   const isTicked = !visit.refused;
   // The second steward has only to confirm a poster's applicants.
   const isConfirming = applicants.every(({ supportedBy }) => supportedBy.length > 0);
-  // Whom a colleague has left out is not ticked.
+  // Whom a colleague has left out, or refused, is not ticked.
   const isBegun = applicants.some(({ supportedBy }) => supportedBy.length > 0);
   return (
     <details open={isConfirming}>
@@ -80,7 +82,7 @@ function AdmitSeveralForm({ visit, applicants }: Props) {
               type="checkbox"
               name="persons[]"
               value={person}
-              checked={isTicked && (!isBegun || supportedBy.length > 0)}
+              checked={isTicked && (!isBegun || supportedBy.length > 0) && !visit.people.refusal.get(person)}
             />
             {visit.name(person)}
             {readAdmission(visit.people, person).asKeeper && `, ${several.keeper}`}

@@ -180,6 +180,9 @@ export const joining = {
     agreedSoFar: message<{ count: number; needed: number }>(
       '{count} of {needed, plural, =1 {# steward} other {# stewards}} {count, plural, =1 {has} other {have}} agreed so far.',
     ),
+    refusedBy: message<{ name: string }>('{name} refused the application:'),
+    refusedYou: 'The steward’s reasons:',
+    appealed: 'The appeal:',
     asKeeper: 'Also make them a keeper, who receives and hands over material',
     admit: message<{ name: string }>('Let {name} in'),
     forGood: 'Once somebody is in, only a vote can expel them or take a role away.',

@@ -224,7 +224,9 @@ export function LotPage(props: LotPageProps) {
   const isStillLent = custodian !== row.custodian && chain.at(-1)?.how === 'entrusted';
   const shown = listSpansWorthShowing(isStillLent ? withoutLastSpan(spans) : spans);
   const hasOwnAnswer = parts.some(({ answersOffer }) => answersOffer);
-  const origin = (
+  // An outsider's chain has only her own spans, so it can be empty for any lot.
+  const isStruckOut = !isFilled && spans.length === 0 && readsCommunity(visit.viewer);
+  const origin = !isStruckOut && (
     <>
       {describeOrigin(visit, row, chain[0], isMixed)}
       <LeaveByNotice visit={visit} row={row} />
@@ -234,7 +236,7 @@ export function LotPage(props: LotPageProps) {
     <>
       <p class="when">{formatLotName(visit, row.key)}</p>
       <Headline detail={origin} actions={<LotHeadlineActions {...props} />}>
-        <Phrase of={lotHeadingOf(visit, tables, { ...row, custodian })} />
+        <Phrase of={lotHeadingOf(visit, tables, { ...row, custodian }, isStruckOut)} />
       </Headline>
       <RefusalNotice visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}

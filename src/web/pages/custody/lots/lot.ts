@@ -17,8 +17,9 @@ import {
 /** Keeps a short name on one line, using non-breaking spaces. */
 const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
 
-export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
+export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow, isStruckOut = false): Sentence {
   const { lot } = visit.words.materials;
+  if (isStruckOut) return lot.struckOut({ material: materialInSentence(visit, tables, row.material) });
   if (row.mergedInto !== null)
     return lot.merged({
       material: materialInSentence(visit, tables, row.material),

@@ -102,6 +102,7 @@ export const materials = {
     leaveBy: message<{ day: string }>('It has to leave by {day}.'),
     overdue: message<{ day: string }>('It should have left on {day}.'),
     empty: sentence<{ material: string }>('<b>Nothing is left</b> in this lot of {material}'),
+    struckOut: sentence<{ material: string }>('This lot of {material} was <b>struck out</b>'),
     merged: sentence<{ material: string; number: string }>(
       'This lot of {material} was <b>merged into lot {number}</b>',
     ),

@@ -270,7 +270,9 @@ export const incidents = {
     recovered: message<{ goods: string; name: string }>('Recovery of {goods}, as booked by {name}.'),
     closed: message<{ name: string }>('{name} closed the incident.'),
     falseAlarm: message<{ name: string }>('{name} closed it as a false alarm.'),
-    reopened: message<{ name: string }>('{name} reopened the incident, which had been closed.'),
+    reopened: message<{ name: string }>(
+      '{name} reopened the incident, which had been closed as an accident or a false alarm.',
+    ),
   },
   list: {
     heading: sentence<{ count: number }>(

@@ -21,6 +21,7 @@ import { SignedInDevicesSection, type DevicesProps } from './devices.page.tsx';
 import type { MyPageData } from './my-page-data.ts';
 import { OwnRolesSection } from './roles.page.tsx';
 import { describeOwnAdmission } from '#web/pages/community/membership/awaited.ts';
+import { RefusalOf } from '#web/pages/community/membership/refusal.tsx';
 import { ProgressSteps, type Step } from '#web/pages/community/people/steps.tsx';
 
 interface MyPageProps extends DevicesProps {
@@ -92,7 +93,7 @@ function DecisionsAboutReader({
   const { mine } = visit.words.joining;
   const person = visit.viewer.person ?? '';
   const canAppeal =
-    member?.status === 'refused' ||
+    (member?.status === 'refused' && visit.people.refusal.get(person)?.appeal === null) ||
     (suspension?.state === 'suspended' && suspension.nextUntil !== null && suspension.nextUntil > visit.now);
   return (
     <>
@@ -103,6 +104,11 @@ function DecisionsAboutReader({
             <a href={`/members/${person}/suspension`}>{mine.reasons}</a>
           </p>
         </Section>
+      )}
+      {member?.status === 'refused' && (
+        <section>
+          <RefusalOf visit={visit} person={person} />
+        </section>
       )}
       {canAppeal && (
         <Section class="yours" title={mine.appeal}>

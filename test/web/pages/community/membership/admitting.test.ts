@@ -54,7 +54,11 @@ test('a steward who refuses takes back her yes, and the applicant sees how many 
   await town.does(town.zara, `POST /members/${kai.id}/admission`, { roles: ['keeper'] });
   expect(await sees(kai, '/my-page')).toContain('1 of 2 stewards has agreed so far');
   await town.does(town.zara, `POST /members/${kai.id}/refusal`, { reasons: 'I was mistaken about him.' });
+  expect(await sees(kai, '/')).toMatch(/^(?!.*Members invite).*Your application was refused/);
+  expect(await sees(kai, '/my-page')).toMatch(/I was mistaken about him.*Appeal/);
   await town.does(kai, 'POST /membership/appeal', { statement: 'Please look again.' });
+  for (const path of ['/members', `/members/${kai.id}/admission`])
+    expect(await sees(town.oren, path)).toMatch(/Zara refused the application: I was mistaken.*Please look again/);
   expect(await town.reads(kai, `/members/${kai.id}`)).toMatchObject({ supportedBy: [], stewardsNeeded: 2 });
   await town.does(town.oren, `POST /members/${kai.id}/admission`);
   expect(await standingOf(kai)).toMatchObject({ status: 'applied', supportedBy: [town.oren.id] });
