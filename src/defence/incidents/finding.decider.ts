@@ -8,32 +8,34 @@ import { incidentRejections } from './rejections.ts';
 
 type Context = Act & { readonly membership: Membership; readonly parts: readonly KnownIncident[] };
 
-/** The authors of the sabotage reports, or else the members who raised the alarm. A device is never among them. */
-function listReporters(all: readonly KnownIncident[]): string[] {
-  const reporters = all.flatMap((one) => one.reporters);
-  return reporters.length > 0 ? reporters : all.flatMap((one) => one.raisingMembers);
+/** The members who reported sabotage or raised the alarm. A device is never among them. */
+const listReporters = (all: readonly KnownIncident[]): string[] =>
+  all.flatMap(({ reporters, raisingMembers }) => [...reporters, ...raisingMembers]);
+
+/** Whoever made the finding could be the suspect, and could have added a report in order to agree with it. */
+function listReportersToAsk(all: readonly KnownIncident[], { by }: MadeFinding): string[] {
+  const ofSabotage = all.flatMap(({ reporters }) => reporters).filter((person) => person !== by);
+  return ofSabotage.length > 0 ? ofSabotage : listReporters(all).filter((person) => person !== by);
 }
 
-/** Whoever made the finding could be the suspect, and could have raised the alarm in order to agree with it. */
-const listReportersToAsk = (all: readonly KnownIncident[], { by }: MadeFinding): string[] =>
-  listReporters(all).filter((person) => person !== by || all.some(({ reporters }) => reporters.includes(by)));
+export const isOfficer = (membership: Membership): boolean => OFFICER_ROLES.some((role) => holdsRole(membership, role));
 
-/** @param reporters those whose agreement counts, although they are no second officer */
+/** @param reporters those whose agreement counts, although they are no officer */
 export const mayAgree = (
   person: string,
-  isOfficer: boolean,
+  asOfficer: boolean,
   { by, agreedBy }: Pick<MadeFinding, 'by' | 'agreedBy'>,
   reporters: readonly string[],
-): boolean => !agreedBy.includes(person) && (reporters.includes(person) || (isOfficer && person !== by));
+): boolean => person !== by && !agreedBy.includes(person) && (asOfficer || reporters.includes(person));
 
 const toAgreements = (all: readonly KnownIncident[], by: string, isFinal: boolean): IncidentEvent[] =>
   all.map(({ incident }) => ({ type: 'IncidentFindingAgreed', data: { incident, by, isFinal } }));
 
-/** A member who has reported sabotage agrees by making the finding herself. */
-export function agreeAsReporter(all: readonly KnownIncident[], actor: string): IncidentEvent[] {
-  const reporters = all.flatMap((one) => one.reporters);
-  const isOnlyReporter = reporters.every((person) => person === actor);
-  return reporters.includes(actor) ? toAgreements(all, actor, isOnlyReporter) : [];
+/** A member who alone has reported sabotage agrees by making the finding herself. An officer never does it alone. */
+export function agreeAsReporter(all: readonly KnownIncident[], { actor, membership }: Context): IncidentEvent[] {
+  const hasReported = all.some(({ reporters }) => reporters.includes(actor));
+  const isAlone = listReporters(all).every((person) => person === actor);
+  return hasReported && isAlone && !isOfficer(membership) ? toAgreements(all, actor, true) : [];
 }
 
 /** Runs `decide` with the incident and its parts, if it has a finding. */
@@ -54,12 +56,11 @@ export const findingDecider = decider<IncidentEvent, Incident>()({
       withFinding(state, context, (all, finding) => {
         const { actor, membership } = context;
         if (finding.isAgreed || finding.agreedBy.includes(actor)) return refuse(incidentRejections.AgreedAlready());
-        const isOfficer = OFFICER_ROLES.some((role) => holdsRole(membership, role));
+        const asOfficer = isOfficer(membership);
         const reporters = listReportersToAsk(all, finding);
-        if (!mayAgree(actor, isOfficer, finding, reporters)) return refuse(incidentRejections.MayNotAgreeWithFinding());
-        const isSecondOfficer = isOfficer && actor !== finding.by;
+        if (!mayAgree(actor, asOfficer, finding, reporters)) return refuse(incidentRejections.MayNotAgreeWithFinding());
         const isLastReporter = reporters.every((person) => person === actor || finding.agreedBy.includes(person));
-        return accept(...toAgreements(all, actor, isSecondOfficer || isLastReporter));
+        return accept(...toAgreements(all, actor, asOfficer || isLastReporter));
       }),
 
     ReopenIncident: (_: ReopenIncident, state: Incident, context: Context) =>

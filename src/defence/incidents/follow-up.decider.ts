@@ -1,7 +1,7 @@
 // Deciders for an incident after the alarm: adding notes and photos, closing it, and correcting the closing note.
-import { checkCorrection, evidenceRejections, holdsRole, isMember, type Membership } from '#community';
+import { checkCorrection, evidenceRejections, isMember, type Membership } from '#community';
 import { accept, decider, defined, refuse, type Act, type Decision } from '#kernel';
-import { agreeAsReporter } from './finding.decider.ts';
+import { agreeAsReporter, isOfficer } from './finding.decider.ts';
 import type {
   AddIncidentNote,
   CloseFalseAlarm,
@@ -11,7 +11,7 @@ import type {
   WithdrawIncidentNote,
 } from './incident.commands.ts';
 import { sceneOf, type ClosingNote, type IncidentEvent, type IncidentEnding } from './incident.events.ts';
-import { incidentFold, OFFICER_ROLES, type Incident, type KnownIncident } from './incident.ts';
+import { incidentFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
 import { findingOf } from './standing.ts';
 
@@ -30,6 +30,8 @@ export const incidentNoteDecider = decider<IncidentEvent, Incident>()({
     ) {
       if (!isMember(membership) || state.status === 'absent') return refuse(incidentRejections.NoSuchIncident());
       if (text === undefined && evidence.length === 0) return refuse(incidentRejections.EmptyNote());
+      // Nobody but its author would read it.
+      if (text !== undefined && state.finding?.isAgreed) return refuse(incidentRejections.NotesEnded());
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       return accept({ type: 'IncidentNoteAdded', data: { incident, by: actor, ...defined({ text }), evidence } });
     },
@@ -59,11 +61,10 @@ export function mayClose(
   outcome: IncidentEnding,
   { membership, actor }: MemberContext,
 ): boolean {
-  const isOfficer = OFFICER_ROLES.some((role) => holdsRole(membership, role));
   // A member who tapped by mistake can close their own false alarm, unless somebody else has raised the alarm too.
   const isOwnFalseAlarm =
     outcome === 'false-alarm' && all.flatMap(({ raisers }) => raisers).every((person) => person === actor);
-  return isOfficer || all.some(({ contacts }) => contacts.includes(actor)) || isOwnFalseAlarm;
+  return isOfficer(membership) || all.some(({ contacts }) => contacts.includes(actor)) || isOwnFalseAlarm;
 }
 
 function decideClosing(state: Incident, context: ClosingContext, ending: ClosingDetails): Decision<IncidentEvent> {
@@ -77,7 +78,7 @@ function decideClosing(state: Incident, context: ClosingContext, ending: Closing
   const isFinding = findingOf({ state: ending.outcome, isAccident: ending.isAccident }) !== undefined;
   return accept(
     ...all.map(({ incident }): IncidentEvent => ({ type: 'IncidentClosed', data: { incident, ...data } })),
-    ...(isFinding ? agreeAsReporter(all, actor) : []),
+    ...(isFinding ? agreeAsReporter(all, context) : []),
   );
 }
 
@@ -98,7 +99,7 @@ function decideCorrection(
   if (fault) return refuse(fault);
   return accept(
     ...all.map(({ incident }): IncidentEvent => ({ type: 'ClosingNoteCorrected', data: { incident, by, ...note } })),
-    ...(note.isAccident && !state.finding ? agreeAsReporter(all, by) : []),
+    ...(note.isAccident && !state.finding ? agreeAsReporter(all, context) : []),
   );
 }
 

@@ -114,7 +114,7 @@ export class IncidentsController {
     'Add a note or photos to an incident',
     'For members. Upload any photos with `POST /evidence` first. The text is stored encrypted.',
   )
-  @Rejects('NoSuchIncident', 'EmptyNote', 'EvidenceNotFiled')
+  @Rejects('NoSuchIncident', 'EmptyNote', 'NotesEnded', 'EvidenceNotFiled')
   note(@Command(AddIncidentNote) command: AddIncidentNote, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

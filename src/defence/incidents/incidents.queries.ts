@@ -84,6 +84,15 @@ export function listIncidentAlarms(tables: IncidentTables, row: IncidentRow): Al
   return findingOf(row) ? alarms.map((alarm) => ({ ...alarm, kind: withoutSuspicion(alarm.kind) })) : alarms;
 }
 
+/** A reopened incident is only in doubt. It is an emergency again once somebody raises the alarm. */
+export function isEmergency(tables: IncidentTables, { key, state, reopenedAt }: IncidentRow): boolean {
+  if (state !== 'open') return false;
+  if (reopenedAt === null) return true;
+  return Iterator.from(tables.alarm.scan({ incident: key })).some(
+    ({ at, isReportOnly }) => !isReportOnly && at > reopenedAt,
+  );
+}
+
 /** Somebody who cannot tell whether it was an accident is not asked for ever. The incident's page still offers it. */
 const ASKED_TO_AGREE_FOR = { days: 30 };
 

@@ -50,6 +50,11 @@ export const incidentRejections = defineRejections({
     'only the people who could have closed this incident can correct its closing note',
     'Add a note with what you know, and ask a keeper or a steward.',
   ],
+  NotesEnded: [
+    409,
+    'it is agreed that this was an accident or a false alarm',
+    'If you know something new, ask a steward to reopen the incident, and then add your note.',
+  ],
   NoSuchFinding: [
     409,
     'this incident is not closed as an accident or a false alarm',

@@ -2,7 +2,7 @@
 // person and no storage place, and does not say whether anybody is coming.
 import type { VNode } from 'preact';
 import type { Visit } from '#web/visit.ts';
-import { incidentsView, listWholeIncidents, nameIncident } from '#defence/incidents';
+import { incidentsView, isEmergency, listWholeIncidents, nameIncident } from '#defence/incidents';
 
 const MAX_OPEN = 500;
 
@@ -10,7 +10,8 @@ const MAX_OPEN = 500;
 export async function renderAlarmLine(visit: Visit, viewer = visit.viewer): Promise<VNode | undefined> {
   const { words, say, people } = visit;
   const tables = await visit.read(incidentsView);
-  const [newest, ...others] = listWholeIncidents(tables, viewer, { state: 'open' }, { limit: MAX_OPEN }).rows;
+  const { rows } = listWholeIncidents(tables, viewer, { state: 'open' }, { limit: MAX_OPEN });
+  const [newest, ...others] = rows.filter((row) => isEmergency(tables, row));
   if (!newest) return undefined;
   const location = people.party.get(newest.facility ?? '')?.name;
   return (

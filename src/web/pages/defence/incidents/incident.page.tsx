@@ -17,6 +17,7 @@ interface Props extends KnownProps, OutcomeProps {
   /** The sites to choose from, if the page should ask where the incident is. */
   readonly sitesToChoose: readonly AlarmSite[] | undefined;
   readonly number: string | null;
+  readonly isEmergency: boolean;
   readonly coming: ComponentChildren;
   /** The countdowns, tasks and calls for help. They are folded once the incident is closed. */
   readonly work: readonly ComponentChildren[];
@@ -67,7 +68,7 @@ function IncidentHeadline(props: Props) {
   );
   return (
     <>
-      {row.state === 'open' && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
+      {props.isEmergency && row.kinds.includes('hurt') && <EmergencyCallButton visit={visit} number={number} />}
       <Headline detail={detail}>
         <b>{incidentTitle(visit, row)}</b>
       </Headline>
@@ -112,8 +113,8 @@ export function IncidentPage(props: Props) {
         <ErrorSummary visit={visit} labels={labels} />
         <div class="two flush">
           <div>
-            {live(isOpen ? <FirstSteps {...props} /> : <IncidentOutcomeSection {...props} />)}
-            {live(props.coming)}
+            {live(isOpen ? props.isEmergency && <FirstSteps {...props} /> : <IncidentOutcomeSection {...props} />)}
+            {live((!isOpen || props.isEmergency) && props.coming)}
             {live(sitesToChoose && <LocationForm visit={visit} row={row} sites={sitesToChoose} />)}
             {props.work.map((part) => live(isOpen && part))}
             {live(props.losses)}

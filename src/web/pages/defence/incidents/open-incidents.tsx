@@ -3,7 +3,13 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { defenceLogView } from '#defence/defence-log';
 import { listIncidentTasks, responseView } from '#defence/response';
-import { incidentsView, listIncidentAlarms, listIncidentParts, listWholeIncidents } from '#defence/incidents';
+import {
+  incidentsView,
+  isEmergency,
+  listIncidentAlarms,
+  listIncidentParts,
+  listWholeIncidents,
+} from '#defence/incidents';
 import type { IncidentRow } from '#defence/incidents';
 import { incidentTitle } from './subject.ts';
 
@@ -11,7 +17,11 @@ const MAX_OPEN = 500;
 
 export interface OpenIncidents {
   readonly count: number;
-  readonly shown: readonly { readonly row: IncidentRow; readonly needs: readonly string[] }[];
+  readonly shown: readonly {
+    readonly row: IncidentRow;
+    readonly needs: readonly string[];
+    readonly isEmergency: boolean;
+  }[];
 }
 
 /** A sentence each for the tasks that nobody has taken and the witnesses who are missing. */
@@ -37,7 +47,11 @@ export async function loadOpenIncidents(visit: Visit, most = 3): Promise<OpenInc
   const tables = await visit.read(incidentsView);
   const { rows } = listWholeIncidents(tables, visit.viewer, { state: 'open' }, { limit: MAX_OPEN });
   const first = rows.toSorted((a, b) => Number(b.kinds.includes('hurt')) - Number(a.kinds.includes('hurt')));
-  const shown = first.slice(0, most).map(async (row) => ({ row, needs: await describeIncidentNeeds(visit, row) }));
+  const shown = first.slice(0, most).map(async (row) => ({
+    row,
+    needs: await describeIncidentNeeds(visit, row),
+    isEmergency: isEmergency(tables, row),
+  }));
   return { count: rows.length, shown: await Promise.all(shown) };
 }
 
@@ -49,10 +63,10 @@ interface Props {
 }
 
 export function IncidentBanners({ visit, incidents, isBrief }: Props) {
-  const { list, help } = visit.words.incidents;
+  const { list, help, finding } = visit.words.incidents;
   return (
     <>
-      {incidents.shown.map(({ row, needs }) => (
+      {incidents.shown.map(({ row, needs, ...shown }) => (
         <div class="yours incident-banner">
           <div>
             <h2>
@@ -60,7 +74,9 @@ export function IncidentBanners({ visit, incidents, isBrief }: Props) {
             </h2>
             {!isBrief && <p>{[list.since({ when: visit.formatDayAndTime(row.openedAt) }), ...needs].join(' ')}</p>}
           </div>
-          {visit.viewer.member && !visit.isPast && <ButtonLink href={`/incidents/${row.key}`}>{help}</ButtonLink>}
+          {visit.viewer.member && !visit.isPast && (
+            <ButtonLink href={`/incidents/${row.key}`}>{shown.isEmergency ? help : finding.whatDoYouKnow}</ButtonLink>
+          )}
         </div>
       ))}
       {incidents.count > incidents.shown.length && (

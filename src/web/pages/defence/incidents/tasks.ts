@@ -1,17 +1,26 @@
 // One urgent task for each open incident that the reader can help with, and one for each finding that
 // waits for them to agree. Stewards are also asked for a missing emergency number.
-import { findEmergencyNumber, incidentsView, listFindingsToAgree, listWholeIncidents } from '#defence/incidents';
+import {
+  findEmergencyNumber,
+  incidentsView,
+  isEmergency,
+  listFindingsToAgree,
+  listWholeIncidents,
+} from '#defence/incidents';
 import type { ReadTasks } from '#web/task.ts';
 import { findEmergencyNumbers } from './emergency-numbers.ts';
 import { incidentTitle } from './subject.ts';
 
 export const incidentsTasks: ReadTasks = async (visit) => {
   if (!visit.viewer.member) return [];
-  return listWholeIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
+  const tables = await visit.read(incidentsView);
+  const { help, finding } = visit.words.incidents;
+  return listWholeIncidents(tables, visit.viewer, { state: 'open' }).rows.map((row) => ({
     kind: 'incidents',
-    urgency: 'alarm',
     title: incidentTitle(visit, row),
-    action: visit.words.incidents.help,
+    ...(isEmergency(tables, row)
+      ? { urgency: 'alarm', action: help }
+      : { urgency: 'normal', action: finding.whatDoYouKnow }),
     href: visit.to(`/incidents/${row.key}`),
   }));
 };

@@ -171,6 +171,7 @@ export const incidents = {
     waits:
       'Reports and notes stay here and in the account until the reporter, or a second keeper, steward or guardian, agrees.',
     doYouAgree: 'Do you agree?',
+    whatDoYouKnow: 'Reopened: do you know more?',
     agree: { accident: 'Agree that it was an accident', 'false-alarm': 'Agree that it was a false alarm' },
     agreeing: {
       fields: {},

@@ -25,6 +25,7 @@ const suspectsIn = (text: string) => [...new Set(text.match(SUSPECTS))].toSorted
 const printoutOf = async (who: Somebody, path: string) =>
   /<article class="paper incident-account">.*<\/article>/s.exec((await open(who, path)).html)?.[0] ?? '';
 const newestIncident = async () => `/incidents/${(await town.reads<Rows>(town.zara, '/incidents')).rows[0]?.['key']}`;
+const newSite = (name: string) => town.makes(town.kim, 'POST /places', { name, party: town.community });
 const countReports = async () =>
   (await town.reads<{ sabotageReports: { count: number } }>(town.zara, '/dashboard')).sabotageReports.count;
 const isAsked = async (who: Somebody, incident: string) =>
@@ -113,14 +114,39 @@ describe('the accusations', () => {
     }
   });
 
-  test('of two reporters stay until both agree, although one of them has closed it', async () => {
+  test('of two reporters stay until the one agrees who has not closed it', async () => {
     const { incident } = await suspect('Gate');
     await town.does(town.kim, 'POST /sabotage', { incident: incident.split('/')[2], statement: 'The lock is cut.' });
     await town.does(town.kim, `POST ${incident}/closure`, ACCIDENT);
-    await town.refuses('AgreedAlready', town.kim, `POST ${incident}/agreement`);
+    await town.refuses('MayNotAgreeWithFinding', town.kim, `POST ${incident}/agreement`);
     expect(suspectsIn((await open(town.zara, incident)).html)).toHaveLength(3);
     await town.does(town.mara, `POST ${incident}/agreement`);
     expect(suspectsIn((await open(town.zara, incident)).html)).toEqual([]);
+  });
+
+  test('stay if an officer makes himself the only reporter, and whoever raised the alarm can reopen it', async () => {
+    const id = await town.makes(nils, 'POST /incidents', { kind: 'break-in', site: await newSite('Cage') });
+    const incident = `/incidents/${id}`;
+    await town.does(nils, `POST ${incident}/notes`, { text: 'I saw Rossi.' });
+    await town.does(town.kim, 'POST /sabotage', { incident: id, statement: 'The lock is cut.' });
+    await town.does(town.kim, `POST ${incident}/false-alarm`, { reason: 'A cat.' });
+    await town.refuses('MayNotAgreeWithFinding', town.kim, `POST ${incident}/agreement`);
+    expect(suspectsIn((await open(town.zara, incident)).html)).toEqual(['Rossi']);
+    expect(await isAsked(town.zara, incident)).toBe(true);
+    await town.does(nils, `POST ${incident}/reopening`);
+  });
+
+  test('stay if the reporter who closes it is an officer', async () => {
+    const id = await town.makes(town.kim, 'POST /sabotage', { newPlace: 'Silo', statement: 'The lock is cut.' });
+    const incident = await newestIncident();
+    await town.does(nils, `POST /sabotage/${id}/corroborations`, { statement: 'I saw Rossi.' });
+    await town.does(town.kim, `POST ${incident}/closure`, ACCIDENT);
+    expect(suspectsIn((await open(town.zara, incident)).html)).toEqual(['Rossi']);
+  });
+
+  test('cannot be added to afterwards, where nobody would read them', async () => {
+    const { incident } = await agreedAccident('Quay');
+    await town.refuses('NotesEnded', nils, `POST ${incident}/notes`, { text: 'The camera shows it.' });
   });
 
   test('leave at once if the reporter herself calls it a false alarm', async () => {
@@ -185,6 +211,18 @@ describe('reopening', () => {
     expect(suspectsIn((await open(town.zara, incident)).html)).toHaveLength(3);
     await town.does(town.zara, `POST ${incident}/reopening`);
     expect(await town.reads(town.zara, report)).toMatchObject({ state: 'confirmed', outcome: null });
+  });
+
+  test('does not tell an old fire as burning', async () => {
+    const incident = `/incidents/${await town.makes(nils, 'POST /incidents', { kind: 'heat', site: await newSite('Forge') })}`;
+    const emergency = /fire brigade|on their way/;
+    expect((await open(town.mara, incident)).text).toMatch(emergency);
+    await town.does(town.kim, `POST ${incident}/closure`, ACCIDENT);
+    await town.passes({ days: 1 });
+    await town.does(town.zara, `POST ${incident}/reopening`);
+    expect((await open(town.mara, incident)).text).not.toMatch(emergency);
+    const { tasks } = await town.reads<{ tasks: { href: string }[] }>(town.mara, '/my-page');
+    expect(tasks.filter(({ href }) => href === incident)).toMatchObject([{ urgency: 'normal' }]);
   });
 
   test('takes along the incidents that had joined it, as agreeing does', async () => {
