@@ -116,6 +116,21 @@ export const listPresent = ({ votes, state }: TableVote): string[] =>
 export const listPresentByRecords = (records: readonly TableVote[]): string[] =>
   records.flatMap(listPresent).filter((person) => !records.some(({ disownedBy }) => disownedBy.includes(person)));
 
+/** Those who have confirmed that they were there, whatever they say of another record. */
+export const listPresentByOwnWord = (records: readonly TableVote[]): string[] =>
+  records.flatMap((table) =>
+    listPresent(table).filter((person) => table.witnesses.includes(person) && !table.disownedBy.includes(person)),
+  );
+
+/** The councillors under each mark. Those who disowned theirs are listed apart, after the others. */
+export const groupByMark = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>) =>
+  [false, true].flatMap((isDisowned) =>
+    TABLE_MARKS.flatMap((mark) => {
+      const marked = votes.filter(({ person, vote }) => vote === mark && disownedBy.includes(person) === isDisowned);
+      return marked.length > 0 ? { mark, isDisowned, people: marked.map(({ person }) => person) } : [];
+    }),
+  );
+
 /** Disowning strikes only one's own Yes. */
 export const listStandingVotes = ({ votes, disownedBy }: Pick<TableVote, 'votes' | 'disownedBy'>): CouncillorVote[] =>
   votes.filter(({ person, vote }) => isChoice(vote) && !(vote === 'yes' && disownedBy.includes(person)));

@@ -4,7 +4,13 @@ import type { Instant } from '#kernel';
 import { isChoice } from '../proposal-state/choice.ts';
 import { curbsCouncil, type CouncilRecord } from '../proposal-state/council.ts';
 import { proposerMayFreezeFrom } from '../proposal-state/proposal.ts';
-import { awaitsWitnesses, TABLE_MARKS, type TableVote, listPresentByRecords } from '../proposal-state/table-vote.ts';
+import {
+  awaitsWitnesses,
+  TABLE_MARKS,
+  type TableVote,
+  listPresentByOwnWord,
+  listPresentByRecords,
+} from '../proposal-state/table-vote.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { rulesInForce } from './charter-changes.rows.ts';
 import {
@@ -60,8 +66,10 @@ export const findLatestTableVote = ({ tableVote }: GovernanceTables, row: Propos
 export const listRecordedAt = ({ tableVote, proposal }: GovernanceTables, session: string): ProposalRow[] =>
   [...new Set([...tableVote.scan({ session })].map((table) => table.proposal))].map((id) => proposal.require(id));
 
-export const listPresentAtTable = ({ tableVote }: GovernanceTables, session: string): string[] =>
-  listPresentByRecords([...tableVote.scan({ session })]);
+export function listPresentAtTable({ tableVote }: GovernanceTables, session: string): string[] {
+  const records = [...tableVote.scan({ session })];
+  return [...listPresentByRecords(records), ...listPresentByOwnWord(records)];
+}
 
 export const COUNCILLOR_VOTES = [...TABLE_MARKS, 'not-yet', 'did-not-vote', 'left-office'] as const;
 

@@ -48,7 +48,32 @@ test('minutes give a resolution’s title as what was decided, and then its text
   expect(await vote.standing()).toBe('carried');
 });
 
+test('a disowned Yes is printed apart, and whoever confirms another vote was present', async () => {
+  const vote = await records('Paint the gate');
+  const other = await h.makes(h.zara, 'POST /proposals', { ...(await h.text('council', RESOLUTION)), title: 'Oil it' });
+  await h.does(h.zara, `POST /proposals/${other}/submission`);
+  const at = `/proposals/${other}/council-vote`;
+  const record = await h.makes(h.zara, `POST ${at}`, h.marked(vote.session, 'yes yes yes no no'));
+  await vote.disown();
+  expect(await vote.minutes()).toMatch(/present: Noor, Oren.*Yes: Oren, Zara\..*Yes \(disowned\): Iva\./);
+  await h.does(h.iva, `POST ${at}/confirmation`, { record });
+  expect(await vote.minutes()).toContain('present: Iva, Noor, Oren');
+});
+
 describe('a task', () => {
+  test('stays its own when the record is corrected to name somebody for the decision itself', async () => {
+    const vote = await records('Sell the van');
+    const task = await vote.givesTask('Clean it first');
+    const marks = h.councillors.map(({ id }, n) => [`votes.${id}`, n < 3 ? 'yes' : 'no']);
+    const typed = { question: `${vote.proposal}/1`, who: h.lee.id, ...Object.fromEntries(marks) };
+    await (await browserOf(h.service, h.zara.id)).send(`/sessions/${vote.session}/council-votes`, typed);
+    const at = `/proposals/${vote.proposal}/council-vote`;
+    const { record } = await h.reads(h.zara, at);
+    for (const one of [h.oren, h.iva]) await h.does(one, `POST ${at}/confirmation`, { record });
+    expect(await taskOf(task)).toMatchObject({ who: h.kim.id });
+    expect(await vote.minutes()).toMatch(/Decided: Sell the van.{0,30}Lee/);
+  });
+
   test('belongs to its decision by id, whatever its words are or become', async () => {
     const vote = await records('Sell the truck');
     const task = await vote.givesTask('Find a buyer');

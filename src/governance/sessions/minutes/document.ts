@@ -3,7 +3,12 @@ import { defined, type Recorded } from '#kernel';
 import { proxyScope, type DelegationEvent } from '../../delegation/delegation.ts';
 import { personsConcernedBy } from '../../proposal-state/measure.ts';
 import type { ProposalEvent } from '../../proposal-state/proposal.events.ts';
-import { listPresent, listPresentByRecords, type TableVoteEvent } from '../../proposal-state/table-vote.ts';
+import {
+  listPresent,
+  listPresentByOwnWord,
+  listPresentByRecords,
+  type TableVoteEvent,
+} from '../../proposal-state/table-vote.ts';
 import {
   APOLOGY_EVENTS,
   evolveAttendee,
@@ -210,7 +215,8 @@ export function buildMinutes(events: readonly SourceEvent[], session: string): M
   const { titles, votes, uncounted } = describeProposals(events, text);
   const listed = attendees.filter(({ isListed }) => isListed).map(({ person }) => person);
   const tables = [...votes, ...uncounted].flatMap(({ table }) => table ?? []);
-  const atTable = text.edition < 4 ? tables.flatMap(listPresent) : listPresentByRecords(tables);
+  const byRecords = text.edition < 4 ? tables.flatMap(listPresent) : listPresentByRecords(tables);
+  const atTable = text.edition < 6 ? byRecords : [...byRecords, ...listPresentByOwnWord(tables)];
   const present = [...new Set([...listed, ...atTable])];
   const turns = listTurns(eventsOfSession(events, session).filter(isOfAttendee), text, votes);
   return {

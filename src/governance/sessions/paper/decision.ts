@@ -1,7 +1,6 @@
 // Puts a vote by ballot or by hands into words, as minutes do since 2.0: first what was decided, and then the count.
 import { isForCouncil } from '#community';
 import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificate.ts';
-import { inMood } from '../../proposal-state/generated-titles.ts';
 import { sharedTermOf } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
 import { listResults, type MinutedEvent, type MinutedVote } from '../minutes/votes.ts';
@@ -41,10 +40,7 @@ function describeResult(
   const isLost = told === 'NotApproved' && !('election' in certificate);
   const counted = isLost ? 'rejected' : told === 'passed' ? 'carried' : 'undecided';
   const verdict = isVoid && counted !== 'undecided' ? 'void' : counted;
-  const { title, prose, measure } = withNames(
-    voice,
-    verdict === 'carried' ? inMood(vote.wording, 'done') : vote.wording,
-  );
+  const { title, prose, measure } = withNames(voice, vote.wording);
   // Only a resolution's text is what was decided. Any other's gives the proposer's reasons.
   const text = measure.kind === 'resolution' ? prose : title;
   const counts =

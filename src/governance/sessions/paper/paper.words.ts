@@ -95,6 +95,7 @@ export const paperWordsIn = translatable('papers', {
       'The vote was taken at the table{hasName, select, true {, and recorded by {name}} other {}}. {hasNames, select, true {These councillors confirmed their own votes: {names}} other {Enough councillors confirmed their own votes}}.',
     ),
     disowned: message<{ name: string }>('<capital>{name}</capital> said: “That was not my vote.”'),
+    disownedMark: message<{ mark: string }>('{mark} (disowned)'),
   },
   verdicts: {
     carried: 'Decided:',

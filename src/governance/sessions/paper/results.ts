@@ -5,7 +5,8 @@ import { toldOutcomeOf, type Certificate } from '../../proposal-state/certificat
 import { regenerateTitles } from '../../proposal-state/generated-titles.ts';
 import { isElection, type Measure } from '../../proposal-state/measure.ts';
 import { winnersOf } from '../../proposal-state/seats.ts';
-import { TABLE_MARKS, type TableVote } from '../../proposal-state/table-vote.ts';
+import { groupByMark, type TableVote } from '../../proposal-state/table-vote.ts';
+import type { Edition } from '../minutes/minutes.events.ts';
 import type { Entry, MinutedEvent, MinutedVote, Wording } from '../minutes/votes.ts';
 import { titleLookup, withCandidatesNamed } from '../../proposal-state/option-labels.ts';
 import { fact, type Line, type Voice } from './line.ts';
@@ -91,11 +92,13 @@ export function describeMajority(voice: Voice, certificate: Certificate): Line[]
   return [fact(voice.words.council.majority({ needed: ballotsNeededForQuorum(rule, roll), roll }))];
 }
 
-export function describeMarks({ words, names }: Voice, { votes }: TableVote): Line {
-  const marked = TABLE_MARKS.flatMap((mark) => {
-    const people = votes.filter(({ vote }) => vote === mark).map(({ person }) => person);
-    return people.length > 0 ? `${words.table.marks[mark]}: ${names(people)}.` : [];
-  });
+/** Before edition 6, a disowned mark stands among the others. */
+export function describeMarks({ words, names }: Voice, { votes, disownedBy }: TableVote, edition: Edition): Line {
+  const { marks, disownedMark } = words.table;
+  const marked = groupByMark({ votes, disownedBy: edition < 6 ? [] : disownedBy }).map(
+    ({ mark, isDisowned, people }) =>
+      `${isDisowned ? disownedMark({ mark: marks[mark] }) : marks[mark]}: ${names(people)}.`,
+  );
   return fact(marked.join(' '));
 }
 
@@ -103,7 +106,7 @@ export const describeDisownings = ({ words, name }: Voice, { disownedBy }: Table
   disownedBy.map((person) => ({ kind: 'change', text: words.table.disowned({ name: name(person) }) }));
 
 /** Only members read the names. */
-export function describeTableVote(voice: Voice, table: TableVote): Line[] {
+export function describeTableVote(voice: Voice, table: TableVote, edition: Edition): Line[] {
   const { words, names, name, mention, isMember } = voice;
   const witnesses = names(table.witnesses);
   const confirmed = words.table.confirmed({ name: mention(table.recordedBy), names: witnesses });
@@ -111,7 +114,7 @@ export function describeTableVote(voice: Voice, table: TableVote): Line[] {
   const vouched = table.restsOnTwo
     ? words.table.vouched({ name: name(table.recordedBy), names: witnesses })
     : confirmed;
-  return [describeMarks(voice, table), fact(vouched), ...describeDisownings(voice, table)];
+  return [describeMarks(voice, table, edition), fact(vouched), ...describeDisownings(voice, table)];
 }
 
 export function describeEntry(voice: Voice, vote: MinutedVote, { position, time, what }: Entry): Line {
@@ -158,7 +161,7 @@ export function describeVote(voice: Voice, vote: MinutedVote, { began, heading }
     return [
       ...quoteText(voice, vote, heading, { isEarlier: position <= began, isOverride: what.data.override === true }),
       ...describeMajority(voice, what.data),
-      ...(vote.table ? describeTableVote(voice, vote.table) : []),
+      ...(vote.table ? describeTableVote(voice, vote.table, vote.edition) : []),
       describeEntry(voice, vote, entry),
       ...(tellers ? [fact(voice.words.tellers({ names: tellers }))] : []),
     ];

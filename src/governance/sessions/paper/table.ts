@@ -3,6 +3,7 @@ import { councilMajorityOf } from '#community';
 import { msOf } from '#kernel';
 import { verdictOn } from '../../proposal-state/record-standing.ts';
 import { listStandingVotes, type TableMark } from '../../proposal-state/table-vote.ts';
+import type { Edition } from '../minutes/minutes.events.ts';
 import type { Minutes } from '../minutes/document.ts';
 import type { Agreed } from '../minutes/text.ts';
 import { listResults } from '../minutes/votes.ts';
@@ -26,18 +27,18 @@ function tally(vote: VoteAtTable) {
   return { yes, no, abstain, roll, needed, position: result?.position ?? positionOf(vote) };
 }
 
-function describeStanding(voice: Voice, vote: VoteAtTable): Line[] {
+function describeStanding(voice: Voice, vote: VoteAtTable, edition: Edition): Line[] {
   const { table } = vote;
   if ('span' in vote) {
     const [result] = listResults(vote);
     const later = vote.entries.filter(({ position }) => position > (result?.position ?? Infinity));
-    return [...describeTableVote(voice, table), ...later.map((entry) => describeEntry(voice, vote, entry))];
+    return [...describeTableVote(voice, table, edition), ...later.map((entry) => describeEntry(voice, vote, entry))];
   }
   const { waits, lapsed } = voice.words.table;
   const name = voice.mention(table.recordedBy);
   const day = voice.day(lastMomentOf(table));
   const text = vote.standing === 'unconfirmed' ? waits({ name, day }) : lapsed({ name });
-  const named = voice.isMember ? [describeMarks(voice, table), ...describeDisownings(voice, table)] : [];
+  const named = voice.isMember ? [describeMarks(voice, table, edition), ...describeDisownings(voice, table)] : [];
   return [...named, { kind: 'change', text }];
 }
 
@@ -75,7 +76,7 @@ export function describeVoteAtTable(
   votes: readonly VoteAtTable[],
   heading: string,
 ): Line[] {
-  if (isHiddenFrom(voice, vote)) return describeStanding(voice, vote);
+  if (isHiddenFrom(voice, vote)) return describeStanding(voice, vote, minutes.text.edition);
   const { words, day } = voice;
   const { title, prose } = withNames(voice, vote.wording);
   const { position, ...counts } = tally(vote);
@@ -86,6 +87,6 @@ export function describeVoteAtTable(
     ...withTasks(voice, minutes, vote, lead, listTasksOf(minutes.text, vote, votes)),
     { kind: verdict === 'carried' || verdict === 'rejected' ? 'result' : 'fact', text, position },
     ...(verdict === 'rejected' ? [fact(words.table.needed(counts))] : []),
-    ...describeStanding(voice, vote),
+    ...describeStanding(voice, vote, minutes.text.edition),
   ];
 }

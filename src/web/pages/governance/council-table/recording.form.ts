@@ -6,6 +6,8 @@ import { IsDay, IsText, Optional } from '#validation';
 import { isCarried, TABLE_MARKS, type CouncillorVote, type TableVote } from '#governance/proposal-state/table-vote.ts';
 import type { ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { titleOfMotion } from '../room/room.ts';
+import type { AgreementRow } from '#governance/sessions/minutes/minutes.queries.ts';
+import { inOneLine } from '#governance/sessions/minutes/text.ts';
 import type { RoomTables } from '#governance/room/room.queries.ts';
 import {
   CorrectAgreement,
@@ -133,7 +135,11 @@ export function toTaskCommand(
   const words = row ? wordsOfDecision(row) : typed.trim();
   const text = words.length > MAX_AGREEMENT_LENGTH ? titleOfMotion(words) : words;
   const tasks = [...sessions.agreement.scan({ decision: proposal })].filter((one) => one.session === session);
-  const before = tasks.find((one) => one.text === text) ?? tasks[0];
+  // The decision may have other tasks too. This form's own was given in the decision's words.
+  const wordings = [inOneLine(text), ...(sessions.motion.get(proposal)?.words ?? [])];
+  const firstWordsOf = ({ key, text: present }: AgreementRow): string =>
+    sessions.change.list({ where: { subject: key }, limit: 1 }).rows[0]?.change.before?.text ?? present;
+  const before = tasks.find((one) => wordings.includes(inOneLine(firstWordsOf(one))));
   const earlier = before && { session, agreement: before.key };
   if (!isCarried({ votes, disownedBy: [] })) return earlier && Object.assign(new StrikeAgreement(), earlier);
   const isUnchanged = (who ?? due) === undefined || (before?.who === (who ?? null) && before.due === (due ?? null));

@@ -2,7 +2,7 @@
 import { readsCommunity } from '#kernel';
 import { formatNames } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { TABLE_MARKS, type TableVote } from '#governance/proposal-state/table-vote.ts';
+import { groupByMark, type TableVote } from '#governance/proposal-state/table-vote.ts';
 import {
   findVisibleProposal,
   type GovernanceTables,
@@ -26,10 +26,13 @@ export function listRecordedVotes(visit: Visit, governance: GovernanceTables, se
 }
 
 /** For example: `Yes: Ada and Bea. No: Caio.` */
-export const describeMarks = (visit: Visit, { votes }: TableVote): string =>
-  TABLE_MARKS.flatMap((mark) => {
-    const people = votes.filter(({ vote }) => vote === mark).map(({ person }) => person);
-    return people.length > 0 ? `${visit.words.council.votes[mark]}: ${formatNames(visit, people)}.` : [];
-  }).join(' ');
+export function describeMarks(visit: Visit, table: TableVote): string {
+  const { council, councilTable } = visit.words;
+  const groups = groupByMark(table).map(({ mark, isDisowned, people }) => {
+    const label = isDisowned ? councilTable.disownedMark({ mark: council.votes[mark] }) : council.votes[mark];
+    return `${label}: ${formatNames(visit, people)}.`;
+  });
+  return groups.join(' ');
+}
 
 export const vouchingPath = (session: string): string => `/sessions/${session}/council-votes/confirmation`;
