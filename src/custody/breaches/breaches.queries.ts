@@ -8,8 +8,28 @@ import { listReportConfirmers } from './breach.context.ts';
 
 type Tables = typeof breachesView.tables;
 
+type BreachRow = Read<Tables['breach']['columns']>;
+
+export const BREACH_OUTCOMES = [
+  'waiting',
+  'declined',
+  'withdrawn',
+  'cancelled',
+  'breach',
+  'afterVote',
+  'allowed',
+] as const;
+export type BreachOutcome = (typeof BREACH_OUTCOMES)[number];
+
 /** Its texts are decrypted, and null if they were erased. */
-export type Breach = Read<Tables['breach']['columns']>;
+export type Breach = BreachRow & { readonly outcome: BreachOutcome };
+
+/** A booked one is a breach only if it broke a rule. */
+function outcomeOf({ state, lines }: BreachRow): BreachOutcome {
+  if (state !== 'booked') return state;
+  if (lines.some(({ broke }) => broke.length > 0)) return 'breach';
+  return lines.some(({ predates }) => predates.length > 0) ? 'afterVote' : 'allowed';
+}
 
 export interface BreachSources {
   readonly breaches: ReaderOf<Tables>;
@@ -32,7 +52,7 @@ export function findBreach(sources: BreachSources, id: string): Breach | undefin
   if (!row) return undefined;
   const decrypt = (sealed: string | null) => (sealed && open(sealed)) ?? null;
   const lines = row.lines.map((line) => asSold(sources, line));
-  return { ...row, lines, explanation: decrypt(row.explanation), reason: decrypt(row.reason) };
+  return { ...row, outcome: outcomeOf(row), lines, explanation: decrypt(row.explanation), reason: decrypt(row.reason) };
 }
 
 export function findBreachOfSale(sources: BreachSources, sale: string): Breach | undefined {

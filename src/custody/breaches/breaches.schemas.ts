@@ -1,6 +1,7 @@
 import { namesSchema } from '#community/directory/names.service.ts';
 import { listOf, objectOf, quantity, rowOf, text, uuid, withProperties } from '#http';
 import { forbiddingRule, price } from '../trade/trade.schemas.ts';
+import { BREACH_OUTCOMES } from './breaches.queries.ts';
 import { breachesView, type BreachLine } from './breaches.view.ts';
 
 export const NAMED = ['to', 'enteredBy', 'answeredBy'] as const;
@@ -40,4 +41,12 @@ const row = rowOf(breachesView.tables.breach, {
   sale: 'Id of its sale, once it is booked.',
 });
 
-export const breachSchema = withProperties(row, { names: namesSchema(NAMED) });
+export const breachSchema = withProperties(row, {
+  outcome: {
+    type: 'string',
+    enum: BREACH_OUTCOMES,
+    description:
+      'How it stands now. A booked one is a `breach`, or `allowed`, or `afterVote` if it left before a rule took effect.',
+  },
+  names: namesSchema(NAMED),
+});

@@ -66,12 +66,12 @@ export interface MarkedLine extends Mark {
   readonly others: Readonly<Record<string, readonly AccountTaking[]>>;
 }
 
-/** The marked lines that share a quota with one of the handovers on these trails, in the order of their marks. */
+/** The marked lines that share a quota with one of the handovers on these trails, in the order in which they left. */
 export async function loadMarkedLines(trails: readonly Trail[], load: Load, { now }: Act): Promise<MarkedLine[]> {
   const affected = new Set(trails.flatMap(affectedHandoversByAccount).map(({ transfer }) => transfer));
   if (affected.size === 0) return [];
   const found = await load.closedSet(materialCustodyView, load.positionAt(now), ({ marked }) => [...marked.scan()]);
-  const rows = found.toSorted((a, b) => a.since - b.since);
+  const rows = found.toSorted((a, b) => a.occurredAt.localeCompare(b.occurredAt) || a.since - b.since);
   const loadTakings = (party: string) => load(accountHistoryFold, accountStream(party)).takings;
 
   return rows.flatMap(({ key: transfer, sale, lot, material, to, occurredAt }, index) => {
@@ -81,7 +81,7 @@ export async function loadMarkedLines(trails: readonly Trail[], load: Load, { no
     const own = all.find((one) => one.transfer === transfer);
     const mark = own && all.some((one) => affected.has(one.transfer)) && loadMark(lot, transfer, load);
     if (!mark) return [];
-    // A later breach answers for its own excess. It was not counted when this line was judged, so it is not now.
+    // A breach that happened later answers for its own excess, whichever was entered first.
     const later = rows.slice(index).filter((row) => row.sale !== sale);
     const uncounted = new Set([transfer, ...later.map(({ key }) => key)]);
     const others = mapTakings(takings, (some) => some.filter((one) => !uncounted.has(one.transfer)));

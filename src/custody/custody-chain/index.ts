@@ -1,4 +1,4 @@
 export { isDecrease, readAmounts, type AmountChange } from './amounts.ts';
-export type { ChainTables } from './ancestry.ts';
+export { listAncestry, type ChainTables } from './ancestry.ts';
 export * from './custody-chain.ts';
 export type { Finding, RuleInForce } from './finding.ts';

@@ -89,6 +89,12 @@ test('a later breach answers for its own excess', async () => {
   expect(rulesBrokenBy(second)).toEqual([]);
 });
 
+test('it is the later one by its day, also if it was entered first', async () => {
+  const [later, earlier] = [await breachOf(120, 9), await breachOf(30, 7)];
+  await correct(later, 'sent', 90);
+  expect([rulesBrokenBy(earlier), rulesBrokenBy(later)]).toEqual([[], ['untouchable']]);
+});
+
 test('the lines of one sale count together, so the correction of one can clear both', async () => {
   const lines = [town.heap, await town.load(500)].map((lot) => ({ lot, quantity: kg(60) }));
   const sale = await town.confirm(await town.report(120, 10, { lines }));

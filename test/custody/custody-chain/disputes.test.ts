@@ -95,10 +95,31 @@ describe('a dispute about a lot that a member had kept, under a rule that has en
     const { told } = await town.file(town.kim, `case/${dispute}?with=names`);
     expect(told.replaceAll(/\s/g, ' ')).toMatch(
       new RegExp(
-        'Taken in, 400 kg: entered by Lee on [^.]+\\. Corrected by Kim\\. ' +
+        'Taken in, 400 kg: entered by Lee on [^.]+\\. Corrected from \\d+ kg by Kim\\. ' +
           'The amount that was offered: entered by Kim on [^.]+\\. The amount that arrived: entered by Rana on ',
       ),
     );
+  });
+
+  test('names who took in the heap of a sold part, and keeps the first figures in its history', async () => {
+    const { kim, lee, community, place, does, makes } = town;
+    const [material, to] = [await town.material(), await town.party('external', 'Dealer')];
+    const load = { material, quantity: kg(130), owner: community, custodian: community, place, confirmed: true };
+    const heap = await makes(lee, 'POST /intakes', { ...load, provenance: 'Quay' });
+    const sell = async (line: object) => {
+      const sale = await makes(kim, 'POST /sales', { to, lines: [{ lot: heap, ...line }] });
+      return (await town.reads<{ lines: [{ key: string }] }>(kim, `/sales/${sale}`)).lines[0].key;
+    };
+    const { told } = await town.file(kim, `handover/${await sell({ quantity: kg(40) })}`);
+    expect(told).toMatch(/Taken in, 130\skg: entered by person/);
+
+    await sell({});
+    await does(
+      lee,
+      `POST /corrections/${await makes(kim, `POST /lots/${heap}/corrections`, { quantity: kg(120) })}/confirmation`,
+    );
+    const { text } = await town.file(kim, `lot/${heap}`);
+    expect(text).toMatch(/set aside 90\skg.*recorded a sale or gift of 90\skg/);
   });
 
   test('names nobody in a file without names, or in the lot’s file', async () => {

@@ -27,7 +27,7 @@ function nameOf(address: string): string {
 async function read(url: string, headers: Record<string, string>): Promise<{ text: string; links: string[] }> {
   const response = await fetch(url, { headers: { ...headers, 'accept-language': 'en' } });
   const type = response.headers.get('content-type') ?? '';
-  if (response.status === 500) throw new Error(`${url} failed: ${await response.text()}`);
+  if (response.status >= 500) throw new Error(`${url} failed: ${await response.text()}`);
   if (!response.ok || /image|video|zip|event-stream/.test(type)) {
     await response.body?.cancel();
     return { text: '', links: [] };

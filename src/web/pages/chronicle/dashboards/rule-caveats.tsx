@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Breach } from '#custody';
 import type { BreachesAbout } from '#web/pages/custody/breaches/lists.tsx';
-import { describeBreach, outcomeOf } from '#web/pages/custody/breaches/wording.ts';
+import { describeBreach } from '#web/pages/custody/breaches/wording.ts';
 import { isPositive } from '#kernel';
 import { describeGoods } from '#web/kit/amount.tsx';
 import { materialInWords } from '#web/kit/clause.ts';
@@ -27,7 +27,7 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
   const { labels } = visit.words.custody.breaches;
   const { since } = visit.words.dashboards;
   function labelOf(breach: Breach): string {
-    const outcome = outcomeOf(breach);
+    const { outcome } = breach;
     if (outcome === 'waiting' || outcome === 'declined') return since.reports[outcome];
     const isOmitted = outcome === 'breach' && props && listKept(props).length > 0 && !isInFigures(props, breach);
     return isOmitted ? since.otherBreaches : labels[outcome];
@@ -38,7 +38,7 @@ function listBreachRows(visit: Visit, { sources, rows }: BreachesAbout, props: P
       {visit.say.day(breach.occurredAt)}
     </p>
   );
-  const isBreach = (one: Breach): boolean => outcomeOf(one) === 'breach';
+  const isBreach = (one: Breach): boolean => one.outcome === 'breach';
   const sorted = rows.toSorted((a, b) => Number(isBreach(b)) - Number(isBreach(a)));
   return [...Map.groupBy(sorted, labelOf)].map(([label, own], index) => ({
     label,

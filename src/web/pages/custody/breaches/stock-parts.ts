@@ -13,7 +13,7 @@ import {
 } from '#custody/breaches/breaches.queries.ts';
 import { renderWaitingReports } from './lists.tsx';
 import { loadBreachSources } from './sources.ts';
-import { describeBreach, findRuleOfSale, nameRules, outcomeOf } from './wording.ts';
+import { describeBreach, findRuleOfSale, nameRules } from './wording.ts';
 
 export const breachParts: StockParts = {
   async tasks(visit) {
@@ -32,7 +32,7 @@ export const breachParts: StockParts = {
       listConfirmersOf(visit.people, row).includes(person),
     );
     const own = sources.breaches.breach.list({ where: { enteredBy: person }, order: 'newest' }).rows;
-    const toExplain = own.filter(({ key }) => owesExplanation(sources, key));
+    const toExplain = own.flatMap(({ key }) => (owesExplanation(sources, key) && findBreach(sources, key)) || []);
     return [
       ...toConfirm.map((row) => toTask(row, corrections.check)),
       ...toExplain.map((row) => toTask(row, words.sayWhy)),
@@ -46,7 +46,7 @@ export const breachParts: StockParts = {
 export async function listBreachNews(visit: Visit, since: Instant) {
   const { labels, broke } = visit.words.custody.breaches;
   const sources = await loadBreachSources(visit);
-  const isNews = ({ state, enteredBy }: Breach) =>
+  const isNews = ({ state, enteredBy }: Pick<Breach, 'state' | 'enteredBy'>) =>
     state === 'booked' || (state === 'declined' && enteredBy === visit.viewer.person);
   return sources.breaches.breach
     .laterThan('settledAt', since)
@@ -55,7 +55,7 @@ export async function listBreachNews(visit: Visit, since: Instant) {
     .flatMap(({ key }) => findBreach(sources, key) ?? [])
     .map((breach) => {
       const href = `/breaches/${breach.key}`;
-      const outcome = outcomeOf(breach);
+      const { outcome } = breach;
       const broken = breach.lines.flatMap((line) => line.broke);
       const annulled = broken
         .map((rule) => findRuleOfSale(visit, rule, breach.occurredAt))

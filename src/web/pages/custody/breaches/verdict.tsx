@@ -4,7 +4,7 @@ import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { markIfAnnulled } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Breach } from '#custody/breaches/breaches.queries.ts';
-import { distinctRules, findRuleOfSale, nameRules, outcomeOf } from './wording.ts';
+import { distinctRules, findRuleOfSale, nameRules } from './wording.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -12,7 +12,7 @@ interface Props {
 }
 
 export function OutcomeBadge({ visit, breach }: Props) {
-  const outcome = outcomeOf(breach);
+  const { outcome } = breach;
   const tone = outcome === 'breach' ? 'alarm' : outcome === 'waiting' ? 'due' : undefined;
   return <Badge tone={tone}>{visit.words.custody.breaches.labels[outcome]}</Badge>;
 }
@@ -42,7 +42,7 @@ export function Verdict({ visit, breach: { state, lines, occurredAt } }: Props) 
 export function BreachMark({ visit, breach }: { readonly visit: Visit; readonly breach: Breach | undefined }) {
   if (breach?.state !== 'booked') return null;
   const { labels, see } = visit.words.custody.breaches;
-  const outcome = outcomeOf(breach);
+  const { outcome } = breach;
   return (
     <section class={outcome === 'breach' ? 'wrong' : undefined}>
       <h2>{labels[outcome]}</h2>

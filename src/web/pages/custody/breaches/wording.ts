@@ -42,10 +42,3 @@ export function describeBreach({ visit, custody }: PageSources, { state, lines, 
   const { went, claimed } = visit.words.custody.breaches;
   return (state === 'booked' ? went : claimed)({ goods: describeGoods(visit, each), buyer: visit.name(to) });
 }
-
-/** A booked one is a breach only if it broke a rule. */
-export function outcomeOf({ state, lines }: Breach) {
-  if (state !== 'booked') return state;
-  if (lines.some(({ broke }) => broke.length > 0)) return 'breach';
-  return lines.some(({ predates }) => predates.length > 0) ? 'afterVote' : 'allowed';
-}

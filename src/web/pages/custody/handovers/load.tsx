@@ -56,20 +56,25 @@ export function offerInWords(
     : handovers.load.offered({ giver: giverNameOf(visit, transfer), what });
 }
 
-export function differenceInWords(visit: Visit, { difference, isOver }: Load): string {
-  const { over, short } = visit.words.custody.handovers.load;
-  return isPositive(difference) ? (isOver ? over : short)({ amount: formatNonBreaking(visit, difference) }) : '';
+export function differenceInWords(visit: Visit, { difference, isOver, corrected }: Load): string {
+  const { over, short, differedBefore } = visit.words.custody.handovers.load;
+  if (!isPositive(difference)) return '';
+  const amount = formatNonBreaking(visit, difference);
+  if (corrected) return differedBefore({ amount, isOver, corrected: formatNonBreaking(visit, corrected) });
+  return (isOver ? over : short)({ amount });
 }
 
 export function LoadBar({
   visit,
   material,
   load,
+  acceptedName,
   differenceName,
 }: {
   readonly visit: Visit;
   readonly material: string;
   readonly load: Load;
+  readonly acceptedName?: string | undefined;
   readonly differenceName?: string | undefined;
 }) {
   const words = visit.words.custody.handovers.load;
@@ -78,7 +83,7 @@ export function LoadBar({
   const missing = load.isOver ? 0 : Number(load.difference.amount);
   const toPercentWidth = (part: number): string => `${((100 * part) / (accepted + refused + missing)).toFixed(2)}%`;
   const key = [
-    [words.accepted, load.accepted],
+    [acceptedName ?? words.accepted, load.accepted],
     [words.refused, load.refused],
     [load.isOver ? words.extra : (differenceName ?? words.missing), load.difference],
   ] as const;

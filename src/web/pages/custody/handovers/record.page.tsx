@@ -177,7 +177,13 @@ export function RecordPage(seen: RecordPageProps) {
         />
         {transfer.state === 'accepted' && (
           <>
-            <LoadBar visit={visit} material={transfer.material} load={load} differenceName={line && trade.difference} />
+            <LoadBar
+              visit={visit}
+              material={transfer.material}
+              load={load}
+              acceptedName={transfer.enteredFor?.includes(transfer.to) ? words.enteredByKeepers : undefined}
+              differenceName={line && trade.difference}
+            />
             {load.corrected && (
               <p class="wait">{words.correctedTo({ amount: formatNonBreaking(visit, load.corrected) })}</p>
             )}

@@ -51,6 +51,9 @@ export const handovers = {
     cameBack: message<{ giver: string; what: string }>('{what} came back from {giver}.'),
     short: message<{ amount: string }>('It is {amount} short.'),
     over: message<{ amount: string }>('It is {amount} over.'),
+    differedBefore: message<{ amount: string; isOver: boolean; corrected: string }>(
+      'By the receiver’s weight it was {amount} {isOver, select, true {over} other {short}}. Keepers corrected what was accepted to {corrected}.',
+    ),
     accepted: 'Accepted',
     refused: 'Refused',
     missing: 'Missing',
@@ -92,6 +95,7 @@ export const handovers = {
     lot: 'See the lot',
     sent: message<{ giver: string; receiver: string }>('{giver} offered it to {receiver}.'),
     accepted: message<{ receiver: string; amount: string }>('{receiver} accepted {amount}.'),
+    enteredByKeepers: 'Arrived, as keepers entered it',
     correctedTo: message<{ amount: string }>(
       'Keepers corrected the accepted amount to {amount}, and that is what counts. The steps below say who entered what.',
     ),

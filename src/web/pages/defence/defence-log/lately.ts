@@ -4,7 +4,7 @@ import { quantityOf, type Instant, type Viewer } from '#kernel';
 import { shortenToExcerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
 import { loadBreachSources } from '#web/pages/custody/breaches/sources.ts';
-import { describeBreach, outcomeOf } from '#web/pages/custody/breaches/wording.ts';
+import { describeBreach } from '#web/pages/custody/breaches/wording.ts';
 import { listReportedAttempts, maySeeAllParties, siphoningView } from '#defence/siphoning';
 import type { SummaryNames } from '../siphoning/summary-names.ts';
 import {
@@ -105,7 +105,7 @@ export async function listLatestAttempts(visit: Visit, names: SummaryNames): Pro
     ...breaches.rows.slice(0, MAX_OF_A_KIND).map((breach) => ({
       title: describeBreach(breaches.sources, breach),
       href: `/breaches/${breach.key}`,
-      detail: `${words.custody.breaches.labels[outcomeOf(breach)]} · ${visit.formatDayAndTime(breach.occurredAt)}`,
+      detail: `${words.custody.breaches.labels[breach.outcome]} · ${visit.formatDayAndTime(breach.occurredAt)}`,
       at: breach.occurredAt,
     })),
     ...reports.rows.map(({ party, statement, reporter, occurredAt }) => ({

@@ -5,6 +5,7 @@ import {
   correctionsView,
   isDecrease,
   ledgerView,
+  listAncestry,
   materialCustodyView,
   readAmounts,
   stockCountsView,
@@ -24,6 +25,8 @@ export interface Figure {
   readonly what: Cause | keyof Labels;
   /** Left out if the account gives it. */
   readonly quantity?: Quantity;
+  /** What its author entered, if that was corrected. */
+  readonly first?: Quantity;
   readonly by: string;
   /** The log position of its entry. */
   readonly position: number;
@@ -70,7 +73,9 @@ async function listBookedFigures(visit: Visit, lot: string, before: number): Pro
     const correctedBy = corrections.map((one) => one.proposedBy ?? one.by);
     // A part's amount is that of its handover, which may have been mistyped.
     const amount = what !== 'split' && { quantity: { amount: change.amount.replace('-', ''), unit } };
-    return [{ what, ...amount, by, position: since, correctedBy }];
+    const first = amount &&
+      change.entry.amount !== change.amount && { first: { amount: change.entry.amount.replace('-', ''), unit } };
+    return [{ what, ...amount, ...first, by, position: since, correctedBy }];
   });
 }
 
@@ -84,9 +89,25 @@ async function listCountedFigures(visit: Visit, lot: string, before: number): Pr
   });
 }
 
-/** For members only. @param before only the figures that were entered before this log position */
+/**
+ * For members only. A part has its heap's figures too, up to the split.
+ * @param before only the figures that were entered before this log position
+ */
 export async function listFiguresOfLot(visit: Visit, lot: string, before = Infinity): Promise<Figure[]> {
-  const figures = [...(await listBookedFigures(visit, lot, before)), ...(await listCountedFigures(visit, lot, before))];
+  const tables = {
+    custody: await visit.read(materialCustodyView),
+    ledger: await visit.read(ledgerView),
+    corrections: await visit.read(correctionsView),
+  };
+  const figures: Figure[] = [];
+  for (const one of listAncestry(tables, lot)) {
+    const until = Math.min(before, one.parting?.since ?? Infinity);
+    figures.push(
+      ...(await listBookedFigures(visit, one.lot, until)),
+      ...(await listCountedFigures(visit, one.lot, until)),
+    );
+    if (figures.length >= MAX_FIGURES) break;
+  }
   return figures.toSorted((a, b) => a.position - b.position).slice(-MAX_FIGURES);
 }
 
@@ -129,12 +150,17 @@ export async function listFiguresOfHandover(visit: Visit, events: readonly OfHan
   ];
 }
 
-export function describeFigure(visit: Visit, { what, quantity, by, correctedBy }: Figure, enteredAt: number): string {
+export function describeFigure(
+  visit: Visit,
+  { what, quantity, first, by, correctedBy }: Figure,
+  enteredAt: number,
+): string {
   const { words, say } = visit;
   const { figures } = words.caseFiles;
   const label = { ...words.custody.ledger.kinds, ...figures.labels }[what];
   const amount = quantity && formatExactQuantity(visit, quantity);
   const entered = figures.entered({ label, amount, who: visit.name(by), day: say.full(enteredAt) });
   const correctors = [...new Set(correctedBy)].map((one) => visit.name(one));
-  return correctors.length === 0 ? entered : `${entered} ${figures.corrected({ who: say.list(correctors) })}`;
+  if (correctors.length === 0) return entered;
+  return `${entered} ${figures.corrected({ who: say.list(correctors), first: first && formatExactQuantity(visit, first) })}`;
 }

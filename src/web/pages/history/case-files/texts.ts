@@ -128,7 +128,9 @@ export const caseFiles = {
     entered: message<{ label: string; amount: string | undefined; who: string; day: string }>(
       '{label}{hasAmount, select, true {, {amount}} other {}}: entered by {who} on {day}.',
     ),
-    corrected: message<{ who: string }>('Corrected by {who}.'),
+    corrected: message<{ who: string; first: string | undefined }>(
+      'Corrected{hasFirst, select, true { from {first}} other {}} by {who}.',
+    ),
   },
   people: {
     complainant: message<{ number: number; count: number }>(

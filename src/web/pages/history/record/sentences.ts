@@ -234,11 +234,12 @@ class SentenceBuilder {
     return this.lookups.names.displayName(id);
   }
 
-  /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
+  /** Formats the amount and material. Handover events do not carry the amount, so it is that of the transfer then. */
   private describeAmount({ material, quantity, change, transfer }: Data): string | undefined {
     const { names } = this.lookups;
     if (typeof material !== 'string') return undefined;
-    const row = isUuid(transfer) ? names.transferRow(transfer) : undefined;
+    const today = isUuid(transfer) ? names.transferRow(transfer) : undefined;
+    const row = today && (names.custody.transfer.getAt(today.key, this.event.position) ?? today);
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
     const stuff = names.material(material);
     return amount ? describeExactAmount(this.visit, sizeOf(amount), stuff) : stuff;
