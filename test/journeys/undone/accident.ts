@@ -9,7 +9,9 @@ export const accident: Scene = async (stage) => {
   const [nils, anke] = [await town.member('Nils'), await town.member('Anke')];
   await town.elects({ auditor: [anke.id] });
   const wilma = await town.representative(town.loom, 'Wilma');
-  await stage.admit({ reporter: mara, witness: nils, keeper: lee, steward: zara, auditor: anke, facility: wilma });
+  const { body } = await does(zara, 'POST /access-keys', { kind: 'read', name: 'Office', readsDefence: true });
+  const key = { token: body['secret'] as string };
+  await stage.admit({ reporter: mara, witness: nils, keeper: lee, steward: zara, auditor: anke, facility: wilma, key });
 
   async function suspect(where: object) {
     const statement = 'It was Petrovic.';

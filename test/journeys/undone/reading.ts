@@ -1,9 +1,9 @@
 // Reads all that one reader can reach: pages and their downloads by their links, and routes by the API's description.
 import { kindOf, linksIn } from '../../support/crawler.ts';
-import type { Townsperson } from '../../support/person.ts';
 import { browserOf, decodeEntities, textOf } from '../../support/plain-browser.ts';
 import type { TestTown } from '../../support/town.ts';
 import { linesOf, sheetsOf } from '../../support/workbook.ts';
+import type { Reader } from './scene.ts';
 
 export interface Reading {
   readonly where: string;
@@ -61,11 +61,11 @@ async function listRoutes({ url }: TestTown, pages: readonly string[]): Promise<
 /** @param starts addresses that no link leads to, such as a search */
 export async function* readEverything(
   town: TestTown,
-  reader: Townsperson | undefined,
+  reader: Reader | undefined,
   starts: readonly string[],
 ): AsyncGenerator<Reading> {
   const isWanted = (address: string) => !HISTORIES.test(address) && !NOT_ABOUT_THE_TOWN.test(address);
-  const cookie = reader ? (await browserOf(town.service, reader.id)).cookie : '';
+  const cookie = reader?.id ? (await browserOf(town.service, reader.id)).cookie : '';
   const pages = new Map(['/', ...starts].map((address) => [nameOf(address), address]));
   const kinds = new Map<string, number>();
   for (const address of pages.values()) {

@@ -2,8 +2,11 @@
 import type { Townsperson } from '../../support/person.ts';
 import type { TestTown } from '../../support/town.ts';
 
+/** A read key has no id. */
+export type Reader = Pick<Townsperson, 'token'> & { readonly id?: string };
+
 /** The kinds of reader, by name. A visitor is always added. */
-export type Readers = Readonly<Record<string, Townsperson>>;
+export type Readers = Readonly<Record<string, Reader>>;
 
 export interface Undone {
   /** Matches the version that was undone: in a page's or an email's text, in JSON, or in a row of cells joined by ` | `. */

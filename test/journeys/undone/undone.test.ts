@@ -44,7 +44,9 @@ function createStage(mail: SmtpServer, towns: TestTown[]): Stage {
 
     async admit(admitted) {
       readers = admitted;
-      for (const [name, reader] of Object.entries(readers)) {
+      for (const [name, { id, token }] of Object.entries(readers)) {
+        if (id === undefined) continue;
+        const reader = { id, token };
         await town().does(reader, 'PUT /my-page/contact', { address: addressOf(name) });
         await town().passes({ seconds: 1 });
         const [, code] = /: ([\da-f]{12})$/m.exec(sentTo(name).at(-1)?.message ?? '') ?? [];
