@@ -1,5 +1,7 @@
 // A record is told as decided, and its task is somebody's, only once it has carried.
+import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { documentaryStream } from '#chronicle/documentaries/documentary.events.ts';
 import { minutesStream } from '#governance/sessions/minutes/minutes.events.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import { differingViews } from '../../support/rebuilt.ts';
@@ -174,4 +176,23 @@ test('a proposal to expel somebody says that he is expelled only once he is', as
   await h.passes({ days: 3 });
   expect(await h.shown(proposal)).toMatchObject({ state: 'enacted', title: 'Lee is expelled' });
   expect(await differingViews(h.service.data)).toEqual([]);
+});
+
+test('a report that 2.0 published keeps the title of a vote that failed, and a new one says that it was proposed', async () => {
+  const text = await h.text('members', { kind: 'grant-role', person: h.rui.id, role: 'guardian' });
+  const proposal = await h.makes(h.mara, 'POST /proposals', { ...text, title: 'A member becomes a guardian' });
+  await h.does(h.mara, `POST /proposals/${proposal}/submission`);
+  await h.does(h.zara, `POST /proposals/${proposal}/admission`);
+  const from = h.in({ days: -1 }).slice(0, 10);
+  await h.votes(await h.opens(proposal), h.councillors, 'no');
+  await h.passes({ days: 10 });
+  async function publish(since3: object) {
+    const documentary = randomUUID();
+    const period = { from, to: h.in({ days: -1 }).slice(0, 10) };
+    const data = { documentary, title: 'Our year', stories: [], period, countsByDay: true, isGross: true, ...since3 };
+    await append(h.service.service.stores.log, documentaryStream(documentary), { type: 'DocumentaryPublished', data });
+    return h.sees(h.mara, `/documentaries/${documentary}/report`);
+  }
+  expect(await publish({})).toContain('becomes a guardian');
+  expect(await publish({ saysProposed: true })).toMatch(/^(?!.*becomes a guardian).*proposed as a guardian/);
 });
