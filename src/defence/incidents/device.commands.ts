@@ -20,7 +20,9 @@ export class RaiseAlarmFromDevice {
   @IsIn(ALARM_KINDS)
   readonly kind!: AlarmKind;
 
-  @Doc('What the device has measured, in words, such as "Methane at 4.2%".')
+  @Doc(
+    'What the device has measured, in words, such as "Methane at 4.2%". A bare number is taken too, and an empty reading as none.',
+  )
   // Neither a bare number nor an empty reading may block an alarm.
   @Transform(({ value }: { value: unknown }) => (typeof value === 'number' ? String(value) : value || undefined))
   @Optional()
