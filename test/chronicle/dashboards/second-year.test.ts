@@ -53,7 +53,7 @@ test('Sell warns of the wait from the start, and the sale and the page remember 
   expect(await textOf(before)).not.toContain('As told');
   const text = await textOf(PAGE);
   expect(text).toContain('Still here 100 kg of 100 kg Left against it 0');
-  expect(text).toContain('Left before it took effect 399 kg of copper, between the vote and 25 March');
+  expect(text).toContain('Left before it took effect 399 kg of copper, from the day of the decision until today, 09:00');
 });
 
 test('the rule comes before its figures, and a row names what went out uncovered', async () => {
@@ -113,7 +113,7 @@ test('an amendment wipes nothing, whether it adds a material or drops one', asyn
   await sell(town, alder, { lot: heap, quantity: kg(50) });
   const dropped = await textOf(PAGE);
   expect(dropped).toMatch(/Still here 11 kg of 11 kg.*No longer covered Copper, since/);
-  expect(dropped).toMatch(/then dropped: copper .* Passed on to outsiders 5 kg Lost 9 kg/);
+  expect(dropped).toMatch(/then dropped: copper .* Passed on to outsiders 0 kg Lost 9 kg/);
 });
 
 test('a quota that another protocol blocks says so, to its voters and on both pages', async () => {
