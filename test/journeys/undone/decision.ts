@@ -64,6 +64,7 @@ export const decision: Scene = async (stage) => {
   await (await recordsSale(h, session, 'forklift')).answers(h.zara, 'withdrawal');
   const press = await recordsSale(h, session, 'press');
   for (const one of [h.oren, h.iva]) await press.answers(one, 'confirmation');
+  await h.passes({});
   await annuls(h, press.at);
   await h.opens(expulsion);
 
