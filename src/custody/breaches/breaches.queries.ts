@@ -19,7 +19,7 @@ export const BREACH_OUTCOMES = [
   'afterVote',
   'allowed',
 ] as const;
-export type BreachOutcome = (typeof BREACH_OUTCOMES)[number];
+type BreachOutcome = (typeof BREACH_OUTCOMES)[number];
 
 /** Its texts are decrypted, and null if they were erased. */
 export type Breach = BreachRow & { readonly outcome: BreachOutcome };

@@ -53,7 +53,9 @@ test('Sell warns of the wait from the start, and the sale and the page remember 
   expect(await textOf(before)).not.toContain('As told');
   const text = await textOf(PAGE);
   expect(text).toContain('Still here 100 kg of 100 kg Left against it 0');
-  expect(text).toContain('Left before it took effect 399 kg of copper, from the day of the decision until today, 09:00');
+  expect(text).toContain(
+    'Left before it took effect 399 kg of copper, from the day of the decision until today, 09:00',
+  );
 });
 
 test('the rule comes before its figures, and a row names what went out uncovered', async () => {
