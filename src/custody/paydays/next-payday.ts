@@ -13,7 +13,7 @@ import { salesView } from '../trade/sales.view.ts';
 import { fromCents, toCents } from './apportion.ts';
 import { Division } from './division.ts';
 import { Dues, sumCents } from './dues.ts';
-import type { Costs, MaterialPrice, PaydayTerms, SharingMethod } from './payday.events.ts';
+import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } from './payday.events.ts';
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
 import { paydayRejections } from './rejections.ts';
 import { settle, type Settlement } from './statements.ts';
@@ -31,6 +31,7 @@ export interface Choices {
 
 export interface NextPayday extends Settlement {
   readonly terms: PaydayTerms;
+  readonly changes?: readonly PastChange[];
 }
 
 async function divide(read: ReadView, recorded: readonly PaydayTerms[], draft?: PaydayTerms): Promise<Division> {

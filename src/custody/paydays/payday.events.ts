@@ -5,8 +5,27 @@ import type { Money } from '../trade/money.ts';
 export const SHARING_METHODS = ['sold', 'value', 'weight', 'equally'] as const;
 export type SharingMethod = (typeof SHARING_METHODS)[number];
 
+/** Only the statements that 2.0 recorded name one. */
 export const CORRECTION_CAUSES = ['cancelled', 'returned', 'sale-corrected', 'load-changed', 'other-entry'] as const;
 export type CorrectionCause = (typeof CORRECTION_CAUSES)[number];
+
+export const PAST_CHANGE_KINDS = [
+  'late-load',
+  'load-corrected',
+  'load-moved',
+  'late-sale',
+  'new-price',
+  'return',
+  'sale-corrected',
+  'sale-cancelled',
+  'late-loss',
+  'late-find',
+  'stock-corrected',
+  'late-run',
+  'run-corrected',
+  'run-takes-later-loads',
+] as const;
+export type PastChangeKind = (typeof PAST_CHANGE_KINDS)[number];
 
 /** It has no events of its own. Every payday touches it, so that they come one after another. */
 export const PAYDAYS = 'paydays';
@@ -24,6 +43,8 @@ export interface Costs extends Money {
 }
 
 export interface PaydayTerms {
+  /** The edition of the rules that it was worked out by. Those that 2.0 recorded have none, and are of the first. */
+  readonly edition?: number;
   /** It covers what had been entered up to this log position. */
   readonly until: number;
   /** The day on which it was recorded or, for an opening payday, up to which members had been paid. */
@@ -38,6 +59,21 @@ export interface PaydayTerms {
   readonly prices?: readonly MaterialPrice[];
   /** One for each currency that has any. */
   readonly costs: readonly Costs[];
+  /** The ids of the sales that it leaves for a later payday, because a correction of them waits. */
+  readonly postponed?: readonly string[];
+}
+
+/** Entries of one kind, made since the last payday, that changed a material's past. They name no member. */
+export interface PastChange {
+  readonly material: string;
+  readonly unit: Unit;
+  readonly kind: PastChangeKind;
+  /** The days of the loads, sales, losses or runs that were entered late or changed, earliest first. */
+  readonly days: readonly Day[];
+  /** How many later days are not listed. */
+  readonly moreDays?: number;
+  /** The materials that runs have made of it since, whose past may have changed with it. */
+  readonly products?: readonly string[];
 }
 
 /** One currency's sums. income − costs − forCommunity + shared − carried = paid − owed. */
@@ -61,36 +97,70 @@ export interface PaydayTotal {
   readonly owed: string;
 }
 
-/** A member's figures for one material, in kilograms, litres or pieces. Those that are 0 are left out. */
+/**
+ * A member's figures for one material, in kilograms, litres or pieces. Those that are 0 are left out. From the second
+ * edition: waited + unpricedBefore + brought + corrected + made + back − paidAtOnce − used − soldEarlier − sold − lost −
+ * unpriced = waiting.
+ */
 export interface StatementGoods {
   readonly material: string;
   readonly unit: Unit;
+  /** What waited at the last payday. */
+  readonly waited?: string;
+  /** What `unpriced` was at the last payday. */
+  readonly unpricedBefore?: string;
   /** The loads that were entered since the last payday. */
   readonly brought?: string;
   /** The part of `brought` that came before the last payday. */
   readonly late?: string;
   /** By how much earlier loads were corrected. */
   readonly corrected?: string;
-  /** What went into sorting or another run. */
+  /** Her part of what sorting or another run made. Negative if earlier runs now made less. */
+  readonly made?: string;
+  /** What sales that were paid earlier no longer take, so that it waits again. */
+  readonly back?: string;
+  /** What got a share of an amount, and so does not wait to be sold. Negative if earlier loads were lowered. */
+  readonly paidAtOnce?: string;
+  /** What went into sorting or another run. Negative if earlier runs now took less. */
   readonly used?: string;
+  /** What sales that were paid earlier now take in addition. */
+  readonly soldEarlier?: string;
   /** What this payday's sales took. */
   readonly sold?: string;
   /** What that fetched, before costs. */
   readonly fetched?: readonly Money[];
   /** What was lost or given away. Negative if more was found again. */
   readonly lost?: string;
-  /** What has been sold, but has no price yet. */
+  /** What has been sold but is not paid yet, because it has no price or its correction waits. */
   readonly unpriced?: string;
   /** What still waits to be sold. */
   readonly waiting?: string;
 }
 
-interface StatementCorrection {
-  /** `other-entry` means that another entry changed which loads were sold first, or how an amount is divided. */
-  readonly cause: CorrectionCause;
+/** A member's part of some earlier sales, or of an earlier payday's amount. */
+export interface CorrectedPart {
+  /** In the correction's unit. */
+  readonly quantity: string;
+  /** Before costs. */
+  readonly amount: string;
+}
+
+/** after.amount − before.amount − costs = amount. */
+export interface StatementCorrection {
+  /** Only in the first edition, which has nothing else but `material` and `amount`. */
+  readonly cause?: CorrectionCause;
   /** Left out for a share of an amount. */
   readonly material?: string;
-  /** After the costs that its sale bore. */
+  readonly unit?: Unit;
+  /** For a share: the day of the payday whose amount is divided again. */
+  readonly day?: Day;
+  /** Her part of the sales in which it changed, or her share, as it was paid. */
+  readonly before?: CorrectedPart;
+  /** The same, as it is now. */
+  readonly after?: CorrectedPart;
+  /** How much more of those sales' costs she bears. Negative if less. */
+  readonly costs?: string;
+  /** What it adds to her pay. */
   readonly amount: string;
 }
 
@@ -136,6 +206,8 @@ type PaydayRecorded = Event<
     readonly totals: readonly PaydayTotal[];
     /** What members owe afterwards. */
     readonly debts: readonly Debt[];
+    /** What has changed about the past since the last payday, if anything. */
+    readonly changes?: readonly PastChange[];
     /** How many members get a statement. */
     readonly statements: number;
   }
