@@ -1,12 +1,14 @@
-// A cooperative in Recife, in Brazilian Portuguese on a small phone: from its founding to its third payday.
+// A cooperative in Recife, in Brazilian Portuguese on a small phone: from its founding to a debt that is paid back.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { englishCatalogue } from '#app/english-catalogue.ts';
 import { readCatalogue } from '#messages';
-import { inBrowser, PHONE } from '../support/browser.ts';
+import { inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
+import { kg as kilograms, openTownWithYard } from '../support/town-builders.ts';
 import { linesOf, sheetsOf } from '../support/workbook.ts';
+import { brl, sell } from '../custody/trade/selling.ts';
 import { follow, sees, submit, unfold } from './founders.ts';
 import { inspect } from './shared-phone.ts';
 
@@ -159,6 +161,10 @@ inBrowser('a cooperative of catadores', (browser) => {
 
     await ana.goto(`${here.url}/yard`);
     await weighIn(ana, ['Bento', 'Papelão', 80]);
+    const cardboard = await ana
+      .getByRole('link', { name: /80.kg de Papelão/i })
+      .first()
+      .getAttribute('href');
     await ana.goto(`${here.url}/paydays/next`);
     await ana.getByRole('radio', { name: pt('By the kilograms that each member brought') }).check();
     await ana.getByLabel(pt('Amount to share')).fill('40');
@@ -170,6 +176,23 @@ inBrowser('a cooperative of catadores', (browser) => {
     await ana.goto(`${here.url}/paydays`);
     await inspect(ana, 'payday-list');
     expect(await ana.getByRole('link', { name: /^Pagamento de/ }).count()).toBe(3);
+
+    await ana.goto(`${here.url}${cardboard}/bringer`);
+    await ana.getByLabel(pt('Which member brought this load?')).selectOption({ label: 'Cida' });
+    await submit(ana, pt('Save'));
+    await ana.goto(`${here.url}/paydays/next`);
+    await inspect(ana, 'payday-debt');
+    await follow(ana, /^Acertar R\$.40,00/);
+    await ana.getByRole('radio', { name: pt('The member has paid it back') }).check();
+    expect(await ana.getByLabel(pt('Which pay bears it?')).isVisible()).toBe(false);
+    await ana.getByLabel(pt('Reason')).fill('Devolveu em dinheiro');
+    await inspect(ana, 'payday-debt-form');
+    await submit(ana, pt('Settle the debt'));
+    await sees(ana, /Bento.* devolveu R\$.40,00/);
+    await submit(ana, pt('Record the payday'));
+    await inspect(ana, 'payday-debt-recorded');
+    await follow(ana, 'Bento');
+    expect(await printedText(ana)).toContain('Dinheiro devolvido R$ 40,00 Valor a receber R$ 0,00');
 
     await ana.goto(`${here.url}/proposals/new?steps=council`);
     await inspect(ana, 'payday-council');
@@ -188,5 +211,42 @@ inBrowser('a cooperative of catadores', (browser) => {
     });
     expect(layout).toEqual({ isApart: true, areWhole: true });
     await inspect(ana, 'payday-earlier');
+  });
+});
+
+inBrowser('a member who was entered twice', (browser) => {
+  test('is paid once, after one keeper has settled the debt and another has confirmed that', async () => {
+    const town = await openTownWithYard({ timeZone: 'UTC' });
+    try {
+      const { community: owner, place, mara: second } = town;
+      const first = await town.member('Mara Lima');
+      const load = { material: await town.material(), quantity: kilograms(20), owner, custodian: owner, place };
+      const lot = await town.makes(town.kim, 'POST /intakes', { ...load, broughtBy: second.id });
+      await sell(town, town.meridian, { lot, price: brl('5') });
+      await town.does(town.kim, 'POST /paydays', { until: await town.head() });
+      await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: first.id });
+
+      const kim = await signIn(await browser.page(PHONE), town.service, town.kim.id);
+      await kim.goto(`${town.url}/paydays/next`);
+      await follow(kim, /^Settle R\$100/);
+      await kim.getByRole('radio', { name: 'Set it against another entry or currency' }).check();
+      await kim.getByLabel('Which pay bears it?').selectOption(`${first.id} BRL`);
+      await kim.getByLabel('Reason').fill('Mara was entered twice');
+      await inspect(kim, 'debt-set-against');
+      await submit(kim, 'Settle the debt');
+      await inspect(kim, 'debt-waiting');
+
+      const lee = await signIn(await browser.page(PHONE), town.service, town.lee.id);
+      await follow(lee, 'Check it');
+      await inspect(lee, 'debt-confirmation');
+      await submit(lee, 'Confirm');
+      await inspect(lee, 'debt-confirmed');
+      await submit(lee, 'Record the payday');
+      await sees(lee, /R\$0.00 for no member/);
+      await lee.goto(`${town.url}/paydays/next`);
+      await sees(lee, 'There is nothing new to pay');
+    } finally {
+      await town.close();
+    }
   });
 });

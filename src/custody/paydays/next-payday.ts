@@ -11,6 +11,7 @@ import { decimalsOf, placesOf, PRICE_PLACES, type Money } from '../trade/money.t
 import { sumMoney } from '../trade/price.ts';
 import { salesView } from '../trade/sales.view.ts';
 import { fromCents, toCents } from './apportion.ts';
+import { settlementsView } from './debts/settlements.view.ts';
 import { Division } from './division.ts';
 import { Dues, sumCents } from './dues.ts';
 import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } from './payday.events.ts';
@@ -71,7 +72,7 @@ function listPrices(division: Division, stated: readonly MaterialPrice[], curren
 }
 
 /** @throws Rejection AmountNotPayable */
-function requirePayable({ amount, currency }: Money): Money {
+export function requirePayable({ amount, currency }: Money): Money {
   if (placesOf(amount) > decimalsOf(currency)) throw paydayRejections.AmountNotPayable({ amount, currency });
   return { amount: fromCents(toCents({ amount, currency }), currency), currency };
 }
@@ -102,7 +103,7 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   const terms = { ...draft, ...priceList, costs: requireCosts(dues, costs) };
   dues.addTerms(earlier.length, terms);
   const owed = recorded.slice(-1).flatMap(({ key }) => tables.owed.require(key).debts);
-  return { terms, ...(await runInSteps(settle(dues, owed))) };
+  return { terms, ...(await runInSteps(settle(dues, owed, await read(settlementsView, until)))) };
 }
 
 const oneAtATime = pLimit(1);
@@ -124,6 +125,8 @@ export const listWeighedMaterials = ({ statements }: Pick<Settlement, 'statement
 
 /** Why a payday cannot be recorded as it is, if there is a reason. */
 export function findObstacle(payday: NextPayday) {
+  if (payday.unconfirmed)
+    return paydayRejections.SettlementWaits({ settlements: payday.unconfirmed.map((one) => one.settlement) });
   const { method, share, prices = [] } = payday.terms;
   const materials = method === 'sold' ? [] : listWeighedMaterials(payday);
   if (materials.length > 0 && !Number(share?.amount)) return paydayRejections.AmountNeeded();
@@ -132,6 +135,7 @@ export function findObstacle(payday: NextPayday) {
   if (method === 'value' && (unpriced.length > 0 || isWorthless))
     return paydayRejections.PriceNeeded({ materials: unpriced.length > 0 ? unpriced : materials });
   const hasNews =
+    payday.settled?.some(({ amount }) => Number(amount)) ||
     payday.totals.some(({ sales, income, shared }) => [sales, income, shared].some(Number)) ||
     payday.statements.some(({ pay }) => pay.some(({ corrections }) => corrections));
   return hasNews ? undefined : paydayRejections.NothingToPay();

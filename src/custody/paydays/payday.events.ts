@@ -27,7 +27,7 @@ export const PAST_CHANGE_KINDS = [
 ] as const;
 export type PastChangeKind = (typeof PAST_CHANGE_KINDS)[number];
 
-/** It has no events of its own. Every payday touches it, so that they come one after another. */
+/** It has no events of its own. Every payday and settlement touches it, so that they come one after another. */
 export const PAYDAYS = 'paydays';
 export const paydayStream = (payday: string): string => `payday-${payday}`;
 
@@ -76,8 +76,29 @@ export interface PastChange {
   readonly products?: readonly string[];
 }
 
-/** One currency's sums. income − costs − forCommunity + shared − carried = paid − owed. */
-export interface PaydayTotal {
+/** What settlements of debts add. Those that are 0 are left out. settled = paidBack + letGo + setAgainst − takenForDebt. */
+export interface SettledFigures {
+  /** Debt that was paid back. */
+  readonly paidBack?: string;
+  /** Debt that the community lets go. */
+  readonly letGo?: string;
+  /** Debt that is set against the pay of another entry, or in another currency. */
+  readonly setAgainst?: string;
+  /** What is taken off for the debt of another entry, or in another currency. */
+  readonly takenForDebt?: string;
+}
+
+/** What a settlement counts for. That is less than was entered if the debt or the other pay has shrunk since. */
+export interface SettledDebt {
+  readonly settlement: string;
+  /** What the debtor is credited, in the debt's currency. */
+  readonly amount: string;
+  /** What is taken off the pay that the debt is set against, in that pay's currency. */
+  readonly taken?: string;
+}
+
+/** One currency's sums. income − costs − forCommunity + shared − carried + settled = paid − owed. */
+export interface PaydayTotal extends SettledFigures {
   readonly currency: string;
   /** What the newly priced sales fetched. */
   readonly sales: string;
@@ -164,8 +185,8 @@ export interface StatementCorrection {
   readonly amount: string;
 }
 
-/** A member's pay in one currency. fetched − costs + share + corrections − carried = paid − owes. */
-export interface StatementPay {
+/** A member's pay in one currency. fetched − costs + share + corrections − carried + settled = paid − owes. */
+export interface StatementPay extends SettledFigures {
   readonly currency: string;
   /** What the member's loads fetched in this payday's sales. */
   readonly fetched?: string;
@@ -206,6 +227,8 @@ type PaydayRecorded = Event<
     readonly totals: readonly PaydayTotal[];
     /** What members owe afterwards. */
     readonly debts: readonly Debt[];
+    /** The settlements of debts that it takes into account, if any. */
+    readonly settled?: readonly SettledDebt[];
     /** What has changed about the past since the last payday, if anything. */
     readonly changes?: readonly PastChange[];
     /** How many members get a statement. */

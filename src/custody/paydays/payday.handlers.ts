@@ -5,7 +5,7 @@ import { countingDayOf, msOf, type Act, boundsOfDay, instantOf } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import { workOutPayday, type ReadView } from './next-payday.ts';
+import { workOutPayday } from './next-payday.ts';
 import { IssueStatements, OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
 import { PAYDAYS, paydayStream } from './payday.events.ts';
 import {
@@ -16,17 +16,13 @@ import {
   statementsDecider,
   strikingOutDecider,
 } from './payday.ts';
+import { readerOf } from './view-reader.ts';
 import { salesView } from '../trade/sales.view.ts';
 
 const loadKeeperContext = (_: object, load: Load, { actor }: Act) => ({
   membership: load(membership, memberStream(actor)),
   paydays: load(paydaysFold, PAYDAYS),
 });
-
-const readerOf =
-  (load: Load): ReadView =>
-  (view, position) =>
-    load.closedSet(view, position, (tables) => tables);
 
 const newStream = (_: object, act: Act): string => paydayStream(act.newId());
 

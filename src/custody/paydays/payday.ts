@@ -2,6 +2,7 @@
 import { holdsRole, type Membership } from '#community';
 import { accept, decider, ignoreUnknown, refuse, type Act, type Day, type Fold } from '#kernel';
 import { MAX_APPEND_BYTES } from '#event-log';
+import type { SettlementEvent } from './debts/settlement.events.ts';
 import { findObstacle, type NextPayday } from './next-payday.ts';
 import type { IssueStatements, OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
 import type { MemberPaid, PaydayEvent, PaydayTerms, Statement } from './payday.events.ts';
@@ -10,16 +11,27 @@ import { paydayRejections as rejections } from './rejections.ts';
 export interface Paydays {
   /** The ids of those that are not struck out, oldest first. */
   readonly standing: readonly string[];
-  /** The log position at which the last one was recorded or struck out. */
+  /** The ids of the settlements of debts that are not withdrawn, and that no payday has taken into account. */
+  readonly openSettlements: readonly string[];
+  /** The log position at which the last one was recorded or struck out, or a settlement changed. */
   readonly changedAt: number;
 }
 
-export const paydaysFold: Fold<PaydayEvent, Paydays> = {
+export const paydaysFold: Fold<PaydayEvent | SettlementEvent, Paydays> = {
   name: 'paydays',
-  initial: { standing: [], changedAt: 0 },
+  initial: { standing: [], openSettlements: [], changedAt: 0 },
   evolve(state, { type, data, position: changedAt }) {
-    if (type === 'PaydayRecorded') return { standing: [...state.standing, data.payday], changedAt };
-    if (type === 'PaydayStruckOut') return { standing: state.standing.filter((id) => id !== data.payday), changedAt };
+    const { standing, openSettlements: open } = state;
+    if (type === 'PaydayRecorded') {
+      const openSettlements = open.filter((id) => !data.settled?.some(({ settlement }) => settlement === id));
+      return { standing: [...standing, data.payday], openSettlements, changedAt };
+    }
+    if (type === 'PaydayStruckOut')
+      return { ...state, standing: standing.filter((id) => id !== data.payday), changedAt };
+    if (type === 'DebtSettlementEntered') return { standing, openSettlements: [...open, data.settlement], changedAt };
+    if (type === 'DebtSettlementConfirmed') return { ...state, changedAt };
+    if (type === 'DebtSettlementWithdrawn')
+      return { standing, openSettlements: open.filter((id) => id !== data.settlement), changedAt };
     return type === 'MemberPaid' ? state : ignoreUnknown(state, type);
   },
 };

@@ -19,6 +19,7 @@ import {
   PathId,
   Reading,
   Rejects,
+  Secrets,
   timeDependentAnswer,
   Viewing,
   Views,
@@ -26,6 +27,8 @@ import {
 } from '#http';
 import type { Viewer } from '#kernel';
 import { toListOptions } from '#runtime';
+import { showSettlement } from './debts/settlements.schemas.ts';
+import { listOpenSettlements, listSettlementsOf, settlementsView } from './debts/settlements.view.ts';
 import { workOutPayday, type ReadView } from './next-payday.ts';
 import { OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
 import { NEXT_PAYDAY, parseChoices, PAYDAY, PAYDAY_DETAIL, PreviewQuery } from './paydays.schemas.ts';
@@ -41,6 +44,7 @@ export class PaydaysController {
     private readonly names: Names,
     private readonly log: LogReader,
     private readonly clock: ServiceClock,
+    private readonly secrets: Secrets,
   ) {}
 
   @Get('next')
@@ -53,9 +57,11 @@ export class PaydaysController {
     const { position } = await this.views.read(paydaysView, at);
     const read: ReadView = async (view, asOf) => (await this.views.read(view, { asOf, waitFor: asOf })).tables;
     const now = momentOf(at, this.log, this.clock);
-    const { terms, totals, statements } = await workOutPayday(read, position, now, parseChoices(query));
+    const { terms, totals, statements, settled } = await workOutPayday(read, position, now, parseChoices(query));
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
-    return timeDependentAnswer(position, { terms, totals, statements: statements.map(addNames) });
+    const open = listOpenSettlements(await read(settlementsView, position), settled);
+    const settlements = open.map((row) => showSettlement(row, this.secrets));
+    return timeDependentAnswer(position, { terms, totals, statements: statements.map(addNames), settlements });
   }
 
   @Post()
@@ -65,7 +71,15 @@ export class PaydaysController {
     'For keepers. With the preview’s `until` and the same choices, it has the same amounts.',
   )
   @Creates()
-  @Rejects('MayNotRecordPayday', 'PaydayOutdated', 'NothingToPay', 'AmountNeeded', 'PriceNeeded', ...WORKING_OUT)
+  @Rejects(
+    'MayNotRecordPayday',
+    'PaydayOutdated',
+    'SettlementWaits',
+    'NothingToPay',
+    'AmountNeeded',
+    'PriceNeeded',
+    ...WORKING_OUT,
+  )
   record(@Command(RecordPayday) command: RecordPayday, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -111,6 +125,8 @@ export class PaydaysController {
     const { position, tables } = await this.views.read(paydaysView, at);
     const payday = tables.payday.get(id) ?? notFound('payday', id);
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
-    return answer(position, { ...payday, statements: listStatements(tables, id).map(addNames) });
+    const debts = await this.views.read(settlementsView, { asOf: position, waitFor: position });
+    const settlements = listSettlementsOf(debts.tables, id).map((row) => showSettlement(row, this.secrets));
+    return answer(position, { ...payday, statements: listStatements(tables, id).map(addNames), settlements });
   }
 }

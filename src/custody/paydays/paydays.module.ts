@@ -1,6 +1,8 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
+import * as settlementHandlers from './debts/settlement.handlers.ts';
+import { DebtSettlementsController } from './debts/settlements.controller.ts';
 import * as handlers from './payday.handlers.ts';
 import { PaydaysController } from './paydays.controller.ts';
 import { paydaysRegistry } from './index.ts';
@@ -9,8 +11,8 @@ import { paydaysRegistry } from './index.ts';
   featureModule({
     imports: [DirectoryModule],
     registry: paydaysRegistry,
-    handlers: [handlers],
-    controllers: [PaydaysController],
+    handlers: [handlers, settlementHandlers],
+    controllers: [PaydaysController, DebtSettlementsController],
   }),
 )
 export class PaydaysModule {}

@@ -6,6 +6,7 @@ import { Doc, Optional } from '#validation';
 import { FIGURE_UNITS } from '../ledger/figures.ts';
 import type { Money } from '../trade/money.ts';
 import { CURRENCIES, PRICE_AMOUNT } from '../trade/price.ts';
+import { SETTLED_FIGURES, SETTLEMENTS } from './debts/settlements.schemas.ts';
 import type { Choices } from './next-payday.ts';
 import { CORRECTION_CAUSES, SHARING_METHODS, type SharingMethod } from './payday.events.ts';
 import { paydaysView } from './paydays.view.ts';
@@ -91,18 +92,21 @@ const terms = {
 };
 
 const totals = listOf(
-  objectOf({
-    currency,
-    sales: text('What the newly priced sales fetched.'),
-    income: text('That, with the corrections of earlier sales.'),
-    costs: text('What is kept for costs. A correction of an earlier sale changes it too.'),
-    forCommunity: text('The income after costs that is no member’s, or is for loads that shared an amount.'),
-    shared: text('What was divided by a price list, by weight or equally.'),
-    carried: text('What members owed before.'),
-    paid: text('What members get.'),
-    owed: text('What members owe afterwards.'),
-  }),
-  'One for each currency. income − costs − forCommunity + shared − carried = paid − owed.',
+  objectOf(
+    {
+      currency,
+      sales: text('What the newly priced sales fetched.'),
+      income: text('That, with the corrections of earlier sales.'),
+      costs: text('What is kept for costs. A correction of an earlier sale changes it too.'),
+      forCommunity: text('The income after costs that is no member’s, or is for loads that shared an amount.'),
+      shared: text('What was divided by a price list, by weight or equally.'),
+      carried: text('What members owed before.'),
+      paid: text('What members get.'),
+      owed: text('What members owe afterwards.'),
+    },
+    SETTLED_FIGURES,
+  ),
+  'One for each currency. income − costs − forCommunity + shared − carried + paidBack + letGo + setAgainst − takenForDebt = paid − owed.',
 );
 
 const goods = objectOf(
@@ -139,6 +143,7 @@ const pay = objectOf(
     share: text('The member’s share of the amount.'),
     corrections: listOf(correction, 'What has changed about earlier paydays.'),
     carried: text('What the member owed before.'),
+    ...SETTLED_FIGURES,
     owes: text('What is taken off the member’s next pay.'),
   },
 );
@@ -147,7 +152,10 @@ const statements = listOf(
   objectOf({
     member: uuid('The member’s id.'),
     goods: listOf(goods, 'One for each material and unit.'),
-    pay: listOf(pay, 'One for each currency. fetched − costs + share + corrections − carried = paid − owes.'),
+    pay: listOf(
+      pay,
+      'One for each currency. fetched − costs + share + corrections − carried + paidBack + letGo + setAgainst − takenForDebt = paid − owes.',
+    ),
     names: namesSchema(['member']),
   }),
   'One for each member with something to tell. Figures that are 0 are left out.',
@@ -164,5 +172,5 @@ export const PAYDAY = rowOf(paydaysView.tables.payday, {
   struckOutBy: 'Id of the keeper who struck it out.',
 });
 
-export const PAYDAY_DETAIL = withProperties(PAYDAY, { statements });
-export const NEXT_PAYDAY = objectOf({ terms, totals, statements });
+export const PAYDAY_DETAIL = withProperties(PAYDAY, { statements, settlements: SETTLEMENTS });
+export const NEXT_PAYDAY = objectOf({ terms, totals, statements, settlements: SETTLEMENTS });

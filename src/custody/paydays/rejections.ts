@@ -4,8 +4,13 @@ export const paydayRejections = defineRejections({
   MayNotRecordPayday: [403, 'only a keeper can record or strike out a payday', 'Ask a keeper.'],
   PaydayOutdated: [
     409,
-    'a payday was recorded or struck out after these amounts were worked out',
+    'a payday was recorded or struck out, or a debt’s settlement changed, after these amounts were worked out',
     'Look at the list of paydays, and then check the amounts again.',
+  ],
+  SettlementWaits: [
+    409,
+    'the settlement of a debt still waits for its confirmation',
+    'Have it confirmed, or withdraw it. Then record the payday.',
   ],
   PaydayNotLatest: [409, 'this is not the latest payday that stands', 'Only the latest payday can be struck out.'],
   PaydaysHaveBegun: [

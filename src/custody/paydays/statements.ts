@@ -1,13 +1,20 @@
 // Writes a payday's dues as statements and totals.
 import { fromCents, toCents } from './apportion.ts';
+import { aboveZero, applySettlements, openBalance, type Balance } from './debts/balances.ts';
+import type { DebtSettlement } from './debts/settlement.events.ts';
+import { listSettlementTerms, type SettlementTables } from './debts/settlements.view.ts';
 import { sumCents, type Due, type Dues } from './dues.ts';
-import type { Debt, PaydayTotal, Statement, StatementGoods, StatementPay } from './payday.events.ts';
+import type { Debt, PaydayTotal, SettledDebt, Statement, StatementGoods, StatementPay } from './payday.events.ts';
 import { NOBODY } from './queue.ts';
 
 export interface Settlement {
   readonly totals: readonly PaydayTotal[];
   readonly debts: readonly Debt[];
   readonly statements: readonly Statement[];
+  /** The confirmed settlements of debts, if any. */
+  readonly settled?: readonly SettledDebt[];
+  /** The settlements that wait for their confirmation, if any. The amounts leave them out. */
+  readonly unconfirmed?: readonly DebtSettlement[];
 }
 
 const byKey = <V>(entries: Iterable<[string, V]>): [string, V][] =>
@@ -24,25 +31,24 @@ const withoutZeros = <K extends string>(figures: Record<K, string>) =>
 const sumCorrections = ({ corrections }: Due): bigint =>
   sumCents(Array.from(corrections.values(), ({ cents }) => cents));
 const netOf = (due: Due): bigint => sumCents(due.fetched.values()) - due.costs + due.share + sumCorrections(due);
-const aboveZero = (cents: bigint): bigint => (cents > 0n ? cents : 0n);
 
 /** Undefined if there is nothing to tell in this currency. */
-function writePay(currency: string, due: Due, carried: bigint): StatementPay | undefined {
+function writePay(currency: string, due: Due, carried: bigint, { net, settled }: Balance): StatementPay | undefined {
   const format = (cents: bigint) => fromCents(cents, currency);
   const { costs, share } = due;
   const corrections = byKey(due.corrections).flatMap(([, { cents, ...why }]) =>
     cents === 0n ? [] : { ...why, amount: format(cents) },
   );
-  const owes = aboveZero(carried - netOf(due));
+  const owes = aboveZero(-net);
   const figures = withoutZeros(
-    formatFigures({ fetched: sumCents(due.fetched.values()), costs, share, carried, owes }, format),
+    formatFigures({ fetched: sumCents(due.fetched.values()), costs, share, carried, ...settled, owes }, format),
   );
   if (Object.keys(figures).length + corrections.length === 0) return undefined;
   return {
     currency,
     ...figures,
     ...(corrections.length > 0 && { corrections }),
-    paid: format(aboveZero(netOf(due) - carried)),
+    paid: format(aboveZero(net)),
   };
 }
 
@@ -66,7 +72,7 @@ function listGoods(dues: Dues, member: string): StatementGoods[] {
 
 function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly StatementPay[]): PaydayTotal {
   const sum = (of: (due: Due) => bigint) => sumCents(Array.from(dues.values(), of));
-  const sumPay = (figure: 'carried' | 'paid' | 'owes') =>
+  const sumPay = (figure: Exclude<keyof StatementPay, 'currency' | 'corrections'>) =>
     sumCents(pay.map((one) => (one.currency === currency ? toCents({ currency, amount: one[figure] ?? '0' }) : 0n)));
   const sales = sum(({ fetched }) => sumCents(fetched.values()));
   const income = sales + sum(({ corrected }) => corrected.income);
@@ -75,21 +81,42 @@ function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly S
   const shared = sum(netOf) - income + costs;
   const figures = { sales, income, costs, forCommunity: nobody ? netOf(nobody) : 0n, shared };
   const paid = { carried: sumPay('carried'), paid: sumPay('paid'), owed: sumPay('owes') };
-  return { currency, ...formatFigures({ ...figures, ...paid }, (cents) => fromCents(cents, currency)) };
+  const settled = {
+    paidBack: sumPay('paidBack'),
+    letGo: sumPay('letGo'),
+    setAgainst: sumPay('setAgainst'),
+    takenForDebt: sumPay('takenForDebt'),
+  };
+  const format = (cents: bigint) => fromCents(cents, currency);
+  return {
+    currency,
+    ...formatFigures({ ...figures, ...paid }, format),
+    ...withoutZeros(formatFigures(settled, format)),
+  };
 }
 
 /** @param owed What members owed after the last payday. Run it with `runInSteps`. */
-export function* settle(dues: Dues, owed: readonly Debt[]): Generator<void, Settlement> {
+export function* settle(dues: Dues, owed: readonly Debt[], settlements: SettlementTables): Generator<void, Settlement> {
   const carried = new Map(owed.map((debt) => [dues.dueOf(debt.member, debt.currency), toCents(debt)]));
+  const balances = new Map<Due, Balance>();
+  const balanceOf = (due: Due) =>
+    balances.getOrInsertComputed(due, () => {
+      const before = carried.get(due) ?? 0n;
+      return openBalance(before - sumCorrections(due), netOf(due) - before);
+    });
+  const confirmed = listSettlementTerms(settlements, 'confirmed');
+  const unconfirmed = listSettlementTerms(settlements, 'waiting');
+  const settled = applySettlements(confirmed, ({ member, currency }) => balanceOf(dues.dueOf(member, currency)));
+  const debtors = [...owed, ...confirmed].map((debt) => debt.member);
   const currencies = byKey(dues.byCurrency);
   const members = new Set([dues.before.accounts, dues.now.accounts].flatMap((accounts) => [...accounts.keys()]));
   const statements: Statement[] = [];
-  for (const member of new Set([...members, ...owed.map((debt) => debt.member)].toSorted())) {
+  for (const member of new Set([...members, ...debtors].toSorted())) {
     yield;
     const goods = listGoods(dues, member);
     const pay = currencies.flatMap(([currency, all]) => {
       const due = all.get(member);
-      return (due && writePay(currency, due, carried.get(due) ?? 0n)) ?? [];
+      return (due && writePay(currency, due, carried.get(due) ?? 0n, balanceOf(due))) ?? [];
     });
     if (member !== NOBODY && goods.length + pay.length > 0) statements.push({ member, goods, pay });
   }
@@ -103,5 +130,7 @@ export function* settle(dues: Dues, owed: readonly Debt[]): Generator<void, Sett
       pay.flatMap(({ currency, owes }) => (owes ? { member, currency, amount: owes } : [])),
     ),
     statements,
+    ...(settled.length > 0 && { settled }),
+    ...(unconfirmed.length > 0 && { unconfirmed }),
   };
 }

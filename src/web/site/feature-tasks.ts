@@ -11,6 +11,7 @@ import { peopleTasks } from '#web/pages/community/people/tasks.ts';
 import { wrongPinTasks } from '#web/pages/community/phones/tasks.ts';
 import { registerTasks } from '#web/pages/community/register/tasks.ts';
 import { materialsTasks } from '#web/pages/custody/lots/tasks.ts';
+import { settlementTasks } from '#web/pages/custody/paydays/debts/tasks.ts';
 import { callTasks } from '#web/pages/defence/calls-for-help/tasks.ts';
 import { incidentsTasks, emergencyNumberTasks, findingTasks } from '#web/pages/defence/incidents/tasks.ts';
 import { responseTasks } from '#web/pages/defence/response/tasks.ts';
@@ -41,6 +42,7 @@ const READERS: readonly ReadTasks[] = [
   tableVoteTasks,
   recorderTasks,
   materialsTasks,
+  settlementTasks,
   peopleTasks,
   wrongPinTasks,
   registerTasks,

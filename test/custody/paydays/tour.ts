@@ -5,9 +5,16 @@ import type { YardTour } from '../../tours/tour.ts';
 import { brl, correct, sell } from '../trade/selling.ts';
 
 export const paydays: YardTour = {
-  sight: { PaydayRecorded: MEMBERS, MemberPaid: MEMBERS, PaydayStruckOut: MEMBERS },
+  sight: {
+    PaydayRecorded: MEMBERS,
+    MemberPaid: MEMBERS,
+    PaydayStruckOut: MEMBERS,
+    DebtSettlementEntered: MEMBERS,
+    DebtSettlementConfirmed: MEMBERS,
+    DebtSettlementWithdrawn: MEMBERS,
+  },
   async walk(town) {
-    const { kim, mara, community: owner, place, does, makes, reads } = town;
+    const { kim, lee, mara, community: owner, place, does, makes, reads } = town;
     const material = await town.material();
     const bring = (broughtBy = mara.id) =>
       makes(kim, 'POST /intakes', { material, quantity: kg(20), owner, custodian: owner, place, broughtBy });
@@ -19,6 +26,18 @@ export const paydays: YardTour = {
     await record({ costs: [{ amount: '4', currency: 'BRL' }] });
     await correct(town, sale, { lot, price: brl('1') });
     await bring(kim.id);
+    const settle = (terms: object) =>
+      makes(kim, 'POST /debt-settlements', {
+        member: mara.id,
+        amount: '2',
+        currency: 'BRL',
+        reason: 'Agreed',
+        ...terms,
+      });
+    await does(kim, `POST /debt-settlements/${await settle({ way: 'let-go' })}/withdrawal`);
+    const settlement = await settle({ way: 'paid-back' });
+    await does(lee, `POST /debt-settlements/${settlement}/confirmation`);
+    await reads(mara, `/debt-settlements/${settlement}`);
     const payday = await record({ method: 'value', share: { amount: '10', currency: 'BRL' } });
     await does(kim, `POST /paydays/${payday}/cancellation`);
     for (const path of ['/paydays', `/paydays/${payday}`]) await reads(mara, path);

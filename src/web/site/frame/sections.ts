@@ -94,7 +94,7 @@ export const TABS: Readonly<Record<Tab, TabSpec>> = {
   brought: {
     section: 'materials',
     path: '/brought',
-    covers: ['paydays'],
+    covers: ['paydays', 'debt-settlements'],
     isFor: isMember,
     content: [any(broughtView, 'bringer')],
   },

@@ -8,6 +8,8 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { LedgerPager } from '../ledger/links.tsx';
 import { formatAmounts, formatMoney } from '../trade/wording.ts';
+import type { RenderOffers } from './debts/offers.tsx';
+import { listSettledLines } from './debts/wording.ts';
 import { formatPaid, sortByMember, describeDebts } from './wording.ts';
 
 export type PaydayShown = Omit<NextPayday, 'debts'>;
@@ -63,6 +65,7 @@ function Total({ visit, payday, total }: PaydayProps & { readonly total: PaydayT
     [words.forCommunity, negate(total.forCommunity)],
     [words.shared, total.shared],
     [words.carried, negate(total.carried)],
+    ...listSettledLines(visit, total),
     [words.owed, total.owed],
   ];
   return <MoneySum visit={visit} currency={total.currency} lines={lines} total={[words.paid, total.paid]} />;
@@ -72,7 +75,8 @@ export function PaydayAmounts({
   visit,
   payday,
   hrefOf,
-}: PaydayProps & { readonly hrefOf: (member: string) => string }) {
+  offers,
+}: PaydayProps & { readonly hrefOf: (member: string) => string; readonly offers?: RenderOffers | undefined }) {
   const { paydays: words, brought } = visit.words.custody;
   const withPay = payday.statements.filter(({ pay }) => pay.length > 0);
   const page = paginate(visit, sortByMember(visit, withPay), MEMBERS_PER_PAGE);
@@ -99,6 +103,7 @@ export function PaydayAmounts({
                 <td class="n">
                   {formatPaid(visit, pay)}
                   <small> {describeDebts(visit, pay)}</small>
+                  {offers?.({ member, pay })}
                 </td>
               </tr>
             ))}

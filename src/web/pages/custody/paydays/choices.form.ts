@@ -22,7 +22,7 @@ const listFilled = (visit: Visit, start: string): string[] =>
     .filter((name) => name.startsWith(start) && visit.submittedField(name)?.trim())
     .map((name) => name.slice(start.length));
 
-function readMoney(visit: Visit, name: string, currency: string): Money {
+export function readMoney(visit: Visit, name: string, currency: string): Money {
   if (!CURRENCIES.includes(currency)) throw malformedField('currency', 'currency is missing', 'missing');
   const marks = marksOfCurrency(currency, visit.say.language);
   const rules = { name: currency, marks, decimals: decimalsOf(currency) };

@@ -1,4 +1,5 @@
 // The next payday: who would get what, and the form that records it.
+import type { SettlementRow } from '#custody/paydays/debts/settlements.view.ts';
 import { findObstacle, listWeighedMaterials, type Choices, type NextPayday } from '#custody/paydays/next-payday.ts';
 import { SHARING_METHODS, type PaydayTerms } from '#custody/paydays/payday.events.ts';
 import { formatChoices } from '#custody/paydays/paydays.schemas.ts';
@@ -14,6 +15,8 @@ import { toPriceField } from '../trade/line-fields.tsx';
 import { materialNameOf, sortByMaterial } from '../trade/wording.ts';
 import { PaidInAll, PaydayAmounts } from './amounts.tsx';
 import { costsField, fingerprintOf, priceField } from './choices.form.ts';
+import { offerSettling } from './debts/offers.tsx';
+import { Settlements } from './debts/settlement.page.tsx';
 import { BackToPaydays } from './payday.page.tsx';
 import { formatDay } from './wording.ts';
 
@@ -25,6 +28,7 @@ interface Props {
   readonly choices: Choices;
   readonly refusal: Rejection | undefined;
   readonly usualCurrency: string;
+  readonly settlements: readonly SettlementRow[];
 }
 
 function listCostsFields({ visit, payday, choices }: Props) {
@@ -133,7 +137,8 @@ export function NextPaydayPage(props: Props) {
           {words.changed}
         </p>
       )}
-      <PaydayAmounts visit={visit} payday={payday} hrefOf={hrefOf} />
+      <PaydayAmounts visit={visit} payday={payday} hrefOf={hrefOf} offers={offerSettling(visit, payday)} />
+      <Settlements visit={visit} rows={props.settlements} />
       {visit.actsAs('keeper') && <PaydayForm {...props} obstacle={obstacle} />}
     </>
   );

@@ -1,5 +1,6 @@
 // The forms that state what was paid before the first payday, and that strike one out.
 import { assertMembersOnly } from '#community';
+import { settlementsView } from '#custody/paydays/debts/settlements.view.ts';
 import { OpenPaydays, StrikeOutPayday } from '#custody/paydays/payday.commands.ts';
 import { paydaysView } from '#custody/paydays/paydays.view.ts';
 import { notFound } from '#http';
@@ -35,7 +36,9 @@ export const strikeOutForm = commandForm(StrikeOutPayday, {
     assertMembersOnly(visit.viewer);
     const id = visit.params['payday'] ?? '';
     const { terms } = (await visit.read(paydaysView)).payday.get(id) ?? notFound('payday', id);
-    return { title: namePayday(visit, terms), href: `/paydays/${id}` };
+    const hasSettlements = (await visit.read(settlementsView)).payday.get(id) !== undefined;
+    const details = hasSettlements && <p class="wait">{visit.words.custody.paydays.debts.fallWithPayday}</p>;
+    return { title: namePayday(visit, terms), href: `/paydays/${id}`, details };
   },
   text: (words) => words.custody.paydays.strikeOut,
 });

@@ -1,4 +1,5 @@
 // The list of paydays, and a recorded one.
+import type { SettlementRow } from '#custody/paydays/debts/settlements.view.ts';
 import type { PaydayRow } from '#custody/paydays/paydays.view.ts';
 import type { Page } from '#runtime';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -8,6 +9,7 @@ import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import { buildHref, LedgerPager } from '../ledger/links.tsx';
 import { PaidInAll, PaydayAmounts, type PaydayShown } from './amounts.tsx';
+import { Settlements } from './debts/settlement.page.tsx';
 import { formatDay, formatPaid, namePayday } from './wording.ts';
 
 export type RecordedPayday = PaydayRow & PaydayShown;
@@ -65,6 +67,7 @@ export function PaydayPage(props: {
   readonly visit: Visit;
   readonly payday: RecordedPayday;
   readonly isLatest: boolean;
+  readonly settlements: readonly SettlementRow[];
 }) {
   const { visit, payday, isLatest } = props;
   const words = visit.words.custody.paydays;
@@ -89,6 +92,7 @@ export function PaydayPage(props: {
       </Headline>
       <PaydayNotice {...props} />
       <PaydayAmounts {...props} hrefOf={(member) => buildHref(visit, `${path}/statements`, { member })} />
+      <Settlements visit={visit} rows={props.settlements} />
     </>
   );
 }

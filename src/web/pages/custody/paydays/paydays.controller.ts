@@ -2,6 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly } from '#community';
 import { salesView, materialCustodyView } from '#custody';
+import { listOpenSettlements, listSettlementsOf, settlementsView } from '#custody/paydays/debts/settlements.view.ts';
 import { workOutPayday, type Choices, type ReadView } from '#custody/paydays/next-payday.ts';
 import { RecordPayday } from '#custody/paydays/payday.commands.ts';
 import { SHARING_METHODS } from '#custody/paydays/payday.events.ts';
@@ -77,7 +78,9 @@ export class PaydayPages {
     const mayHavePaid = !last && !choices.method && sales.month.list({ limit: 1 }).rows.length > 0;
     if (mayHavePaid && visit.actsAs('keeper') && !visit.refused) return new SeeOther('/paydays/opening');
     const usualCurrency = last?.share?.currency ?? findUsualCurrency(sales) ?? findLocalCurrency(visit) ?? '';
-    const main = NextPaydayPage({ visit, last, choices, usualCurrency, ...(await workOutForForm(visit, choices)) });
+    const preview = await workOutForForm(visit, choices);
+    const settlements = listOpenSettlements(await visit.read(settlementsView), preview.payday.settled);
+    const main = NextPaydayPage({ visit, last, choices, usualCurrency, settlements, ...preview });
     return this.pages.show(visit, { title: visit.words.custody.paydays.next.title, main });
   }
 
@@ -109,9 +112,10 @@ export class PaydayPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const payday = await loadPayday(visit);
     const isLatest = listStandingPaydays(await readPaydays(visit)).at(-1)?.key === payday.key;
+    const settlements = listSettlementsOf(await visit.read(settlementsView), payday.key);
     return this.pages.show(visit, {
       title: namePayday(visit, payday.terms),
-      main: PaydayPage({ visit, payday, isLatest }),
+      main: PaydayPage({ visit, payday, isLatest, settlements }),
     });
   }
 

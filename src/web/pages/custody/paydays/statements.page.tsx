@@ -12,6 +12,7 @@ import type { Visit } from '#web/visit.ts';
 import { LedgerPager } from '../ledger/links.tsx';
 import { formatMoney, materialNameOf, sortByMaterial } from '../trade/wording.ts';
 import { MEMBERS_PER_PAGE, MoneySum, negate, type PaydayProps, type SumLine } from './amounts.tsx';
+import { listSettledLines } from './debts/wording.ts';
 import { namePayday, sortByMember } from './wording.ts';
 
 interface Props {
@@ -31,6 +32,7 @@ function Pay({ visit, terms: { method, share }, pay }: Props & { readonly pay: S
       return [material ? `${why} (${materialNameOf(visit, { material })})` : why, amount];
     }),
     [words.carried, negate(pay.carried)],
+    ...listSettledLines(visit, pay),
     [words.owes, owes],
   ];
   return <MoneySum visit={visit} currency={currency} lines={lines} total={[words.paid, pay.paid]} />;

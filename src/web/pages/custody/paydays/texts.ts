@@ -1,5 +1,6 @@
 // Texts for paydays and their statements.
 import { message, sentence } from '#messages';
+import { debts } from './debts/texts.ts';
 import { paydayEvents } from './event.texts.ts';
 
 const methods = {
@@ -24,6 +25,7 @@ export const paydays = {
   struckOutBy: message<{ day: string; name: string }>('{name} struck out this payday on {day}. It no longer counts.'),
   incomplete: 'The other statements are still being written. Reload this page in a moment.',
   methods,
+  debts,
   gets: 'Gets',
   owes: message<{ amount: string }>('owes {amount}'),
   totals: {
