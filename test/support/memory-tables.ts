@@ -170,6 +170,10 @@ class MemoryTable implements TableReader<Columns> {
       if (wanted.every(([name, value]) => sameValue((row as Cells)[name], value))) yield row;
   }
 
+  changedAfter(position: number): Iterable<Read<Columns>> {
+    return this.rows.filter(({ since }) => since > position);
+  }
+
   seeker(where: Partial<Row<Columns>>, order: 'oldest' | 'newest'): (from: number) => number | undefined {
     const positions = [...this.scan(where)].map(({ since }) => since);
     return (from) => (order === 'oldest' ? positions.find((at) => at >= from) : positions.findLast((at) => at <= from));

@@ -23,6 +23,7 @@ export function withNamesInTitles(tables: GovernanceTables, nameOf: NameOf, lang
       find: (options) => mapPage(proposal.find(options), withNamedTitle),
       first: (...asked) => proposal.first(...asked).map(withNamedTitle),
       laterThan: (...asked) => proposal.laterThan(...asked).map(withNamedTitle),
+      changedAfter: (position) => Iterator.from(proposal.changedAfter(position)).map(withNamedTitle),
       count: (where) => proposal.count(where),
       *scan(where, after) {
         for (const row of proposal.scan(where, after)) yield withNamedTitle(row);

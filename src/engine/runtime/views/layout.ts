@@ -26,6 +26,7 @@ export interface TableLayout {
   readonly lists: readonly ListLayout[];
   readonly ordered: readonly OrderedLayout[];
   readonly text: TextLayout | undefined;
+  readonly tracksChanges: boolean;
 }
 
 export interface TextLayout {
@@ -104,6 +105,7 @@ function buildTableLayout(where: string, name: string, table: TemporalTable | Fa
     forms: createColumnCodecs(name, table.columns),
     columnIndex,
     lists,
+    tracksChanges: table.kind === 'temporal' && table.tracksChanges === true,
     ordered: ordered.map((column) => ({
       column: requireColumnIndex(column),
       name: column,
@@ -134,7 +136,7 @@ export function buildSchemaSql(view: View, layout: readonly TableLayout[]): Defi
     `CREATE TABLE "~values" (n INTEGER PRIMARY KEY, hash INTEGER NOT NULL, value TEXT NOT NULL) STRICT`,
   ];
   const indexes = [`CREATE INDEX "~values~hash" ON "~values" (hash)`];
-  for (const { name, kind, lists, ordered, text } of layout) {
+  for (const { name, kind, lists, ordered, text, tracksChanges } of layout) {
     const columns = Object.entries(view.tables[name]?.columns ?? {}).map(
       ([column, type]) =>
         `${quoteIdentifier(column)} ${SQL_TYPE[baseTypeOf(type)]}${type.endsWith('?') ? '' : ' NOT NULL'}`,
@@ -157,6 +159,8 @@ export function buildSchemaSql(view: View, layout: readonly TableLayout[]): Defi
       `CREATE INDEX ${quoteIdentifier(`${name}~hash`)} ON ${quoteIdentifier(name)} (_hash)`,
       `CREATE INDEX ${quoteIdentifier(`${name}~past~id`)} ON ${quoteIdentifier(`${name}~past`)} (_id, _from)`,
     );
+    if (tracksChanges)
+      indexes.push(`CREATE INDEX ${quoteIdentifier(`${name}~from`)} ON ${quoteIdentifier(name)} (_from)`);
     if (text) {
       const versions = quoteIdentifier(`${text.at}~versions`);
       tables.push(

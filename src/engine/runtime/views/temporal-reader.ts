@@ -45,6 +45,7 @@ export class TemporalReader {
    */
   private readonly byKey: ArrayStatement<Cells>;
   private readonly byId: ArrayStatement<Cells>;
+  private readonly idsChangedAfter: ArrayStatement<[number]>;
   private readonly trees: ReadonlyMap<string, HistorySource>;
   private readonly text: TextReader | undefined;
   private readonly latest: LatestMatches | undefined;
@@ -73,6 +74,7 @@ export class TemporalReader {
       'NULL',
     );
     this.byId = prepareVersionQuery('_id = ?', '?', `(SELECT _key FROM ${own} t WHERE t._id = p._id)`);
+    this.idsChangedAfter = prepareArrays(db, `SELECT _id FROM ${own} WHERE _from > ?`);
     this.text = layout.text && new TextReader(db, layout.text);
     this.latest = layout.text && new LatestMatches(db, layout.text);
     this.trees = new Map([...layout.lists, ...layout.ordered].map(({ at }) => [at, openHistorySource(db, at)]));
@@ -82,8 +84,7 @@ export class TemporalReader {
     const wellFormed = key.toWellFormed();
     const hash = hash53(wellFormed);
     const cells = this.byKey.get(hash, wellFormed, position, hash, wellFormed, position);
-    const closedAt = cells?.[3];
-    if (!cells || (typeof closedAt === 'number' && closedAt <= position)) return undefined;
+    if (!cells || !isOpenAt(cells, position)) return undefined;
     return withRowDamageDetection(() => this.decode(cells, wellFormed));
   }
 
@@ -215,6 +216,19 @@ export class TemporalReader {
     return this.readRows(position, members).filter((row) => msOf(String(row[column])) > ms);
   }
 
+  /** The ids of the rows that have changed after a position, even if only beyond the one that is read. In order. */
+  listChangedIds(after: number): number[] {
+    return this.idsChangedAfter
+      .all(after)
+      .map(([id]) => id)
+      .sort((a, b) => a - b);
+  }
+
+  getById(position: number, id: number): ReadRow | undefined {
+    const cells = this.byId.get(id, position, id, position);
+    return cells && isOpenAt(cells, position) ? withRowDamageDetection(() => this.decode(cells)) : undefined;
+  }
+
   private requireOrdered(column: string): TableLayout['ordered'][number] {
     const ordered = this.layout.ordered.find(({ name }) => name === column);
     if (!ordered) throw new Error(`${this.layout.name} is not declared as ordered by ${column}`);
@@ -244,6 +258,8 @@ export class TemporalReader {
     return this.trees.get(at) as HistorySource;
   }
 }
+
+const isOpenAt = ([, , , closedAt]: Cells, position: number): boolean => closedAt === null || closedAt > position;
 
 /** The members of one list at a position, between two ids. */
 const rangeOf = (position: number, list: number, low = 0, high = LAST_ID) => ({

@@ -4,7 +4,7 @@ import type { Checkpoint, LogReader } from '#event-log';
 import type { Columns, FactsReader, FindOptions, ListOptions, ReaderOf, Tables, View } from '../view.ts';
 import { hash53 } from './columns.ts';
 import { FactReader } from './fact-reader.ts';
-import { layoutOf, type TableLayout } from './layout.ts';
+import { FACTS_PER_EVENT, layoutOf, type TableLayout } from './layout.ts';
 import { TemporalReader, type Scanned } from './temporal-reader.ts';
 import { openViewFile, readCheckpoint } from './view-file.ts';
 
@@ -75,6 +75,23 @@ export function tablesAt<T extends Tables>(
       throw onFailed(error);
     }
   };
+  // Each page uses the current file, because a rebuild may swap the file during a scan.
+  function* scanFrom(name: string, where: object | undefined, first: number) {
+    for (let from: number | undefined = first; from !== undefined;) {
+      const at: number = from;
+      const { rows, next }: Scanned = withErrorMapping(() => reader().table(name).scan(position, where, at));
+      yield* rows;
+      from = next;
+    }
+  }
+  function* changedAfter(name: string, earlier: number) {
+    if (view.tables[name]?.kind === 'facts') return yield* scanFrom(name, undefined, (earlier + 1) * FACTS_PER_EVENT);
+    const table = () => reader().table(name) as TemporalReader;
+    for (const id of withErrorMapping(() => table().listChangedIds(earlier))) {
+      const row = withErrorMapping(() => table().getById(position, id));
+      if (row && row.since > earlier) yield row;
+    }
+  }
   const tables = Object.keys(view.tables).map((name): [string, FactsReader<Columns>] => [
     name,
     {
@@ -89,19 +106,11 @@ export function tablesAt<T extends Tables>(
         withErrorMapping(() => reader().table(name).list(position, options)),
       find: (options: FindOptions<Columns>) => withErrorMapping(() => reader().table(name).find(position, options)),
       count: (where) => withErrorMapping(() => reader().table(name).count(position, where)),
-      // Each page uses the current file, because a rebuild may swap the file during a scan.
       *scan(where, after) {
-        for (
-          let from: number | undefined =
-            after === undefined ? 0 : withErrorMapping(() => reader().table(name).idAfter(position, after));
-          from !== undefined;
-        ) {
-          const at: number = from;
-          const { rows, next }: Scanned = withErrorMapping(() => reader().table(name).scan(position, where, at));
-          yield* rows;
-          from = next;
-        }
+        const first = after === undefined ? 0 : withErrorMapping(() => reader().table(name).idAfter(position, after));
+        yield* scanFrom(name, where, first);
       },
+      changedAfter: (earlier) => changedAfter(name, earlier),
       first: (column, upTo, limit = FIRST) =>
         withErrorMapping(() => reader().table(name).first(position, column, upTo, limit)),
       laterThan: (column, instant) => withErrorMapping(() => reader().table(name).laterThan(position, column, instant)),

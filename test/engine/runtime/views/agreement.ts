@@ -100,6 +100,8 @@ function agreeOn(
       );
     }
   }
+  for (const after of new Set([0, ...keys.slice(0, 3).map((key) => remembered.get(key)?.since ?? 1)]))
+    same([...read.changedAfter(after)], [...remembered.changedAfter(after)], () => `${name} changed after ${after}`);
   if (table.kind === 'facts') return;
   for (const where of filters) {
     const asked = `search of ${name} where ${JSON.stringify(where)}`;
