@@ -78,10 +78,10 @@ export function readCommunity(tables: CommunityTables): CommunityShown | undefin
 }
 
 /** Whether a party is the community or one of its facilities. */
-export const isOurPartyInView =
-  (people: CommunityTables) =>
-  (id: string): boolean =>
-    readCommunity(people)?.community === id || people.party.get(id)?.kind === 'facility';
+export function isOurPartyInView(people: CommunityTables): (id: string) => boolean {
+  const community = readCommunity(people)?.community;
+  return (id) => id === community || people.party.get(id)?.kind === 'facility';
+}
 
 /** A person's name. Null unless the viewer is a member, an auditor or that person. */
 export function readPersonName(

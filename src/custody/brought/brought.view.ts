@@ -15,6 +15,7 @@ const tables = {
   load: temporal(
     { ...shared, source: 'text', at: 'instant', day: 'text?', owner: 'text', by: 'text', position: 'integer' },
     [['day'], ['day', 'group']],
+    { tracksChanges: true },
   ),
   /** `span` is a day or a month. `source` is the first of its spellings. */
   sum: temporal({ ...shared, source: 'text?', span: 'text', loads: 'integer' }, [['span']]),
@@ -75,7 +76,7 @@ export const broughtView = view<
   CharterEvent | PartyEvent | AnyLotEvent | SourceCorrected | LoadBrought | BringerCorrected
 >()({
   name: 'brought',
-  version: 2,
+  version: 3,
   tables,
   project: {
     CommunityFounded: ({ data: { timeZone } }, rows) => rows.calendar.open(CALENDAR, { timeZone }),

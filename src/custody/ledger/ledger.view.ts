@@ -93,6 +93,8 @@ const tables = {
   backdated: facts({ lot: 'text', entry: 'integer', count: 'integer' }, [['lot']]),
   /** The keys of late entries and corrections, indexed by each lot whose history they change. */
   belated: facts({ lot: 'text', entry: 'text' }, [['lot']]),
+  /** The keys of the entries by which a member's own lot became the community's or a facility's. */
+  fromMember: facts({ lot: 'text', entry: 'text', member: 'text' }, [['lot']]),
   account: temporal(
     {
       material: 'text',
@@ -242,6 +244,9 @@ function postToAccounts(
   return { bookedTo: givers[0]?.owner ?? entry.owner, postings };
 }
 
+const isFromMember = ({ ourSide, outsider }: Rows, from: string, to: string): boolean =>
+  Boolean(ourSide.current(to)) && !ourSide.current(from) && !outsider.current(from);
+
 function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const { data, position, time } = event;
   const recordedAt = instantOf(time);
@@ -295,6 +300,8 @@ function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
     for (const party of new Set([owner, custodian, formerOwner, formerCustodian])) {
       if (party !== null) rows.mention.add({ party, entry: key });
     }
+    if (formerOwner !== null && corrects === undefined && isFromMember(rows, formerOwner, owner))
+      rows.fromMember.add({ lot, entry: key, member: formerOwner });
     if (corrects === undefined && !isLate(at, recordedAt)) continue;
     for (const changed of new Set([lot, load ?? lot])) {
       rows.belated.add({ lot: changed, entry: key });
@@ -357,7 +364,7 @@ type Projected =
 
 export const ledgerView = view<Projected>()({
   name: 'ledger',
-  version: 17,
+  version: 18,
   tables,
   project: {
     FormatNoticed: projectFormatNotice,

@@ -1,28 +1,53 @@
-// Divides money so that the shares add up to it exactly. It counts in cents, or whatever a currency's smallest unit is.
+// Divides money and material so that the shares add up exactly. Money counts in cents, or whatever a currency's smallest
+// unit is, and material in millionths.
 import { decimalsOf, roundProduct, type Money } from '../trade/money.ts';
+import { MILLIONTHS } from './editions.ts';
 
 export const toCents = ({ amount, currency }: Money): bigint =>
   BigInt(roundProduct([amount], decimalsOf(currency)).replace('.', ''));
 
-export function fromCents(cents: bigint, currency: string): string {
-  const places = decimalsOf(currency);
-  return cents < 0n ? `-${fromCents(-cents, currency)}` : roundProduct([String(cents)], places, String(10 ** places));
+function fromParts(parts: bigint, places: number): string {
+  return parts < 0n ? `-${fromParts(-parts, places)}` : roundProduct([String(parts)], places, String(10 ** places));
 }
 
-/** Weights are compared to this precision, so that a float's last digit never moves a cent. */
-const PARTS_PER_UNIT = 1e6;
+export const fromCents = (cents: bigint, currency: string): string => fromParts(cents, decimalsOf(currency));
+
+/** Further decimals are cut off. */
+export function toParts(decimal: string, places: number): bigint {
+  const [whole, fraction = ''] = decimal.split('.');
+  return BigInt(whole + fraction.padEnd(places, '0').slice(0, places));
+}
+
+/** Without trailing zeros, like every quantity. */
+export const fromMillionths = (parts: bigint): string => fromParts(parts, MILLIONTHS).replace(/\.?0+$/, '');
+
+/** Drops this many decimals of an amount that is not negative, and rounds half up. */
+export const roundOff = (parts: bigint, places: number): bigint =>
+  (2n * parts + 10n ** BigInt(places)) / (2n * 10n ** BigInt(places));
+
+export function sumOf(all: Iterable<bigint>): bigint {
+  let sum = 0n;
+  for (const one of all) sum += one;
+  return sum;
+}
+
+export const addTo = (sums: Map<string, bigint>, key: string, amount: bigint): void =>
+  void sums.set(key, (sums.get(key) ?? 0n) + amount);
 
 /**
- * Rounds each share down, then gives the cents that are left to those that lost most by it. In a tie, the lower key wins.
+ * Rounds each share down, then gives the rest, one each, to those that lost most by it. In a tie, the lower key wins.
  * If all weights are 0, nobody gets anything.
  */
-export function apportion(cents: bigint, weights: Iterable<readonly [string, number]>): Map<string, bigint> {
-  const parts = Array.from(weights, ([key, weight]) => ({ key, part: BigInt(Math.round(weight * PARTS_PER_UNIT)) }));
-  const whole = parts.reduce((sum, { part }) => sum + part, 0n);
+export function apportion<K extends string | number>(total: bigint, weights: ReadonlyMap<K, bigint>): Map<K, bigint> {
+  const whole = sumOf(weights.values());
   if (whole === 0n) return new Map();
-  const shares = parts.map(({ key, part }) => ({ key, cents: (cents * part) / whole, lost: (cents * part) % whole }));
-  const left = shares.reduce((rest, share) => rest - share.cents, cents);
+  const shares = Array.from(weights, ([key, part]) => ({
+    key,
+    share: (total * part) / whole,
+    lost: (total * part) % whole,
+  }));
+  const left = total - sumOf(shares.map(({ share }) => share));
   const neediest = shares.toSorted((a, b) => Number(b.lost - a.lost) || (a.key < b.key ? -1 : 1));
-  for (const share of neediest.slice(0, Number(left))) share.cents += 1n;
-  return new Map(shares.map((share) => [share.key, share.cents]));
+  for (const one of neediest.slice(0, Number(left))) one.share += 1n;
+  return new Map(shares.map(({ key, share }) => [key, share]));
 }

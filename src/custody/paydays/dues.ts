@@ -1,15 +1,25 @@
 // What a payday owes each member: the division as the books stand now, less that at the last payday.
+import { isDeepStrictEqual } from 'node:util';
 import { materialKey } from '../ledger/figures.ts';
-import type { Money } from '../trade/money.ts';
-import { apportion, toCents } from './apportion.ts';
-import { addTo, type Division, type Sale } from './division.ts';
-import type { CorrectionCause, PaydayTerms } from './payday.events.ts';
-import { NOBODY } from './queue.ts';
+import { PRICE_PLACES, type Money } from '../trade/money.ts';
+import { addTo, apportion, roundOff, sumOf, toCents, toParts } from './apportion.ts';
+import type { Division, Sale } from './division.ts';
+import { choosePartsOf, type FirstParts } from './first-edition.ts';
+import type { PaydayTerms, StatementCorrection } from './payday.events.ts';
+import { NOBODY } from './pile.ts';
 
-interface Correction {
-  readonly cause: CorrectionCause;
-  readonly material?: string;
-  cents: bigint;
+/** A member's part of some sales or of an amount, in millionths and in cents. */
+export interface Part {
+  readonly quantity: bigint;
+  readonly cents: bigint;
+}
+
+/** after.cents − before.cents − costs = cents. */
+export interface Correction extends Pick<StatementCorrection, 'material' | 'unit' | 'day'> {
+  readonly before: Part;
+  readonly after: Part;
+  readonly costs: bigint;
+  readonly cents: bigint;
 }
 
 /** What is due to one member in one currency, in cents. */
@@ -18,32 +28,31 @@ export interface Due {
   readonly fetched: Map<string, bigint>;
   costs: bigint;
   share: bigint;
+  /** By material and unit, or by the payday whose amount is divided again. */
   readonly corrections: Map<string, Correction>;
-  /** What the corrections add to the income and to the costs. The member sees only their difference. */
+  /** What the corrections add to the income and to the costs. */
   readonly corrected: { income: bigint; costs: bigint };
 }
 
-export const sumCents = (all: Iterable<bigint>): bigint => [...all].reduce((sum, one) => sum + one, 0n);
-
-/** A sale so small that it took nothing from anybody is nobody's. */
-function divideSale({ line: { value }, taken }: Sale): Map<string, bigint> {
-  const shares = value ? apportion(toCents(value), taken) : new Map<string, bigint>();
-  return value && shares.size === 0 ? shares.set(NOBODY, toCents(value)) : shares;
+/** A new sale, or one that has changed since it was paid. */
+interface DueSale {
+  readonly was: Sale | undefined;
+  readonly is: Sale | undefined;
+  readonly paidBy: PaydayTerms;
 }
 
-function isUnchanged(was: Sale, is: Sale): boolean {
-  const [old, now] = [was.line.value, is.line.value];
-  if (old?.amount !== now?.amount || old?.currency !== now?.currency || was.taken.size !== is.taken.size) return false;
-  for (const [member, amount] of is.taken) if (was.taken.get(member) !== amount) return false;
-  return true;
-}
+const NO_PART: Part = { quantity: 0n, cents: 0n };
 
-/** Undefined if the sale itself is as it was. */
-function findSaleChange(was: Sale | undefined, is: Sale | undefined): CorrectionCause | undefined {
-  if (!is) return 'cancelled';
-  if (was && was.line.returned !== is.line.returned) return 'returned';
-  const describe = (sale?: Sale) => JSON.stringify([sale?.line.value, sale?.line.gone, sale?.line.sold]);
-  return describe(was) === describe(is) ? undefined : 'sale-corrected';
+export const sumCents = sumOf;
+
+export function listDueSales(before: Division, now: Division): DueSale[] {
+  return [...new Set([...before.sales.keys(), ...now.sales.keys()])].flatMap((key) => {
+    const [old, is] = [before.sales.get(key), now.sales.get(key)];
+    const was = old && old.payday >= 0 ? old : undefined;
+    const paidBy = now.paydays[(was ?? is)?.payday ?? -1];
+    const isUnchanged = isDeepStrictEqual([was?.line.value, was?.taken], [is?.line.value, is?.taken]);
+    return paidBy && !isUnchanged ? { was, is, paidBy } : [];
+  });
 }
 
 /** A correction bears the rate of costs that its sale bore. */
@@ -51,46 +60,56 @@ function costsOn(cents: bigint, currency: string, { costs }: PaydayTerms): bigin
   const borne = costs.find((one) => one.currency === currency);
   if (!borne) return 0n;
   const whole = toCents({ currency, amount: borne.of });
-  return (2n * cents * toCents(borne) + (cents < 0n ? -whole : whole)) / (2n * whole);
+  return (2n * cents * toCents(borne) + whole) / (2n * whole);
 }
 
 /** Each member's share of a payday's amount. */
-function divideShare({ weighed }: Division, index: number, terms: PaydayTerms): Map<string, bigint> {
+function divideShare({ weighed }: Division, index: number, terms: PaydayTerms): Map<string, Part> {
   const { share, method, prices = [] } = terms;
+  const members = [...(weighed.get(index) ?? [])];
   const priceOf = (material: string) =>
-    method === 'value' ? Number(prices.find((one) => one.material === material)?.amount ?? 0) : 1;
-  const weights = Array.from(weighed[index] ?? [], ([member, own]): [string, number] => [
-    member,
-    method === 'equally' ? 1 : [...own].reduce((sum, [material, kilograms]) => sum + kilograms * priceOf(material), 0),
-  ]);
-  return apportion(share ? toCents(share) : 0n, weights);
+    toParts(prices.find((one) => one.material === material)?.amount ?? '0', PRICE_PLACES);
+  function weigh(own: ReadonlyMap<string, bigint>): bigint {
+    if (method !== 'value') return method === 'equally' ? 1n : sumOf(own.values());
+    return roundOff(sumOf(Array.from(own, ([material, amount]) => amount * priceOf(material))), PRICE_PLACES);
+  }
+  const cents = apportion(share ? toCents(share) : 0n, new Map(members.map(([member, own]) => [member, weigh(own)])));
+  return new Map(
+    members.map(([member, own]) => [member, { quantity: sumOf(own.values()), cents: cents.get(member) ?? 0n }]),
+  );
+}
+
+const addParts = (a: Part, b: Part): Part => ({ quantity: a.quantity + b.quantity, cents: a.cents + b.cents });
+
+function addCorrection({ corrections }: Due, key: string, more: Omit<Correction, 'cents'>): void {
+  const sum = corrections.get(key) ?? { before: NO_PART, after: NO_PART, costs: 0n };
+  const [before, after] = [addParts(sum.before, more.before), addParts(sum.after, more.after)];
+  const costs = sum.costs + more.costs;
+  corrections.set(key, { ...more, before, after, costs, cents: after.cents - before.cents - costs });
 }
 
 export class Dues {
   /** By currency, and then by member. */
   readonly byCurrency = new Map<string, Map<string, Due>>();
-  /** What the new sales took from each member, by material and unit. */
-  readonly sold = new Map<string, Map<string, number>>();
   readonly before: Division;
   readonly now: Division;
-  private readonly causes = new Map<string, CorrectionCause>();
+  private readonly firstParts: FirstParts;
 
-  constructor(before: Division, now: Division) {
+  constructor(before: Division, now: Division, firstParts: FirstParts) {
     this.before = before;
     this.now = now;
+    this.firstParts = firstParts;
   }
 
-  /** @param earlier The paydays before this one. Run it with `runInSteps`. */
-  *compareSales(earlier: readonly PaydayTerms[]): Generator<void, void> {
-    for (const key of new Set([...this.before.sales.keys(), ...this.now.sales.keys()])) {
-      yield;
-      const [was, is] = [this.before.sales.get(key), this.now.sales.get(key)];
-      const payday = (is ?? was)?.payday;
-      const paidBy = payday === undefined ? undefined : earlier[payday];
-      if (is && payday === earlier.length) this.addSale(is);
-      else if (paidBy && !(was && is && isUnchanged(was, is))) this.correctSale(was, is, paidBy);
+  /** Also divides earlier amounts again whose loads have changed. Run it with `runInSteps`. */
+  *addSales(sales: readonly DueSale[]): Generator<void, void> {
+    for (const sale of sales)
+      yield sale.paidBy === this.now.paydays.at(-1) ? this.addSale(sale) : this.correctSale(sale);
+    for (const index of new Set([...this.before.weighed.keys(), ...this.now.weighed.keys()])) {
+      const terms = this.before.paydays[index];
+      const hasChanged = !isDeepStrictEqual(this.before.weighed.get(index), this.now.weighed.get(index));
+      if (terms?.share && hasChanged) yield this.correctShare(index, terms, terms.share);
     }
-    for (const [index, terms] of earlier.entries()) if (terms.share) yield this.correctShare(index, terms, terms.share);
   }
 
   /** What the new sales fetched, for each member and for nobody. */
@@ -102,12 +121,12 @@ export class Dues {
   /** Adds the new payday's own share and costs. */
   addTerms(index: number, terms: PaydayTerms): void {
     const { share, costs } = terms;
-    for (const one of costs) {
-      const weights = Array.from(this.listFetched(one.currency), ([member, cents]) => [member, Number(cents)] as const);
-      for (const [member, cents] of apportion(toCents(one), weights)) this.dueOf(member, one.currency).costs = cents;
-    }
+    for (const one of costs)
+      for (const [member, cents] of apportion(toCents(one), this.listFetched(one.currency)))
+        this.dueOf(member, one.currency).costs = cents;
     if (!share) return;
-    for (const [member, cents] of divideShare(this.now, index, terms)) this.dueOf(member, share.currency).share = cents;
+    for (const [member, { cents }] of divideShare(this.now, index, terms))
+      this.dueOf(member, share.currency).share = cents;
   }
 
   dueOf(member: string, currency: string): Due {
@@ -122,66 +141,46 @@ export class Dues {
     }));
   }
 
-  /** By how much the member's earlier loads of a material have changed since the last payday. */
-  correctedLoads(member: string, goods: string): number {
-    const { brought = 0, earlier = 0 } = this.before.accounts.get(member)?.get(goods) ?? {};
-    return Number(((this.now.accounts.get(member)?.get(goods)?.earlier ?? 0) - brought - earlier).toFixed(6));
+  /** Each member's part, if the sale is in this currency. A sale so small that it took nothing is nobody's. */
+  private divideSale(sale: Sale | undefined, currency: string): Map<string, Part> {
+    if (sale?.line.value?.currency !== currency) return new Map();
+    const whole = toCents(sale.line.value);
+    const shares = apportion(whole, choosePartsOf(sale, this.firstParts));
+    if (shares.size === 0) shares.set(NOBODY, whole);
+    const partOf = (member: string) => ({ quantity: sale.taken.get(member) ?? 0n, cents: shares.get(member) ?? 0n });
+    return new Map([...shares.keys(), ...sale.taken.keys()].map((member) => [member, partOf(member)]));
   }
 
-  /** Why a member's pay changed although the sales did not. For a run's product, any of her loads may be the cause. */
-  private findLoadChange(member: string, material?: string): CorrectionCause {
-    const accounts = [this.before, this.now].flatMap((one) => [...(one.accounts.get(member) ?? [])]);
-    const direct = accounts.filter(([, one]) => one.material === material && one.brought + one.earlier > 0);
-    const hasChanged = ([goods]: readonly [string, unknown]) =>
-      this.correctedLoads(member, goods) !== 0 || Boolean(this.now.accounts.get(member)?.get(goods)?.late);
-    return (direct.length > 0 ? direct : accounts).some(hasChanged) ? 'load-changed' : 'other-entry';
+  private addSale({ is }: DueSale): void {
+    if (!is?.line.value) return;
+    const { currency } = is.line.value;
+    for (const [member, { cents }] of this.divideSale(is, currency))
+      addTo(this.dueOf(member, currency).fetched, materialKey(is.line), cents);
   }
 
-  private addSale(sale: Sale): void {
-    const { value } = sale.line;
-    if (!value) return;
-    const goods = materialKey(sale.line);
-    for (const [member, cents] of divideSale(sale)) {
-      const { fetched } = this.dueOf(member, value.currency);
-      fetched.set(goods, (fetched.get(goods) ?? 0n) + cents);
-      addTo(
-        this.sold.getOrInsertComputed(member, () => new Map<string, number>()),
-        goods,
-        sale.taken.get(member) ?? 0,
-      );
-    }
-  }
-
-  private correctSale(was: Sale | undefined, is: Sale | undefined, paidBy: PaydayTerms): void {
-    const change = findSaleChange(was, is);
-    for (const [sale, sign] of [[was, -1n] as const, [is, 1n] as const]) {
-      if (!sale?.line.value) continue;
-      const { material, value } = sale.line;
-      for (const [member, cents] of divideSale(sale)) {
-        const due = this.dueOf(member, value.currency);
-        const costs = costsOn(sign * cents, value.currency, paidBy);
-        due.corrected.income += sign * cents;
+  private correctSale({ was, is, paidBy }: DueSale): void {
+    const { material, unit } = (was ?? is)!.line;
+    for (const currency of new Set([was, is].flatMap((sale) => sale?.line.value?.currency ?? []))) {
+      const parts = listChangedParts(this.divideSale(was, currency), this.divideSale(is, currency));
+      for (const { member, before, after } of parts) {
+        const due = this.dueOf(member, currency);
+        const costs = costsOn(after.cents, currency, paidBy) - costsOn(before.cents, currency, paidBy);
+        due.corrected.income += after.cents - before.cents;
         due.corrected.costs += costs;
-        addCorrection(due, { cause: change ?? this.causeFor(member, material), material, cents: sign * cents - costs });
+        addCorrection(due, materialKey({ material, unit }), { material, unit, before, after, costs });
       }
     }
   }
 
-  /** A corrected load divides its payday's amount again. */
   private correctShare(index: number, terms: PaydayTerms, { currency }: Money): void {
-    const [was, is] = [divideShare(this.before, index, terms), divideShare(this.now, index, terms)];
-    for (const member of new Set([...was.keys(), ...is.keys()])) {
-      const cents = (is.get(member) ?? 0n) - (was.get(member) ?? 0n);
-      if (cents !== 0n) addCorrection(this.dueOf(member, currency), { cause: this.causeFor(member), cents });
-    }
-  }
-
-  private causeFor(member: string, material?: string): CorrectionCause {
-    return this.causes.getOrInsertComputed(`${member} ${material}`, () => this.findLoadChange(member, material));
+    const parts = listChangedParts(divideShare(this.before, index, terms), divideShare(this.now, index, terms));
+    const { day } = terms;
+    for (const { member, before, after } of parts)
+      addCorrection(this.dueOf(member, currency), `${day} ${index}`, { day, unit: 'KGM', before, after, costs: 0n });
   }
 }
 
-function addCorrection({ corrections }: Due, correction: Correction): void {
-  const key = `${correction.cause} ${correction.material}`;
-  corrections.getOrInsertComputed(key, () => ({ ...correction, cents: 0n })).cents += correction.cents;
-}
+const listChangedParts = (was: ReadonlyMap<string, Part>, is: ReadonlyMap<string, Part>) =>
+  [...new Set([...was.keys(), ...is.keys()])]
+    .map((member) => ({ member, before: was.get(member) ?? NO_PART, after: is.get(member) ?? NO_PART }))
+    .filter(({ before, after }) => before.quantity !== after.quantity || before.cents !== after.cents);

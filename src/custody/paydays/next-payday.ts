@@ -1,25 +1,22 @@
 // Works out the next payday. The preview and the command both use it, so they agree to the cent.
 import pLimit from 'p-limit';
-import { communityView } from '#community';
-import { countingDayOf, defined, msOf, multiplyAmounts, type Instant } from '#kernel';
-import { runInSteps, type ReaderOf, type Tables, type View } from '#runtime';
-import { broughtView } from '../brought/brought.view.ts';
+import { addAmounts, countingDayOf, defined, msOf, multiplyAmounts, type Instant } from '#kernel';
+import { runInSteps } from '#runtime';
 import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import { productionView } from '../runs/production.view.ts';
-import { decimalsOf, placesOf, PRICE_PLACES, type Money } from '../trade/money.ts';
+import { decimalsOf, placesOf, PRICE_PLACES, roundProduct, type Money } from '../trade/money.ts';
 import { sumMoney } from '../trade/price.ts';
-import { salesView } from '../trade/sales.view.ts';
 import { fromCents, toCents } from './apportion.ts';
-import { Division } from './division.ts';
-import { Dues, sumCents } from './dues.ts';
+import { compareBooks, type ReadView } from './comparison.ts';
+import type { Division } from './division.ts';
+import { sumCents, type Dues } from './dues.ts';
+import { EDITION } from './editions.ts';
 import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } from './payday.events.ts';
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
 import { paydayRejections } from './rejections.ts';
 import { settle, type Settlement } from './statements.ts';
-import { readSteps } from './steps.ts';
 
-export type ReadView = <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
+export type { ReadView };
 
 /** What a keeper chooses. */
 export interface Choices {
@@ -34,35 +31,24 @@ export interface NextPayday extends Settlement {
   readonly changes?: readonly PastChange[];
 }
 
-async function divide(read: ReadView, recorded: readonly PaydayTerms[], draft?: PaydayTerms): Promise<Division> {
-  const until = (draft ?? recorded.at(-1))?.until;
-  if (until === undefined) return new Division([]);
-  const steps = readSteps({
-    brought: await read(broughtView, until),
-    ledger: await read(ledgerView, until),
-    people: await read(communityView, until),
-    production: await read(productionView, until),
-    sales: await read(salesView, until),
-  });
-  return runInSteps(new Division(recorded, draft).count(await runInSteps(steps)));
-}
-
-/** A material's average price per kilogram in this payday's sales, or else in its last sale in that currency. */
-function findUsualPrice({ sales, weighed }: Division, material: string, currency: string): string | undefined {
-  const priced = [...sales.values()].filter(
-    ({ line }) =>
-      line.material === material && line.unit === 'KGM' && line.sold > 0 && line.value?.currency === currency,
+/** A material's average price per kilogram in this payday's sales, or else in its last paid sale in that currency. */
+function findUsualPrice({ sales, paydays }: Division, material: string, currency: string): string | undefined {
+  const ofMaterial = [...sales.values()].filter(({ line }) => line.material === material && line.unit === 'KGM');
+  const priced = ofMaterial.filter(
+    ({ line, payday }) => payday >= 0 && line.sold !== '0' && line.value?.currency === currency,
   );
-  const recent = priced.filter(({ payday }) => payday === weighed.length - 1);
+  const recent = priced.filter(({ payday }) => payday === paydays.length - 1);
   const lines = (recent.length > 0 ? recent : priced.slice(-1)).map(({ line }) => line);
   const [total] = sumMoney(lines.map(({ value }) => value));
-  const kilograms = lines.reduce((sum, { sold }) => sum + sold, 0);
-  return total && multiplyAmounts((Number(total.amount) / kilograms).toFixed(PRICE_PLACES), '1');
+  const kilograms = lines.map(({ sold }) => sold).reduce(addAmounts, '0');
+  return total && multiplyAmounts(roundProduct([total.amount], PRICE_PLACES, kilograms), '1');
 }
+
+const listNewLoads = ({ weighed, paydays }: Division) => [...(weighed.get(paydays.length - 1)?.values() ?? [])];
 
 /** Leaves out a material that has no price. */
 function listPrices(division: Division, stated: readonly MaterialPrice[], currency: string): MaterialPrice[] {
-  const materials = new Set([...(division.weighed.at(-1)?.values() ?? [])].flatMap((own) => [...own.keys()]));
+  const materials = new Set(listNewLoads(division).flatMap((own) => [...own.keys()]));
   return [...materials].toSorted().flatMap((material) => {
     const amount =
       stated.find((one) => one.material === material)?.amount ?? findUsualPrice(division, material, currency);
@@ -86,6 +72,8 @@ function requireCosts(dues: Dues, stated: readonly Money[]): Costs[] {
   });
 }
 
+const isRecorded = (choices: Choices): choices is PaydayTerms => 'day' in choices;
+
 async function workOut(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
   const tables = await read(paydaysView, until);
   const recorded = listStandingPaydays(tables);
@@ -94,21 +82,22 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   if (method === 'sold' && choices.share) throw paydayRejections.NothingToShareAmong();
   const share = choices.share && requirePayable(choices.share);
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
-  const draft = { until, day, method, ...defined({ share }), costs: [] };
-  const dues = new Dues(await divide(read, earlier), await divide(read, earlier, draft));
-  await runInSteps(dues.compareSales(earlier));
-  if (share && dues.now.weighed.at(-1)?.size === 0) throw paydayRejections.NothingToShareAmong();
+  // The terms of a recorded payday are worked out again under their own edition.
+  const { edition } = isRecorded(choices) ? choices : { edition: EDITION };
+  const asked = { ...defined({ edition }), until, day, method, ...defined({ share }), costs: [] };
+  const { draft, dues, changes } = await compareBooks(read, recorded, asked);
+  if (share && listNewLoads(dues.now).length === 0) throw paydayRejections.NothingToShareAmong();
   const priceList = share && method === 'value' && { prices: listPrices(dues.now, prices, share.currency) };
   const terms = { ...draft, ...priceList, costs: requireCosts(dues, costs) };
   dues.addTerms(earlier.length, terms);
   const owed = recorded.slice(-1).flatMap(({ key }) => tables.owed.require(key).debts);
-  return { terms, ...(await runInSteps(settle(dues, owed))) };
+  return { terms, ...(changes.length > 0 && { changes }), ...(await runInSteps(settle(dues, owed))) };
 }
 
 const oneAtATime = pLimit(1);
 
 /**
- * One at a time, because each holds all loads in memory.
+ * One at a time, because one that goes far back holds all loads since in memory, and the next uses its checkpoints.
  * @throws Rejection AmountNotPayable, CostsExceedSales, NothingToShareAmong
  */
 export function workOutPayday(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {

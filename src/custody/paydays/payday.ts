@@ -2,6 +2,7 @@
 import { holdsRole, type Membership } from '#community';
 import { accept, decider, ignoreUnknown, refuse, type Act, type Day, type Fold } from '#kernel';
 import { MAX_APPEND_BYTES } from '#event-log';
+import { EDITION } from './editions.ts';
 import { findObstacle, type NextPayday } from './next-payday.ts';
 import type { IssueStatements, OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
 import type { MemberPaid, PaydayEvent, PaydayTerms, Statement } from './payday.events.ts';
@@ -90,7 +91,7 @@ export const openingDecider = decider<PaydayEvent, Payday>()({
       if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.MayNotRecordPayday());
       if (context.paydays.standing.length > 0) return refuse(rejections.PaydaysHaveBegun());
       if (paidUntil > context.today) return refuse(rejections.PaidUntilFuture());
-      const terms = { until: context.until, day: paidUntil, paidUntil, method, costs: [] };
+      const terms = { edition: EDITION, until: context.until, day: paidUntil, paidUntil, method, costs: [] };
       const data = { payday: context.newId(), terms, totals: [], debts: [], statements: 0 };
       return accept<PaydayEvent>({ type: 'PaydayRecorded', data });
     },

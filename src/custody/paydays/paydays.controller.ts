@@ -53,9 +53,9 @@ export class PaydaysController {
     const { position } = await this.views.read(paydaysView, at);
     const read: ReadView = async (view, asOf) => (await this.views.read(view, { asOf, waitFor: asOf })).tables;
     const now = momentOf(at, this.log, this.clock);
-    const { terms, totals, statements } = await workOutPayday(read, position, now, parseChoices(query));
+    const { terms, totals, changes = [], statements } = await workOutPayday(read, position, now, parseChoices(query));
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
-    return timeDependentAnswer(position, { terms, totals, statements: statements.map(addNames) });
+    return timeDependentAnswer(position, { terms, totals, changes, statements: statements.map(addNames) });
   }
 
   @Post()

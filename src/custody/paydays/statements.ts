@@ -1,17 +1,15 @@
 // Writes a payday's dues as statements and totals.
 import { fromCents, toCents } from './apportion.ts';
 import { sumCents, type Due, type Dues } from './dues.ts';
-import type { Debt, PaydayTotal, Statement, StatementGoods, StatementPay } from './payday.events.ts';
-import { NOBODY } from './queue.ts';
+import type { Debt, PaydayTotal, Statement, StatementPay } from './payday.events.ts';
+import { NOBODY } from './pile.ts';
+import { byKey, listCorrections, listGoods } from './statement-figures.ts';
 
 export interface Settlement {
   readonly totals: readonly PaydayTotal[];
   readonly debts: readonly Debt[];
   readonly statements: readonly Statement[];
 }
-
-const byKey = <V>(entries: Iterable<[string, V]>): [string, V][] =>
-  [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1));
 
 function formatFigures<K extends string, V>(figures: Record<K, V>, format: (value: V) => string) {
   const entries = Object.entries<V>(figures).map(([name, value]) => [name, format(value)]);
@@ -30,9 +28,7 @@ const aboveZero = (cents: bigint): bigint => (cents > 0n ? cents : 0n);
 function writePay(currency: string, due: Due, carried: bigint): StatementPay | undefined {
   const format = (cents: bigint) => fromCents(cents, currency);
   const { costs, share } = due;
-  const corrections = byKey(due.corrections).flatMap(([, { cents, ...why }]) =>
-    cents === 0n ? [] : { ...why, amount: format(cents) },
-  );
+  const corrections = listCorrections(due, currency);
   const owes = aboveZero(carried - netOf(due));
   const figures = withoutZeros(
     formatFigures({ fetched: sumCents(due.fetched.values()), costs, share, carried, owes }, format),
@@ -44,24 +40,6 @@ function writePay(currency: string, due: Due, carried: bigint): StatementPay | u
     ...(corrections.length > 0 && { corrections }),
     paid: format(aboveZero(netOf(due) - carried)),
   };
-}
-
-function listGoods(dues: Dues, member: string): StatementGoods[] {
-  const [before, now] = [dues.before.accounts.get(member), dues.now.accounts.get(member)];
-  return byKey(new Map([...(before ?? []), ...(now ?? [])])).flatMap(([key, { material, unit }]) => {
-    const { brought = 0, late = 0, unpriced = 0, waiting = 0 } = now?.get(key) ?? {};
-    const since = (figure: 'used' | 'lost') => (now?.get(key)?.[figure] ?? 0) - (before?.get(key)?.[figure] ?? 0);
-    const sold = dues.sold.get(member)?.get(key) ?? 0;
-    const corrected = dues.correctedLoads(member, key);
-    const amounts = { brought, late, corrected, used: since('used'), sold, lost: since('lost'), unpriced, waiting };
-    const figures = withoutZeros(formatFigures(amounts, (amount) => String(Number(amount.toFixed(3)))));
-    const fetched = byKey(dues.byCurrency).flatMap(([currency, all]) => {
-      const cents = all.get(member)?.fetched.get(key);
-      return cents ? { amount: fromCents(cents, currency), currency } : [];
-    });
-    const isEmpty = Object.keys(figures).length + fetched.length === 0;
-    return isEmpty ? [] : { material, unit, ...figures, ...(fetched.length > 0 && { fetched }) };
-  });
 }
 
 function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly StatementPay[]): PaydayTotal {

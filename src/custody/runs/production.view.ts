@@ -26,6 +26,7 @@ const tables = {
       needsSecond: 'boolean',
     },
     [['facility'], ['needsSecond']],
+    { tracksChanges: true },
   ),
   /** Each run's history: who did what, and when. */
   step: facts({ run: 'text', type: oneOf<RunEvent['type']>(), by: 'text', at: 'instant', note: 'text?' }, [['run']]),
@@ -61,7 +62,7 @@ const projectDeliveryOutcome =
 
 export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
   name: 'production',
-  version: 2,
+  version: 3,
   tables,
   project: {
     FacilityDescribed: foldFacility,

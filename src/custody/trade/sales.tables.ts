@@ -55,6 +55,7 @@ export const salesTables = {
       isPricedOrWeighed: 'boolean',
     },
     [['sale'], ['month'], ['month', 'isPricedOrWeighed']],
+    { tracksChanges: true },
   ),
   /** How much of a line had come back when its price was last set, if any had. Keyed by transfer. */
   repriced: temporal({ returned: 'text' }),

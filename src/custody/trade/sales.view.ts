@@ -184,7 +184,7 @@ function endWaiting({ data: { sale } }: SaleEvent, rows: Rows): void {
 
 export const salesView = view<CharterEvent | PartyEvent | AnyLotEvent | CorrectionEvent | SaleEvent>()({
   name: 'sales',
-  version: 10,
+  version: 11,
   tables: salesTables,
   project: {
     CommunityFounded({ data: { community, timeZone } }, rows) {

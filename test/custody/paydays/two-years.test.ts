@@ -6,6 +6,7 @@ import { seeded } from '../../bench/history.ts';
 import { SEED } from '../../support/seed.ts';
 import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { cancel, correct, correctIntake, OWN, sell } from '../trade/selling.ts';
+import { expectStatementsToFollow } from './adding-up.ts';
 import { duesByHand, type Note, type PaydayNote } from './dues-by-hand.ts';
 
 const CURRENCIES = ['BRL', 'USD'];
@@ -336,6 +337,7 @@ test('over two years, all income is paid, kept for costs or nobody’s, exactly 
     wasPriced.add(note('sale', 'oil', 1, { kept: 1, money: { amount: 1, currency: 'BRL' } }));
     const covered = await recordPayday(round % 7 === 4 ? 'weight' : round % 11 === 5 ? 'equally' : 'sold');
     expectBooksToAgree(everybody);
+    expectStatementsToFollow(standing.at(-2)?.statements ?? [], standing.at(-1)!.statements);
     if (round % 8 !== 6) continue;
     await town.does(town.lee, `POST /paydays/${standing.pop()!.key}/cancellation`);
     for (const one of covered) one.payday = undefined;
@@ -345,7 +347,6 @@ test('over two years, all income is paid, kept for costs or nobody’s, exactly 
       statements.map(({ member, goods, pay }) => ({ member, goods, pay })),
     );
   expect([...played].toSorted()).toEqual(Object.keys(ACTS).toSorted());
-  const pay = standing.flatMap(({ statements }) => statements.flatMap((one) => one.pay));
-  expect(new Set(pay.flatMap(({ corrections = [] }) => corrections.map(({ cause }) => cause))).size).toBeGreaterThan(3);
+  expect(new Set(standing.flatMap(({ changes = [] }) => changes.map(({ kind }) => kind))).size).toBeGreaterThan(5);
   expect(duesByHand(notes, 'BRL').dues.get(leaver.id)).toBeGreaterThan(0);
 }, 400_000);

@@ -27,7 +27,7 @@ function Pay({ visit, terms: { method, share }, pay }: Props & { readonly pay: S
     [words.costs, negate(pay.costs)],
     [method === 'sold' || !share ? '' : words.share[method]({ total: formatMoney(visit, share) }), pay.share],
     ...corrections.map(({ cause, material, amount }): SumLine => {
-      const why = words.causes[cause];
+      const why = cause ? words.causes[cause] : visit.words.custody.paydays.sheet.corrections;
       return [material ? `${why} (${materialNameOf(visit, { material })})` : why, amount];
     }),
     [words.carried, negate(pay.carried)],
