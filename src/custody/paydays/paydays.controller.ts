@@ -57,11 +57,17 @@ export class PaydaysController {
     const { position } = await this.views.read(paydaysView, at);
     const read: ReadView = async (view, asOf) => (await this.views.read(view, { asOf, waitFor: asOf })).tables;
     const now = momentOf(at, this.log, this.clock);
-    const { terms, totals, statements, settled } = await workOutPayday(read, position, now, parseChoices(query));
+    const {
+      terms,
+      totals,
+      changes = [],
+      statements,
+      settled,
+    } = await workOutPayday(read, position, now, parseChoices(query));
     const addNames = await this.names.createNameAdder(position, viewer, ['member']);
     const open = listOpenSettlements(await read(settlementsView, position), settled);
     const settlements = open.map((row) => showSettlement(row, this.secrets));
-    return timeDependentAnswer(position, { terms, totals, statements: statements.map(addNames), settlements });
+    return timeDependentAnswer(position, { terms, totals, changes, statements: statements.map(addNames), settlements });
   }
 
   @Post()

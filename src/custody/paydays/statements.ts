@@ -4,8 +4,9 @@ import { aboveZero, applySettlements, openBalance, type Balance } from './debts/
 import type { DebtSettlement } from './debts/settlement.events.ts';
 import { listSettlementTerms, type SettlementTables } from './debts/settlements.view.ts';
 import { sumCents, type Due, type Dues } from './dues.ts';
-import type { Debt, PaydayTotal, SettledDebt, Statement, StatementGoods, StatementPay } from './payday.events.ts';
-import { NOBODY } from './queue.ts';
+import type { Debt, PaydayTotal, SettledDebt, Statement, StatementPay } from './payday.events.ts';
+import { NOBODY } from './pile.ts';
+import { byKey, listCorrections, listGoods } from './statement-figures.ts';
 
 export interface Settlement {
   readonly totals: readonly PaydayTotal[];
@@ -16,9 +17,6 @@ export interface Settlement {
   /** The settlements that wait for their confirmation, if any. The amounts leave them out. */
   readonly unconfirmed?: readonly DebtSettlement[];
 }
-
-const byKey = <V>(entries: Iterable<[string, V]>): [string, V][] =>
-  [...entries].toSorted(([a], [b]) => (a < b ? -1 : 1));
 
 function formatFigures<K extends string, V>(figures: Record<K, V>, format: (value: V) => string) {
   const entries = Object.entries<V>(figures).map(([name, value]) => [name, format(value)]);
@@ -36,9 +34,7 @@ const netOf = (due: Due): bigint => sumCents(due.fetched.values()) - due.costs +
 function writePay(currency: string, due: Due, carried: bigint, { net, settled }: Balance): StatementPay | undefined {
   const format = (cents: bigint) => fromCents(cents, currency);
   const { costs, share } = due;
-  const corrections = byKey(due.corrections).flatMap(([, { cents, ...why }]) =>
-    cents === 0n ? [] : { ...why, amount: format(cents) },
-  );
+  const corrections = listCorrections(due, currency);
   const owes = aboveZero(-net);
   const figures = withoutZeros(
     formatFigures({ fetched: sumCents(due.fetched.values()), costs, share, carried, ...settled, owes }, format),
@@ -50,24 +46,6 @@ function writePay(currency: string, due: Due, carried: bigint, { net, settled }:
     ...(corrections.length > 0 && { corrections }),
     paid: format(aboveZero(net)),
   };
-}
-
-function listGoods(dues: Dues, member: string): StatementGoods[] {
-  const [before, now] = [dues.before.accounts.get(member), dues.now.accounts.get(member)];
-  return byKey(new Map([...(before ?? []), ...(now ?? [])])).flatMap(([key, { material, unit }]) => {
-    const { brought = 0, late = 0, unpriced = 0, waiting = 0 } = now?.get(key) ?? {};
-    const since = (figure: 'used' | 'lost') => (now?.get(key)?.[figure] ?? 0) - (before?.get(key)?.[figure] ?? 0);
-    const sold = dues.sold.get(member)?.get(key) ?? 0;
-    const corrected = dues.correctedLoads(member, key);
-    const amounts = { brought, late, corrected, used: since('used'), sold, lost: since('lost'), unpriced, waiting };
-    const figures = withoutZeros(formatFigures(amounts, (amount) => String(Number(amount.toFixed(3)))));
-    const fetched = byKey(dues.byCurrency).flatMap(([currency, all]) => {
-      const cents = all.get(member)?.fetched.get(key);
-      return cents ? { amount: fromCents(cents, currency), currency } : [];
-    });
-    const isEmpty = Object.keys(figures).length + fetched.length === 0;
-    return isEmpty ? [] : { material, unit, ...figures, ...(fetched.length > 0 && { fetched }) };
-  });
 }
 
 function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly StatementPay[]): PaydayTotal {
@@ -107,11 +85,11 @@ export function* settle(dues: Dues, owed: readonly Debt[], settlements: Settleme
   const confirmed = listSettlementTerms(settlements, 'confirmed');
   const unconfirmed = listSettlementTerms(settlements, 'waiting');
   const settled = applySettlements(confirmed, ({ member, currency }) => balanceOf(dues.dueOf(member, currency)));
-  const debtors = [...owed, ...confirmed].map((debt) => debt.member);
   const currencies = byKey(dues.byCurrency);
+  const withPay = currencies.flatMap(([, all]) => [...all.keys()]);
   const members = new Set([dues.before.accounts, dues.now.accounts].flatMap((accounts) => [...accounts.keys()]));
   const statements: Statement[] = [];
-  for (const member of new Set([...members, ...debtors].toSorted())) {
+  for (const member of new Set([...members, ...withPay].toSorted())) {
     yield;
     const goods = listGoods(dues, member);
     const pay = currencies.flatMap(([currency, all]) => {
