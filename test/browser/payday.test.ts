@@ -55,6 +55,8 @@ inBrowser('a cooperative of catadores', (browser) => {
   });
   afterAll(() => here.close());
 
+  const phones = new Map<string, Page>();
+
   async function found(): Promise<Page> {
     const ana = await browser.page(PHONE, RECIFE);
     await ana.goto(here.service.foundingUrl());
@@ -67,6 +69,7 @@ inBrowser('a cooperative of catadores', (browser) => {
       await other.goto(links[n]!);
       await other.getByLabel(pt('Your name')).fill(name);
       await submit(other, pt('Agree and join'));
+      phones.set(name, other);
     }
     await follow(ana, pt('See the next steps'));
     return ana;
@@ -189,6 +192,11 @@ inBrowser('a cooperative of catadores', (browser) => {
     await inspect(ana, 'payday-debt-form');
     await submit(ana, pt('Settle the debt'));
     await sees(ana, /Bento.* devolveu R\$.40,00/);
+    const cida = phones.get('Cida')!;
+    await cida.goto(here.url);
+    await follow(cida, pt('Check it'));
+    await submit(cida, pt('Confirm'));
+    await ana.reload();
     await submit(ana, pt('Record the payday'));
     await inspect(ana, 'payday-debt-recorded');
     await follow(ana, 'Bento');
@@ -222,7 +230,7 @@ inBrowser('a member who was entered twice', (browser) => {
       const first = await town.member('Mara Lima');
       const load = { material: await town.material(), quantity: kilograms(20), owner, custodian: owner, place };
       const lot = await town.makes(town.kim, 'POST /intakes', { ...load, broughtBy: second.id });
-      await sell(town, town.meridian, { lot, price: brl('5') });
+      await sell(town, await town.party('external', 'Dealer'), { lot, price: brl('5') });
       await town.does(town.kim, 'POST /paydays', { until: await town.head() });
       await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: first.id });
 

@@ -1,6 +1,7 @@
 // Two years in a yard, with irregular paydays. The test keeps its own notes, and works out each member's due from them.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { NextPayday } from '#custody/paydays/next-payday.ts';
+import type { PaydayTotal } from '#custody/paydays/payday.events.ts';
 import { addDays } from '#kernel';
 import { seeded } from '../../bench/history.ts';
 import { SEED } from '../../support/seed.ts';
@@ -8,6 +9,7 @@ import { kg, openTownWithYard, type TownWithYard } from '../../support/town-buil
 import { cancel, correct, correctIntake, OWN, sell } from '../trade/selling.ts';
 import { expectStatementsToFollow } from './adding-up.ts';
 import { duesByHand, type Note, type PaydayNote } from './dues-by-hand.ts';
+import { settleDebts, type Credit } from './settling-debts.ts';
 
 const CURRENCIES = ['BRL', 'USD'];
 const random = seeded(SEED);
@@ -255,8 +257,9 @@ async function renewKimsSeat(): Promise<void> {
 const cents = (amount: string | number) => Math.round(Number(amount) * 100);
 const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
 
-type Recorded = NextPayday & { readonly key: string };
+type Recorded = NextPayday & { readonly key: string; readonly credits: readonly Credit[] };
 const standing: Recorded[] = [];
+let debtsSettled = 0;
 const readPayday = (key: string) => town.reads<Recorded>(town.kim, `/paydays/${key}`);
 const incomeIn = (currency: string, some: readonly Note[]) =>
   sum(some.map(({ money }) => (money?.currency === currency ? cents(money.amount) : 0)));
@@ -273,13 +276,18 @@ async function recordPayday(method: 'sold' | 'weight' | 'equally'): Promise<Note
   const share = method === 'sold' ? undefined : { method, amount: between(100, 900) };
   const payday: PaydayNote = { share, rates: Object.fromEntries(costs.map(({ currency, rate }) => [currency, rate])) };
   for (const one of covered) one.payday = payday;
+  // A settlement is checked by the last payday's method, and would shrink under another.
+  const keepsMethod = method === 'sold' && standing.at(-1)?.terms.method === 'sold';
+  const preview = `next?costs=${costs.map(({ currency, amount }) => `${currency}:${amount}`).join()}`;
+  const settled = keepsMethod ? await settleDebts(town, await readPayday(preview), debtsSettled) : [];
+  debtsSettled += settled.length;
   const key = await town.makes(town.kim, 'POST /paydays', {
     until: await town.head(),
     method,
     share: share && { amount: String(share.amount), currency: 'BRL' },
     costs: costs.map(({ currency, amount }) => ({ currency, amount })),
   });
-  standing.push(await readPayday(key));
+  standing.push({ ...(await readPayday(key)), credits: settled.flat() });
   return covered;
 }
 
@@ -288,9 +296,11 @@ function expectBooksToAgree(everybody: readonly string[]): void {
   for (const currency of CURRENCIES) {
     const payOf = (member: string, { statements: all }: Recorded) =>
       all.find((one) => one.member === member)?.pay.find((one) => one.currency === currency);
+    const credits = standing.flatMap((payday) => payday.credits).filter((one) => one.currency === currency);
     const earned = everybody.map(
       (member) =>
         sum(standing.map((payday) => cents(payOf(member, payday)?.paid ?? 0))) -
+        sum(credits.map((one) => (one.member === member ? one.cents : 0))) -
         cents(payOf(member, standing.at(-1)!)?.owes ?? 0),
     );
     const { dues, waiting } = duesByHand(notes, currency);
@@ -304,20 +314,25 @@ function expectBooksToAgree(everybody: readonly string[]): void {
           2,
         );
     }
-    const total = (figure: 'costs' | 'forCommunity' | 'shared' | 'income') =>
+    const total = (figure: keyof PaydayTotal) =>
       sum(standing.map(({ totals }) => cents(totals.find((one) => one.currency === currency)?.[figure] ?? 0)));
     const shared = sum([...new Set(notes.map(({ payday }) => payday))].map((one) => cents(one?.share?.amount ?? 0)));
     expect([total('income'), total('shared')]).toEqual([incomeIn(currency, notes), currency === 'BRL' ? shared : 0]);
     expect(sum(earned) + total('costs') + total('forCommunity')).toBe(total('income') + total('shared'));
+    const credited = (way: Credit['way']) => sum(credits.map((one) => (one.way === way ? one.cents : 0)));
+    expect([total('paidBack'), total('letGo'), total('setAgainst') - total('takenForDebt')]).toEqual(
+      (['paid-back', 'let-go', 'set-against'] as const).map(credited),
+    );
   }
 }
 
-test('over two years, all income is paid, kept for costs or nobody’s, exactly once', async () => {
+test('over two years, all income is paid, kept for costs or nobody’s, exactly once, however debts are settled', async () => {
   await town.passes({ days: 30 });
   const everybody = members.map(({ id }) => id);
   const leaver = members.at(-1)!;
   const played = new Set<string>();
   const end = addDays(today(), 730);
+  let hasFallen = false;
   for (let round = 0; today() < end; round += 1) {
     if (round === 9) await town.does(members.pop()!, 'POST /membership/resignation');
     for (const one of [town.kim, town.zara, ...members])
@@ -338,7 +353,9 @@ test('over two years, all income is paid, kept for costs or nobody’s, exactly 
     const covered = await recordPayday(round % 7 === 4 ? 'weight' : round % 11 === 5 ? 'equally' : 'sold');
     expectBooksToAgree(everybody);
     expectStatementsToFollow(standing.at(-2)?.statements ?? [], standing.at(-1)!.statements);
-    if (round % 8 !== 6) continue;
+    const isFirstToSettle: boolean = !hasFallen && standing.at(-1)!.credits.length > 0;
+    hasFallen ||= isFirstToSettle;
+    if (round % 8 !== 6 && !isFirstToSettle) continue;
     await town.does(town.lee, `POST /paydays/${standing.pop()!.key}/cancellation`);
     for (const one of covered) one.payday = undefined;
   }
@@ -348,5 +365,6 @@ test('over two years, all income is paid, kept for costs or nobody’s, exactly 
     );
   expect([...played].toSorted()).toEqual(Object.keys(ACTS).toSorted());
   expect(new Set(standing.flatMap(({ changes = [] }) => changes.map(({ kind }) => kind))).size).toBeGreaterThan(5);
+  expect(new Set(standing.flatMap(({ credits }) => credits.map(({ way }) => way))).size).toBe(4);
   expect(duesByHand(notes, 'BRL').dues.get(leaver.id)).toBeGreaterThan(0);
 }, 400_000);
