@@ -1,8 +1,6 @@
 // Texts for settling debts.
 import { message } from '#messages';
 
-type Named = { name: string; amount: string };
-
 export const debts = {
   title: 'Settlements of debts',
   one: 'Settlement of a debt',
@@ -16,9 +14,9 @@ export const debts = {
     takenForDebt: 'Taken off for a debt in another entry or currency',
   },
   ways: {
-    'paid-back': message<Named>('{name} paid back {amount}.'),
-    'let-go': message<Named>('{name} need not pay back {amount}.'),
-    'set-against': message<Named & { other: string; taken: string }>(
+    'paid-back': message<{ name: string; amount: string }>('{name} paid back {amount}.'),
+    'let-go': message<{ name: string; amount: string }>('{name} need not pay back {amount}.'),
+    'set-against': message<{ name: string; amount: string; other: string; taken: string }>(
       '{amount} that {name} owes is set against {taken} that {other} gets.',
     ),
   },
@@ -47,7 +45,7 @@ export const debts = {
   check: 'Check it',
   form: {
     title: 'Settle a debt',
-    heading: message<Named>('{name} was paid {amount} too much.'),
+    heading: message<{ name: string; amount: string }>('{name} was paid {amount} too much.'),
     covered: message<{ amount: string }>('Unless it is settled, the next payday takes {amount} of it off the new pay.'),
     none: 'There is no debt left to settle.',
     way: 'How is it settled?',
@@ -59,7 +57,7 @@ export const debts = {
     amount: message<{ currency: string }>('Amount of the debt, in {currency}'),
     against: 'Which pay bears it?',
     againstHint: 'Choose another entry of the same person, or their pay in another currency.',
-    gets: message<Named>('{name}, who gets {amount}'),
+    gets: message<{ name: string; amount: string }>('{name}, who gets {amount}'),
     getsShare: message<{ name: string; currency: string }>('{name}, who gets a share in {currency}'),
     taken: 'Amount to take off that pay',
     takenHint: 'Only needed if that pay is in another currency.',
