@@ -38,10 +38,12 @@ export function Settlements({ visit, rows }: { readonly visit: Visit; readonly r
           <ListItem
             href={visit.to(`/debt-settlements/${row.key}`)}
             title={describeSettlement(visit, row)}
-            detail={sayWhoConfirms({ visit, row }) ?? describeShortfall(visit, row)}
-          >
-            <State visit={visit} row={row} />
-          </ListItem>
+            detail={
+              <>
+                {sayWhoConfirms({ visit, row }) ?? describeShortfall(visit, row)} <State visit={visit} row={row} />
+              </>
+            }
+          />
         ))}
       </List>
       {rows.some(({ state }) => state === 'waiting') && <p class="wait">{words.holdsUp}</p>}
