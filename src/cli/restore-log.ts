@@ -34,10 +34,9 @@ function markRestore(config: Config, file: string, at: Instant | undefined): voi
   // A wrong clock may have dated the backup.
   const isDated = at !== undefined && msOf(at) >= time && msOf(at) <= systemClock.now();
   leaveRestoreMarker(config.data, position, isDated ? at : instantOf(time));
-  if (!config.isPractice)
-    printNote(
-      'At its next start, the service tells the town that later entries are lost. For a mere move, use --move.',
-    );
+  if (config.isPractice) return;
+  printNote('At its next start, the service tells the town that later entries are lost. For a mere move, use --move.');
+  printNote('Ask the keepers to check the paydays: one that was paid after the backup would be paid again.');
 }
 
 export async function restoreConfiguredLog(

@@ -53,7 +53,8 @@ inBrowser('a town whose box fails', (browser) => {
     await here.close();
     rmSync(at('data/log.sqlite'));
     const backup = join(at('copy'), readdirSync(at('copy')).at(-1)!);
-    expect(await biolithic('restore', backup, '--data', at('data'), ...flags)).toMatchObject({ code: 0 });
+    const { code, stderr } = await biolithic('restore', backup, '--data', at('data'), ...flags);
+    expect([code, stderr.includes('check the paydays')]).toEqual([0, !flags.includes('--move')]);
     expect(existsSync(at('data/last-run'))).toBe(false);
   }
 
@@ -100,6 +101,8 @@ inBrowser('a town whose box fails', (browser) => {
       await phone.getByRole('heading', { name: NOTICE }).waitFor();
       await inspect(phone, `restored-${name}`);
     }
+    await phone.goto(here.url);
+    expect(await phone.getByRole('link', { name: 'the paydays' }).getAttribute('href')).toBe('/paydays');
     await phone.goto(`${here.url}/yard`);
     const offer = phone.getByRole('alert').filter({ hasText: '2 entries from this phone may be missing' });
     await offer.waitFor();

@@ -26,6 +26,11 @@ export function renderRestoreNotice(visit: Visit, about: 'everything' | 'ballot'
         </p>
       )}
       {about === 'everything' && viewer.roles.includes('steward') && <p>{words.checkOffice}</p>}
+      {about === 'everything' && visit.actsAs('keeper', 'steward') && (
+        <p>
+          <Phrase of={words.checkPaydays({ link: linkTo('/paydays') })} />
+        </p>
+      )}
     </section>
   );
 }

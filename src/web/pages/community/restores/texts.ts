@@ -11,6 +11,9 @@ export const restores = {
   ),
   checkOffice:
     'Stewards: check admissions, suspensions, removals and erasures too, and ask each keeper to open the yard on their phone.',
+  checkPaydays: sentence<{ link: Link }>(
+    'Check <link>the paydays</link> too. One that was paid in that time is lost, and would be paid again. Enter its loads and sales, and record it again without paying, before you enter anything newer.',
+  ),
   checkBallot: 'If you voted in that time, vote again. A second ballot only replaces the first.',
   acts: { BackupRestored: null },
   recordSentences: { BackupRestored: 'The record was restored from a backup. What was entered after {upTo} was lost.' },
