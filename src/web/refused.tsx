@@ -154,6 +154,10 @@ export function refusalText(visit: Visit, { name, details }: Rejection): string 
   if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
   if (name === 'NotInLotThen') return describeShortfall(visit, details);
   if (name === 'UnknownFilter') return words.refused.unknownFilter({ value: String(details['value']) });
+  if (name === 'PriceForUnknownMaterial' || name === 'PriceStatedTwice') {
+    const materials = (details['materials'] as readonly string[]).map((code) => visit.materialName(code) ?? code);
+    return `${words.refusals(name)} ${words.refused.concerns({ names: visit.say.list(materials) })}`;
+  }
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && typeof details['earliest'] === 'string' && !('until' in details))
     return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest']) })}`;

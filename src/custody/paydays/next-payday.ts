@@ -17,6 +17,7 @@ import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } fro
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
 import { paydayRejections } from './rejections.ts';
 import { settle, type Settlement } from './statements.ts';
+import { checkStatedPrices } from './stated-prices.ts';
 import { readSteps } from './steps.ts';
 
 export type ReadView = <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
@@ -92,6 +93,7 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   const earlier = recorded.map(({ terms }) => terms);
   const { method = earlier.at(-1)?.method ?? 'sold', prices = [], costs = [] } = choices;
   if (method === 'sold' && choices.share) throw paydayRejections.NothingToShareAmong();
+  await checkStatedPrices(read, until, method, prices);
   const share = choices.share && requirePayable(choices.share);
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
   const draft = { until, day, method, ...defined({ share }), costs: [] };

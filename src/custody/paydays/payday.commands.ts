@@ -46,7 +46,7 @@ export class RecordPayday {
   @Nested(() => StatedMoney)
   readonly share?: StatedMoney;
 
-  @Doc('For `value`: prices that replace the average of the new sales, or the last price.')
+  @Doc('For `value`: prices that replace the average of the new sales, or the last price. One for each material.')
   @Optional()
   @ListOf(() => StatedMaterialPrice, MAX_PRICES)
   readonly prices?: readonly StatedMaterialPrice[];

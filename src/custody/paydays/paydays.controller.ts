@@ -31,7 +31,8 @@ import { OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts
 import { NEXT_PAYDAY, parseChoices, PAYDAY, PAYDAY_DETAIL, PreviewQuery } from './paydays.schemas.ts';
 import { listStatements, paydaysView } from './paydays.view.ts';
 
-const WORKING_OUT = ['AmountNotPayable', 'CostsExceedSales', 'NothingToShareAmong'] as const;
+const WRONG_PRICES = ['PricesNotUsed', 'PriceForUnknownMaterial', 'PriceStatedTwice'] as const;
+const WORKING_OUT = ['AmountNotPayable', 'CostsExceedSales', 'NothingToShareAmong', ...WRONG_PRICES] as const;
 
 @Controller('paydays')
 export class PaydaysController {

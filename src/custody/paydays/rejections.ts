@@ -21,6 +21,9 @@ export const paydayRejections = defineRejections({
     'there are no new loads that could share an amount',
     'Leave the amount out. Only new loads in kilograms share one, and not if they are paid when sold.',
   ],
+  PricesNotUsed: [422, 'this method uses no prices', 'Leave the prices out, or pay by a price list.'],
+  PriceForUnknownMaterial: [422, 'a price is for a material that is not in the catalogue', 'Check its spelling.'],
+  PriceStatedTwice: [422, 'a material has more than one price', 'Enter one price for each material.'],
   AmountNotPayable: [422, 'an amount has more decimals than its currency', 'Enter an amount that can be paid.'],
   CostsExceedSales: [
     422,

@@ -1,12 +1,14 @@
-// Reads what a keeper has typed into the form of the next payday.
+// Reads a keeper's choices for the next payday, from its form or its address.
 import type { Choices } from '#custody/paydays/next-payday.ts';
 import { SHARING_METHODS } from '#custody/paydays/payday.events.ts';
-import { formatChoices } from '#custody/paydays/paydays.schemas.ts';
+import { formatChoices, parseChoices } from '#custody/paydays/paydays.schemas.ts';
 import { decimalsOf, type Money } from '#custody/trade/money.ts';
 import { CURRENCIES, PRICE_AMOUNT } from '#custody/trade/price.ts';
 import { malformedField } from '#http';
+import type { Rejection } from '#kernel';
 import { readAll, readEach } from '#web/kit/all-faults.ts';
 import { parseTypedAmount } from '#web/kit/amount.tsx';
+import { parseChoice } from '#web/kit/query.ts';
 import { marksOfCurrency } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import { parseTypedPrice } from '../trade/lines.form.ts';
@@ -50,6 +52,20 @@ export function readTypedChoices(visit: Visit): Choices {
     prices: () => readEach(priced, readPrice),
   });
   return { method, ...rest, costs: costs.filter(({ amount }) => Number(amount) > 0) };
+}
+
+/** A repeated parameter is refused, as in the API. @throws Rejection MalformedRequest */
+export function readAskedChoices(visit: Visit): Choices {
+  const asked = new URLSearchParams(visit.url.slice(visit.path.length));
+  const repeated = ['method', 'share', 'prices', 'costs'].find((name) => asked.getAll(name).length > 1);
+  if (repeated) throw malformedField(repeated, `${repeated} must be given once`);
+  return parseChoices({ ...visit.query, method: parseChoice(visit, 'method', SHARING_METHODS) });
+}
+
+/** The choices that are left if the refusal is about the costs or the prices. Otherwise undefined. */
+export function withoutRefused(choices: Choices, { name }: Rejection): Choices | undefined {
+  if (name === 'CostsExceedSales') return { ...choices, costs: [] };
+  return name === 'PriceForUnknownMaterial' || name === 'PriceStatedTwice' ? { ...choices, prices: [] } : undefined;
 }
 
 /** The same for the same choices, however they are ordered or typed. */
