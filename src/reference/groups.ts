@@ -150,7 +150,13 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
       page: 'intake',
       name: 'Weighing in',
       description: 'Take in loads at the yard, one by one or from a weighbridge’s file.',
-      members: ['IntakeController', 'BroughtController', 'PaydaysController', 'TicketFileController'],
+      members: [
+        'IntakeController',
+        'BroughtController',
+        'PaydaysController',
+        'OwnStatementsController',
+        'TicketFileController',
+      ],
     },
     {
       page: 'counts',

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { OwnStatementsController } from './own-statements.controller.ts';
 import * as handlers from './payday.handlers.ts';
 import { PaydaysController } from './paydays.controller.ts';
 import { paydaysRegistry } from './index.ts';
@@ -10,7 +11,7 @@ import { paydaysRegistry } from './index.ts';
     imports: [DirectoryModule],
     registry: paydaysRegistry,
     handlers: [handlers],
-    controllers: [PaydaysController],
+    controllers: [PaydaysController, OwnStatementsController],
   }),
 )
 export class PaydaysModule {}

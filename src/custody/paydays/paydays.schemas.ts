@@ -7,7 +7,8 @@ import { FIGURE_UNITS } from '../ledger/figures.ts';
 import type { Money } from '../trade/money.ts';
 import { CURRENCIES, PRICE_AMOUNT } from '../trade/price.ts';
 import type { Choices } from './next-payday.ts';
-import { CORRECTION_CAUSES, SHARING_METHODS, type SharingMethod } from './payday.events.ts';
+import type { OwnTerms } from './own-statements.ts';
+import { CORRECTION_CAUSES, PAST_CHANGE_KINDS, SHARING_METHODS, type SharingMethod } from './payday.events.ts';
 import { paydaysView } from './paydays.view.ts';
 
 const IsPairs = () =>
@@ -37,7 +38,8 @@ export class PreviewQuery {
 
 function parsePairs(field: string, pairs: string | undefined): (readonly [string, string])[] {
   return (pairs ? pairs.split(',') : []).map((pair) => {
-    const [key = '', amount = ''] = pair.split(':');
+    const [key = '', ...rest] = pair.split(':');
+    const amount = rest.join(':');
     if (PRICE_AMOUNT.test(amount)) return [key, amount];
     throw malformedField(field, `${field} must have a decimal after each colon`);
   });
@@ -82,6 +84,8 @@ const terms = {
       costs: listOf(objectOf({ ...money, of: text('What the sales that bear them fetched.') }), 'What is kept back.'),
     },
     {
+      edition: { type: 'integer', description: 'The edition of its rules. The paydays of 2.0 have none.' },
+      postponed: listOf(uuid('A sale’s id.'), 'The sales that it leaves for later, because a correction waits.'),
       paidUntil: text('Only for an opening payday: the last day that members had been paid for.'),
       share: { ...objectOf(money), description: 'The amount that its new loads share.' },
       prices: listOf(objectOf({ material, amount: text('Its price per kilogram.') }), 'The price list.'),
@@ -105,30 +109,61 @@ const totals = listOf(
   'One for each currency. income − costs − forCommunity + shared − carried = paid − owed.',
 );
 
+const unit = { enum: FIGURE_UNITS, description: 'Kilograms, litres or pieces.' };
+
+const changes = listOf(
+  objectOf(
+    {
+      material,
+      unit,
+      kind: { enum: PAST_CHANGE_KINDS, description: 'What was entered.' },
+      days: listOf(text('A day.'), 'The days of those loads, sales, losses or runs, earliest first.'),
+    },
+    {
+      moreDays: { type: 'integer', description: 'How many later days are not listed.' },
+      products: listOf(material, 'What runs have made of it since.'),
+    },
+  ),
+  'The entries since the last payday that changed a material’s past.',
+);
+
 const goods = objectOf(
-  { material, unit: { enum: FIGURE_UNITS, description: 'Kilograms, litres or pieces.' } },
+  { material, unit },
   {
+    waited: text('What waited at the last payday.'),
+    unpricedBefore: text('What `unpriced` was at the last payday.'),
     brought: text('The loads that were entered since the last payday.'),
     late: text('The part of `brought` that came before the last payday.'),
     corrected: text('By how much earlier loads were corrected.'),
+    made: text('The member’s part of what sorting or another run made.'),
+    back: text('What sales that were paid earlier no longer take.'),
+    paidAtOnce: text('What got a share of an amount, and so does not wait to be sold.'),
     used: text('What went into sorting or another run.'),
+    soldEarlier: text('What sales that were paid earlier now take in addition.'),
     sold: text('What this payday’s sales took.'),
     fetched: listOf(objectOf(money), 'What that fetched, before costs.'),
     lost: text('What was lost or given away. Negative if more was found again.'),
-    unpriced: text('What has been sold, but has no price yet.'),
+    unpriced: text('What has been sold but is not paid yet, because it has no price or its correction waits.'),
     waiting: text('What still waits to be sold.'),
   },
 );
 
+const part = (description: string) => ({
+  ...objectOf({ quantity: text('In the correction’s unit.'), amount: text('Before costs.') }),
+  description,
+});
+
 const correction = objectOf(
+  { amount: text('What it adds to the pay: after.amount − before.amount − costs.') },
   {
-    cause: {
-      enum: CORRECTION_CAUSES,
-      description: 'What has changed. `other-entry` is neither the sale nor her load.',
-    },
-    amount: text('After the costs that its sale bore.'),
+    material,
+    unit,
+    day: text('Instead of `material`: the day of the payday whose amount is divided again.'),
+    before: part('The member’s part of the sales in which it changed, or her share, as it was paid.'),
+    after: part('The same, as it is now.'),
+    costs: text('How much more of those sales’ costs the member bears.'),
+    cause: { enum: CORRECTION_CAUSES, description: 'Only in the paydays of 2.0, which guessed it.' },
   },
-  { material },
 );
 
 const pay = objectOf(
@@ -146,7 +181,10 @@ const pay = objectOf(
 const statements = listOf(
   objectOf({
     member: uuid('The member’s id.'),
-    goods: listOf(goods, 'One for each material and unit.'),
+    goods: listOf(
+      goods,
+      'One for each material and unit. If the terms have an `edition`: waited + unpricedBefore + brought + corrected + made + back − paidAtOnce − used − soldEarlier − sold − lost − unpriced = waiting.',
+    ),
     pay: listOf(pay, 'One for each currency. fetched − costs + share + corrections − carried = paid − owes.'),
     names: namesSchema(['member']),
   }),
@@ -159,10 +197,32 @@ export const PAYDAY = rowOf(paydaysView.tables.payday, {
   by: 'Id of the keeper who recorded it.',
   terms,
   totals,
+  changes,
   statementCount: 'How many members get a statement. Those of a large payday take some seconds to follow.',
   struckOutAt: 'When it was struck out, if it was.',
   struckOutBy: 'Id of the keeper who struck it out.',
 });
 
 export const PAYDAY_DETAIL = withProperties(PAYDAY, { statements });
-export const NEXT_PAYDAY = objectOf({ terms, totals, statements });
+export const NEXT_PAYDAY = objectOf({ terms, totals, changes, statements });
+
+const termProperties: Readonly<Record<string, object>> = terms.properties;
+const pickTerms = (names: readonly (keyof OwnTerms)[]) =>
+  Object.fromEntries(Object.entries(termProperties).filter(([name]) => names.some((one) => one === name)));
+
+export const OWN_STATEMENT = objectOf({
+  payday: uuid('The payday’s id.'),
+  terms: {
+    ...objectOf(pickTerms(['until', 'day', 'method']), pickTerms(['edition', 'share', 'prices'])),
+    description: 'The payday’s terms. `share` and `prices` are there as far as they concern your new loads.',
+  },
+  member: uuid('Your id.'),
+  goods: listOf(goods, 'One for each material and unit.'),
+  pay: listOf(pay, 'One for each currency.'),
+  changes: { ...changes, description: 'The entries since the payday before that changed the past of your materials.' },
+  struckOutAt: {
+    type: ['string', 'null'],
+    format: 'date-time',
+    description: 'When the payday was struck out, if it was.',
+  },
+});

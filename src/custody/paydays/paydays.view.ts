@@ -3,6 +3,7 @@ import { instantOf } from '#kernel';
 import { facts, json, temporal, view, type Read, type ReaderOf } from '#runtime';
 import type {
   Debt,
+  PastChange,
   PaydayEvent,
   PaydayTerms,
   PaydayTotal,
@@ -17,6 +18,7 @@ const tables = {
     by: 'text',
     terms: json<PaydayTerms>(),
     totals: json<readonly PaydayTotal[]>(),
+    changes: json<readonly PastChange[]>(),
     statementCount: 'integer',
     struckOutAt: 'instant?',
     struckOutBy: 'text?',
@@ -34,11 +36,11 @@ export type PaydayRow = Read<typeof tables.payday.columns>;
 
 export const paydaysView = view<PaydayEvent>()({
   name: 'paydays',
-  version: 1,
+  version: 2,
   tables,
   project: {
-    PaydayRecorded({ data: { payday, terms, totals, debts, statements }, time, actor }, rows) {
-      const recorded = { at: instantOf(time), by: actor, terms, totals, statementCount: statements };
+    PaydayRecorded({ data: { payday, terms, totals, debts, changes = [], statements }, time, actor }, rows) {
+      const recorded = { at: instantOf(time), by: actor, terms, totals, changes, statementCount: statements };
       rows.payday.open(payday, { ...recorded, struckOutAt: null, struckOutBy: null });
       rows.owed.open(payday, { debts });
     },

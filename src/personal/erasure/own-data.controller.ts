@@ -22,7 +22,8 @@ import {
 } from '#http';
 import { EventCatalogue } from '#kernel';
 import { recordView } from '#history/record';
-import { broughtView } from '#custody';
+import { broughtView, paydaysView, scanOwnStatements } from '#custody';
+import { OWN_STATEMENT } from '#custody/paydays/paydays.schemas.ts';
 import { writeOwnData, type OwnData, type OwnEntry, type OwnLoad } from './own-data.ts';
 
 /** Somebody with more acts than this has a large file, of about 3 MB. */
@@ -57,6 +58,7 @@ const ownData = objectOf<OwnData>({
     }),
     'The loads that you brought, as corrected.',
   ),
+  statements: listOf(OWN_STATEMENT, 'Your statements of paydays, oldest first.'),
 });
 
 @Controller('my-page')
@@ -84,6 +86,8 @@ export class OwnDataController {
     const { tables: people } = await views.read(communityView, then);
     const { tables: record } = await views.read(recordView, then);
     const { tables: brought } = await views.read(broughtView, then);
+    const { tables: paydays } = await views.read(paydaysView, then);
+    const statements = scanOwnStatements(paydays, viewer.person);
     const name = readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed));
     // Fastify would read the whole file for a HEAD request too.
     const isWanted = reply.request.method !== 'HEAD';
@@ -91,7 +95,7 @@ export class OwnDataController {
     if (isWanted && acts.act.count({ person: viewer.person }) > MAX_SMALL_ACTS)
       await this.downloads.make(reply, ({ takeTurn }) => takeTurn());
     const pieces = isWanted
-      ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, record, brought, position })
+      ? writeOwnData(viewer, name, { log, catalogue, secrets, acts, record, brought, statements, position })
       : [];
     // Once the headers are out, Fastify only breaks off the connection.
     const file = Readable.from(pieces, { objectMode: false }).on('error', (err) =>

@@ -1,6 +1,6 @@
 // A person's own data: what they did, and what others recorded about them.
 import { type actsView, memberStream, personStream, type Somebody } from '#community';
-import type { broughtView, LoadRow } from '#custody';
+import type { broughtView, LoadRow, OwnStatement } from '#custody';
 import { readStreamHistory, type LogReader, type StoredEvent } from '#event-log';
 import type { BallotEvent } from '#governance';
 import { instantOf, maySee, type Event, type EventCatalogue, type Instant } from '#kernel';
@@ -22,6 +22,7 @@ export interface OwnData {
   readonly name: string | null;
   readonly entries: readonly OwnEntry[];
   readonly loads: readonly OwnLoad[];
+  readonly statements: readonly OwnStatement[];
 }
 
 interface Sources {
@@ -31,6 +32,7 @@ interface Sources {
   readonly acts: ReaderOf<typeof actsView.tables>;
   readonly record: RecordTables;
   readonly brought: ReaderOf<typeof broughtView.tables>;
+  readonly statements: Iterable<OwnStatement>;
   readonly position: number;
 }
 
@@ -129,5 +131,6 @@ export async function* writeOwnData(viewer: Somebody, name: OwnData['name'], sou
     piece = '';
     await nextStep();
   }
-  yield `${piece}${isEmpty ? '' : '\n  '}],\n  "loads": ${toIndentedJson([...loads.values()], '  ')}\n}\n`;
+  yield `${piece}${isEmpty ? '' : '\n  '}],\n  "loads": ${toIndentedJson([...loads.values()], '  ')},\n`;
+  yield `  "statements": ${toIndentedJson([...sources.statements], '  ')}\n}\n`;
 }

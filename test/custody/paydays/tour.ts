@@ -21,6 +21,6 @@ export const paydays: YardTour = {
     await bring(kim.id);
     const payday = await record({ method: 'value', share: { amount: '10', currency: 'BRL' } });
     await does(kim, `POST /paydays/${payday}/cancellation`);
-    for (const path of ['/paydays', `/paydays/${payday}`]) await reads(mara, path);
+    for (const path of ['/my-page/statements', '/paydays', `/paydays/${payday}`]) await reads(mara, path);
   },
 };

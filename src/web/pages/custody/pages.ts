@@ -23,6 +23,7 @@ import { LotPages } from './lots/lot.controller.ts';
 import { RequestPages } from './lots/requests.controller.ts';
 import { StockPages } from './lots/stock.controller.ts';
 import { materialNameForm, placeNameForm, sourceForm } from './names/name.forms.ts';
+import { OwnStatementPages } from './paydays/own-statements.controller.ts';
 import { openingForm, strikeOutForm } from './paydays/payday.forms.tsx';
 import { PaydayPages } from './paydays/paydays.controller.ts';
 import { SalePages } from './recorded-handovers/return.controller.ts';
@@ -46,6 +47,7 @@ export const custodyPages = {
     openingForm,
     strikeOutForm,
     PaydayPages,
+    OwnStatementPages,
     ContainerPages,
     CorrectionPages,
     StockCountPages,

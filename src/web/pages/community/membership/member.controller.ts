@@ -14,6 +14,7 @@ import { ConfirmStriking, StopStriking } from '#community/membership/standing.co
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { renderLoansOf } from '#web/pages/custody/loans/loan-section.tsx';
+import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -56,6 +57,7 @@ export class MemberStandingPages {
       suspension,
       isLost,
       wonTerms: await renderWonTermsOf(visit, id),
+      pay: striking ? await renderOutstandingPay(visit, id, 'leaving') : null,
       loans: await renderLoansOf(visit, id),
       roles: listRoleHolders(people, viewer, open, { person: id }).rows,
       parties: listAppointments(people, viewer, id, now),

@@ -36,6 +36,8 @@ interface MemberPageProps {
   readonly possible: AvailableMemberActions;
   readonly wonTerms: VNode | null;
   readonly loans: VNode;
+  /** The member's open pay, while they are being struck off. */
+  readonly pay: VNode | null;
 }
 
 /** Shows a steward's proposal to strike off a member, with buttons to confirm or stop it. */
@@ -193,6 +195,7 @@ export function MemberPage(props: MemberPageProps) {
       </Headline>
       <ErrorSummary visit={visit} />
       <StrikingSection {...props} />
+      {props.pay}
       {(suspension || isLost) && (
         <section>
           <List>

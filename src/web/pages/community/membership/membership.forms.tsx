@@ -3,6 +3,7 @@ import { ApplyAnew, LeaveCommunity, MoveStriking } from '#community/membership/s
 import { CorrectName } from '#community/people/naming.commands.ts';
 import { awaitsFirstIdentity, officesAmongRoles, readPersonName, type Office } from '#community';
 import { renderLoansOf } from '#web/pages/custody/loans/loan-section.tsx';
+import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
@@ -18,8 +19,14 @@ function loadPersonSubject(visit: Visit) {
   return { name, title: visit.name(person), href: person === viewer.person ? '/my-page' : `/members/${person}` };
 }
 
-const renderLoansOfLeaver = (visit: Visit, person = '') =>
-  renderLoansOf(visit, person, visit.words.custody.loans.list.leaving);
+/** A form that is being sent shows no page, and so need not wait for a payday to be worked out. */
+async function renderOpenMatters(visit: Visit, person = '') {
+  const isBeingSent = visit.submittedNames.length > 0 && !visit.refused;
+  return [
+    isBeingSent ? null : await renderOutstandingPay(visit, person, 'leaving'),
+    await renderLoansOf(visit, person, visit.words.custody.loans.list.leaving),
+  ];
+}
 
 /** Offers an election for each role that the reader is about to give up. */
 export function renderSuccessorOffers(visit: Visit, roles: readonly Office[]) {
@@ -40,7 +47,7 @@ const resignationForm = commandForm(LeaveCommunity, {
     ...myPageSubject(visit),
     details: [
       renderSuccessorOffers(visit, officesAmongRoles(visit.viewer)),
-      await renderLoansOfLeaver(visit, visit.viewer.person),
+      await renderOpenMatters(visit, visit.viewer.person),
     ],
   }),
   text: (words) => words.membership.resign,
@@ -64,7 +71,7 @@ const strikingForm = commandForm(MoveStriking, {
   path: 'members/:person/striking',
   subject: async (visit) => ({
     ...loadPersonSubject(visit),
-    details: await renderLoansOfLeaver(visit, visit.params['person']),
+    details: await renderOpenMatters(visit, visit.params['person']),
   }),
   text: (words) => words.standing.gone,
   pickers: {

@@ -1,4 +1,4 @@
-// My page's card with what the reader brought this month and last, and her latest paydays.
+// My page's card with what the reader brought this month and last.
 import type { VNode } from 'preact';
 import { materialCustodyView } from '#custody';
 import { runInSteps } from '#http';
@@ -12,14 +12,12 @@ import { listLoads } from '#custody/brought/brought.queries.ts';
 import { broughtView, type LoadRow } from '#custody/brought/brought.view.ts';
 import { broughtHref, describeLoad, describeTotal, sumByMaterial } from './amounts.ts';
 import { LoadList } from './loads.page.tsx';
-import { renderOwnPaydays } from '../paydays/own-paydays.tsx';
 
 const LATEST_LOADS = 3;
 
 export async function renderOwnLoads(visit: Visit, member: string): Promise<VNode | undefined> {
   const tables = visit.viewer.member && (await visit.read(broughtView));
-  const paydays = tables && (await renderOwnPaydays(visit, member));
-  if (!tables || !(paydays || tables.bringer.get(member))) return undefined;
+  if (!tables || !tables.bringer.get(member)) return undefined;
   const { mine } = visit.words.custody.brought;
   const custody = await visit.read(materialCustodyView);
   const months: VNode[] = [];
@@ -56,8 +54,6 @@ export async function renderOwnLoads(visit: Visit, member: string): Promise<VNod
       <p>
         <a href={broughtHref(visit, '/loads', { member, period: ALL_TIME })}>{mine.all}</a>
       </p>
-      {paydays && <h3>{visit.words.custody.paydays.mine}</h3>}
-      {paydays}
     </Section>
   );
 }

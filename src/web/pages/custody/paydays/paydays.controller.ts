@@ -1,24 +1,24 @@
 // The pages of paydays: their list, the next one, a recorded one, and the statements.
 import { Controller } from '@nestjs/common';
-import { assertMembersOnly } from '#community';
+import { assertMembersOnly, communityRejections } from '#community';
 import { salesView, materialCustodyView } from '#custody';
-import { workOutPayday, type Choices, type ReadView } from '#custody/paydays/next-payday.ts';
+import { workOutPayday, type Choices, type NextPayday, type ReadView } from '#custody/paydays/next-payday.ts';
+import { scanOwnStatements } from '#custody/paydays/own-statements.ts';
 import { RecordPayday } from '#custody/paydays/payday.commands.ts';
-import { SHARING_METHODS } from '#custody/paydays/payday.events.ts';
-import { formatChoices, parseChoices } from '#custody/paydays/paydays.schemas.ts';
+import { formatChoices } from '#custody/paydays/paydays.schemas.ts';
 import { listStandingPaydays, listStatements, paydaysView } from '#custody/paydays/paydays.view.ts';
 import { Acting, ForLinkedPersons, notFound, SeeOther, toValidatedCommand, type Html } from '#http';
-import { defined, Rejection } from '#kernel';
+import { defined, readsCommunity, Rejection } from '#kernel';
 import { toPageOptions } from '#runtime';
 import { Forms } from '#web/forms.ts';
-import { parseChoice } from '#web/kit/query.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { buildHref } from '../ledger/links.tsx';
 import { findLocalCurrency, findUsualCurrency } from '../trade/currencies.ts';
-import { fingerprintOf, readTypedChoices } from './choices.form.ts';
+import { fingerprintOf, readAskedChoices, readTypedChoices, withoutRefused } from './choices.form.ts';
 import { NextPaydayPage, NotRecorded } from './next.page.tsx';
+import { OWN_STATEMENTS_PATH } from './own-paydays.tsx';
 import { PaydayNotice, PaydayPage, PaydaysPage, type RecordedPayday } from './payday.page.tsx';
 import { StatementsPage } from './statements.page.tsx';
 import { namePayday } from './wording.ts';
@@ -30,21 +30,23 @@ async function readPaydays(visit: Visit) {
   return visit.read(paydaysView);
 }
 
-const readAskedChoices = (visit: Visit): Choices =>
-  parseChoices({ ...visit.query, method: parseChoice(visit, 'method', SHARING_METHODS) });
-
 function workOut(visit: Visit, choices: Choices) {
   const read: ReadView = (view, position) => visit.atPosition(position).read(view);
   return workOutPayday(read, visit.position, visit.now, choices);
 }
 
-/** If the choices are refused, the keeper still gets the form in which to mend them. */
-async function workOutForForm(visit: Visit, choices: Choices) {
+/** If a choice is refused, the keeper still gets the form in which to mend it, with her other choices. */
+async function workOutForForm(
+  visit: Visit,
+  choices: Choices,
+): Promise<{ payday: NextPayday; refusal: Rejection | undefined }> {
   try {
     return { payday: await workOut(visit, choices), refusal: undefined };
   } catch (refusal) {
     if (!(refusal instanceof Rejection) || refusal.status !== 422) throw refusal;
-    return { payday: await workOut(visit, { method: choices.method }), refusal };
+    const rest = withoutRefused(choices, refusal);
+    const payday = rest ? (await workOutForForm(visit, rest)).payday : await workOut(visit, { method: choices.method });
+    return { payday, refusal };
   }
 }
 
@@ -52,6 +54,17 @@ async function loadPayday(visit: Visit): Promise<RecordedPayday> {
   const tables = await readPaydays(visit);
   const id = visit.params['payday'] ?? '';
   return { ...(tables.payday.get(id) ?? notFound('payday', id)), statements: listStatements(tables, id) };
+}
+
+/** For somebody who is no longer a member: the payday as if it had only her statement. @throws Rejection MembersOnly */
+async function loadOwnPart(visit: Visit): Promise<RecordedPayday> {
+  const { person } = visit.viewer;
+  const tables = await visit.read(paydaysView);
+  const own = person && scanOwnStatements(tables, person).find(({ payday }) => payday === visit.params['payday']);
+  if (!own) throw communityRejections.MembersOnly();
+  await visit.read(materialCustodyView);
+  const hers = { terms: { ...own.terms, costs: [] }, changes: own.changes, statements: [own], statementCount: 1 };
+  return { ...tables.payday.require(own.payday), ...hers, totals: [] };
 }
 
 @Controller('paydays')
@@ -117,9 +130,11 @@ export class PaydayPages {
 
   @Page(':payday/statements')
   async statements(@Visiting() visit: Visit): Promise<Html> {
-    const payday = await loadPayday(visit);
+    const isMember = readsCommunity(visit.viewer);
+    const payday = await (isMember ? loadPayday(visit) : loadOwnPart(visit));
     const notice = PaydayNotice({ visit, payday });
-    const main = await StatementsPage({ visit, payday, backHref: visit.to(`/paydays/${payday.key}`), notice });
+    const backHref = visit.to(isMember ? `/paydays/${payday.key}` : OWN_STATEMENTS_PATH);
+    const main = await StatementsPage({ visit, payday, backHref, notice });
     return this.pages.show(visit, { title: visit.words.custody.paydays.statement.title, main });
   }
 }

@@ -108,5 +108,23 @@ export const paydays = {
     },
   },
   mine: 'Your paydays',
+  allMine: 'See all your statements',
+  noneMine: 'You have no statement yet.',
+  outstanding: {
+    yours: 'Your pay, as it stands',
+    theirs: message<{ name: string }>('{name}’s pay, as it stands'),
+    leaving:
+      'This stays open when the membership ends. Later paydays still count it, and the statements stay on My page.',
+    erasure: 'Settle this first. After the erasure, paydays show it without the name.',
+    noPaydays: 'No payday has been recorded, so the books do not show what has been paid already. Ask a keeper.',
+    lagging: 'Pay cannot be worked out just now. Reload this page in a moment.',
+    due: 'Due on the next payday, before its costs',
+    fetched: 'Fetched so far',
+    owed: 'Owed to the community',
+    sharing: 'Waits for a share of the next payday’s amount',
+    soldUnpaid: 'Sold, but cannot be paid yet',
+    unsold: 'Waits to be sold',
+    statement: 'See how this is worked out',
+  },
   sheet: { fetched: 'Fetched', costs: 'Costs', share: 'Share', corrections: 'Corrections' },
 };

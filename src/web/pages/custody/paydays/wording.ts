@@ -8,7 +8,7 @@ import { formatMoney } from '../trade/wording.ts';
 
 export const formatDay = ({ say }: Visit, day: Day): string => say.dayAndYear(say.noonOn(day));
 
-export function namePayday(visit: Visit, { day, paidUntil }: PaydayTerms): string {
+export function namePayday(visit: Visit, { day, paidUntil }: Pick<PaydayTerms, 'day' | 'paidUntil'>): string {
   const words = visit.words.custody.paydays;
   return (paidUntil ? words.paidUntil : words.one)({ day: formatDay(visit, day) });
 }

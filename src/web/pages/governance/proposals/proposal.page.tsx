@@ -198,6 +198,7 @@ export function ProposalPage({ visit, seen }: Props) {
         </div>
         <div>
           {!isEffectFirst && <ProposalEffect visit={visit} seen={seen} />}
+          {seen.pay}
           <AmendmentsSection visit={visit} row={seen.row} amendments={seen.amendments} next={seen.moreAmendments} />
           <CommentsSection visit={visit} seen={seen} />
         </div>

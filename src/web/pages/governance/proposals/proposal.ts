@@ -68,6 +68,8 @@ interface ProposalPageData {
   /** What became of the resolution that it adopted, and links to any that it would end. */
   readonly resolution: ComponentChildren;
   readonly conflicts: ComponentChildren;
+  /** The open pay of the member whom it would expel. */
+  readonly pay: ComponentChildren;
   readonly attachments: ComponentChildren;
   readonly effect: Effect;
   readonly standing: VoteStanding | undefined;

@@ -76,12 +76,13 @@ import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { renderProposeAgain } from './proposing/again.tsx';
 import { ResolutionStatus } from './resolution.tsx';
-import { explainProposalStatus, proposalStageOf, proposalTabOf, describeProposalState } from './state.ts';
+import { explainProposalStatus, isStillAhead, proposalStageOf, proposalTabOf, describeProposalState } from './state.ts';
 import { listDoneStep, listPastSteps, listUpcomingSteps } from './timeline.ts';
 import { composeVoteMessage, SHARE_SCRIPTS, ShareSection } from './share.tsx';
 import { TurnoutPage } from './turnout.page.tsx';
 import { nextVoterPath } from '#web/pages/community/phones/paths.ts';
 import { renderCouncilParts } from './council.tsx';
+import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
 import { ProposalConflicts } from './conflicts.tsx';
 import { wonTermsOf } from '#governance/protocol-status/won-terms.queries.ts';
 import { renderWonTermLink } from './won-terms.tsx';
@@ -92,6 +93,11 @@ const listBallotScripts = (row: Found): string[] => [
   ...(row.privacy === 'sealed' ? ['ballot'] : []),
   ...(row.room !== null && isVotingOpen(row) ? ['time-left'] : []),
 ];
+
+const renderPayOfAccused = (visit: Visit, tables: GovernanceTables, row: Found) =>
+  row.measure.kind === 'expel-member' && isStillAhead(proposalStageOf(tables, row))
+    ? renderOutstandingPay(visit, row.measure.person, 'leaving')
+    : null;
 
 @Controller('proposals')
 export class ProposalPages {
@@ -171,6 +177,7 @@ export class ProposalPages {
       correction: renderCorrectionLink(visit, tables, row),
       resolution: ResolutionStatus({ visit, tables, row }),
       conflicts: ProposalConflicts({ visit, tables, row }),
+      pay: wasSubmitted && (await renderPayOfAccused(visit, tables, row)),
       attachments: await renderAttachments(visit, row.key, possible),
       effect: { ...effect, sentences: [...effect.sentences, ...(await describeHoldLocation(visit, row.measure))] },
       standing: describeVoteStanding(visit, tables, row, await this.loadRunningCount(visit, tables, row)),

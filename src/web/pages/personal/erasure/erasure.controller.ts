@@ -5,6 +5,7 @@ import { DropErasureRequest, ErasePerson, RequestErasure } from '#personal/erasu
 import { erasuresView } from '#personal/erasure';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { renderLoansOf } from '#web/pages/custody/loans/loan-section.tsx';
+import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -34,7 +35,8 @@ export class ErasurePages {
     const obstacle = await this.commands.previewRejection(Object.assign(next, { person }), viewer.person);
     const { ownTitle, title } = visit.words.erasure;
     const loans = await renderLoansOf(visit, person, visit.words.custody.loans.list.erasure);
-    const main = ErasurePage({ visit, person, erasure, obstacle, loans });
+    const pay = erasure?.state === 'erased' ? null : await renderOutstandingPay(visit, person, 'erasure');
+    const main = ErasurePage({ visit, person, erasure, obstacle, loans, pay });
     return this.pages.show(visit, { title: isOwn ? ownTitle : title, main });
   }
 

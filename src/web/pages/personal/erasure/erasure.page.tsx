@@ -17,6 +17,8 @@ interface Props {
   readonly obstacle: Rejection | undefined;
   /** The loans that the person has yet to settle. */
   readonly loans: VNode;
+  /** What is due to the person, and what they owe. */
+  readonly pay: VNode | null;
 }
 
 function describeErasureStatus({ visit, person, erasure }: Props): string | undefined {
@@ -149,6 +151,7 @@ export function ErasurePage(props: Props) {
           </p>
         </section>
       )}
+      {props.pay}
       {isOpen && props.loans}
       {isOpen && <BulletListSection title={words.goesTitle} points={words.goes} />}
       <BulletListSection title={words.staysTitle} points={words.stays} />

@@ -29,6 +29,8 @@ import { Standing } from '#community/people/standing.service.ts';
 import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '#personal/notices';
 import { renderOwnLoads } from '#web/pages/custody/brought/own-loads.tsx';
 import { renderLoansOf } from '#web/pages/custody/loans/loan-section.tsx';
+import { renderOutstandingPay } from '#web/pages/custody/paydays/outstanding.tsx';
+import { renderOwnPaydays } from '#web/pages/custody/paydays/own-paydays.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -99,6 +101,8 @@ export class MyPages {
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
         contact,
         brought: await renderOwnLoads(visit, viewer.person),
+        paydays: await renderOwnPaydays(visit, viewer.person),
+        outstanding: mine.member?.endsAt ? await renderOutstandingPay(visit, viewer.person, 'leaving') : null,
         loans: await renderLoansOf(visit, viewer.person),
         noEmail: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),

@@ -29,6 +29,9 @@ interface MyPageProps extends DevicesProps {
   readonly contact: ContactShown;
   readonly push: PushFacts;
   readonly brought: VNode | undefined;
+  readonly paydays: VNode | undefined;
+  /** Her open pay, if her membership is about to end. */
+  readonly outstanding: VNode | null;
   readonly loans: VNode;
   readonly wonTerms: VNode | null;
   /** Whether the service is set up to send email. */
@@ -119,11 +122,11 @@ function DecisionsAboutReader({
         </Section>
       )}
       {member && ['refused', 'left', 'expelled'].includes(member.status) && (
-        <p class="acts">
+        <section>
           <ButtonLink variant={canAppeal ? 'secondary' : 'primary'} href="/membership/application">
             {visit.words.membership.apply.title}
           </ButtonLink>
-        </p>
+        </section>
       )}
       {renderOwnRelinking(visit, '/my-page/relinking/end')}
       {member?.endsAt && (
@@ -263,6 +266,8 @@ export function MyPage({
   status,
   isOnlyWayIn,
   brought,
+  paydays,
+  outstanding,
   loans,
   wonTerms,
 }: MyPageProps) {
@@ -293,7 +298,9 @@ export function MyPage({
               <p>{describeOwnAdmission(visit)}</p>
             </Section>
           )}
+          {outstanding}
           {brought}
+          {paydays}
           {loans}
           <OwnRolesSection visit={visit} />
           {wonTerms}
