@@ -15,6 +15,7 @@ import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } fro
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
 import { paydayRejections } from './rejections.ts';
 import { settle, type Settlement } from './statements.ts';
+import { checkStatedPrices } from './stated-prices.ts';
 
 export type { ReadView };
 
@@ -80,6 +81,7 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   const earlier = recorded.map(({ terms }) => terms);
   const { method = earlier.at(-1)?.method ?? 'sold', prices = [], costs = [] } = choices;
   if (method === 'sold' && choices.share) throw paydayRejections.NothingToShareAmong();
+  await checkStatedPrices(read, until, method, prices);
   const share = choices.share && requirePayable(choices.share);
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
   // The terms of a recorded payday are worked out again under their own edition.

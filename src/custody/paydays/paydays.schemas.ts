@@ -7,6 +7,7 @@ import { FIGURE_UNITS } from '../ledger/figures.ts';
 import type { Money } from '../trade/money.ts';
 import { CURRENCIES, PRICE_AMOUNT } from '../trade/price.ts';
 import type { Choices } from './next-payday.ts';
+import type { OwnTerms } from './own-statements.ts';
 import { CORRECTION_CAUSES, PAST_CHANGE_KINDS, SHARING_METHODS, type SharingMethod } from './payday.events.ts';
 import { paydaysView } from './paydays.view.ts';
 
@@ -37,7 +38,8 @@ export class PreviewQuery {
 
 function parsePairs(field: string, pairs: string | undefined): (readonly [string, string])[] {
   return (pairs ? pairs.split(',') : []).map((pair) => {
-    const [key = '', amount = ''] = pair.split(':');
+    const [key = '', ...rest] = pair.split(':');
+    const amount = rest.join(':');
     if (PRICE_AMOUNT.test(amount)) return [key, amount];
     throw malformedField(field, `${field} must have a decimal after each colon`);
   });
@@ -203,3 +205,24 @@ export const PAYDAY = rowOf(paydaysView.tables.payday, {
 
 export const PAYDAY_DETAIL = withProperties(PAYDAY, { statements });
 export const NEXT_PAYDAY = objectOf({ terms, totals, changes, statements });
+
+const termProperties: Readonly<Record<string, object>> = terms.properties;
+const pickTerms = (names: readonly (keyof OwnTerms)[]) =>
+  Object.fromEntries(Object.entries(termProperties).filter(([name]) => names.some((one) => one === name)));
+
+export const OWN_STATEMENT = objectOf({
+  payday: uuid('The payday’s id.'),
+  terms: {
+    ...objectOf(pickTerms(['until', 'day', 'method']), pickTerms(['edition', 'share', 'prices'])),
+    description: 'The payday’s terms. `share` and `prices` are there as far as they concern your new loads.',
+  },
+  member: uuid('Your id.'),
+  goods: listOf(goods, 'One for each material and unit.'),
+  pay: listOf(pay, 'One for each currency.'),
+  changes: { ...changes, description: 'The entries since the payday before that changed the past of your materials.' },
+  struckOutAt: {
+    type: ['string', 'null'],
+    format: 'date-time',
+    description: 'When the payday was struck out, if it was.',
+  },
+});
