@@ -155,6 +155,7 @@ export const GROUPS_BY_HEADING: Readonly<Record<string, readonly Group[]>> = {
         'BroughtController',
         'PaydaysController',
         'DebtSettlementsController',
+        'OwnStatementsController',
         'TicketFileController',
       ],
     },

@@ -24,6 +24,7 @@ import { RequestPages } from './lots/requests.controller.ts';
 import { StockPages } from './lots/stock.controller.ts';
 import { materialNameForm, placeNameForm, sourceForm } from './names/name.forms.ts';
 import { DebtSettlementPages } from './paydays/debts/settlements.controller.ts';
+import { OwnStatementPages } from './paydays/own-statements.controller.ts';
 import { openingForm, strikeOutForm } from './paydays/payday.forms.tsx';
 import { PaydayPages } from './paydays/paydays.controller.ts';
 import { SalePages } from './recorded-handovers/return.controller.ts';
@@ -48,6 +49,7 @@ export const custodyPages = {
     strikeOutForm,
     PaydayPages,
     DebtSettlementPages,
+    OwnStatementPages,
     ContainerPages,
     CorrectionPages,
     StockCountPages,
