@@ -1,5 +1,6 @@
 // The spreadsheet of a payday: a row for each member and currency.
 import type { PaydayShown } from '#web/pages/custody/paydays/amounts.tsx';
+import { notePostponedSales } from '#web/pages/custody/paydays/in-doubt.tsx';
 import { namePayday, sortByMember } from '#web/pages/custody/paydays/wording.ts';
 import { addAmounts } from '#kernel';
 import { summed, type Column, type Columns } from './columns.ts';
@@ -41,7 +42,9 @@ const paydaySheet: ListSheet = {
     const state = struckOutAt === undefined ? words.next.notRecorded : struckOutAt && words.struckOut;
     const name = namePayday(visit, terms);
     const rows = sortByMember(visit, toPayRows(answer.body));
-    const table = { title: words.title, columns: payColumns(make), rows, notes: state ? [name, state] : [name] };
+    const postponed = notePostponedSales({ visit, terms, isRecorded: struckOutAt !== undefined });
+    const notes = [name, ...(state ? [state] : []), ...postponed];
+    const table = { title: words.title, columns: payColumns(make), rows, notes };
     return { ...nameByToday(visit, name, [table]), name };
   },
 };

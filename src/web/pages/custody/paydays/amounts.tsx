@@ -29,13 +29,17 @@ interface SumProps {
   /** Those that are 0 are left out. */
   readonly lines: readonly SumLine[];
   readonly total: SumLine;
+  /** What follows the total. Those that are 0 are left out. */
+  readonly below?: readonly SumLine[];
 }
 
-export function MoneySum({ visit, currency, lines, total }: SumProps) {
+const hasAmount = ([, amount]: SumLine): boolean => Number(amount ?? 0) !== 0;
+
+export function MoneySum({ visit, currency, lines, total, below = [] }: SumProps) {
   return (
     <table class="money-sum">
       <tbody>
-        {[...lines.filter(([, amount]) => Number(amount ?? 0) !== 0), total].map((line) => (
+        {[...lines.filter(hasAmount), total, ...below.filter(hasAmount)].map((line) => (
           <tr class={line === total ? 'total' : undefined}>
             <th scope="row">{line[0]}</th>
             <td class="n">{formatMoney(visit, { amount: line[1] ?? '0', currency })}</td>
@@ -78,6 +82,7 @@ export function PaydayAmounts({
   const page = paginate(visit, sortByMember(visit, withPay), MEMBERS_PER_PAGE);
   const goods = payday.statements.flatMap((statement) => statement.goods);
   const unpriced = sumByUnit(goods.flatMap(({ unpriced: amount, unit }) => (amount ? { amount, unit } : [])));
+  const describeUnpaid = payday.terms.postponed?.length ? words.unpaid : words.unpriced;
   return (
     <section class="payday-amounts">
       {page.rows.length > 0 && (
@@ -109,7 +114,7 @@ export function PaydayAmounts({
       {payday.totals.map((total) => (
         <Total visit={visit} payday={payday} total={total} />
       ))}
-      {unpriced.length > 0 && <p class="soft">{words.unpriced({ amount: formatAmounts(visit, unpriced) })}</p>}
+      {unpriced.length > 0 && <p class="soft">{describeUnpaid({ amount: formatAmounts(visit, unpriced) })}</p>}
     </section>
   );
 }

@@ -14,6 +14,7 @@ import { toPriceField } from '../trade/line-fields.tsx';
 import { materialNameOf, sortByMaterial } from '../trade/wording.ts';
 import { PaidInAll, PaydayAmounts } from './amounts.tsx';
 import { costsField, fingerprintOf, priceField } from './choices.form.ts';
+import { PostponedSales, UnconfirmedEntries, type EntryLink } from './in-doubt.tsx';
 import { BackToPaydays } from './payday.page.tsx';
 import { formatDay } from './wording.ts';
 
@@ -21,6 +22,7 @@ interface Props {
   readonly visit: Visit;
   readonly payday: NextPayday;
   readonly last: PaydayTerms | undefined;
+  readonly unconfirmed: readonly EntryLink[];
   /** What the address asks for. If that was refused, `payday` is worked out without it. */
   readonly choices: Choices;
   readonly refusal: Rejection | undefined;
@@ -128,6 +130,8 @@ export function NextPaydayPage(props: Props) {
     <>
       <BackToPaydays visit={visit} />
       <Headline detail={`${since} ${words.notRecorded}`}>{obstacle ? heading : <PaidInAll {...props} />}</Headline>
+      <PostponedSales visit={visit} terms={payday.terms} isRecorded={false} />
+      <UnconfirmedEntries visit={visit} links={props.unconfirmed} />
       {visit.query['changed'] !== undefined && !obstacle && !refusal && (
         <p class="wait" role="status">
           {words.changed}

@@ -8,6 +8,7 @@ import { More } from '#web/kit/more.tsx';
 import type { Visit } from '#web/visit.ts';
 import { buildHref, LedgerPager } from '../ledger/links.tsx';
 import { PaidInAll, PaydayAmounts, type PaydayShown } from './amounts.tsx';
+import { PostponedSales } from './in-doubt.tsx';
 import { formatDay, formatPaid, namePayday } from './wording.ts';
 
 export type RecordedPayday = PaydayRow & PaydayShown;
@@ -88,6 +89,7 @@ export function PaydayPage(props: {
         {hasAmounts ? <PaidInAll {...props} /> : namePayday(visit, terms)}
       </Headline>
       <PaydayNotice {...props} />
+      <PostponedSales visit={visit} terms={terms} isRecorded />
       <PaydayAmounts {...props} hrefOf={(member) => buildHref(visit, `${path}/statements`, { member })} />
     </>
   );

@@ -18,6 +18,7 @@ import type { Visit } from '#web/visit.ts';
 import { buildHref } from '../ledger/links.tsx';
 import { findLocalCurrency, findUsualCurrency } from '../trade/currencies.ts';
 import { fingerprintOf, readTypedChoices } from './choices.form.ts';
+import { listUnconfirmedEntries } from './in-doubt.tsx';
 import { NextPaydayPage, NotRecorded } from './next.page.tsx';
 import { PaydayNotice, PaydayPage, PaydaysPage, type RecordedPayday } from './payday.page.tsx';
 import { StatementsPage } from './statements.page.tsx';
@@ -77,7 +78,9 @@ export class PaydayPages {
     const mayHavePaid = !last && !choices.method && sales.month.list({ limit: 1 }).rows.length > 0;
     if (mayHavePaid && visit.actsAs('keeper') && !visit.refused) return new SeeOther('/paydays/opening');
     const usualCurrency = last?.share?.currency ?? findUsualCurrency(sales) ?? findLocalCurrency(visit) ?? '';
-    const main = NextPaydayPage({ visit, last, choices, usualCurrency, ...(await workOutForForm(visit, choices)) });
+    const unconfirmed = await listUnconfirmedEntries(visit);
+    const worked = await workOutForForm(visit, choices);
+    const main = NextPaydayPage({ visit, last, unconfirmed, choices, usualCurrency, ...worked });
     return this.pages.show(visit, { title: visit.words.custody.paydays.next.title, main });
   }
 

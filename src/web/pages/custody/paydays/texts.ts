@@ -1,6 +1,7 @@
 // Texts for paydays and their statements.
 import { message, sentence } from '#messages';
 import { paydayEvents } from './event.texts.ts';
+import { working } from './statement.texts.ts';
 
 const methods = {
   sold: 'When their loads are sold',
@@ -37,6 +38,10 @@ export const paydays = {
     paid: 'Members get',
   },
   unpriced: message<{ amount: string }>('Sold without a price so far: {amount}.'),
+  unpaid: message<{ amount: string }>('Sold, but left for a later payday: {amount}.'),
+  postponed: message<{ count: number; isRecorded: boolean }>(
+    '{isRecorded, select, true {{count, plural, =1 {One sale was left for a later payday, because its correction} other {{count} sales were left for a later payday, because their corrections}} still waited for a second person:} other {{count, plural, =1 {One sale is left for a later payday, because its correction waits} other {{count} sales are left for a later payday, because their corrections wait}} for a second person:}}',
+  ),
   next: {
     title: 'Next payday',
     nothing: 'There is nothing new to pay.',
@@ -44,6 +49,12 @@ export const paydays = {
     sinceStart: 'For all that has been entered so far.',
     notRecorded: 'This payday is not recorded yet.',
     changed: 'The amounts have been worked out again. Check them, and then record the payday.',
+    unconfirmed: {
+      notice: 'Waiting to be confirmed, and may still change the pay:',
+      counts: message<{ count: number }>('{count, plural, =1 {a stock count} other {{count} stock counts}}'),
+      runs: message<{ count: number }>('{count, plural, =1 {a run} other {{count} runs}}'),
+      corrections: message<{ count: number }>('{count, plural, =1 {a correction} other {{count} corrections}}'),
+    },
     costs: message<{ currency: string }>('Costs to keep back, in {currency}'),
     costsHint: 'Optional. All new sales bear them in proportion.',
     method: 'How are the new loads paid?',
@@ -83,6 +94,7 @@ export const paydays = {
       weight: message<{ total: string }>('Your share of {total}, by weight'),
       equally: message<{ total: string }>('Your equal share of {total}'),
     },
+    /** Only statements of the first edition have these. */
     causes: {
       cancelled: 'An earlier sale was cancelled',
       returned: 'The buyer returned goods',
@@ -94,6 +106,8 @@ export const paydays = {
     paid: 'You get',
     owes: 'To be taken off your next pay',
     nothing: 'There is no pay this time.',
+    ...working,
+    /** For statements of the first edition. */
     columns: {
       brought: 'You brought',
       late: 'Of that, entered late',
