@@ -126,8 +126,10 @@ inBrowser('a cooperative of catadores', (browser) => {
       const own = LOADS.filter(([member]) => member === name);
       expect(sheets[n]!.match(/Ana|Bento|Cida/g)).toEqual([name]);
       expect(sheets[n]).toContain(`Valor a receber ${reais(fetchedBy(own))}`);
-      for (const load of own)
-        expect(sheets[n]).toContain(`${String(load[2]).replace('.', ',')} kg ${reais(fetchedBy([load]))}`);
+      for (const load of own) {
+        expect(sheets[n]).toContain(`Vendido −${String(load[2]).replace('.', ',')} kg`);
+        expect(sheets[n]).toContain(`por ${reais(fetchedBy([load]))}`);
+      }
     }
 
     await ana.goto(`${here.url}/dashboard`);
@@ -166,7 +168,9 @@ inBrowser('a cooperative of catadores', (browser) => {
     await inspect(ana, 'payday-by-weight');
     await submit(ana, pt('Record the payday'));
     await follow(ana, pt('Statements'));
-    expect(await printedSheets(ana)).toEqual([expect.stringMatching(/Bento .*pelo peso R\$ 40,00 .*Papelão 80 kg/)]);
+    expect(await printedSheets(ana)).toEqual([
+      expect.stringMatching(/Bento .*pelo peso R\$ 40,00 .*Papelão .*Pago no rateio −80 kg/),
+    ]);
     await ana.goto(`${here.url}/paydays`);
     await inspect(ana, 'payday-list');
     expect(await ana.getByRole('link', { name: /^Pagamento de/ }).count()).toBe(3);

@@ -1,9 +1,6 @@
 // Texts for the sums on a statement, and for what has changed since the last one.
 import { message } from '#messages';
 
-/** `days` lists the days of the loads, sales, losses or runs, and `count` says how many days those are. */
-type Days = { days: string; count: number };
-
 export const working = {
   goods: {
     title: 'Your materials',
@@ -48,39 +45,44 @@ export const working = {
     title: 'Entered or changed since the last payday',
     madeInto: message<{ material: string; products: string }>('{material}, made into {products}'),
     moreDays: message<{ count: number }>('{count, plural, =1 {one later day} other {{count} later days}}'),
+    /** `days` lists the days of the loads, sales, losses or runs, and `count` says how many days those are. */
     kinds: {
-      'late-load': message<Days>(
+      'late-load': message<{ days: string; count: number }>(
         '{count, plural, =1 {A load of {days} was} other {Loads of {days} were}} entered late.',
       ),
-      'load-corrected': message<Days>(
+      'load-corrected': message<{ days: string; count: number }>(
         '{count, plural, =1 {A load of {days} was} other {Loads of {days} were}} corrected.',
       ),
-      'load-moved': message<Days>('It was corrected who brought {count, plural, =1 {a load} other {loads}} of {days}.'),
-      'late-sale': message<Days>(
+      'load-moved': message<{ days: string; count: number }>(
+        'It was corrected who brought {count, plural, =1 {a load} other {loads}} of {days}.',
+      ),
+      'late-sale': message<{ days: string; count: number }>(
         '{count, plural, =1 {A sale of {days} was} other {Sales of {days} were}} entered late.',
       ),
-      'new-price': message<Days>(
+      'new-price': message<{ days: string; count: number }>(
         'A price was entered or changed for {count, plural, =1 {a sale} other {sales}} of {days}.',
       ),
-      return: message<Days>('Goods came back from {count, plural, =1 {a sale} other {sales}} of {days}.'),
-      'sale-corrected': message<Days>(
+      return: message<{ days: string; count: number }>(
+        'Goods came back from {count, plural, =1 {a sale} other {sales}} of {days}.',
+      ),
+      'sale-corrected': message<{ days: string; count: number }>(
         '{count, plural, =1 {A sale of {days} was} other {Sales of {days} were}} corrected.',
       ),
-      'sale-cancelled': message<Days>(
+      'sale-cancelled': message<{ days: string; count: number }>(
         '{count, plural, =1 {A sale of {days} was} other {Sales of {days} were}} cancelled.',
       ),
-      'late-loss': message<Days>(
+      'late-loss': message<{ days: string; count: number }>(
         '{count, plural, =1 {A loss of {days} was} other {Losses of {days} were}} entered late.',
       ),
-      'late-find': message<Days>(
+      'late-find': message<{ days: string; count: number }>(
         '{count, plural, =1 {A find of {days} was} other {Finds of {days} were}} entered late.',
       ),
-      'stock-corrected': message<Days>(
+      'stock-corrected': message<{ days: string; count: number }>(
         '{count, plural, =1 {A loss or find of {days} was} other {Losses or finds of {days} were}} corrected.',
       ),
-      'late-run': message<Days>('Sorting or processing of {days} was entered late.'),
-      'run-corrected': message<Days>('Sorting or processing of {days} was corrected.'),
-      'run-takes-later-loads': message<Days>(
+      'late-run': message<{ days: string; count: number }>('Sorting or processing of {days} was entered late.'),
+      'run-corrected': message<{ days: string; count: number }>('Sorting or processing of {days} was corrected.'),
+      'run-takes-later-loads': message<{ days: string; count: number }>(
         'Sorting or processing of {days} now counts loads that were entered after it. Before Biolithic was updated, it did not.',
       ),
     },

@@ -40,7 +40,7 @@ export const paydays = {
   unpriced: message<{ amount: string }>('Sold without a price so far: {amount}.'),
   unpaid: message<{ amount: string }>('Sold, but left for a later payday: {amount}.'),
   postponed: message<{ count: number; isRecorded: boolean }>(
-    '{isRecorded, select, true {{count, plural, =1 {One sale was left for a later payday, because its correction} other {{count} sales were left for a later payday, because their corrections}} still waited for a second person:} other {{count, plural, =1 {One sale is left for a later payday, because its correction waits} other {{count} sales are left for a later payday, because their corrections wait}} for a second person:}}',
+    '{isRecorded, select, true {{count, plural, =1 {One sale was} other {{count} sales were}} left for a later payday, because a correction still waited} other {{count, plural, =1 {One sale is} other {{count} sales are}} left for a later payday, because a correction waits}} for a second person:',
   ),
   next: {
     title: 'Next payday',

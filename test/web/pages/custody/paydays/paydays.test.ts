@@ -56,6 +56,32 @@ async function payday(changes?: Record<string, string>) {
   return { path, page: (await kim.open(path)).text, statements: (await kim.open(`${path}/statements`)).text };
 }
 
+/** One member's part of the statements' text. */
+const sheetOf = (statements: string, name: string): string =>
+  statements
+    .split(/ \S+ · Statement · /)
+    .find((sheet) => new RegExp(`^Payday of \\d+ \\S+ \\d+ ${name} `).test(sheet))!
+    .replace(/ The record .*/, '');
+
+const today = (): string =>
+  new Date(town.in({})).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+
+const linksIn = ({ html }: PageSeen): string[] =>
+  [...html.matchAll(/<p class="wait payday-notice">.*?<\/p>/gs)].flatMap(([notice]) =>
+    Array.from(notice.matchAll(/href="([^"]+)"/g), ([, href]) => href!),
+  );
+
+async function sort(lot: string, outputs: Record<string, number>): Promise<string> {
+  const offer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.loom, passes: 'custody' });
+  await town.does(town.kim, `POST /lots/${lot}/offers/${offer}/acceptance`);
+  await town.does(town.kim, `PUT /facilities/${town.loom}`, { type: 'other', state: 'in-use' });
+  return town.makes(town.kim, 'POST /runs', {
+    facility: town.loom,
+    inputs: [{ lot }],
+    outputs: Object.entries(outputs).map(([material, amount]) => ({ material, quantity: kg(amount) })),
+  });
+}
+
 test('each material pays those who brought it, on the page, the statement, My page and the downloads', async () => {
   await sellAt(await bring(paper, 100, town.lee), '0.50');
   await sellAt(await bring(copper, 100, town.mara), '7.50');
@@ -64,7 +90,7 @@ test('each material pays those who brought it, on the page, the statement, My pa
     /R\$720.00 for 2 members.*Lee R\$45.00 Mara R\$675.00 New sales R\$800.00 Kept for costs -R\$80/,
   );
   const hers =
-    /Mara Your loads fetched R\$750.00 Your part of the costs -R\$75.00 You get R\$675.00 .*Copper 100 kg 100 kg R\$750/;
+    /Mara Your loads fetched R\$750.00 Your part of the costs -R\$75.00 You get R\$675.00 .*Copper .*Sold for R\$750.00 −100 kg/;
   expect(statements).toMatch(hers);
   const mara = await browserOf(town.service, town.mara.id);
   const link = /href="([^"]*\/statements\?member=[^"]+)"/.exec((await mara.open('/my-page')).html)![1]!;
@@ -80,7 +106,7 @@ test('unsold copper takes nothing from the paper, and is paid once it is sold', 
   await sellAt(await bring(paper, 100, town.lee), '0.50');
   const first = await payday();
   expect(first.statements).toMatch(
-    /Lee .*You get R\$50.00 .*Mara There is no pay this time.*Still waits Copper 10 kg 10 kg/,
+    /Lee .*You get R\$50.00 .*Mara There is no pay this time.*Copper Waited last time 0 kg You brought \+10 kg Sold 0 kg Waits now 10 kg/,
   );
   await sellAt(lot, '38');
   await sellAt(await bring(paper, 100, town.lee), '0.50');
@@ -111,7 +137,9 @@ test('cans that came back and were sold again are paid once', async () => {
   await sellAt(lot, '6');
   const { page, statements } = await payday();
   expect(page).toContain('Mara R$0.00 owes R$150.00');
-  expect(statements).toContain('fetched R$600.00 The buyer returned goods (Copper) -R$750.00');
+  expect(statements).toContain(
+    'fetched R$600.00 Correction for Copper -R$750.00 You get R$0.00 To be taken off your next pay -R$150.00',
+  );
 });
 
 test('a load that was paid by the price list is not paid again when it is sold, but an older one is', async () => {
@@ -146,7 +174,11 @@ test('by weight or equally, a corrected load divides the amount again', async ()
   );
   await correctIntake(town, lot, 10);
   const { statements } = await payday();
-  expect(statements).toMatch(/Lee Another entry .* R\$15.00 You get R\$15.00.*Mara A load of yours .* -R\$15.00/);
+  const [his, hers] = [sheetOf(statements, 'Lee'), sheetOf(statements, 'Mara')];
+  expect(his).toContain(`Correction of your share of ${today()} R$15.00 You get R$15.00`);
+  expect(his).toContain('Counts now: 10 kg R$45.00 Counted before: 10 kg -R$30.00 Correction R$15.00');
+  expect(his).toContain(`Paper A load of ${today()} was corrected.`);
+  expect(hers).toContain('Earlier loads corrected −10 kg No longer counted as paid at once +10 kg');
 });
 
 test('a sale cannot take a load that came after it, nor does that load bear an earlier loss', async () => {
@@ -158,7 +190,7 @@ test('a sale cannot take a load that came after it, nor does that load bear an e
   for (const lot of [await bring(paper, 100, town.lee), hers]) await sellAt(lot, '1');
   const { page, statements } = await payday();
   expect(page).toContain('Lee R$100.00 Mara R$460.00');
-  expect(statements).toContain('Lost or given away Copper 10 kg 10 kg R$380.00 Paper 100 kg 80 kg R$80.00 20 kg');
+  expect(statements).toContain('You brought +100 kg Sold for R$80.00 −80 kg Lost or given away −20 kg Waits now 0 kg');
 });
 
 test('costs neither shrink nor swell a correction, and the debt is carried', async () => {
@@ -183,8 +215,11 @@ test('a corrected price and a cancelled sale are named as such, and a late price
   await correct(town, first, { lot: lots[0], price: brl('40') });
   await correct(town, unpriced, { lot, price: { ...brl('2'), currency: 'USD' } });
   await cancel(town, second);
-  expect((await payday()).statements).toMatch(
-    /was cancelled \(Paper\) -R\$10.00.*was corrected \(Copper\) R\$20.00.*Zara Your loads fetched US\$14.00/,
+  const { statements } = await payday();
+  expect(sheetOf(statements, 'Lee')).toMatch(/Correction for Paper -R\$10.00.*Paper A sale of .* was cancelled\.$/);
+  expect(sheetOf(statements, 'Mara')).toMatch(/for Copper R\$20.00.*Copper A price was entered or changed for a sale/);
+  expect(sheetOf(statements, 'Zara')).toContain(
+    'Sold, but not paid last time +7 kg You brought 0 kg Sold for US$14.00 −7 kg Waits now 0 kg',
   );
 });
 
@@ -291,4 +326,97 @@ test('wrong amounts are explained, and one with two readings is asked about', as
   };
   for (const [path, status] of Object.entries(statuses))
     expect([path, (await kim.open(`/paydays${path}`)).status]).toEqual([path, status]);
+});
+
+test('after a late load and a return, each statement adds up from the last, and guesses no cause', async () => {
+  const [lateDay, occurredAt] = [today(), town.in({})];
+  await town.passes({ days: 1 });
+  const lots = [await bring(paper, 100, town.mara), await bring(paper, 200, town.lee)];
+  await bring(paper, 100, town.zara);
+  await sellAt(await bring(copper, 1, town.iva), '38');
+  await town.passes({ days: 1 });
+  const saleDay = today();
+  for (const lot of lots) await sellAt(lot, '2');
+  await payday({ 'costs.BRL': '63.80' });
+  await town.passes({ days: 2 });
+  await bring(paper, 60, town.oren, { occurredAt });
+  await bring(copper, 1, town.iva);
+  await takeBack(lots[0]!, { quantity: kg(50) });
+  const { statements } = await payday();
+  const [his, hers] = [sheetOf(statements, 'Oren'), sheetOf(statements, 'Mara')];
+  expect(his).toContain('Correction for Paper R$108.00 You get R$108.00');
+  expect(his).toContain(
+    'You brought of that, 60 kg entered late +60 kg Sold 0 kg Added to earlier sales −60 kg Waits now 0 kg',
+  );
+  expect(his).toContain('Counts now: 60 kg R$120.00 Counted before: 0 kg R$0.00 Costs on the difference -R$12.00');
+  expect(hers).toMatch(/Waited last time 25 kg .* Went back to waiting \+27 .5 kg Waits now 52 .5 kg/);
+  expect(hers).toContain(
+    'Counts now: 47.5 kg R$95.00 Counted before: 75 kg -R$150.00 Costs given back R$5.50 Correction -R$49.50',
+  );
+  const changes = `Paper A load of ${lateDay} was entered late. Goods came back from a sale of ${saleDay}.`;
+  for (const sheet of [his, hers]) expect(sheet).toContain(changes);
+  expect(hers).not.toMatch(/Oren|Lee|Zara/);
+  expect(sheetOf(statements, 'Iva')).not.toMatch(/Paper|since the last payday/);
+});
+
+test('thirds of a sale are printed to the millionth, so that they add up', async () => {
+  const lot = await bring(paper, 1000, town.mara);
+  await bring(paper, 2000, town.lee);
+  await sellAt(lot, '3');
+  expect(sheetOf((await payday()).statements, 'Mara')).toContain(
+    'You brought +1,000 kg Sold for R$1,000.00 −333 .333 333 kg Waits now 666 .666 667 kg',
+  );
+});
+
+test('a member whose load was sorted reads what has changed about the material that it was made of', async () => {
+  const mixed = await town.material('Mixed');
+  const lot = await bring(mixed, 100, town.mara);
+  const run = await sort(lot, { [paper]: 100 });
+  const { outputs } = await town.reads<{ outputs: { lot: string }[] }>(town.kim, `/runs/${run}`);
+  await sellAt(outputs[0]!.lot, '1');
+  expect((await payday()).statements).toMatch(/Mixed .* Sorted or used −100 kg .* From sorting or processing \+100 kg/);
+  await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: town.lee.id });
+  expect(sheetOf((await payday()).statements, 'Mara')).toContain(
+    `Mixed, made into Paper It was corrected who brought a load of ${today()}.`,
+  );
+});
+
+test('a sale whose correction waits is left for a later payday, and the pages and the workbook say so', async () => {
+  const lot = await bring(copper, 10, town.mara);
+  const sale = await sellAt(lot, '50');
+  const correction = await town.makes(town.kim, `POST ${sale}/corrections`, { lines: [{ lot, price: brl('5') }] });
+  const preview = await openNext();
+  expect(preview.text).toMatch(
+    /There is nothing new to pay.*One sale is left for a later payday, because a correction/,
+  );
+  expect(linksIn(preview)).toEqual([sale]);
+
+  await sellAt(await bring(paper, 10, town.lee), '1');
+  const { path, page, statements } = await payday();
+  expect(page).toMatch(/R\$10.00 for one member.*One sale was left.*Sold, but left for a later payday: 10 kg/);
+  expect(linksIn(await kim.open(path))).toEqual([sale]);
+  expect(statements).toContain('Sold, not paid yet no price yet, or a correction waits −10 kg Waits now 0 kg');
+  const sheets = await sheetsOf(await fetch(`${town.url + path}.xlsx`, { headers: { cookie: kim.cookie } }));
+  expect(linesOf(sheets['Paydays']).join()).toMatch(/One sale was left for a later payday.*: Sale \w{4}/);
+
+  await town.does(town.lee, `POST ${sale}/corrections/${correction}/confirmation`);
+  const next = await openNext();
+  expect([next.text, linksIn(next)]).toEqual([expect.stringContaining('Mara R$50.00'), []]);
+});
+
+test('the preview links to the counts, runs and corrections that wait for a second person', async () => {
+  await sellAt(await bring(paper, 10, town.lee), '1');
+  const [counted, ...weighed] = [await bring(copper, 900), await bring(copper, 900), await bring(copper, 900)];
+  const lots = [{ lot: counted, quantity: kg(100) }];
+  const count = await town.makes(town.kim, 'POST /counts', { place: town.place, lots });
+  const run = await sort(await bring(copper, 100), { [paper]: 50 });
+  const corrections = [];
+  for (const lot of weighed)
+    corrections.push(await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(90) }));
+  const preview = await openNext();
+  expect(preview.text).toContain('may still change the pay: a stock count , a run , 2 corrections');
+  expect(linksIn(preview)).toEqual([`/counts/${count}`, `/runs/${run}`, `/corrections/${corrections[1]}`]);
+  for (const link of linksIn(preview)) expect((await kim.open(link)).status).toBe(200);
+  await town.does(town.lee, `POST /corrections/${corrections[1]}/confirmation`);
+  expect(linksIn(await openNext()).at(-1)).toBe(`/corrections/${corrections[0]}`);
 });
