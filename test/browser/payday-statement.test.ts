@@ -8,6 +8,8 @@ import { inspect } from './shared-phone.ts';
 
 const MATERIALS = 'Aluminium Brass Cardboard Copper Glass Iron Newspaper PET Polypropylene Tin'.split(' ');
 const LOCALES = ['en-GB', 'de-DE', 'pt-PT', 'pt-BR'];
+/** Those that a browser prints with unless told otherwise. */
+const MARGINS = { top: '10mm', right: '10mm', bottom: '10mm', left: '10mm' };
 
 /** The figures that take more than one line, or reach beyond the screen. */
 const BROKEN_FIGURES = `[...document.querySelectorAll('main td.n')].filter((cell) => {
@@ -74,7 +76,7 @@ inBrowser('a statement of ten materials', (browser) => {
 
   withPdfReader.each(LOCALES)('is printed on one page in %s', async (locale) => {
     const page = await open(locale, `${payday}/statements`);
-    const input = await page.pdf({ format: 'A4', preferCSSPageSize: true });
+    const input = await page.pdf({ format: 'A4', margin: MARGINS });
     const sheets = execFileSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }).split('\f').slice(0, -1);
     expect(sheets.map((sheet) => sheet.match(/Lee|Mara/g))).toEqual([['Lee'], ['Mara']]);
     for (const sheet of sheets) expect(MATERIALS.filter((name) => !sheet.includes(name))).toEqual([]);

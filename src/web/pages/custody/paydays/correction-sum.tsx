@@ -21,7 +21,12 @@ export function CorrectionSum({ visit, terms, currency, correction }: Props) {
   const renderLine = (label: string, amount: string, quantity?: string) => (
     <>
       <th scope="row">
-        {label} {quantity && <Figure visit={visit} amount={quantity} unit={unit} />}
+        {label}{' '}
+        {quantity && (
+          <span class="n">
+            <Figure visit={visit} amount={quantity} unit={unit} />
+          </span>
+        )}
       </th>
       <td class="n">{formatMoney(visit, { amount, currency })}</td>
     </>

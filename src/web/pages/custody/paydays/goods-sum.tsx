@@ -47,13 +47,16 @@ function writeNote({ visit, terms, goods }: Props, movement: Movement): string |
   return price && notes.price({ price });
 }
 
-/** A member looks for what she brought and what was sold, so those are shown even if they are 0. */
+/** A member looks for what she brought and what was sold. But "Sold 0" would contradict another line about sales. */
+const isShownAtZero = (movement: Movement, { soldEarlier, unpriced }: StatementGoods): boolean =>
+  movement === 'brought' || (movement === 'sold' && !soldEarlier && !unpriced);
+
 function listMovements(props: Props): Line[] {
   const words = props.visit.words.custody.paydays.statement.goods;
   const reversed: Partial<Record<Movement, string>> = words.reversed;
   return MOVEMENTS.flatMap(([movement, adds]) => {
     const figure = props.goods[movement];
-    if (!figure && movement !== 'brought' && movement !== 'sold') return [];
+    if (!figure && !isShownAtZero(movement, props.goods)) return [];
     const isReversed = figure?.startsWith('-') ?? false;
     const sign = adds === isReversed ? '−' : '+';
     return {

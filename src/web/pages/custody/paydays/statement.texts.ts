@@ -54,7 +54,7 @@ export const working = {
         '{count, plural, =1 {A load of {days} was} other {Loads of {days} were}} corrected.',
       ),
       'load-moved': message<{ days: string; count: number }>(
-        'It was corrected who brought {count, plural, =1 {a load} other {loads}} of {days}.',
+        '{count, plural, =1 {The name on a load of {days} was} other {The names on loads of {days} were}} corrected.',
       ),
       'late-sale': message<{ days: string; count: number }>(
         '{count, plural, =1 {A sale of {days} was} other {Sales of {days} were}} entered late.',

@@ -60,8 +60,7 @@ async function payday(changes?: Record<string, string>) {
 const sheetOf = (statements: string, name: string): string =>
   statements
     .split(/ \S+ · Statement · /)
-    .find((sheet) => new RegExp(`^Payday of \\d+ \\S+ \\d+ ${name} `).test(sheet))!
-    .replace(/ The record .*/, '');
+    .find((sheet) => new RegExp(`^Payday of \\d+ \\S+ \\d+ ${name} `).test(sheet))!;
 
 const today = (): string =>
   new Date(town.in({})).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
@@ -345,9 +344,7 @@ test('after a late load and a return, each statement adds up from the last, and 
   const { statements } = await payday();
   const [his, hers] = [sheetOf(statements, 'Oren'), sheetOf(statements, 'Mara')];
   expect(his).toContain('Correction for Paper R$108.00 You get R$108.00');
-  expect(his).toContain(
-    'You brought of that, 60 kg entered late +60 kg Sold 0 kg Added to earlier sales −60 kg Waits now 0 kg',
-  );
+  expect(his).toContain('You brought of that, 60 kg entered late +60 kg Added to earlier sales −60 kg Waits now 0 kg');
   expect(his).toContain('Counts now: 60 kg R$120.00 Counted before: 0 kg R$0.00 Costs on the difference -R$12.00');
   expect(hers).toMatch(/Waited last time 25 kg .* Went back to waiting \+27 .5 kg Waits now 52 .5 kg/);
   expect(hers).toContain(
@@ -377,7 +374,7 @@ test('a member whose load was sorted reads what has changed about the material t
   expect((await payday()).statements).toMatch(/Mixed .* Sorted or used −100 kg .* From sorting or processing \+100 kg/);
   await town.does(town.kim, `PUT /lots/${lot}/bringer`, { member: town.lee.id });
   expect(sheetOf((await payday()).statements, 'Mara')).toContain(
-    `Mixed, made into Paper It was corrected who brought a load of ${today()}.`,
+    `Mixed, made into Paper The name on a load of ${today()} was corrected.`,
   );
 });
 
