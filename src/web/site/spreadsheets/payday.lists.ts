@@ -1,6 +1,7 @@
 // The spreadsheet of a payday: a row for each member and currency.
 import type { PaydayShown } from '#web/pages/custody/paydays/amounts.tsx';
 import { SETTLED_FIGURES } from '#web/pages/custody/paydays/debts/wording.ts';
+import { notePostponedSales } from '#web/pages/custody/paydays/in-doubt.tsx';
 import { namePayday, sortByMember } from '#web/pages/custody/paydays/wording.ts';
 import { addAmounts } from '#kernel';
 import { summed, type Columns } from './columns.ts';
@@ -53,7 +54,9 @@ const paydaySheet: ListSheet = {
     const used = SETTLED_FIGURES.filter((figure) => rows.some((row) => row[figure]));
     const { earned, settled, result } = payColumns(make, used);
     const columns = [...earned, ...settled, ...result];
-    const table = { title: words.title, columns, rows, notes: state ? [name, state] : [name] };
+    const postponed = notePostponedSales({ visit, terms, isRecorded: struckOutAt !== undefined });
+    const notes = [name, ...(state ? [state] : []), ...postponed];
+    const table = { title: words.title, columns, rows, notes };
     return { ...nameByToday(visit, name, [table]), name };
   },
 };

@@ -17,6 +17,7 @@ import { PaidInAll, PaydayAmounts } from './amounts.tsx';
 import { costsField, fingerprintOf, priceField } from './choices.form.ts';
 import { offerSettling } from './debts/offers.tsx';
 import { Settlements } from './debts/settlement.page.tsx';
+import { PostponedSales, UnconfirmedEntries, type EntryLink } from './in-doubt.tsx';
 import { BackToPaydays } from './payday.page.tsx';
 import { formatDay } from './wording.ts';
 
@@ -24,6 +25,7 @@ interface Props {
   readonly visit: Visit;
   readonly payday: NextPayday;
   readonly last: PaydayTerms | undefined;
+  readonly unconfirmed: readonly EntryLink[];
   /** What the address asks for. If that was refused, `payday` is worked out without it. */
   readonly choices: Choices;
   readonly refusal: Rejection | undefined;
@@ -132,6 +134,8 @@ export function NextPaydayPage(props: Props) {
     <>
       <BackToPaydays visit={visit} />
       <Headline detail={`${since} ${words.notRecorded}`}>{obstacle ? heading : <PaidInAll {...props} />}</Headline>
+      <PostponedSales visit={visit} terms={payday.terms} isRecorded={false} />
+      <UnconfirmedEntries visit={visit} links={props.unconfirmed} />
       {visit.query['changed'] !== undefined && !obstacle && !refusal && (
         <p class="wait" role="status">
           {words.changed}

@@ -18,6 +18,7 @@ import type { Visit } from '#web/visit.ts';
 import { buildHref } from '../ledger/links.tsx';
 import { findLocalCurrency, findUsualCurrency } from '../trade/currencies.ts';
 import { fingerprintOf, readAskedChoices, readTypedChoices, withoutRefused } from './choices.form.ts';
+import { listUnconfirmedEntries } from './in-doubt.tsx';
 import { NextPaydayPage, NotRecorded } from './next.page.tsx';
 import { OWN_STATEMENTS_PATH } from './own-paydays.tsx';
 import { PaydayNotice, PaydayPage, PaydaysPage, type RecordedPayday } from './payday.page.tsx';
@@ -91,9 +92,10 @@ export class PaydayPages {
     const mayHavePaid = !last && !choices.method && sales.month.list({ limit: 1 }).rows.length > 0;
     if (mayHavePaid && visit.actsAs('keeper') && !visit.refused) return new SeeOther('/paydays/opening');
     const usualCurrency = last?.share?.currency ?? findUsualCurrency(sales) ?? findLocalCurrency(visit) ?? '';
+    const unconfirmed = await listUnconfirmedEntries(visit);
     const preview = await workOutForForm(visit, choices);
     const settlements = listOpenSettlements(await visit.read(settlementsView), preview.payday.settled);
-    const main = NextPaydayPage({ visit, last, choices, usualCurrency, settlements, ...preview });
+    const main = NextPaydayPage({ visit, last, unconfirmed, choices, usualCurrency, settlements, ...preview });
     return this.pages.show(visit, { title: visit.words.custody.paydays.next.title, main });
   }
 
