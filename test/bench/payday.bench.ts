@@ -1,13 +1,14 @@
-// A payday after a year of loads: how long it takes, and how long other requests wait.
+// What the next payday costs after one year and after ten, and how long other requests wait for a very large one.
 import { json, text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NextPayday } from '#custody/paydays/next-payday.ts';
 import { partyStream } from '#community';
 import { lotStream } from '#custody';
 import type { Event } from '#kernel';
-import { type Bench, sized, stated } from './harness.ts';
+import { type Bench, type BenchOptions, type Emit, sized, stated } from './harness.ts';
 import { AS_PAGE } from './heavy-town.ts';
 import { type Chapter, COMMUNITY, idOf, material, memberOf } from './history.ts';
+import { compareYears } from './payday-years.ts';
 import { filledStore, Voters, PEAK_MEMORY, startProduct } from './product.ts';
 import { Strain, send, type Sending, type Store } from './strain.ts';
 import { watch } from './waiting.ts';
@@ -91,27 +92,32 @@ export async function recordPayday(port: number, voters: Voters) {
   }
 }
 
+async function strainLargeTown({ quick }: BenchOptions, emit: Emit): Promise<void> {
+  const store = await storeWithLoads({ members: 500, loads: sized(100_000, 500), materials: 10 });
+  const strain = new Strain('payday', quick, emit);
+  // The first start builds the views, whose memory is not the payday's.
+  await (await startProduct(store.data)).stop();
+  const service = await startProduct(store.data);
+  const began = performance.now();
+  const { answers: payday, peak, wait } = await watch(service, () => recordPayday(service.port, store.voters));
+  emit(stated('payday/recording/took', 's', (performance.now() - began) / 1000, 1));
+  emit(stated('payday/recording/peak', 'MB', peak, 1, PEAK_MEMORY), 'Peak memory while it is recorded');
+  emit(
+    stated('payday/recording/longest-wait', 'ms', wait, 1, ['at most', 500]),
+    'The longest wait while it is recorded',
+  );
+  await service.stop();
+  await strain.measure('next', store, { path: '/paydays/next', headers: AS_PAGE });
+  await strain.measure('statements', store, { path: `/paydays/${payday.id}/statements`, headers: AS_PAGE });
+  await strain.measure('workbook', store, { path: `/paydays/${payday.id}.xlsx`, headers: {} });
+  strain.emitWorst();
+}
+
 export const bench: Bench = {
   name: 'payday',
-  async run({ quick }, emit) {
-    const store = await storeWithLoads({ members: 500, loads: sized(100_000, 500), materials: 10 });
-    const strain = new Strain('payday', quick, emit);
-    // The first start builds the views, whose memory is not the payday's.
-    await (await startProduct(store.data)).stop();
-    const service = await startProduct(store.data);
-    const began = performance.now();
-    const { answers: payday, peak, wait } = await watch(service, () => recordPayday(service.port, store.voters));
-    emit(stated('payday/recording/took', 's', (performance.now() - began) / 1000, 1));
-    emit(stated('payday/recording/peak', 'MB', peak, 1, PEAK_MEMORY), 'Peak memory while it is recorded');
-    emit(
-      stated('payday/recording/longest-wait', 'ms', wait, 1, ['at most', 500]),
-      'The longest wait while it is recorded',
-    );
-    await service.stop();
-    // After a payday, the books are divided twice: as they stand, and as they stood.
-    await strain.measure('next', store, { path: '/paydays/next', headers: AS_PAGE });
-    await strain.measure('statements', store, { path: `/paydays/${payday.id}/statements`, headers: AS_PAGE });
-    await strain.measure('workbook', store, { path: `/paydays/${payday.id}.xlsx`, headers: {} });
-    strain.emitWorst();
+  parts: ['years', 'large'],
+  async run(options, emit) {
+    if (options.parts.includes('years')) await compareYears(options, emit);
+    if (options.parts.includes('large')) await strainLargeTown(options, emit);
   },
 };

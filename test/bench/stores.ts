@@ -27,7 +27,7 @@ const HISTORIES = {
 };
 
 /** Leaves a store as a service that has run for a while does: with its views built, and its log hashed into the tree. */
-async function settle(data: string): Promise<string> {
+export async function settle(data: string): Promise<string> {
   const headers = { authorization: `Bearer ${(await Voters.of(data, 1)).token(0)}` };
   const service = await startProduct(data);
   const response = await fetch(`http://127.0.0.1:${service.port}/record/checkpoint`, { headers });
