@@ -21,7 +21,7 @@ function listPaths(path: string, value: unknown): string[] {
 }
 
 /** Writes the town's files, and returns its events. */
-function unpack(files: Record<string, string>, data: string): Recorded[] {
+export function unpack(files: Record<string, string>, data: string): Recorded[] {
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(data, name)), { recursive: true, mode: 0o700 });
     writeFileSync(join(data, name), content, { encoding: 'latin1', mode: 0o600 });
