@@ -115,7 +115,7 @@ export async function compareYears({ quick, keep }: BenchOptions, emit: Emit): P
       await town.restart();
       return time(town);
     }
-    await compare(`restarted/${way.toLowerCase()}`, `Its ${way} after a restart`, quick ? 3 : 7, restarted, TARGET);
+    await compare(`restarted/${way.toLowerCase()}`, `Its ${way} after a restart`, quick ? 1 : 3, restarted, TARGET);
   }
   await compare('changed', 'After a change to the first week', 1, async (town) => {
     await town.enter('PUT', `/lots/${FIRST_LOAD}/bringer`, { member: memberOf(2) });

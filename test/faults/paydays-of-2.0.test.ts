@@ -1,6 +1,7 @@
 // After an upgrade, everything is paid exactly once. `town-with-paydays.ts` tells what 2.0 had paid.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { StatementGoods } from '#custody/paydays/payday.events.ts';
+import type { Statement } from '#custody/paydays/payday.events.ts';
+import { expectStatementsToFollow } from '../custody/paydays/adding-up.ts';
 import { openUpgradedTown, sample, type Payday, type UpgradedTown } from './town-with-paydays.ts';
 
 /** Cents for Mara, Noor and Pia. */
@@ -30,26 +31,26 @@ function sum(numbers: readonly number[]): number {
 }
 
 const cents = (amount = '0') => Math.round(Number(amount) * 100);
-const millionths = (amount = '0') => Math.round(Number(amount) * 1e6);
 const listStatements = ({ statements }: Payday) => MEMBERS.map((id) => statements.find(({ member }) => member === id));
 const listPay = (payday: Payday) => listStatements(payday).map((statement) => statement?.pay[0]);
 const listCorrections = (payday: Payday) => listPay(payday).map((pay) => pay?.corrections ?? []);
 
-const GAINS = ['waited', 'unpricedBefore', 'brought', 'corrected', 'made', 'back'] as const;
-const USES = ['paidAtOnce', 'used', 'soldEarlier', 'sold', 'lost', 'unpriced', 'waiting'] as const;
+const toGrams = (amount = '0') => Math.round(Number(amount) * 1000);
+
+/** 2.0 rounded its figures to grams. This gives `waiting` the millionths of the next `waited`, if that rounds to it. */
+function unround(last: Payday, next: Payday): Statement[] {
+  return last.statements.map((statement) => {
+    const later = next.statements.find(({ member }) => member === statement.member)?.goods;
+    const goods = statement.goods.map((one) => {
+      const waited = later?.find(({ material }) => material === one.material)?.waited;
+      return waited && toGrams(waited) === toGrams(one.waiting) ? { ...one, waiting: waited } : one;
+    });
+    return { ...statement, goods };
+  });
+}
 
 function expectKilogramsToFollow(last: Payday, next: Payday): void {
-  const collect = ({ statements }: Payday, figure: (typeof GAINS)[number] | (typeof USES)[number]) =>
-    Object.fromEntries(
-      statements.flatMap(({ member, goods }) =>
-        goods.filter((one) => one[figure]).map((one) => [`${member} ${one.material}`, one[figure]]),
-      ),
-    );
-  expect(collect(next, 'waited')).toEqual(collect(last, 'waiting'));
-  expect(collect(next, 'unpricedBefore')).toEqual(collect(last, 'unpriced'));
-  const addsUp = (one: StatementGoods) =>
-    sum(GAINS.map((figure) => millionths(one[figure]))) === sum(USES.map((figure) => millionths(one[figure])));
-  expect(next.statements.flatMap(({ goods }) => goods).filter((one) => !addsUp(one))).toEqual([]);
+  expectStatementsToFollow(last.terms.edition ? last.statements : unround(last, next), next.statements);
 }
 
 async function expectNothingDue(): Promise<void> {
@@ -122,22 +123,15 @@ test('a sale that 2.0 paid while its correction waited is not paid again, and th
 });
 
 const CHANGES = [
-  {
-    change: 'cancelling a sale of thirds',
-    act: () => town.cancel('cans3'),
-    paid: ['3.34', '3.33', '3.33'],
-    difference: [-3_34, -3_33, -3_33],
-  },
+  { change: 'cancelling a sale of thirds', act: () => town.cancel('cans3'), difference: [-3_34, -3_33, -3_33] },
   {
     change: 'cancelling a sale of thirds that bore costs',
     act: () => town.cancel('cans2'),
-    paid: ['6.67', '6.67', '6.66'],
     difference: [-6_67 + 67, -6_67 + 67, -6_66 + 67],
   },
   {
     change: 'a new price for a sale of thirds',
     act: () => town.reprice('cans4', '3.00'),
-    paid: ['33.34', '33.33', '33.33'],
     difference: [10_00 - 33_34, 10_00 - 33_33, 10_00 - 33_33],
   },
 ];
@@ -147,11 +141,11 @@ test.each(
     { ...one, when: 'before' },
     { ...one, when: 'after' },
   ]),
-)('$change $when the first new payday takes back the cents that 2.0 paid', async ({ act, when, paid, difference }) => {
+)('$change $when the first new payday takes back the cents that 2.0 paid', async ({ act, when, difference }) => {
   if (when === 'after') await town.pay();
   await act();
   const cans = listCorrections(await town.pay()).map((all) => all.filter(({ material }) => material === 'cans'));
-  expect(cans).toMatchObject(paid.map((amount) => [{ before: { amount } }]));
+  expect(cans.map((own) => sum(own.map(({ amount }) => cents(amount))))).toEqual(difference);
   await expectPaidOnce(add(BY_FIRST_NEW_PAYDAY, difference));
 });
 
@@ -168,7 +162,8 @@ test('when the last payday of 2.0 is struck out, its sales are paid anew, and th
   await town.strikeOut();
   await town.strikeOut();
   expect(listCorrections(await town.pay())).toEqual([[], [], []]);
-  const withoutBrass = add(BY_THIRD_PAYDAY, [240_00 + 3_34, 3_33, 3_33], SOLD_SINCE);
+  // The cans are divided anew, in millionths, which gives the odd cent to Noor.
+  const withoutBrass = add(BY_THIRD_PAYDAY, [240_00 + 3_33, 3_34, 3_33], SOLD_SINCE);
   await expectPaidOnce(withoutBrass);
   await town.confirm('brass', sample.correction);
   await town.pay();

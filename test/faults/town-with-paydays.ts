@@ -33,7 +33,7 @@ interface Sample {
   readonly dealer: string;
   readonly sales: Record<SaleName, { readonly path: string; readonly lot: string }>;
   /** Lots in stock. */
-  readonly unsold: Record<'steel' | 'cans', string>;
+  readonly unsold: Record<'steel', string>;
   readonly correction: string;
   /** As the API of 2.0 gave them, oldest first. */
   readonly paydays: readonly Payday[];
@@ -71,7 +71,7 @@ export async function openUpgradedTown() {
     /** Those that stand, oldest first. */
     readPaydays: () => Promise.all(standing.map(read)),
     async pay(): Promise<Payday> {
-      const id = await post('/paydays', { until: await headOf(here.url) });
+      const id = await post('/paydays', { until: await headOf(here.url), method: 'sold' });
       standing.push(id);
       return read(id);
     },
