@@ -35,6 +35,10 @@ function listCheckpoints(recorded: readonly PaydayRow[]): Checkpoint[] {
   return checkpoints.filter(({ books }) => standing.has(books.payday));
 }
 
+export function forgetCheckpoints(): void {
+  checkpoints = [];
+}
+
 export const hasCheckpoints = (recorded: readonly PaydayRow[]): boolean => listCheckpoints(recorded).length > 0;
 
 /** The last two multiples of 1, 2, 4, … days. So the further back a change lies, the further apart they are. */

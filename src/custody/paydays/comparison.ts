@@ -1,7 +1,6 @@
 // Divides the books twice: as they stood at the last payday, and as they stand for the next.
-import { runInSteps, type ReaderOf, type Tables, type View } from '#runtime';
+import { runInSteps } from '#runtime';
 import { broughtView } from '../brought/brought.view.ts';
-import { correctionsView } from '../corrections/corrections.view.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import { productionView } from '../runs/production.view.ts';
 import { salesView } from '../trade/sales.view.ts';
@@ -13,10 +12,9 @@ import { readFirstParts, type FirstParts } from './first-edition.ts';
 import { listPastChanges } from './past-changes.ts';
 import type { PaydayTerms } from './payday.events.ts';
 import type { PaydayRow } from './paydays.view.ts';
-import { listPostponed } from './postponed.ts';
+import { listPostponed, readDoubts } from './postponed.ts';
 import type { StockTables } from './steps.ts';
-
-export type ReadView = <T extends Tables>(view: View<T>, position: number) => Promise<ReaderOf<T>>;
+import type { ReadView } from './view-reader.ts';
 
 const readBooks = async (read: ReadView, position: number): Promise<StockTables> => ({
   brought: await read(broughtView, position),
@@ -50,7 +48,7 @@ export async function compareBooks(read: ReadView, recorded: readonly PaydayRow[
     ? await divideAsPaid(paidBooks, recorded, from)
     : { division: new Division(rulesOf(asked), START, []), steps: [] };
 
-  const doubts = { sales: books.sales, corrections: await read(correctionsView, asked.until) };
+  const doubts = await readDoubts(read, asked.until);
   const lines = [
     ...from.standing.lines.values().map(({ line }) => line),
     ...steps.filter((one) => one.kind === 'sale'),

@@ -43,8 +43,6 @@ interface DueSale {
 
 const NO_PART: Part = { quantity: 0n, cents: 0n };
 
-export const sumCents = sumOf;
-
 export function listDueSales(before: Division, now: Division): DueSale[] {
   return [...new Set([...before.sales.keys(), ...now.sales.keys()])].flatMap((key) => {
     const [old, is] = [before.sales.get(key), now.sales.get(key)];
@@ -115,7 +113,7 @@ export class Dues {
   /** What the new sales fetched, for each member and for nobody. */
   listFetched(currency: string): Map<string, bigint> {
     const dues = [...(this.byCurrency.get(currency) ?? [])];
-    return new Map(dues.map(([member, { fetched }]) => [member, sumCents(fetched.values())]));
+    return new Map(dues.map(([member, { fetched }]) => [member, sumOf(fetched.values())]));
   }
 
   /** Adds the new payday's own share and costs. */

@@ -6,19 +6,18 @@ import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import { decimalsOf, placesOf, PRICE_PLACES, roundProduct, type Money } from '../trade/money.ts';
 import { sumMoney } from '../trade/price.ts';
-import { fromCents, toCents } from './apportion.ts';
-import { compareBooks, type ReadView } from './comparison.ts';
+import { fromCents, sumOf, toCents } from './apportion.ts';
+import { compareBooks } from './comparison.ts';
 import { settlementsView } from './debts/settlements.view.ts';
 import type { Division } from './division.ts';
-import { sumCents, type Dues } from './dues.ts';
+import type { Dues } from './dues.ts';
 import { EDITION } from './editions.ts';
 import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } from './payday.events.ts';
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
 import { paydayRejections } from './rejections.ts';
 import { settle, type Settlement } from './statements.ts';
 import { checkStatedPrices } from './stated-prices.ts';
-
-export type { ReadView };
+import type { ReadView } from './view-reader.ts';
 
 /** What a keeper chooses. */
 export interface Choices {
@@ -67,7 +66,7 @@ export function requirePayable({ amount, currency }: Money): Money {
 /** @throws Rejection AmountNotPayable, CostsExceedSales */
 function requireCosts(dues: Dues, stated: readonly Money[]): Costs[] {
   return sumMoney(stated.map(requirePayable)).flatMap((costs) => {
-    const sales = sumCents(dues.listFetched(costs.currency).values());
+    const sales = sumOf(dues.listFetched(costs.currency).values());
     const of = fromCents(sales, costs.currency);
     if (toCents(costs) > sales) throw paydayRejections.CostsExceedSales({ currency: costs.currency, sales: of });
     return toCents(costs) === 0n ? [] : { ...costs, of };

@@ -3,7 +3,8 @@ import type { Quantity } from '#kernel';
 import { broughtView } from '../brought/brought.view.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import type { Money } from '../trade/money.ts';
-import type { NextPayday, ReadView } from './next-payday.ts';
+import type { NextPayday } from './next-payday.ts';
+import type { ReadView } from './view-reader.ts';
 import type { StatementGoods } from './payday.events.ts';
 import { paydaysView } from './paydays.view.ts';
 

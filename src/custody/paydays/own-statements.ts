@@ -25,7 +25,7 @@ function pickOwnTerms({ edition, until, day, method, share, prices }: PaydayTerm
 const changesShares = ({ kind, unit }: PastChange): boolean =>
   unit === 'KGM' && (kind === 'load-corrected' || kind === 'load-moved');
 
-function pickOwnChanges<C extends PastChange>(changes: readonly C[], { goods, pay }: Statement): C[] {
+export function pickOwnChanges<C extends PastChange>(changes: readonly C[], { goods, pay }: Statement): C[] {
   const corrections = pay.flatMap((one) => one.corrections ?? []);
   const materials = new Set([...goods, ...corrections].map(({ material }) => material));
   const hasCorrectedShare = corrections.some(({ material }) => material === undefined);

@@ -5,8 +5,15 @@ import type { Money } from '../trade/money.ts';
 export const SHARING_METHODS = ['sold', 'value', 'weight', 'equally'] as const;
 export type SharingMethod = (typeof SHARING_METHODS)[number];
 
-/** Only the statements that 2.0 recorded name one. */
-export const CORRECTION_CAUSES = ['cancelled', 'returned', 'sale-corrected', 'load-changed', 'other-entry'] as const;
+/** Only the first edition stated one, and guessed it. The feed has promised the property. */
+export const CORRECTION_CAUSES = [
+  'cancelled',
+  'returned',
+  'sale-corrected',
+  'load-changed',
+  'other-entry',
+  'not-stated',
+] as const;
 export type CorrectionCause = (typeof CORRECTION_CAUSES)[number];
 
 export const PAST_CHANGE_KINDS = [
@@ -168,8 +175,8 @@ export interface CorrectedPart {
 
 /** after.amount − before.amount − costs = amount. */
 export interface StatementCorrection {
-  /** Only in the first edition, which has nothing else but `material` and `amount`. */
-  readonly cause?: CorrectionCause;
+  /** `not-stated`, except in the first edition, which has nothing else but `material` and `amount`. */
+  readonly cause: CorrectionCause;
   /** Left out for a share of an amount. */
   readonly material?: string;
   readonly unit?: Unit;

@@ -16,6 +16,8 @@ import {
   statementsDecider,
   strikingOutDecider,
 } from './payday.ts';
+import { hasDoubtAfter, readDoubts } from './postponed.ts';
+import { paydayRejections } from './rejections.ts';
 import { readerOf } from './view-reader.ts';
 import { salesView } from '../trade/sales.view.ts';
 
@@ -30,9 +32,11 @@ const newStream = (_: object, act: Act): string => paydayStream(act.newId());
 export class RecordPaydayHandler extends DeciderHandler(recordingDecider, RecordPayday, {
   stream: newStream,
   async context(command, load, act) {
-    const refusal = checkRecording(command.until, load.positionAt(act.now), loadKeeperContext(command, load, act));
+    const [read, head] = [readerOf(load), load.positionAt(act.now)];
+    const refusal = checkRecording(command.until, head, loadKeeperContext(command, load, act));
     if (refusal) throw refusal;
-    return { next: await workOutPayday(readerOf(load), command.until, act.now, command) };
+    if (hasDoubtAfter(await readDoubts(read, head), command.until)) throw paydayRejections.PaydayOutdated();
+    return { next: await workOutPayday(read, command.until, act.now, command) };
   },
 }) {}
 

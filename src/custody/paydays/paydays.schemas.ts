@@ -158,7 +158,10 @@ const part = (description: string) => ({
 });
 
 const correction = objectOf(
-  { amount: text('What it adds to the pay: after.amount − before.amount − costs.') },
+  {
+    cause: { enum: CORRECTION_CAUSES, description: '`not-stated`, except in the paydays of 2.0, which guessed it.' },
+    amount: text('What it adds to the pay: after.amount − before.amount − costs.'),
+  },
   {
     material,
     unit,
@@ -166,7 +169,6 @@ const correction = objectOf(
     before: part('The member’s part of the sales in which it changed, or her share, as it was paid.'),
     after: part('The same, as it is now.'),
     costs: text('How much more of those sales’ costs the member bears.'),
-    cause: { enum: CORRECTION_CAUSES, description: 'Only in the paydays of 2.0, which guessed it.' },
   },
 );
 

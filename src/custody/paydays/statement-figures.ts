@@ -51,6 +51,7 @@ export function listCorrections({ corrections }: Due, currency: string): Stateme
   return byKey(corrections).flatMap(([, { before, after, costs, cents, ...about }]) => {
     if (cents === 0n) return [];
     const borne = defined({ costs: costs === 0n ? undefined : fromCents(costs, currency) });
-    return { ...about, before: format(before), after: format(after), ...borne, amount: fromCents(cents, currency) };
+    const figures = { before: format(before), after: format(after), ...borne, amount: fromCents(cents, currency) };
+    return { cause: 'not-stated' as const, ...about, ...figures };
   });
 }

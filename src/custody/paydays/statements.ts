@@ -1,9 +1,9 @@
 // Writes a payday's dues as statements and totals.
-import { fromCents, toCents } from './apportion.ts';
+import { fromCents, sumOf, toCents } from './apportion.ts';
 import { aboveZero, applySettlements, openBalance, type Balance } from './debts/balances.ts';
 import type { DebtSettlement } from './debts/settlement.events.ts';
 import { listSettlementTerms, type SettlementTables } from './debts/settlements.view.ts';
-import { sumCents, type Due, type Dues } from './dues.ts';
+import type { Due, Dues } from './dues.ts';
 import type { Debt, PaydayTotal, SettledDebt, Statement, StatementPay } from './payday.events.ts';
 import { NOBODY } from './pile.ts';
 import { byKey, listCorrections, listGoods } from './statement-figures.ts';
@@ -26,9 +26,8 @@ function formatFigures<K extends string, V>(figures: Record<K, V>, format: (valu
 const withoutZeros = <K extends string>(figures: Record<K, string>) =>
   Object.fromEntries(Object.entries(figures).filter(([, value]) => Number(value) !== 0)) as Partial<Record<K, string>>;
 
-const sumCorrections = ({ corrections }: Due): bigint =>
-  sumCents(Array.from(corrections.values(), ({ cents }) => cents));
-const netOf = (due: Due): bigint => sumCents(due.fetched.values()) - due.costs + due.share + sumCorrections(due);
+const sumCorrections = ({ corrections }: Due): bigint => sumOf(Array.from(corrections.values(), ({ cents }) => cents));
+const netOf = (due: Due): bigint => sumOf(due.fetched.values()) - due.costs + due.share + sumCorrections(due);
 
 /** Undefined if there is nothing to tell in this currency. */
 function writePay(currency: string, due: Due, carried: bigint, { net, settled }: Balance): StatementPay | undefined {
@@ -37,7 +36,7 @@ function writePay(currency: string, due: Due, carried: bigint, { net, settled }:
   const corrections = listCorrections(due, currency);
   const owes = aboveZero(-net);
   const figures = withoutZeros(
-    formatFigures({ fetched: sumCents(due.fetched.values()), costs, share, carried, ...settled, owes }, format),
+    formatFigures({ fetched: sumOf(due.fetched.values()), costs, share, carried, ...settled, owes }, format),
   );
   if (Object.keys(figures).length + corrections.length === 0) return undefined;
   return {
@@ -49,10 +48,10 @@ function writePay(currency: string, due: Due, carried: bigint, { net, settled }:
 }
 
 function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly StatementPay[]): PaydayTotal {
-  const sum = (of: (due: Due) => bigint) => sumCents(Array.from(dues.values(), of));
+  const sum = (of: (due: Due) => bigint) => sumOf(Array.from(dues.values(), of));
   const sumPay = (figure: Exclude<keyof StatementPay, 'currency' | 'corrections'>) =>
-    sumCents(pay.map((one) => (one.currency === currency ? toCents({ currency, amount: one[figure] ?? '0' }) : 0n)));
-  const sales = sum(({ fetched }) => sumCents(fetched.values()));
+    sumOf(pay.map((one) => (one.currency === currency ? toCents({ currency, amount: one[figure] ?? '0' }) : 0n)));
+  const sales = sum(({ fetched }) => sumOf(fetched.values()));
   const income = sales + sum(({ corrected }) => corrected.income);
   const costs = sum((due) => due.costs + due.corrected.costs);
   const nobody = dues.get(NOBODY);

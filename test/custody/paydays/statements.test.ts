@@ -49,6 +49,7 @@ function partOf({ statements }: NextPayday, { id }: { id: string }, material: st
   return { ...figures, ...(corrections.length > 0 && { corrections }) };
 }
 
+const cause = 'not-stated';
 const part = (quantity: string, amount: string) => ({ quantity, amount });
 
 test('after a late load and a return, a statement has the figures and both entries, and guesses no cause', async () => {
@@ -69,7 +70,7 @@ test('after a late load and a return, a statement has the figures and both entri
     late: '60',
     soldEarlier: '60',
     corrections: [
-      { ...about, before: part('0', '0.00'), after: part('60', '120.00'), costs: '12.00', amount: '108.00' },
+      { ...about, cause, before: part('0', '0.00'), after: part('60', '120.00'), costs: '12.00', amount: '108.00' },
     ],
   });
   expect(partOf(payday, mara, material)).toEqual({
@@ -77,7 +78,7 @@ test('after a late load and a return, a statement has the figures and both entri
     back: '27.5',
     waiting: '52.5',
     corrections: [
-      { ...about, before: part('75', '150.00'), after: part('47.5', '95.00'), costs: '-5.50', amount: '-49.50' },
+      { ...about, cause, before: part('75', '150.00'), after: part('47.5', '95.00'), costs: '-5.50', amount: '-49.50' },
     ],
   });
   expect(payday.changes).toEqual([
@@ -156,7 +157,7 @@ test('a corrected load divides its payday’s amount again, however many days li
   const payday = await pay();
   expect(partOf(payday, town.lee, material)).toEqual({ corrected: '10', paidAtOnce: '10' });
   expect(payday.statements.find(({ member }) => member === town.mara.id)?.pay[0]?.corrections).toEqual([
-    { day: terms.day, unit: 'KGM', before: part('30', '75.00'), after: part('30', '60.00'), amount: '-15.00' },
+    { cause, day: terms.day, unit: 'KGM', before: part('30', '75.00'), after: part('30', '60.00'), amount: '-15.00' },
   ]);
 });
 
@@ -192,6 +193,17 @@ test.each([
   expect(payday.terms.postponed).toBeUndefined();
   expect(payday.totals).toMatchObject([{ sales: amount, income: amount, costs: '10.00' }]);
   expect(partOf(payday, town.mara, material)).toMatchObject({ unpricedBefore: '10', fetched: [{ amount }] });
+});
+
+test('a preview is outdated once a correction of its sale is proposed', async () => {
+  const lot = await bring(await town.material(), 10, town.mara);
+  const sale = await sell(town, dealer, { lot, price: brl('50') });
+  const { terms } = await preview();
+  const correction = await proposePrice(sale, lot);
+  const { body } = await town.kim.posts('/paydays', { until: terms.until });
+  expect(body).toMatchObject({ name: 'PaydayOutdated' });
+  await town.does(town.lee, `POST ${correction}/confirmation`);
+  expect(await pay()).toMatchObject({ totals: [{ sales: '50.00' }] });
 });
 
 test('a sale that is paid stays paid while its correction waits, and only the difference follows', async () => {

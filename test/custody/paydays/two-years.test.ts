@@ -1,5 +1,6 @@
 // Two years in a yard, with irregular paydays. The test keeps its own notes, and works out each member's due from them.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { forgetCheckpoints } from '#custody/paydays/checkpoints.ts';
 import type { NextPayday } from '#custody/paydays/next-payday.ts';
 import type { PaydayTotal } from '#custody/paydays/payday.events.ts';
 import { addDays } from '#kernel';
@@ -291,6 +292,14 @@ async function recordPayday(method: 'sold' | 'weight' | 'equally'): Promise<Note
   return covered;
 }
 
+/** In most rounds they are left to grow old, and are checked by the notes alone. */
+async function expectCheckpointsToChangeNothing(round: number): Promise<void> {
+  if (round % 3 !== 2) return;
+  const withOld = await readPayday('next');
+  forgetCheckpoints();
+  expect(await readPayday('next')).toEqual(withOld);
+}
+
 function expectBooksToAgree(everybody: readonly string[]): void {
   const { statements } = standing.at(-1)!;
   for (const currency of CURRENCIES) {
@@ -345,6 +354,7 @@ test('over two years, all income is paid, kept for costs or nobody’s, exactly 
         const name = pick(Object.keys(ACTS))!;
         if ((await ACTS[name]!()) !== false) played.add(name);
       }
+      if (days === 1) await expectCheckpointsToChangeNothing(round);
       await town.passes({ days: between(3, 9) });
     }
     await sell(town, dealer, { lot: await takeIn('oil', 1, {}), price: { amount: '1', currency: 'BRL', per: 'line' } });

@@ -1,7 +1,8 @@
 // Before somebody leaves or is erased: what is due to her, and what she owes.
 import type { VNode } from 'preact';
 import { broughtView, materialCustodyView } from '#custody';
-import { workOutPayday, type ReadView } from '#custody/paydays/next-payday.ts';
+import { workOutPayday } from '#custody/paydays/next-payday.ts';
+import type { ReadView } from '#custody/paydays/view-reader.ts';
 import { findOutstanding, mayHavePay, type Outstanding, type OutstandingGoods } from '#custody/paydays/outstanding.ts';
 import { listStandingPaydays, paydaysView } from '#custody/paydays/paydays.view.ts';
 import { readsCommunity } from '#kernel';

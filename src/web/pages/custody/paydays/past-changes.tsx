@@ -1,4 +1,5 @@
 // The entries since the last payday that changed the past of a member's materials. They name no member.
+import { pickOwnChanges } from '#custody/paydays/own-statements.ts';
 import type { PastChange, PaydayTerms, Statement } from '#custody/paydays/payday.events.ts';
 import type { Visit } from '#web/visit.ts';
 import { materialNameOf, sortByMaterial } from '../trade/wording.ts';
@@ -17,25 +18,17 @@ export function wordChanges(visit: Visit, terms: PaydayTerms, changes: readonly 
   });
 }
 
-/** An amount is shared among the weighed loads of all materials, so any of them can change a member's share. */
-const changesShares = ({ kind, unit }: PastChange): boolean =>
-  unit === 'KGM' && (kind === 'load-corrected' || kind === 'load-moved');
-
 interface Props {
   readonly visit: Visit;
   readonly changes: readonly WordedChange[];
   readonly statement: Statement;
 }
 
-export function PastChanges({ visit, changes, statement: { goods, pay } }: Props) {
+export function PastChanges({ visit, changes, statement }: Props) {
   const words = visit.words.custody.paydays.statement.changes;
-  const corrections = pay.flatMap((one) => one.corrections ?? []);
-  const own = new Set([...goods, ...corrections].flatMap(({ material }) => material ?? []));
-  const hasCorrectedShare = corrections.some(({ material }) => material === undefined);
+  const own = new Set(statement.goods.map(({ material }) => material));
   const listOwnProducts = ({ products = [] }: PastChange) => products.filter((product) => own.has(product));
-  const isRelevant = (change: PastChange) =>
-    own.has(change.material) || listOwnProducts(change).length > 0 || (hasCorrectedShare && changesShares(change));
-  const byMaterial = Map.groupBy(changes.filter(isRelevant), ({ material }) => material);
+  const byMaterial = Map.groupBy(pickOwnChanges(changes, statement), ({ material }) => material);
   if (byMaterial.size === 0) return null;
 
   function nameSource(source: string, ofSource: readonly PastChange[]): string {

@@ -20,7 +20,7 @@ export function nameCorrection(visit: Visit, terms: PaydayTerms, correction: Sta
   const words = visit.words.custody.paydays.statement;
   const { cause, day = terms.day } = correction;
   const material = correction.material && materialNameOf(visit, { material: correction.material });
-  if (cause) return material ? `${words.causes[cause]} (${material})` : words.causes[cause];
+  if (cause !== 'not-stated') return material ? `${words.causes[cause]} (${material})` : words.causes[cause];
   if (material) return words.correction.ofSales({ material });
   return words.correction.ofShare({ day: formatEarlierDay(visit, terms, day) });
 }
