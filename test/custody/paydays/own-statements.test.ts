@@ -24,7 +24,7 @@ const TERMS: PaydayTerms = {
 const IVA: Statement = {
   member: 'iva',
   goods: [{ material: 'copper', unit: 'KGM', waiting: '5' }],
-  pay: [{ currency: 'BRL', paid: '3.00', corrections: [{ material: 'tin', amount: '3.00' }] }],
+  pay: [{ currency: 'BRL', paid: '3.00', corrections: [{ cause: 'not-stated', material: 'tin', amount: '3.00' }] }],
 };
 
 function readOwn(statement: Statement, changes = CHANGES) {
