@@ -122,6 +122,13 @@ test('a sale that 2.0 paid while its correction waited is not paid again, and th
   await expectPaidOnce(add(BY_FIRST_NEW_PAYDAY, BRASS_CORRECTED));
 });
 
+test('a cancellation’s correction counts no later sale in which only a millionth has moved', async () => {
+  await town.pay();
+  await town.cancel('cans3');
+  const corrections = listCorrections(await town.pay()).flat();
+  expect(corrections.map(({ before }) => before?.amount)).toEqual(['3.34', '3.33', '3.33']);
+});
+
 const CHANGES = [
   { change: 'cancelling a sale of thirds', act: () => town.cancel('cans3'), difference: [-3_34, -3_33, -3_33] },
   {

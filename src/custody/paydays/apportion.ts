@@ -25,6 +25,11 @@ export const fromMillionths = (parts: bigint): string => fromParts(parts, MILLIO
 export const roundOff = (parts: bigint, places: number): bigint =>
   (2n * parts + 10n ** BigInt(places)) / (2n * 10n ** BigInt(places));
 
+/** A gram, far more than the rounding of millionths adds up to. */
+const TOLERANCE = 1000n;
+
+export const isAboutEqual = (a: bigint, b: bigint): boolean => a - b < TOLERANCE && b - a < TOLERANCE;
+
 export function sumOf(all: Iterable<bigint>): bigint {
   let sum = 0n;
   for (const one of all) sum += one;

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { materialKey } from '../ledger/figures.ts';
 import { PRICE_PLACES, type Money } from '../trade/money.ts';
-import { addTo, apportion, roundOff, sumOf, toCents, toParts } from './apportion.ts';
+import { addTo, apportion, isAboutEqual, roundOff, sumOf, toCents, toParts } from './apportion.ts';
 import type { Division, Sale } from './division.ts';
 import { choosePartsOf, type FirstParts } from './first-edition.ts';
 import type { PaydayTerms, StatementCorrection } from './payday.events.ts';
@@ -178,7 +178,8 @@ export class Dues {
   }
 }
 
+/** One change can move a millionth in all later sales, which is no reason to list them. */
 const listChangedParts = (was: ReadonlyMap<string, Part>, is: ReadonlyMap<string, Part>) =>
   [...new Set([...was.keys(), ...is.keys()])]
     .map((member) => ({ member, before: was.get(member) ?? NO_PART, after: is.get(member) ?? NO_PART }))
-    .filter(({ before, after }) => before.quantity !== after.quantity || before.cents !== after.cents);
+    .filter(({ before, after }) => before.cents !== after.cents || !isAboutEqual(before.quantity, after.quantity));

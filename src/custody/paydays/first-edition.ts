@@ -1,7 +1,7 @@
 // The parts by which the first edition divided each sale's money. Whole millionths can give an odd cent to another
 // member, so a sale that it paid is divided by these for as long as it takes the same loads.
 import { runInSteps } from '#runtime';
-import { roundOff } from './apportion.ts';
+import { isAboutEqual, roundOff } from './apportion.ts';
 import { Division, START, type Sale } from './division.ts';
 import { MILLIONTHS, UNROUNDED_FIRST_EDITION } from './editions.ts';
 import type { PaydayTerms } from './payday.events.ts';
@@ -11,9 +11,6 @@ type Parts = ReadonlyMap<string, bigint>;
 
 /** In millionths, by sold line and then by member. */
 export type FirstParts = ReadonlyMap<string, Parts>;
-
-/** A gram, far more than rounding adds up to. */
-const TOLERANCE = 1000n;
 
 /** This reads all history up to the last of these paydays. */
 export async function readFirstParts(books: StockTables, paydays: readonly PaydayTerms[]): Promise<FirstParts> {
@@ -25,10 +22,8 @@ export async function readFirstParts(books: StockTables, paydays: readonly Payda
   return new Map([...sales].flatMap(([key, { payday, taken }]) => (payday < 0 ? [] : [[key, round(taken)] as const])));
 }
 
-function isAlike(one: Parts, other: Parts): boolean {
-  const gaps = [...one.keys(), ...other.keys()].map((member) => (one.get(member) ?? 0n) - (other.get(member) ?? 0n));
-  return gaps.every((gap) => -TOLERANCE < gap && gap < TOLERANCE);
-}
+const isAlike = (one: Parts, other: Parts): boolean =>
+  [...one.keys(), ...other.keys()].every((member) => isAboutEqual(one.get(member) ?? 0n, other.get(member) ?? 0n));
 
 export function choosePartsOf({ line, taken }: Sale, first: FirstParts): Parts {
   const paid = first.get(line.key);

@@ -45,6 +45,6 @@ test('she is told nothing of the sales, nor of an amount that she had no part in
 
 test('if her share was corrected, she is told of corrected loads of any material', () => {
   const corrected: PastChange = { ...LATE, material: 'glass', kind: 'load-corrected' };
-  const pay = [{ currency: 'BRL', paid: '3.00', corrections: [{ amount: '3.00' }] }];
+  const pay = [{ currency: 'BRL', paid: '3.00', corrections: [{ cause: 'not-stated' as const, amount: '3.00' }] }];
   expect(readOwn({ member: 'iva', goods: [], pay }, [...CHANGES, corrected])?.changes).toEqual([corrected]);
 });

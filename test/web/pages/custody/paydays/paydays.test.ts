@@ -248,7 +248,7 @@ test('what has changed since the day up to which sales were paid is settled', as
   await takeBack(his);
   await sellAt(his, '5');
   await town.does(town.kim, 'POST /paydays/opening', { paidUntil, method: 'sold' });
-  expect((await openNext()).text).toContain('Lee R$0.00 Mara R$380.00');
+  expect((await openNext()).text).toMatch(/Lee R\$0.00 after R\$50.00 paid too much earlier .* Mara R\$380.00/);
 });
 
 test('a load that gets its name after a payday without a price for it is paid when it is sold', async () => {
