@@ -1,5 +1,5 @@
 // Keeps the queues as they stood on some days up to the last payday, so that only what has happened or changed since is
-// read again. They are a cache in memory: with or without them, every figure is the same.
+// read again. They are a cache: with or without them, every figure is the same.
 import { msOf, msOfDuration } from '#kernel';
 import { runInSteps } from '#runtime';
 import { findPaydayOfLoad } from './coverage.ts';
@@ -10,7 +10,7 @@ import type { PaydayRow } from './paydays.view.ts';
 import type { Step } from './step.ts';
 import { readSteps, type StockTables } from './steps.ts';
 
-interface Checkpoint {
+export interface Checkpoint {
   /** It has all steps before this time, which is a midnight in UTC. */
   readonly time: number;
   readonly standing: Standing;
@@ -23,23 +23,6 @@ interface Checkpoint {
 const BEGINNING: Checkpoint = { time: -Infinity, standing: START, books: { payday: '', until: 0 }, laterAfter: 0 };
 
 const DAY = msOfDuration({ days: 1 });
-
-/** Oldest first. */
-let checkpoints: readonly Checkpoint[] = [];
-
-/** A payday's id alone could come again after a restore. */
-export const identifyPayday = ({ key, at, terms }: PaydayRow): string => `${key} ${at} ${terms.until}`;
-
-function listCheckpoints(recorded: readonly PaydayRow[]): Checkpoint[] {
-  const standing = new Set(recorded.map(identifyPayday));
-  return checkpoints.filter(({ books }) => standing.has(books.payday));
-}
-
-export function forgetCheckpoints(): void {
-  checkpoints = [];
-}
-
-export const hasCheckpoints = (recorded: readonly PaydayRow[]): boolean => listCheckpoints(recorded).length > 0;
 
 /** The last two multiples of 1, 2, 4, … days. So the further back a change lies, the further apart they are. */
 function listTimesToKeep(latest: number): number[] {
@@ -56,42 +39,52 @@ function isOutdatedBy(step: Step, { time, books, standing }: Checkpoint, paydays
   return step.time < time || (step.kind === 'load' && standing.sharedBy.has(findPaydayOfLoad(paydays, step)));
 }
 
-/** The latest checkpoint before which nothing has changed, and the steps that follow it in these books. */
-export async function findCheckpoint(books: StockTables, recorded: readonly PaydayRow[]) {
-  const paydays = recorded.map(({ terms }) => terms);
-  let steps: Step[] = [];
-  for (const from of listCheckpoints(recorded).toReversed()) {
-    const isOutdated = () => steps.some((step) => isOutdatedBy(step, from, paydays));
-    if (isOutdated()) continue;
-    steps = await runInSteps(readSteps(books, from.laterAfter));
-    if (!isOutdated()) return { from, steps: listLater(steps, from.time) };
-  }
-  return { from: BEGINNING, steps: await runInSteps(readSteps(books, 0)) };
-}
+export class Checkpoints {
+  /** Oldest first. */
+  all: readonly Checkpoint[];
+  private readonly recorded: readonly PaydayRow[];
+  private readonly paydays: readonly PaydayTerms[];
 
-/**
- * Divides the books of the last payday from a checkpoint on, under that payday's rules, and keeps new checkpoints.
- * @param recorded At least one.
- */
-export async function divideAsPaid(books: StockTables, recorded: readonly PaydayRow[], from = BEGINNING) {
-  const last = recorded.at(-1)!;
-  const { until } = last.terms;
-  const paydays = recorded.map(({ terms }) => terms);
-  const division = new Division(rulesOf(last.terms), from.standing, paydays);
-  const steps = listLater(await runInSteps(readSteps(books, from.laterAfter)), from.time);
-  const uncoveredFrom = steps.find((step) => !division.covers(step))?.time ?? Infinity;
-  const times = listTimesToKeep(Math.min(msOf(last.at), uncoveredFrom));
-  const kept = listCheckpoints(recorded).filter(({ time }) => time <= from.time && times.includes(time));
-  let rest = steps;
-  for (const time of times.filter((one) => one > from.time)) {
-    await runInSteps(division.count(rest.filter((step) => step.time < time)));
-    rest = listLater(rest, time);
-    // From its first short run on, the first edition's queues differ from today's.
-    if (!division.rules.doRunsWait && division.shortRuns.size > 0) break;
-    const laterAfter = rest.reduce((least, { written }) => Math.min(least, written[0] - 1), until);
-    kept.push({ time, standing: division.save(), books: { payday: identifyPayday(last), until }, laterAfter });
+  /** Drops those of paydays that do not stand. */
+  constructor(kept: readonly Checkpoint[], recorded: readonly PaydayRow[]) {
+    const standing = new Set(recorded.map(({ key }) => key));
+    this.all = kept.filter(({ books }) => standing.has(books.payday));
+    this.recorded = recorded;
+    this.paydays = recorded.map(({ terms }) => terms);
   }
-  checkpoints = kept;
-  await runInSteps(division.count(rest));
-  return { division: await runInSteps(division.close()), steps };
+
+  /** The latest checkpoint before which nothing has changed, and the steps that follow it in these books. */
+  async findLatest(books: StockTables): Promise<{ from: Checkpoint; steps: Step[] }> {
+    let steps: Step[] = [];
+    for (const from of this.all.toReversed()) {
+      const isOutdated = () => steps.some((step) => isOutdatedBy(step, from, this.paydays));
+      if (isOutdated()) continue;
+      steps = await runInSteps(readSteps(books, from.laterAfter));
+      if (!isOutdated()) return { from, steps: listLater(steps, from.time) };
+    }
+    return { from: BEGINNING, steps: await runInSteps(readSteps(books, 0)) };
+  }
+
+  /** Divides the last payday's books from a checkpoint on, under that payday's rules, and makes the later ones anew. */
+  async divideAsPaid(books: StockTables, from = BEGINNING) {
+    const { key: payday, at, terms } = this.recorded.at(-1)!;
+    const { until } = terms;
+    const division = new Division(rulesOf(terms), from.standing, this.paydays);
+    const steps = listLater(await runInSteps(readSteps(books, from.laterAfter)), from.time);
+    const uncoveredFrom = steps.find((step) => !division.covers(step))?.time ?? Infinity;
+    const times = listTimesToKeep(Math.min(msOf(at), uncoveredFrom));
+    const kept = this.all.filter(({ time }) => time <= from.time && times.includes(time));
+    let rest = steps;
+    for (const time of times.filter((one) => one > from.time)) {
+      await runInSteps(division.count(rest.filter((step) => step.time < time)));
+      rest = listLater(rest, time);
+      // From its first short run on, the first edition's queues differ from today's.
+      if (!division.rules.doRunsWait && division.shortRuns.size > 0) break;
+      const laterAfter = rest.reduce((least, { written }) => Math.min(least, written[0] - 1), until);
+      kept.push({ time, standing: division.save(), books: { payday, until }, laterAfter });
+    }
+    this.all = kept;
+    await runInSteps(division.count(rest));
+    return { division: await runInSteps(division.close()), steps };
+  }
 }

@@ -9,7 +9,7 @@ import type { PaydayTerms } from './payday.events.ts';
 import { NOBODY, type Portion } from './pile.ts';
 import { divideProduct, listInputs, type RunInput } from './products.ts';
 import { Queue, type Supply } from './queue.ts';
-import { byMoment, type Change, type Goods, type Run, type SoldLine, type Step } from './step.ts';
+import type { Change, Goods, Run, SoldLine, Step } from './step.ts';
 
 export const NO_AMOUNTS = {
   brought: 0n,
@@ -54,7 +54,7 @@ export interface Standing {
 export const START: Standing = { queues: new Map(), lines: new Map(), sharedBy: new Set() };
 
 const copyOf = ({ queues, lines, sharedBy }: Standing): Standing => ({
-  queues: new Map(Array.from(queues, ([key, one]) => [key, { ...one, queue: one.queue.copy() }])),
+  queues: new Map(Array.from(queues, ([key, one]) => [key, { ...one, queue: Queue.copyOf(one.queue) }])),
   lines: new Map(Array.from(lines, ([key, { line, gone }]) => [key, { line, gone: new Map(gone) }])),
   sharedBy: new Set(sharedBy),
 });
@@ -234,12 +234,12 @@ export class Division {
     this.make(supplies);
   }
 
-  /** A run that waits takes neither its own products nor those of a later run, which may be made of its own. */
+  /** A run that waits takes only the products of runs that were entered before it. Others may be made of its own. */
   private make(supplies: readonly Supply<RunInput>[]): void {
     const [first] = supplies;
     if (!first) return;
-    const { run, products } = first.taker;
-    const mayTake = (taker: Taker) => !this.rules.doRunsWait || taker.kind !== 'input' || byMoment(taker.run, run) > 0;
+    const { position, products } = first.taker;
+    const mayTake = (taker: Taker) => !this.rules.doRunsWait || taker.kind !== 'input' || taker.position > position;
     for (const [index, product] of products.entries()) {
       const portions = supplies.flatMap((supply) => divideProduct(supply, index));
       this.book(product, 'made', portions);

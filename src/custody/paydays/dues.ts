@@ -15,7 +15,7 @@ export interface Part {
 }
 
 /** after.cents − before.cents − costs = cents. */
-export interface Correction extends Pick<StatementCorrection, 'material' | 'unit' | 'day'> {
+interface Correction extends Pick<StatementCorrection, 'material' | 'unit' | 'day'> {
   readonly before: Part;
   readonly after: Part;
   readonly costs: bigint;

@@ -1,15 +1,18 @@
-// The parts by which the first edition divided each sale's money. Whole millionths can give an odd cent to another
-// member, so a sale that it paid is divided by these for as long as it takes the same loads.
+// What the first edition paid, where today's division would differ from it without a reason.
 import { runInSteps } from '#runtime';
 import { isAboutEqual, roundOff } from './apportion.ts';
-import { Division, START, type Sale } from './division.ts';
-import { MILLIONTHS, UNROUNDED_FIRST_EDITION } from './editions.ts';
+import { Division, START, type Sale, type Standing } from './division.ts';
+import { MILLIONTHS, UNROUNDED_FIRST_EDITION, type Rules } from './editions.ts';
+import type { Replay } from './past-changes.ts';
 import type { PaydayTerms } from './payday.events.ts';
 import { readSteps, type StockTables } from './steps.ts';
 
 type Parts = ReadonlyMap<string, bigint>;
 
-/** In millionths, by sold line and then by member. */
+/**
+ * The parts by which it divided each sale's money, in millionths, by sold line and then by member. Whole millionths can
+ * give an odd cent to another member, so a sale that it paid is divided by these for as long as it takes the same loads.
+ */
 export type FirstParts = ReadonlyMap<string, Parts>;
 
 /** This reads all history up to the last of these paydays. */
@@ -28,4 +31,16 @@ const isAlike = (one: Parts, other: Parts): boolean =>
 export function choosePartsOf({ line, taken }: Sale, first: FirstParts): Parts {
   const paid = first.get(line.key);
   return paid && isAlike(paid, taken) ? paid : taken;
+}
+
+/**
+ * An opening payday says that its sales were paid in full, by no rule of ours. So a new rule finds nothing to correct in
+ * them: they count as paid as it would have divided them. Run it with `runInSteps`.
+ */
+export function* keepOpeningPaid({ division, steps }: Replay, from: Standing, rules: Rules): Generator<void, void> {
+  const isNewRule = rules.doRunsWait !== division.rules.doRunsWait && division.shortRuns.size > 0;
+  if (!isNewRule || !division.paydays[0]?.paidUntil) return;
+  const anew = new Division(rules, from, division.paydays);
+  yield* anew.count(steps);
+  for (const [key, sale] of (yield* anew.close()).sales) if (sale.payday === 0) division.sales.set(key, sale);
 }

@@ -14,8 +14,9 @@ import type { Dues } from './dues.ts';
 import { EDITION } from './editions.ts';
 import type { Costs, MaterialPrice, PastChange, PaydayTerms, SharingMethod } from './payday.events.ts';
 import { listStandingPaydays, paydaysView } from './paydays.view.ts';
+import { isAnyOutdated } from './postponed.ts';
 import { paydayRejections } from './rejections.ts';
-import { settle, type Settlement } from './statements.ts';
+import { settle, type PaydayFigures } from './statements.ts';
 import { checkStatedPrices } from './stated-prices.ts';
 import type { ReadView } from './view-reader.ts';
 
@@ -27,7 +28,7 @@ export interface Choices {
   readonly costs?: readonly Money[] | undefined;
 }
 
-export interface NextPayday extends Settlement {
+export interface NextPayday extends PaydayFigures {
   readonly terms: PaydayTerms;
   readonly changes?: readonly PastChange[];
 }
@@ -46,6 +47,9 @@ function findUsualPrice({ sales, paydays }: Division, material: string, currency
 }
 
 const listNewLoads = ({ weighed, paydays }: Division) => [...(weighed.get(paydays.length - 1)?.values() ?? [])];
+
+const listNewLines = ({ sales, paydays }: Division) =>
+  [...sales.values()].flatMap(({ line, payday }) => (payday === paydays.length - 1 ? line : []));
 
 /** Leaves out a material that has no price. */
 function listPrices(division: Division, stated: readonly MaterialPrice[], currency: string): MaterialPrice[] {
@@ -73,9 +77,20 @@ function requireCosts(dues: Dues, stated: readonly Money[]): Costs[] {
   });
 }
 
-const isRecorded = (choices: Choices): choices is PaydayTerms => 'day' in choices;
+interface Occasion {
+  /** Undefined is the first. */
+  readonly edition: number | undefined;
+  /** The log position at which it is about to be recorded. */
+  readonly head?: number;
+}
 
-async function workOut(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
+async function workOut(
+  read: ReadView,
+  until: number,
+  now: Instant,
+  choices: Choices,
+  { edition, head }: Occasion,
+): Promise<NextPayday> {
   const tables = await read(paydaysView, until);
   const recorded = listStandingPaydays(tables);
   const earlier = recorded.map(({ terms }) => terms);
@@ -84,10 +99,9 @@ async function workOut(read: ReadView, until: number, now: Instant, choices: Cho
   await checkStatedPrices(read, until, method, prices);
   const share = choices.share && requirePayable(choices.share);
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
-  // The terms of a recorded payday are worked out again under their own edition.
-  const { edition } = isRecorded(choices) ? choices : { edition: EDITION };
   const asked = { ...defined({ edition }), until, day, method, ...defined({ share }), costs: [] };
   const { draft, dues, changes } = await compareBooks(read, recorded, asked);
+  if (head && (await isAnyOutdated(read, head, listNewLines(dues.now)))) throw paydayRejections.PaydayOutdated();
   if (share && listNewLoads(dues.now).length === 0) throw paydayRejections.NothingToShareAmong();
   const priceList = share && method === 'value' && { prices: listPrices(dues.now, prices, share.currency) };
   const terms = { ...draft, ...priceList, costs: requireCosts(dues, costs) };
@@ -101,14 +115,26 @@ const oneAtATime = pLimit(1);
 
 /**
  * One at a time, because one that goes far back holds all loads since in memory, and the next uses its checkpoints.
- * @throws Rejection AmountNotPayable, CostsExceedSales, NothingToShareAmong
+ * @param head Set to record it: the sales that it pays must still be the same at this log position.
+ * @throws Rejection AmountNotPayable, CostsExceedSales, NothingToShareAmong, PaydayOutdated
  */
-export function workOutPayday(read: ReadView, until: number, now: Instant, choices: Choices): Promise<NextPayday> {
-  return oneAtATime(workOut, read, until, now, choices);
+export function workOutPayday(
+  read: ReadView,
+  until: number,
+  now: Instant,
+  choices: Choices,
+  head?: number,
+): Promise<NextPayday> {
+  return oneAtATime(workOut, read, until, now, choices, { edition: EDITION, ...defined({ head }) });
+}
+
+/** A recorded payday's figures, under its own edition. */
+export function workOutAgain(read: ReadView, now: Instant, terms: PaydayTerms): Promise<NextPayday> {
+  return oneAtATime(workOut, read, terms.until, now, terms, { edition: terms.edition });
 }
 
 /** The materials of the new loads that would share an amount. */
-export const listWeighedMaterials = ({ statements }: Pick<Settlement, 'statements'>): string[] => [
+export const listWeighedMaterials = ({ statements }: Pick<PaydayFigures, 'statements'>): string[] => [
   ...new Set(
     statements.flatMap(({ goods }) => goods.flatMap((one) => (one.unit === 'KGM' && one.brought ? one.material : []))),
   ),

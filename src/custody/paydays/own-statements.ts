@@ -23,7 +23,7 @@ function pickOwnTerms({ edition, until, day, method, share, prices }: PaydayTerm
 
 /** An amount is shared among the weighed loads of all materials, so any of them can change a member's share. */
 const changesShares = ({ kind, unit }: PastChange): boolean =>
-  unit === 'KGM' && (kind === 'load-corrected' || kind === 'load-moved');
+  unit === 'KGM' && ['load-corrected', 'load-moved', 'load-priced'].includes(kind);
 
 export function pickOwnChanges<C extends PastChange>(changes: readonly C[], { goods, pay }: Statement): C[] {
   const corrections = pay.flatMap((one) => one.corrections ?? []);

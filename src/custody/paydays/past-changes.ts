@@ -38,10 +38,11 @@ function compare(was: Counted, is: Step | undefined): PastChangeKind[] {
     const linesOf = (step: Step | undefined) => step?.kind === 'run' && [step.figures.inputs, step.figures.outputs];
     return isDeepStrictEqual(linesOf(was), linesOf(is)) ? [] : ['run-corrected'];
   }
-  const { amount, member } = is && 'member' in is ? is : { ...was, amount: '0' };
+  const { amount, member, isBought } = is && 'member' in is ? is : { ...was, amount: '0' };
   if (was.kind !== 'load') return amount === was.amount ? [] : ['stock-corrected'];
-  const changed = { 'load-corrected': amount !== was.amount, 'load-moved': member !== was.member };
-  return (['load-corrected', 'load-moved'] as const).filter((kind) => changed[kind]);
+  const kinds: PastChangeKind[] = amount === was.amount ? [] : ['load-corrected'];
+  if (member !== was.member) kinds.push(isBought === was.isBought ? 'load-moved' : 'load-priced');
+  return kinds;
 }
 
 function listChangedSteps(before: Replay, now: Replay): { step: Counted; kind: PastChangeKind }[] {
@@ -53,10 +54,13 @@ function listChangedSteps(before: Replay, now: Replay): { step: Counted; kind: P
   const isLate = ({ key, day, time }: Step) => !old.has(key) && (day < lastDay || time < lastOutflow);
   const isNothing = (step: Step) => 'amount' in step && step.amount === '0';
   const late = now.steps.filter(isCounted).filter((step) => isLate(step) && !isNothing(step));
+  const offered = new Set(before.steps.flatMap(({ kind, key }) => (kind === 'void' ? key : [])));
+  const nameLate = ({ kind, key }: Counted): PastChangeKind =>
+    kind === 'sale' && offered.has(key) ? 'sale-accepted' : LATE[kind];
   const hasNewRule = now.division.rules.doRunsWait && !before.division.rules.doRunsWait;
   const waitingRuns = hasNewRule ? [...before.division.shortRuns].flatMap((key) => old.get(key) ?? []) : [];
   return [
-    ...late.map((step) => ({ step, kind: LATE[step.kind] })),
+    ...late.map((step) => ({ step, kind: nameLate(step) })),
     ...[...old.values()].flatMap((step) => compare(step, current.get(step.key)).map((kind) => ({ step, kind }))),
     ...waitingRuns.map((step) => ({ step, kind: 'run-takes-later-loads' as const })),
   ];

@@ -14,13 +14,15 @@ export const CORRECTION_CAUSES = [
   'other-entry',
   'not-stated',
 ] as const;
-export type CorrectionCause = (typeof CORRECTION_CAUSES)[number];
+type CorrectionCause = (typeof CORRECTION_CAUSES)[number];
 
 export const PAST_CHANGE_KINDS = [
   'late-load',
   'load-corrected',
   'load-moved',
+  'load-priced',
   'late-sale',
+  'sale-accepted',
   'new-price',
   'return',
   'sale-corrected',

@@ -5,7 +5,7 @@ import { countingDayOf, msOf, type Act, boundsOfDay, instantOf } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { ledgerView } from '../ledger/ledger.view.ts';
-import { workOutPayday } from './next-payday.ts';
+import { workOutAgain, workOutPayday } from './next-payday.ts';
 import { IssueStatements, OpenPaydays, RecordPayday, StrikeOutPayday } from './payday.commands.ts';
 import { PAYDAYS, paydayStream } from './payday.events.ts';
 import {
@@ -16,8 +16,6 @@ import {
   statementsDecider,
   strikingOutDecider,
 } from './payday.ts';
-import { hasDoubtAfter, readDoubts } from './postponed.ts';
-import { paydayRejections } from './rejections.ts';
 import { readerOf } from './view-reader.ts';
 import { salesView } from '../trade/sales.view.ts';
 
@@ -32,11 +30,10 @@ const newStream = (_: object, act: Act): string => paydayStream(act.newId());
 export class RecordPaydayHandler extends DeciderHandler(recordingDecider, RecordPayday, {
   stream: newStream,
   async context(command, load, act) {
-    const [read, head] = [readerOf(load), load.positionAt(act.now)];
+    const head = load.positionAt(act.now);
     const refusal = checkRecording(command.until, head, loadKeeperContext(command, load, act));
     if (refusal) throw refusal;
-    if (hasDoubtAfter(await readDoubts(read, head), command.until)) throw paydayRejections.PaydayOutdated();
-    return { next: await workOutPayday(read, command.until, act.now, command) };
+    return { next: await workOutPayday(readerOf(load), command.until, act.now, command, head) };
   },
 }) {}
 
@@ -66,6 +63,6 @@ export const serviceCommands = [
   handles(statementsDecider, [IssueStatements], {
     stream: ({ payday }) => paydayStream(payday),
     context: async (_, load, { now }, payday) =>
-      payday ? workOutPayday(readerOf(load), payday.terms.until, now, payday.terms) : { statements: [] },
+      payday ? workOutAgain(readerOf(load), now, payday.terms) : { statements: [] },
   }),
 ];

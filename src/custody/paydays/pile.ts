@@ -39,10 +39,11 @@ export class Pile {
   /** The loads of the day that was last added to. No copy shares them yet, so they can grow in place. */
   private growing: Map<string, bigint> | undefined;
 
-  copy(): Pile {
+  /** The original may be a plain object, as it comes back from a file. */
+  static copyOf(original: Pile): Pile {
     const copy = new Pile();
-    copy.days = [...this.days];
-    this.growing = undefined;
+    copy.days = [...original.days];
+    original.growing = undefined;
     return copy;
   }
 

@@ -1,36 +1,36 @@
 // Nothing is paid on a sale whose figures are in doubt: it is left for the next payday.
-import type { CorrectionTables } from '../corrections/corrections.queries.ts';
+import { msOf } from '#kernel';
 import { correctionsView } from '../corrections/corrections.view.ts';
-import type { SalesTables } from '../trade/sales.queries.ts';
+import { ledgerView } from '../ledger/ledger.view.ts';
 import { salesView } from '../trade/sales.view.ts';
-import { findPaydayOfSale } from './coverage.ts';
-import type { PaydayTerms } from './payday.events.ts';
 import type { SoldLine } from './step.ts';
 import type { ReadView } from './view-reader.ts';
 
-interface DoubtTables {
-  readonly sales: SalesTables;
-  readonly corrections: CorrectionTables;
-}
-
-export const readDoubts = async (read: ReadView, position: number): Promise<DoubtTables> => ({
-  sales: await read(salesView, position),
-  corrections: await read(correctionsView, position),
-});
-
-/** The sales that are due, but for a correction that waits: of the sale, or of an entry of a lot that it sold. */
-export function listPostponed(
-  { sales, corrections }: DoubtTables,
-  earlier: readonly PaydayTerms[],
+/**
+ * The sales for which a correction waits: of the sale, of the lot that it sold, or of an earlier load of its material.
+ * Such a load can be part of any later sale, whichever lot it went into.
+ */
+export async function listSalesInDoubt(
+  read: ReadView,
+  position: number,
   lines: readonly SoldLine[],
-): string[] {
-  const lots = new Set(Array.from(corrections.correction.scan({ state: 'waiting' }), ({ lot }) => lot));
-  const waiting = new Set(Array.from(sales.waiting.scan(), ({ key }) => key));
-  const inDoubt = lines.filter(({ sale, lot }) => waiting.has(sale) || lots.has(lot));
-  const due = inDoubt.filter((line) => line.value && findPaydayOfSale(earlier, line) < 0);
-  return [...new Set(due.map(({ sale }) => sale))];
+): Promise<string[]> {
+  const ledger = await read(ledgerView, position);
+  const sales = new Set(Array.from((await read(salesView, position)).waiting.scan(), ({ key }) => key));
+  const corrections = [...(await read(correctionsView, position)).correction.scan({ state: 'waiting' })];
+  const lots = new Set(corrections.map(({ lot }) => lot));
+  const loads = corrections
+    .flatMap(({ cause, entry }) => (cause === 'intake' ? ledger.entry.require(`${entry}.0`) : []))
+    .filter(({ owner }) => ledger.ourSide.get(owner));
+  const followsLoad = ({ material, unit, time }: SoldLine) =>
+    loads.some((load) => load.material === material && load.unit === unit && msOf(load.at) <= time);
+  const inDoubt = lines.filter((line) => sales.has(line.sale) || lots.has(line.lot) || followsLoad(line));
+  return [...new Set(inDoubt.map(({ sale }) => sale))];
 }
 
-/** Whether a correction that was proposed after this log position still waits. */
-export const hasDoubtAfter = ({ sales, corrections }: DoubtTables, position: number): boolean =>
-  [...sales.waiting.scan(), ...corrections.correction.scan({ state: 'waiting' })].some(({ since }) => since > position);
+/** Whether any of these lines has changed since it was read, or has come into doubt. */
+export async function isAnyOutdated(read: ReadView, position: number, lines: readonly SoldLine[]): Promise<boolean> {
+  const sales = await read(salesView, position);
+  if (lines.some(({ key, written }) => sales.line.require(key).since > written[1])) return true;
+  return (await listSalesInDoubt(read, position, lines)).length > 0;
+}

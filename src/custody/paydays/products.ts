@@ -4,18 +4,19 @@ import { withoutRejects } from '../runs/recording/run.ts';
 import { apportion, toParts } from './apportion.ts';
 import { totalOf, type Portion } from './pile.ts';
 import type { Supply } from './queue.ts';
-import type { Goods, Moment, Run } from './step.ts';
+import type { Goods, Run } from './step.ts';
 
 type Amount = Goods & { readonly amount: bigint };
 
 export interface RunInput extends Amount {
   readonly kind: 'input';
-  readonly run: Moment & { readonly key: string };
+  /** The log position at which its run was entered. */
+  readonly position: number;
   /** Its part of each product. All inputs of a run list them in the same order. */
   readonly products: readonly Amount[];
 }
 
-export function listInputs({ key, time, day, position, figures }: Run, places: number): RunInput[] {
+export function listInputs({ position, figures }: Run, places: number): RunInput[] {
   const partsOf = (quantity: Quantity) => toParts(inBaseUnit(quantity).amount, places);
   const toAmount = ({ material, quantity }: Run['figures']['inputs'][number]): Amount => ({
     material,
@@ -29,7 +30,7 @@ export function listInputs({ key, time, day, position, figures }: Run, places: n
     .map((product) => ({ product, shares: apportion(product.amount, masses) }));
   return inputs.map((input, index) => ({
     kind: 'input',
-    run: { key, time, day, position },
+    position,
     ...toAmount(input),
     products: products.map(({ product, shares }) => ({ ...product, amount: shares.get(index) ?? 0n })),
   }));

@@ -23,11 +23,12 @@ export class Queue<T> {
   /** Oldest first. */
   private shortfalls: readonly Shortfall<T>[] = [];
 
-  copy(): Queue<T> {
+  /** The original may be a plain object, as it comes back from a file. */
+  static copyOf<T>({ waiting, lost, shortfalls }: Queue<T>): Queue<T> {
     const copy = new Queue<T>();
-    copy.waiting = this.waiting.copy();
-    copy.lost = this.lost.copy();
-    copy.shortfalls = this.shortfalls;
+    copy.waiting = Pile.copyOf(waiting);
+    copy.lost = Pile.copyOf(lost);
+    copy.shortfalls = shortfalls;
     return copy;
   }
 

@@ -4,7 +4,7 @@ export const paydayRejections = defineRejections({
   MayNotRecordPayday: [403, 'only a keeper can record or strike out a payday', 'Ask a keeper.'],
   PaydayOutdated: [
     409,
-    'since these amounts were worked out, a payday was recorded or struck out, a debt’s settlement changed, or a correction was proposed',
+    'since these amounts were worked out, a payday was recorded or struck out, a debt’s settlement changed, or one of the sales changed or began to wait for a correction',
     'Look at the list of paydays, and then check the amounts again.',
   ],
   SettlementWaits: [

@@ -8,7 +8,7 @@ import type { Debt, PaydayTotal, SettledDebt, Statement, StatementPay } from './
 import { NOBODY } from './pile.ts';
 import { byKey, listCorrections, listGoods } from './statement-figures.ts';
 
-export interface Settlement {
+export interface PaydayFigures {
   readonly totals: readonly PaydayTotal[];
   readonly debts: readonly Debt[];
   readonly statements: readonly Statement[];
@@ -73,7 +73,11 @@ function sumUp(currency: string, dues: ReadonlyMap<string, Due>, pay: readonly S
 }
 
 /** @param owed What members owed after the last payday. Run it with `runInSteps`. */
-export function* settle(dues: Dues, owed: readonly Debt[], settlements: SettlementTables): Generator<void, Settlement> {
+export function* settle(
+  dues: Dues,
+  owed: readonly Debt[],
+  settlements: SettlementTables,
+): Generator<void, PaydayFigures> {
   const carried = new Map(owed.map((debt) => [dues.dueOf(debt.member, debt.currency), toCents(debt)]));
   const balances = new Map<Due, Balance>();
   const balanceOf = (due: Due) =>

@@ -25,6 +25,8 @@ export interface Change extends Entry, Goods {
   readonly kind: 'load' | 'find' | 'loss';
   readonly member: string;
   readonly amount: string;
+  /** Set for a member's own lot that we paid her a price for. */
+  readonly isBought?: boolean;
 }
 
 export interface SoldLine extends Entry, Goods {

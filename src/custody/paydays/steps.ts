@@ -1,15 +1,17 @@
 // Reads what happened to the stock of the community and its facilities, in order. Members' own lots are left out.
 import { addAmounts, countingDayOf, inBaseUnit, isNegative, msOf, subtractAmounts } from '#kernel';
-import type { BroughtTables } from '../brought/brought.view.ts';
+import { broughtView, type BroughtTables } from '../brought/brought.view.ts';
 import { readTimeZone } from '../ledger/calendar.rows.ts';
 import { GAINS, STOCK_CHANGES } from '../ledger/figures.ts';
-import type { LedgerEntryRow, LedgerTables } from '../ledger/ledger.view.ts';
+import { ledgerView, type LedgerEntryRow, type LedgerTables } from '../ledger/ledger.view.ts';
 import { countsReturnsTwice } from '../ledger/undoing.rows.ts';
-import type { ProductionTables } from '../runs/production.view.ts';
+import { productionView, type ProductionTables } from '../runs/production.view.ts';
 import { isGift } from '../trade/price.ts';
 import { valueLine, type SalesTables } from '../trade/sales.queries.ts';
+import { salesView } from '../trade/sales.view.ts';
 import { NOBODY } from './pile.ts';
 import { byMoment, type Change, type Step } from './step.ts';
+import type { ReadView } from './view-reader.ts';
 
 /** The views at one log position. */
 export interface StockTables {
@@ -18,6 +20,15 @@ export interface StockTables {
   readonly sales: SalesTables;
   readonly production: ProductionTables;
 }
+
+export const STOCK_VIEWS = [ledgerView, broughtView, salesView, productionView] as const;
+
+export const readBooks = async (read: ReadView, position: number): Promise<StockTables> => ({
+  ledger: await read(ledgerView, position),
+  brought: await read(broughtView, position),
+  sales: await read(salesView, position),
+  production: await read(productionView, position),
+});
 
 interface Reading extends StockTables {
   /** Only what was written after this log position is read. */
@@ -84,10 +95,11 @@ function* listMembersGifts({ ledger, sales, after }: Reading): Generator<void, C
     const later = [...ledger.amendment.scan({ lot })].filter((one) => one.entry < since && one.since > since);
     const amount = later.reduce((sum, one) => addAmounts(sum, one.amount), balance);
     const sale = sales.entry.get(String(since));
-    const isPaid = sale && sales.line.require(sale.transfer).price?.currency !== undefined;
-    const member = isPaid ? NOBODY : giver;
-    const written = [since, later.at(-1)?.since ?? since] as const;
-    gifts.push({ kind: 'load', key, written, time: msOf(at), day, position: since, material, unit, member, amount });
+    const line = sale && sales.line.require(sale.transfer);
+    const isBought = line?.price?.currency !== undefined;
+    const written = [since, Math.max(since, later.at(-1)?.since ?? 0, line?.since ?? 0)] as const;
+    const entry = { key, written, time: msOf(at), day, position: since };
+    gifts.push({ kind: 'load', ...entry, material, unit, member: isBought ? NOBODY : giver, amount, isBought });
   }
   return gifts;
 }

@@ -29,7 +29,7 @@ test('in whatever order loads, sales, losses and finds come, what waits is the s
       if (kind === 'loss') queue.lose(n, parts);
       if (kind === 'find') queue.add(queue.find(parts, day));
       stock += kind === 'load' || kind === 'find' ? parts : -parts;
-      if (member === 0) copies.push({ copy: queue.copy(), waiting: queue.listWaiting() });
+      if (member === 0) copies.push({ copy: Queue.copyOf(queue), waiting: queue.listWaiting() });
     }
     expect(totalOf(queue.listWaiting())).toBe(stock > 0n ? stock : 0n);
     for (const { copy, waiting } of copies) expect(copy.listWaiting()).toEqual(waiting);

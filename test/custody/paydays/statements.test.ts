@@ -39,6 +39,8 @@ async function pay(choices = {}): Promise<NextPayday> {
   const payday = await town.reads<NextPayday>(town.kim, `/paydays/${id}`);
   expectStatementsToFollow(last?.statements ?? [], payday.statements);
   await town.passes({ days: 2 });
+  for (const one of [town.kim, town.lee, town.mara, town.zara, town.rana])
+    Object.assign(one, { token: (await town.does(one, 'POST /tokens')).body['token'] });
   return (last = payday);
 }
 
@@ -133,6 +135,15 @@ test.each([
   expect(payday.totals).toMatchObject([{ forCommunity: '0.00' }]);
 });
 
+test('a run that is dated before the run that made its input waits for that product', async () => {
+  const [mixed, sorted, baled] = [await town.material(), await town.material(), await town.material()];
+  const lot = await bring(mixed, 100, town.mara, { ...inHall, occurredAt: daysAgo(5 / 24) });
+  const [loose] = await sort(lot, town.in({}), { [sorted]: 100 });
+  const [bale] = await sort(loose!, daysAgo(2 / 24), { [baled]: 100 });
+  await sell(town, dealer, { lot: bale, price: brl('3') });
+  expect(partOf(await pay(), town.mara, baled)).toMatchObject({ made: '100', fetched: [{ amount: '300.00' }] });
+});
+
 test('a late load is listed for what was made of its material, too', async () => {
   const [mixed, product] = [await town.material(), await town.material()];
   const lot = await bring(mixed, 100, town.mara, inHall);
@@ -159,6 +170,55 @@ test('a corrected load divides its payday’s amount again, however many days li
   expect(payday.statements.find(({ member }) => member === town.mara.id)?.pay[0]?.corrections).toEqual([
     { cause, day: terms.day, unit: 'KGM', before: part('30', '75.00'), after: part('30', '60.00'), amount: '-15.00' },
   ]);
+});
+
+/** The first line's offer of a sale that the other side must accept. */
+async function acceptSale(by: TownWithYard['kim'], sale: string, lot: string, terms = {}): Promise<void> {
+  const { lines } = await town.reads<{ lines: { key: string }[] }>(town.kim, sale);
+  await town.does(by, `POST /lots/${lot}/offers/${lines[0]!.key}/acceptance`, terms);
+}
+
+test('if a member gets a price for her own lot after all, the amount that it shared goes to all the others', async () => {
+  const { mara, lee, zara, community, place } = town;
+  const material = await town.material();
+  await bring(material, 80, zara);
+  await town.passes({ days: 5 });
+  await bring(material, 10, lee);
+  const lot = await bring(material, 10, mara, { owner: mara.id, custodian: mara.id });
+  const sale = `/sales/${await town.makes(mara, 'POST /sales', { to: community, lines: [{ lot }] })}`;
+  await acceptSale(town.kim, sale, lot, { place });
+  await pay({ method: 'weight', share: { amount: '100', currency: 'BRL' } });
+  const id = await town.makes(town.kim, `POST ${sale}/corrections`, { lines: [{ lot, price: brl('1') }] });
+  await town.tries(lee, `POST ${sale}/corrections/${id}/confirmation`);
+  const { statements, changes } = await pay();
+  const amounts = [zara, lee, mara].map(
+    (one) => statements.find(({ member }) => member === one.id)?.pay[0]?.corrections?.[0]?.amount,
+  );
+  expect(amounts).toEqual(['8.89', '1.11', '-10.00']);
+  expect(changes).toMatchObject([{ material, kind: 'load-priced' }]);
+});
+
+test('a sale that its buyer accepts after the payday is not said to be entered late', async () => {
+  const material = await town.material();
+  const lot = await bring(material, 10, town.mara);
+  const offer = await sell(town, town.meridian, { lot, price: brl('1') });
+  await town.passes({ hours: 1 });
+  await sell(town, dealer, { lot: await bring(material, 10, town.lee), price: brl('1') });
+  await pay();
+  await acceptSale(town.rana, offer, lot);
+  expect((await pay()).changes).toMatchObject([{ material, kind: 'sale-accepted' }]);
+});
+
+test('a heap’s sale is left while the correction of one of its loads waits', async () => {
+  const material = await town.material();
+  const heap = await bring(material, 50, town.lee);
+  const lot = await bring(material, 100, town.mara, { into: heap });
+  await sell(town, dealer, { lot: heap, quantity: kg(30), price: brl('1') });
+  const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(10) });
+  expect(await preview()).toMatchObject({ terms: { postponed: [expect.any(String)] } });
+  expect(partOf(await preview(), town.mara, material)).not.toHaveProperty('fetched');
+  await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
+  expect(partOf(await pay(), town.mara, material)).toMatchObject({ fetched: [{ amount: '5.00' }] });
 });
 
 async function sellInDoubt(propose: (sale: string, lot: string) => Promise<string>) {
@@ -195,14 +255,14 @@ test.each([
   expect(partOf(payday, town.mara, material)).toMatchObject({ unpricedBefore: '10', fetched: [{ amount }] });
 });
 
-test('a preview is outdated once a correction of its sale is proposed', async () => {
+test('a preview is outdated once a correction of its sale is proposed, and stays so', async () => {
   const lot = await bring(await town.material(), 10, town.mara);
   const sale = await sell(town, dealer, { lot, price: brl('50') });
   const { terms } = await preview();
   const correction = await proposePrice(sale, lot);
-  const { body } = await town.kim.posts('/paydays', { until: terms.until });
-  expect(body).toMatchObject({ name: 'PaydayOutdated' });
+  await town.refuses('PaydayOutdated', town.kim, 'POST /paydays', { until: terms.until });
   await town.does(town.lee, `POST ${correction}/confirmation`);
+  await town.refuses('PaydayOutdated', town.kim, 'POST /paydays', { until: terms.until });
   expect(await pay()).toMatchObject({ totals: [{ sales: '50.00' }] });
 });
 

@@ -1,6 +1,5 @@
 // Two years in a yard, with irregular paydays. The test keeps its own notes, and works out each member's due from them.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { forgetCheckpoints } from '#custody/paydays/checkpoints.ts';
 import type { NextPayday } from '#custody/paydays/next-payday.ts';
 import type { PaydayTotal } from '#custody/paydays/payday.events.ts';
 import { addDays } from '#kernel';
@@ -296,7 +295,7 @@ async function recordPayday(method: 'sold' | 'weight' | 'equally'): Promise<Note
 async function expectCheckpointsToChangeNothing(round: number): Promise<void> {
   if (round % 3 !== 2) return;
   const withOld = await readPayday('next');
-  forgetCheckpoints();
+  await town.service.service.stores.views.rebuild(['paydays']);
   expect(await readPayday('next')).toEqual(withOld);
 }
 

@@ -19,6 +19,13 @@ test('the entry that bears the debt does not confirm it either', () => {
   expect(mayConfirm('lee', { ...marasDebt, against }, offices(['kim', 'lee'], ['zara']))).toBe(false);
 });
 
+test('nobody takes an officer’s pay alone: she can decline, and confirms if there is nobody else', () => {
+  const kimsDebt = { by: 'kim', member: 'kim', against: { member: 'zara', amount: '1.00', currency: 'BRL' } };
+  expect(listAskedToConfirm(kimsDebt, offices(['kim'], ['zara']))).toEqual(['zara']);
+  expect(mayConfirm('zara', kimsDebt, offices(['kim'], ['zara']))).toBe(true);
+  expect(mayWithdraw('zara', kimsDebt, offices(['kim', 'lee'], ['zara']))).toBe(true);
+});
+
 test('a keeper settles alone only if there is nobody else but the debtor', () => {
   expect(hasSecondPerson(marasDebt, offices(['kim', 'mara'], ['kim']))).toBe(false);
   expect(hasSecondPerson({ by: 'kim', member: 'kim' }, offices(['kim'], ['kim']))).toBe(false);

@@ -3,6 +3,7 @@ export type { BuildProgress } from './build.ts';
 export type { BuiltView, FailedBuild } from './build-thread.ts';
 export { cursorRejections } from './cursor.ts';
 export { LiveViews, openViews, type OpenObligationsAt, type ViewsParts } from './live-views.ts';
+export { memoOf } from './memo.ts';
 export {
   OBLIGATIONS,
   obligationsView,

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { syncToDisk } from '#event-log';
+import { MEMO_SUFFIX } from './memo.ts';
 
 export interface ViewFileName {
   readonly path: string;
@@ -63,7 +64,7 @@ export class ViewDirectory {
 
   /** Deletes a view file, which must not be open. */
   remove(path: string): void {
-    for (const suffix of ['', '-wal', '-shm', '-journal']) rmSync(path + suffix, { force: true });
+    for (const suffix of ['', '-wal', '-shm', '-journal', MEMO_SUFFIX]) rmSync(path + suffix, { force: true });
   }
 
   release(): void {

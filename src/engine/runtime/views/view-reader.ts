@@ -5,6 +5,7 @@ import type { Columns, FactsReader, FindOptions, ListOptions, ReaderOf, Tables, 
 import { hash53 } from './columns.ts';
 import { FactReader } from './fact-reader.ts';
 import { FACTS_PER_EVENT, layoutOf, type TableLayout } from './layout.ts';
+import { Memo, MEMO } from './memo.ts';
 import { TemporalReader, type Scanned } from './temporal-reader.ts';
 import { openViewFile, readCheckpoint } from './view-file.ts';
 
@@ -12,6 +13,7 @@ const FIRST = 50;
 
 export class ViewReader {
   readonly path: string;
+  readonly memo: Memo;
   private readonly db: DatabaseSync;
   private readonly layout: readonly TableLayout[];
   private readonly open: (table: TableLayout) => TemporalReader | FactReader;
@@ -25,6 +27,7 @@ export class ViewReader {
   /** @throws ViewFileUnusable */
   constructor(path: string, view: View, log: Pick<LogReader, 'chainAt'>) {
     this.path = path;
+    this.memo = new Memo(path);
     this.db = openViewFile(path, view, log, 'read').db;
     this.valueNumber = this.db.prepare('SELECT n FROM "~values" WHERE hash = ? AND value = ?');
     const valueNumber = (text: string) => (this.valueNumber.get(hash53(text), text) as { n: number } | undefined)?.n;
@@ -120,5 +123,5 @@ export function tablesAt<T extends Tables>(
       },
     },
   ]);
-  return Object.fromEntries(tables) as ReaderOf<T>;
+  return Object.fromEntries([...tables, [MEMO, () => withErrorMapping(() => reader().memo)]]) as ReaderOf<T>;
 }

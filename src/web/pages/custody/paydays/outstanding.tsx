@@ -2,7 +2,6 @@
 import type { VNode } from 'preact';
 import { broughtView, materialCustodyView } from '#custody';
 import { workOutPayday } from '#custody/paydays/next-payday.ts';
-import type { ReadView } from '#custody/paydays/view-reader.ts';
 import { findOutstanding, mayHavePay, type Outstanding, type OutstandingGoods } from '#custody/paydays/outstanding.ts';
 import { listStandingPaydays, paydaysView } from '#custody/paydays/paydays.view.ts';
 import { readsCommunity } from '#kernel';
@@ -13,6 +12,7 @@ import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { buildHref } from '../ledger/links.tsx';
 import { formatMoney, materialNameOf, sortByMaterial } from '../trade/wording.ts';
+import { readerOf } from './view-reader.ts';
 
 /** A first payday is worked out from all history. With more loads than this, that would keep the page waiting. */
 const MAX_LOADS_WITHOUT_PAYDAY = 2000;
@@ -45,7 +45,7 @@ function listItems({ visit, outstanding, hasPaydays }: Props): VNode[] {
 /** Null if nothing is open. */
 async function renderFigures(visit: Visit, member: string, occasion: Occasion): Promise<VNode | null> {
   const words = visit.words.custody.paydays.outstanding;
-  const read: ReadView = (view, position) => visit.atPosition(position).read(view);
+  const read = readerOf(visit);
   if (!(await mayHavePay(read, visit.position, member))) return null;
   const hasPaydays = listStandingPaydays(await visit.read(paydaysView)).length > 0;
   if (!hasPaydays && (await visit.read(broughtView)).load.count() > MAX_LOADS_WITHOUT_PAYDAY)

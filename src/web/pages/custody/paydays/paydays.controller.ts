@@ -4,7 +4,6 @@ import { assertMembersOnly, communityRejections } from '#community';
 import { salesView, materialCustodyView } from '#custody';
 import { listOpenSettlements, listSettlementsOf, settlementsView } from '#custody/paydays/debts/settlements.view.ts';
 import { workOutPayday, type Choices, type NextPayday } from '#custody/paydays/next-payday.ts';
-import type { ReadView } from '#custody/paydays/view-reader.ts';
 import { scanOwnStatements } from '#custody/paydays/own-statements.ts';
 import { RecordPayday } from '#custody/paydays/payday.commands.ts';
 import { formatChoices } from '#custody/paydays/paydays.schemas.ts';
@@ -25,6 +24,7 @@ import { OWN_STATEMENTS_PATH } from './own-paydays.tsx';
 import { PaydayNotice, PaydayPage, PaydaysPage, type RecordedPayday } from './payday.page.tsx';
 import { StatementsPage } from './statements.page.tsx';
 import { namePayday } from './wording.ts';
+import { readerOf } from './view-reader.ts';
 
 async function readPaydays(visit: Visit) {
   assertMembersOnly(visit.viewer);
@@ -34,8 +34,7 @@ async function readPaydays(visit: Visit) {
 }
 
 function workOut(visit: Visit, choices: Choices) {
-  const read: ReadView = (view, position) => visit.atPosition(position).read(view);
-  return workOutPayday(read, visit.position, visit.now, choices);
+  return workOutPayday(readerOf(visit), visit.position, visit.now, choices);
 }
 
 /** If a choice is refused, the keeper still gets the form in which to mend it, with her other choices. */

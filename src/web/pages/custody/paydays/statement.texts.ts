@@ -56,6 +56,12 @@ export const working = {
       'load-moved': message<{ days: string; count: number }>(
         '{count, plural, =1 {The name on a load of {days} was} other {The names on loads of {days} were}} corrected.',
       ),
+      'load-priced': message<{ days: string; count: number }>(
+        'A price was entered or removed for {count, plural, =1 {a member’s own lot} other {members’ own lots}} of {days}.',
+      ),
+      'sale-accepted': message<{ days: string; count: number }>(
+        '{count, plural, =1 {A sale of {days} has} other {Sales of {days} have}} now been accepted.',
+      ),
       'late-sale': message<{ days: string; count: number }>(
         '{count, plural, =1 {A sale of {days} was} other {Sales of {days} were}} entered late.',
       ),

@@ -5,7 +5,6 @@ import { settlementRejections } from '#custody/paydays/debts/rejections.ts';
 import { ConfirmDebtSettlement, WithdrawDebtSettlement } from '#custody/paydays/debts/settlement.commands.ts';
 import { settlementsView } from '#custody/paydays/debts/settlements.view.ts';
 import { workOutPayday } from '#custody/paydays/next-payday.ts';
-import type { ReadView } from '#custody/paydays/view-reader.ts';
 import { listStandingPaydays, paydaysView } from '#custody/paydays/paydays.view.ts';
 import { CURRENCIES } from '#custody/trade/price.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
@@ -17,6 +16,7 @@ import { namePayday } from '../wording.ts';
 import { SettlementPage } from './settlement.page.tsx';
 import { readSettlement } from './settling.form.ts';
 import { SettlingPage } from './settling.page.tsx';
+import { readerOf } from '../view-reader.ts';
 
 const PREVIEW = '/paydays/next';
 
@@ -33,8 +33,7 @@ export class DebtSettlementPages {
     const [member, currency = ''] = ['member', 'currency'].map((one) => visit.submittedField(one) ?? visit.query[one]);
     if (visit.isPast || !member || !CURRENCIES.includes(currency)) return new SeeOther(visit.to(PREVIEW));
     if (!visit.actsAs('keeper', 'steward')) throw settlementRejections.MayNotSettleDebt();
-    const read: ReadView = (view, position) => visit.atPosition(position).read(view);
-    const preview = await workOutPayday(read, visit.position, visit.now, {});
+    const preview = await workOutPayday(readerOf(visit), visit.position, visit.now, {});
     const shareCurrency = listStandingPaydays(await visit.read(paydaysView)).at(-1)?.terms.share?.currency;
     const main = SettlingPage({ visit, preview, debtor: { member, currency }, shareCurrency });
     return this.pages.show(visit, { title: visit.words.custody.paydays.debts.form.title, main });
