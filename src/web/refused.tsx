@@ -1,5 +1,6 @@
 // A refusal as a page: what happened, why, and the way on. What was typed is never lost.
 import type { FastifyRequest } from 'fastify';
+import { formatMoneyIn } from '#custody/trade';
 import { submittedFieldsOf } from '#http';
 import type { Rejection } from '#kernel';
 import { describeShortfall } from './shortfall.ts';
@@ -157,6 +158,10 @@ export function refusalText(visit: Visit, { name, details }: Rejection): string 
   if (name === 'PriceForUnknownMaterial' || name === 'PriceStatedTwice') {
     const materials = (details['materials'] as readonly string[]).map((code) => visit.materialName(code) ?? code);
     return `${words.refusals(name)} ${words.refused.concerns({ names: visit.say.list(materials) })}`;
+  }
+  if (name === 'MoreThanTheDebt' || name === 'MoreThanThePay') {
+    const limit = { amount: String(details['limit']), currency: String(details['currency']) };
+    return `${words.refusals(name)} ${words.refused.atMost({ amount: formatMoneyIn(visit.say.locale, limit) })}`;
   }
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && typeof details['earliest'] === 'string' && !('until' in details))

@@ -254,7 +254,7 @@ inBrowser('a member who was entered twice', (browser) => {
       await submit(lee, 'Confirm');
       await inspect(lee, 'debt-confirmed');
       await submit(lee, 'Record the payday');
-      await sees(lee, /R\$0.00 for no member/);
+      await sees(lee, /Nobody gets any pay/);
       await lee.goto(`${town.url}/paydays/next`);
       await sees(lee, 'There is nothing new to pay');
     } finally {

@@ -2,7 +2,7 @@ import type { Registered } from '#runtime';
 import { saleEvents } from './sale.events.ts';
 import { salesView } from './sales.view.ts';
 
-export { decimalsOf, placesOf } from './money.ts';
+export { decimalsOf, formatMoneyIn, placesOf } from './money.ts';
 export { valueAt, type Price } from './price.ts';
 export type { PriceSet, SaleEvent } from './sale.events.ts';
 export { altersFigure, listChangesOfLine, saleLineOf, type SaleLine, type SalesTables } from './sales.queries.ts';

@@ -140,6 +140,7 @@ export const refused = {
     '{status, plural, =404 {There is nothing here} =429 {Please wait a little} other {{isOurFault, select, true {That did not work} other {That is not possible}}}}',
   ),
   unknownFilter: message<{ value: string }>('There is no “{value}” here, or you may not see it. Check the address.'),
+  atMost: message<{ amount: string }>('The most is {amount}.'),
   concerns: message<{ names: string }>('This concerns: {names}.'),
   earliestLastDay: message<{ day: string }>(
     'If the vote is called today, the earliest last day that works is {day}. Allow a few days more.',

@@ -80,5 +80,12 @@ export function listOpenSettlements({ settlement }: SettlementTables, settled: r
   return oldestFirst([...settlement.scan({ state: 'waiting' }), ...confirmed]);
 }
 
+/** Those that fell with a payday after a log position, unless that debt is being settled again. */
+export function listFallenSettlements({ settlement }: SettlementTables, after: number, open: readonly SettlementRow[]) {
+  const isRenewed = ({ member, currency }: SettlementRow) =>
+    open.some((one) => one.member === member && one.currency === currency);
+  return oldestFirst([...settlement.scan({ state: 'fallen' })].filter((row) => row.since > after && !isRenewed(row)));
+}
+
 export const listSettlementsOf = ({ settlement, payday }: SettlementTables, id: string): SettlementRow[] =>
   oldestFirst((payday.get(id)?.settlements ?? []).map((key) => settlement.require(key)));

@@ -8,6 +8,7 @@ import {
   listRoleHolders,
   readStrikingOff,
   readMemberSuspension,
+  hasLeft,
 } from '#community';
 import { assertMembersOnly } from '#community/directory/viewer.ts';
 import { ConfirmStriking, StopStriking } from '#community/membership/standing.commands.ts';
@@ -57,7 +58,7 @@ export class MemberStandingPages {
       suspension,
       isLost,
       wonTerms: await renderWonTermsOf(visit, id),
-      pay: striking ? await renderOutstandingPay(visit, id, 'leaving') : null,
+      pay: striking || hasLeft(people, id) ? await renderOutstandingPay(visit, id, 'leaving') : null,
       loans: await renderLoansOf(visit, id),
       roles: listRoleHolders(people, viewer, open, { person: id }).rows,
       parties: listAppointments(people, viewer, id, now),

@@ -54,13 +54,15 @@ const isShownAtZero = (movement: Movement, { soldEarlier, unpriced }: StatementG
 function listMovements(props: Props): Line[] {
   const words = props.visit.words.custody.paydays.statement.goods;
   const reversed: Partial<Record<Movement, string>> = words.reversed;
+  // What was corrected away, or is another member's now, never waited again.
+  const labels = props.goods.corrected?.startsWith('-') ? { ...words, back: words.takenOut } : words;
   return MOVEMENTS.flatMap(([movement, adds]) => {
     const figure = props.goods[movement];
     if (!figure && !isShownAtZero(movement, props.goods)) return [];
     const isReversed = figure?.startsWith('-') ?? false;
     const sign = adds === isReversed ? '−' : '+';
     return {
-      label: (isReversed && reversed[movement]) || words[movement],
+      label: (isReversed && reversed[movement]) || labels[movement],
       note: writeNote(props, movement),
       sign: figure ? sign : undefined,
       amount: figure?.replace('-', '') ?? '0',

@@ -1,4 +1,5 @@
 // What a payday says of entries that wait for a second person: the sales that it leaves out, and those that may change it.
+import { salesView } from '#custody';
 import { correctionsView, findCorrections } from '#custody/corrections';
 import { stockCountsView } from '#custody/counts/counts.view.ts';
 import type { PaydayTerms } from '#custody/paydays/payday.events.ts';
@@ -50,28 +51,22 @@ export function notePostponedSales({ visit, terms: { postponed = [] }, isRecorde
 }
 
 /** One link for each kind. It leads to one of its entries, and to the next once that is settled. */
-export async function listUnconfirmedEntries(visit: Visit): Promise<EntryLink[]> {
+export async function listUnconfirmedEntries(visit: Visit, { postponed }: PaydayTerms): Promise<EntryLink[]> {
   const { viewer } = visit;
   const words = visit.words.custody.paydays.next.unconfirmed;
   const counts = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
   const runs = listVisibleRuns(await visit.read(productionView), viewer, { needsSecond: true });
   const corrections = findCorrections(await visit.read(correctionsView), viewer, { state: 'waiting' });
-  const linkToFirst = (kind: 'counts' | 'runs' | 'corrections', ids: readonly string[]): EntryLink[] =>
-    ids.slice(0, 1).map((id) => ({ path: `/${kind}/${id}`, text: words[kind]({ count: ids.length }) }));
-  return [
-    ...linkToFirst(
-      'counts',
-      counts.rows.map(({ key }) => key),
-    ),
-    ...linkToFirst(
-      'runs',
-      runs.rows.map(({ run }) => run),
-    ),
-    ...linkToFirst(
-      'corrections',
-      corrections.rows.map(({ key }) => key),
-    ),
-  ];
+  const sales = Array.from((await visit.read(salesView)).waiting.scan(), ({ key }) => key);
+  const waiting = [
+    ['counts', counts.rows.map(({ key }) => key)],
+    ['runs', runs.rows.map(({ run }) => run)],
+    ['sales', sales.filter((sale) => !postponed?.includes(sale))],
+    ['corrections', corrections.rows.map(({ key }) => key)],
+  ] as const;
+  return waiting.flatMap(([kind, ids]) =>
+    ids.slice(0, 1).map((id) => ({ path: `/${kind}/${id}`, text: words[kind]({ count: ids.length }) })),
+  );
 }
 
 export const UnconfirmedEntries = ({ visit, links }: Omit<NoticeProps, 'text'>) => (

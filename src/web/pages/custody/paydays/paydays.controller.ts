@@ -2,7 +2,12 @@
 import { Controller } from '@nestjs/common';
 import { assertMembersOnly, communityRejections } from '#community';
 import { salesView, materialCustodyView } from '#custody';
-import { listOpenSettlements, listSettlementsOf, settlementsView } from '#custody/paydays/debts/settlements.view.ts';
+import {
+  listFallenSettlements,
+  listOpenSettlements,
+  listSettlementsOf,
+  settlementsView,
+} from '#custody/paydays/debts/settlements.view.ts';
 import { workOutPayday, type Choices, type NextPayday } from '#custody/paydays/next-payday.ts';
 import { scanOwnStatements } from '#custody/paydays/own-statements.ts';
 import { RecordPayday } from '#custody/paydays/payday.commands.ts';
@@ -92,9 +97,11 @@ export class PaydayPages {
     const mayHavePaid = !last && !choices.method && sales.month.list({ limit: 1 }).rows.length > 0;
     if (mayHavePaid && visit.actsAs('keeper') && !visit.refused) return new SeeOther('/paydays/opening');
     const usualCurrency = last?.share?.currency ?? findUsualCurrency(sales) ?? findLocalCurrency(visit) ?? '';
-    const unconfirmed = await listUnconfirmedEntries(visit);
     const preview = await workOutForForm(visit, choices);
-    const settlements = listOpenSettlements(await visit.read(settlementsView), preview.payday.settled);
+    const unconfirmed = await listUnconfirmedEntries(visit, preview.payday.terms);
+    const debts = await visit.read(settlementsView);
+    const open = listOpenSettlements(debts, preview.payday.settled);
+    const settlements = [...listFallenSettlements(debts, last?.until ?? 0, open), ...open];
     const main = NextPaydayPage({ visit, last, unconfirmed, choices, usualCurrency, settlements, ...preview });
     return this.pages.show(visit, { title: visit.words.custody.paydays.next.title, main });
   }

@@ -14,6 +14,7 @@ export const working = {
     sold: 'Sold',
     soldEarlier: 'Added to earlier sales',
     back: 'Went back to waiting',
+    takenOut: 'No longer part of earlier sales',
     lost: 'Lost or given away',
     unpriced: 'Sold, not paid yet',
     waiting: 'Waits now',

@@ -23,7 +23,12 @@ interface Props {
   readonly terms: PaydayTerms;
 }
 
-function Pay({ visit, terms, pay }: Props & { readonly pay: StatementPay }) {
+function Pay({
+  visit,
+  terms,
+  pay,
+  hasOtherCurrency,
+}: Props & { readonly pay: StatementPay; readonly hasOtherCurrency: boolean }) {
   const { method, share } = terms;
   const words = visit.words.custody.paydays.statement;
   const { currency, corrections = [], owes } = pay;
@@ -37,7 +42,13 @@ function Pay({ visit, terms, pay }: Props & { readonly pay: StatementPay }) {
   ];
   const sum = { visit, currency, total: [words.paid, pay.paid] } as const;
   if (!terms.edition) return <MoneySum {...sum} lines={[...lines, [words.owes, owes]]} />;
-  return <MoneySum {...sum} lines={lines} below={[[words.owes, negate(owes)]]} />;
+  return (
+    <MoneySum
+      {...sum}
+      lines={lines}
+      below={[[hasOtherCurrency ? words.owesIn({ currency }) : words.owes, negate(owes)]]}
+    />
+  );
 }
 
 interface WorkingProps extends Props {
@@ -108,7 +119,7 @@ export async function StatementsPage({ visit, payday, backHref, notice }: PagePr
       {notice}
       {statement.pay.length === 0 && <p>{words.nothing}</p>}
       {statement.pay.map((one) => (
-        <Pay visit={visit} terms={terms} pay={one} />
+        <Pay visit={visit} terms={terms} pay={one} hasOtherCurrency={statement.pay.length > 1} />
       ))}
       {terms.edition ? (
         <Working visit={visit} terms={terms} statement={statement} changes={changes} />

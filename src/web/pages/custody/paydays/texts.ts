@@ -19,7 +19,7 @@ export const paydays = {
   one: message<{ day: string }>('Payday of {day}'),
   paidUntil: message<{ day: string }>('Paid up to {day}, before the first payday'),
   paid: sentence<{ total: string; count: number }>(
-    '<b>{total}</b> for {count, plural, =0 {no member} =1 {one member} other {{count} members}}.',
+    '{count, plural, =0 {Nobody gets any pay.} =1 {<b>{total}</b> for one member.} other {<b>{total}</b> for {count} members.}}',
   ),
   recordedBy: message<{ day: string; name: string }>('Recorded by {name} on {day}.'),
   struckOut: 'Struck out',
@@ -55,6 +55,7 @@ export const paydays = {
       notice: 'Waiting to be confirmed, and may still change the pay:',
       counts: message<{ count: number }>('{count, plural, =1 {a stock count} other {{count} stock counts}}'),
       runs: message<{ count: number }>('{count, plural, =1 {a run} other {{count} runs}}'),
+      sales: message<{ count: number }>('{count, plural, =1 {a sale’s correction} other {{count} sales’ corrections}}'),
       corrections: message<{ count: number }>('{count, plural, =1 {a correction} other {{count} corrections}}'),
     },
     costs: message<{ currency: string }>('Costs to keep back, in {currency}'),
@@ -107,6 +108,7 @@ export const paydays = {
     carried: 'Paid too much earlier',
     paid: 'You get',
     owes: 'To be taken off your next pay',
+    owesIn: message<{ currency: string }>('To be taken off your next pay in {currency}'),
     nothing: 'There is no pay this time.',
     ...working,
     /** For statements of the first edition. */

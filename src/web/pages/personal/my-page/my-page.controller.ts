@@ -3,7 +3,7 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { publicPushKey, PUSH_KEY } from '#personal/alerts/dispatch';
 import { alertsView } from '#personal/alerts';
-import { listActsOfPerson, actsView, OPTIONAL_NOTICES } from '#community';
+import { listActsOfPerson, actsView, hasLeft, OPTIONAL_NOTICES } from '#community';
 import { AppealDecision, StopStriking } from '#community/membership/standing.commands.ts';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
 import { Tokens } from '#community/people/tokens.service.ts';
@@ -102,7 +102,10 @@ export class MyPages {
         contact,
         brought: await renderOwnLoads(visit, viewer.person),
         paydays: await renderOwnPaydays(visit, viewer.person),
-        outstanding: mine.member?.endsAt ? await renderOutstandingPay(visit, viewer.person, 'leaving') : null,
+        outstanding:
+          mine.member?.endsAt || hasLeft(visit.people, viewer.person)
+            ? await renderOutstandingPay(visit, viewer.person, 'leaving')
+            : null,
         loans: await renderLoansOf(visit, viewer.person),
         noEmail: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),

@@ -30,7 +30,7 @@ interface MyPageProps extends DevicesProps {
   readonly push: PushFacts;
   readonly brought: VNode | undefined;
   readonly paydays: VNode | undefined;
-  /** Her open pay, if her membership is about to end. */
+  /** Her open pay, if her membership has ended or is about to. */
   readonly outstanding: VNode | null;
   readonly loans: VNode;
   readonly wonTerms: VNode | null;

@@ -108,11 +108,32 @@ test('a settlement that has become too large says how much of it counts', async 
   expect((await kim.open('/paydays/next')).text).toContain('need not pay back R$60.00. Only R$10.00 of it counts');
 });
 
+test('a repayment that fell with its payday is shown on the preview until it is entered again', async () => {
+  await correct(town, sale, { lot, price: brl('4') });
+  await send(await openForm(), { way: 'paid-back' });
+  await confirm();
+  await town.does(town.kim, `POST ${await record()}/cancellation`);
+  const reminder = /Mara paid back R\$60.00. Its payday was struck out. If it still holds, enter it again/;
+  expect((await kim.open('/paydays/next')).text).toMatch(reminder);
+  await send(await openForm(), { way: 'paid-back' });
+  expect((await kim.open('/paydays/next')).text).not.toMatch(reminder);
+});
+
+test('the preview says if the correction of a sale that is paid already waits', async () => {
+  await town.does(town.kim, `POST ${sale}/cancellation`, { reason: 'Wrong buyer' });
+  const preview = await kim.open('/paydays/next');
+  expect(preview.text).toContain('may still change the pay: a sale’s correction');
+  expect(linkTo('/sales/', preview)).toBe(sale);
+});
+
 test('a wrong entry is explained, and what was typed is kept', async () => {
   await correct(town, sale, { lot, price: { ...brl('10'), currency: 'USD' } });
   const form = await openForm();
   const tooMuch = await send(form, { way: 'paid-back', amount: '101', reason: 'In cash' });
-  expect([tooMuch.status, tooMuch.text]).toEqual([422, expect.stringContaining('does not owe that much')]);
+  expect([tooMuch.status, tooMuch.text]).toEqual([
+    422,
+    expect.stringMatching(/does not owe that much.*The most is R\$100.00/),
+  ]);
   expect(tooMuch.html).toContain('value="In cash"');
   const empty = await send(form, { way: 'set-against', amount: 'x', taken: '', reason: '' });
   expect(empty.text).toMatch(/Amount of the debt, in BRL :.*Amount to take off that pay :.*Reason :/);

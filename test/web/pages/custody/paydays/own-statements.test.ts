@@ -145,6 +145,16 @@ test('every page that leads to the end of a membership tells her and the steward
   for (const reader of [mara, zara]) await expectOpen(reader, `/persons/${mara.id}/erasure`);
 });
 
+test('after she has left by herself, she and the stewards still see what is open', async () => {
+  const { mara, zara } = town;
+  await sellAt(await bring(paper, 1, mara), '1');
+  await pay();
+  await sellAt(await bring(paper, 10, mara), '3');
+  await town.does(mara, 'POST /membership/resignation');
+  expect((await open(mara, '/my-page')).text).toContain('R$30.00 Due on the next payday');
+  expect((await open(zara, `/members/${mara.id}`)).text).toContain('R$30.00 Due on the next payday');
+});
+
 test('nothing is said to somebody who has brought nothing, or has been paid for all of it', async () => {
   await sellAt(await bring(copper, 10, town.mara), '38');
   await pay();

@@ -40,7 +40,10 @@ export function Settlements({ visit, rows }: { readonly visit: Visit; readonly r
             title={describeSettlement(visit, row)}
             detail={
               <>
-                {sayWhoConfirms({ visit, row }) ?? describeShortfall(visit, row)} <State visit={visit} row={row} />
+                {row.state === 'fallen'
+                  ? words.fell
+                  : (sayWhoConfirms({ visit, row }) ?? describeShortfall(visit, row))}{' '}
+                <State visit={visit} row={row} />
               </>
             }
           />
