@@ -1,7 +1,7 @@
 // Keeps the queues as they stood on some days up to the last payday, so that only what has happened or changed since is
 // read again. They are a cache: with or without them, every figure is the same.
 import { msOf, msOfDuration } from '#kernel';
-import { runInSteps } from '#runtime';
+import { nextStep, runInSteps } from '#runtime';
 import { findPaydayOfLoad } from './coverage.ts';
 import { Division, START, type Standing } from './division.ts';
 import { rulesOf } from './editions.ts';
@@ -77,6 +77,7 @@ export class Checkpoints {
     let rest = steps;
     for (const time of times.filter((one) => one > from.time)) {
       await runInSteps(division.count(rest.filter((step) => step.time < time)));
+      await nextStep();
       rest = listLater(rest, time);
       // From its first short run on, the first edition's queues differ from today's.
       if (!division.rules.doRunsWait && division.shortRuns.size > 0) break;

@@ -45,11 +45,11 @@ export async function compareBooks(read: ReadView, recorded: readonly PaydayRow[
   await runInSteps(now.close());
 
   await runInSteps(keepOpeningPaid(before, from.standing, now.rules));
-  const sales = listDueSales(before.division, now);
+  const sales = await runInSteps(listDueSales(before.division, now));
   const needsFirstParts = sales.some(({ paidBy }) => isFirstEdition(paidBy));
   const first = needsFirstParts ? await loadFirstParts(read, now.paydays, kept.first) : undefined;
   await remember(tables, kept, { position: asked.until, checkpoints: checkpoints.all, first: first ?? kept.first });
   const dues = new Dues(before.division, now, first?.parts ?? new Map());
   await runInSteps(dues.addSales(sales));
-  return { draft, dues, changes: listPastChanges(before, { division: now, steps }) };
+  return { draft, dues, changes: last ? await runInSteps(listPastChanges(before, { division: now, steps })) : [] };
 }

@@ -43,14 +43,18 @@ interface DueSale {
 
 const NO_PART: Part = { quantity: 0n, cents: 0n };
 
-export function listDueSales(before: Division, now: Division): DueSale[] {
-  return [...new Set([...before.sales.keys(), ...now.sales.keys()])].flatMap((key) => {
+/** Run it with `runInSteps`. */
+export function* listDueSales(before: Division, now: Division): Generator<void, DueSale[]> {
+  const due: DueSale[] = [];
+  for (const key of new Set([...before.sales.keys(), ...now.sales.keys()])) {
+    yield;
     const [old, is] = [before.sales.get(key), now.sales.get(key)];
     const was = old && old.payday >= 0 ? old : undefined;
     const paidBy = now.paydays[(was ?? is)?.payday ?? -1];
     const isUnchanged = isDeepStrictEqual([was?.line.value, was?.taken], [is?.line.value, is?.taken]);
-    return paidBy && !isUnchanged ? { was, is, paidBy } : [];
-  });
+    if (paidBy && !isUnchanged) due.push({ was, is, paidBy });
+  }
+  return due;
 }
 
 /** A correction bears the rate of costs that its sale bore. */

@@ -101,7 +101,7 @@ async function workOut(
   const day = countingDayOf(msOf(now), readTimeZone(await read(ledgerView, until)));
   const asked = { ...defined({ edition }), until, day, method, ...defined({ share }), costs: [] };
   const { draft, dues, changes } = await compareBooks(read, recorded, asked);
-  if (head && (await isAnyOutdated(read, head, listNewLines(dues.now)))) throw paydayRejections.PaydayOutdated();
+  if (head && (await isAnyOutdated(read, until, head, listNewLines(dues.now)))) throw paydayRejections.PaydayOutdated();
   if (share && listNewLoads(dues.now).length === 0) throw paydayRejections.NothingToShareAmong();
   const priceList = share && method === 'value' && { prices: listPrices(dues.now, prices, share.currency) };
   const terms = { ...draft, ...priceList, costs: requireCosts(dues, costs) };

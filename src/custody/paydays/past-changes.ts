@@ -7,7 +7,7 @@ import type { Division } from './division.ts';
 import { PAST_CHANGE_KINDS, type PastChange, type PastChangeKind } from './payday.events.ts';
 import type { Change, Goods, Run, SoldLine, Step } from './step.ts';
 
-/** One side of the comparison. Both begin at the same checkpoint. */
+/** One side of the comparison. Both begin at the same checkpoint, and a step that stops counting stays as void or 0. */
 export interface Replay {
   readonly division: Division;
   readonly steps: readonly Step[];
@@ -32,38 +32,45 @@ function compareSales(was: SoldLine, is: SoldLine): PastChangeKind[] {
   return was.sold === is.sold && isDeepStrictEqual(was.value, is.value) ? [] : ['new-price'];
 }
 
-function compare(was: Counted, is: Step | undefined): PastChangeKind[] {
-  if (was.kind === 'sale') return is?.kind === 'sale' ? compareSales(was, is) : ['sale-cancelled'];
+function compare(was: Counted, is: Step): PastChangeKind[] {
+  if (was.kind === 'sale') return is.kind === 'sale' ? compareSales(was, is) : ['sale-cancelled'];
   if (was.kind === 'run') {
-    const linesOf = (step: Step | undefined) => step?.kind === 'run' && [step.figures.inputs, step.figures.outputs];
+    const linesOf = (step: Step) => step.kind === 'run' && [step.figures.inputs, step.figures.outputs];
     return isDeepStrictEqual(linesOf(was), linesOf(is)) ? [] : ['run-corrected'];
   }
-  const { amount, member, isBought } = is && 'member' in is ? is : { ...was, amount: '0' };
+  const { amount, member, isBought } = 'member' in is ? is : { ...was, amount: '0' };
   if (was.kind !== 'load') return amount === was.amount ? [] : ['stock-corrected'];
   const kinds: PastChangeKind[] = amount === was.amount ? [] : ['load-corrected'];
   if (member !== was.member) kinds.push(isBought === was.isBought ? 'load-moved' : 'load-priced');
   return kinds;
 }
 
-function listChangedSteps(before: Replay, now: Replay): { step: Counted; kind: PastChangeKind }[] {
+function* listChangedSteps(before: Replay, now: Replay): Generator<void, { step: Counted; kind: PastChangeKind }[]> {
   const isCounted = (step: Step): step is Counted => step.kind !== 'void' && before.division.covers(step);
-  const old = new Map(before.steps.filter(isCounted).map((step) => [step.key, step]));
-  const current = new Map(now.steps.map((step) => [step.key, step]));
   const lastDay = before.division.paydays.at(-1)?.day ?? '';
-  const lastOutflow = [...old.values()].findLast(({ kind }) => kind !== 'load')?.time ?? -Infinity;
-  const isLate = ({ key, day, time }: Step) => !old.has(key) && (day < lastDay || time < lastOutflow);
-  const isNothing = (step: Step) => 'amount' in step && step.amount === '0';
-  const late = now.steps.filter(isCounted).filter((step) => isLate(step) && !isNothing(step));
-  const offered = new Set(before.steps.flatMap(({ kind, key }) => (kind === 'void' ? key : [])));
-  const nameLate = ({ kind, key }: Counted): PastChangeKind =>
-    kind === 'sale' && offered.has(key) ? 'sale-accepted' : LATE[kind];
+  const lastOutflow = before.steps.findLast((step) => isCounted(step) && step.kind !== 'load')?.time ?? -Infinity;
   const hasNewRule = now.division.rules.doRunsWait && !before.division.rules.doRunsWait;
-  const waitingRuns = hasNewRule ? [...before.division.shortRuns].flatMap((key) => old.get(key) ?? []) : [];
-  return [
-    ...late.map((step) => ({ step, kind: nameLate(step) })),
-    ...[...old.values()].flatMap((step) => compare(step, current.get(step.key)).map((kind) => ({ step, kind }))),
-    ...waitingRuns.map((step) => ({ step, kind: 'run-takes-later-loads' as const })),
-  ];
+
+  function listKinds(was: Step | undefined, is: Step): PastChangeKind[] {
+    if (was && isCounted(was)) {
+      const waitsNow = hasNewRule && before.division.shortRuns.has(was.key);
+      return waitsNow ? [...compare(was, is), 'run-takes-later-loads'] : compare(was, is);
+    }
+    if (!isCounted(is) || ('amount' in is && is.amount === '0')) return [];
+    if (is.day >= lastDay && is.time >= lastOutflow) return [];
+    return [is.kind === 'sale' && was ? 'sale-accepted' : LATE[is.kind]];
+  }
+
+  const old = new Map<string, Step>();
+  for (const step of before.steps) yield void old.set(step.key, step);
+  const changed = [];
+  for (const is of now.steps) {
+    yield;
+    const was = old.get(is.key);
+    const step = was && isCounted(was) ? was : is;
+    if (isCounted(step)) changed.push(...listKinds(was, is).map((kind) => ({ step, kind })));
+  }
+  return changed;
 }
 
 /** What was made of a material from a day on, and of that in turn. */
@@ -75,8 +82,9 @@ function listProducts(runs: readonly Run[], material: string, from: Day): string
   return [...reached].slice(1).toSorted();
 }
 
-export function listPastChanges(before: Replay, now: Replay): PastChange[] {
-  const entries = listChangedSteps(before, now).flatMap(({ step, kind }) =>
+/** Run it with `runInSteps`. */
+export function* listPastChanges(before: Replay, now: Replay): Generator<void, PastChange[]> {
+  const entries = (yield* listChangedSteps(before, now)).flatMap(({ step, kind }) =>
     (step.kind === 'run' ? step.figures.inputs.map(toGoods) : [step]).map(({ material, unit }) => ({
       goods: { material, unit },
       kind,

@@ -28,9 +28,9 @@ export async function listSalesInDoubt(
   return [...new Set(inDoubt.map(({ sale }) => sale))];
 }
 
-/** Whether any of these lines has changed since it was read, or has come into doubt. */
-export async function isAnyOutdated(read: ReadView, position: number, lines: readonly SoldLine[]): Promise<boolean> {
-  const sales = await read(salesView, position);
-  if (lines.some(({ key, written }) => sales.line.require(key).since > written[1])) return true;
-  return (await listSalesInDoubt(read, position, lines)).length > 0;
+/** Whether any of these lines has changed between the two log positions, or has come into doubt. */
+export async function isAnyOutdated(read: ReadView, until: number, head: number, lines: readonly SoldLine[]) {
+  const changed = new Set(Array.from((await read(salesView, head)).line.changedAfter(until), ({ key }) => key));
+  if (lines.some(({ key }) => changed.has(key))) return true;
+  return (await listSalesInDoubt(read, head, lines)).length > 0;
 }

@@ -38,5 +38,5 @@ test.each([
   const before = await divide(old);
   const now = await divide(old, { edition: EDITION, until: 4, day, method: 'sold', costs: [] });
   await runInSteps(keepOpeningPaid({ division: before, steps }, START, now.rules));
-  expect(listDueSales(before, now)).toHaveLength(corrected);
+  expect(await runInSteps(listDueSales(before, now))).toHaveLength(corrected);
 });
