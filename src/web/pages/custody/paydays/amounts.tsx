@@ -1,5 +1,5 @@
 // Who gets what on a payday, and how that follows from the income.
-import type { PaydayTotal } from '#custody/paydays/payday.events.ts';
+import type { PaydayTotal, StatementGoods } from '#custody/paydays/payday.events.ts';
 import type { NextPayday } from '#custody/paydays/next-payday.ts';
 import { sumByUnit } from '#custody/ledger/figures.queries.ts';
 import { subtractAmounts } from '#kernel';
@@ -72,17 +72,22 @@ function Total({ visit, payday, total }: PaydayProps & { readonly total: PaydayT
   return <MoneySum visit={visit} currency={total.currency} lines={lines} total={[words.paid, total.paid]} />;
 }
 
+const sumUnpaid = (goods: readonly StatementGoods[]) =>
+  sumByUnit(goods.flatMap(({ unpriced: amount, unit }) => (amount ? { amount, unit } : [])));
+
 export function PaydayAmounts({
   visit,
   payday,
   hrefOf,
 }: PaydayProps & { readonly hrefOf: (member: string) => string }) {
   const { paydays: words, brought } = visit.words.custody;
-  const withPay = payday.statements.filter(({ pay }) => pay.length > 0);
+  const hasPostponed = Boolean(payday.terms.postponed?.length);
+  // A member whose sale is postponed expects pay, so she is listed even if she gets none.
+  const isLeftUnpaid = (goods: readonly StatementGoods[]) => hasPostponed && goods.some((one) => one.unpriced);
+  const withPay = payday.statements.filter(({ pay, goods }) => pay.length > 0 || isLeftUnpaid(goods));
   const page = paginate(visit, sortByMember(visit, withPay), MEMBERS_PER_PAGE);
-  const goods = payday.statements.flatMap((statement) => statement.goods);
-  const unpriced = sumByUnit(goods.flatMap(({ unpriced: amount, unit }) => (amount ? { amount, unit } : [])));
-  const describeUnpaid = payday.terms.postponed?.length ? words.unpaid : words.unpriced;
+  const unpriced = sumUnpaid(payday.statements.flatMap(({ goods }) => goods));
+  const describeUnpaid = hasPostponed ? words.unpaid : words.unpriced;
   return (
     <section class="payday-amounts">
       {page.rows.length > 0 && (
@@ -96,10 +101,13 @@ export function PaydayAmounts({
             </tr>
           </thead>
           <tbody>
-            {page.rows.map(({ member, name, pay }) => (
+            {page.rows.map(({ member, name, pay, goods }) => (
               <tr>
                 <th scope="row">
                   <a href={hrefOf(member)}>{name}</a>
+                  {isLeftUnpaid(goods) && (
+                    <small>{words.unpaid({ amount: formatAmounts(visit, sumUnpaid(goods)) })}</small>
+                  )}
                 </th>
                 <td class="n">
                   {formatPaid(visit, pay)}

@@ -387,6 +387,7 @@ test('a sale whose correction waits is left for a later payday, and the pages an
     /There is nothing new to pay.*One sale is left for a later payday, because a correction/,
   );
   expect(linksIn(preview)).toEqual([sale]);
+  expect(preview.text).toContain('Mara Sold, but left for a later payday: 10 kg.');
 
   await sellAt(await bring(paper, 10, town.lee), '1');
   const { path, page, statements } = await payday();
