@@ -160,3 +160,4 @@ export const catalogue = new EventCatalogue(features.flatMap((feature) => featur
 export const views: readonly View[] = features.flatMap((feature) => feature.views ?? []);
 export const processes: readonly Process[] = features.flatMap((feature) => feature.processes ?? []);
 export const inquiries: readonly Inquiry[] = features.flatMap((feature) => feature.inquiries ?? []);
+export const upgrades = features.flatMap((feature) => feature.upgrades ?? []);

@@ -7,10 +7,10 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { Standing } from '#community/people/standing.service.ts';
-import { hasReturnsToUndo, ledgerView } from '#custody';
 import { Feed, FeedReaders, OpenIdIssuer } from '#engine/http/opening';
-import { raiseFormatNow, type Subscription } from '#event-log';
+import type { Subscription } from '#event-log';
 import { rejectionOf } from '#http';
+import { errorMessageOf } from '#kernel';
 import { Outbound } from '#outbound';
 import { ObligationsRunner } from '#runtime';
 import { AlertRunner } from '../alert-runner.ts';
@@ -25,6 +25,7 @@ import { ServiceReadiness } from '../service-readiness.ts';
 import { Stores } from '../stores.ts';
 import { AppServer } from './app-server.ts';
 import { Startup } from './startup.ts';
+import { finishUpgrades } from './upgrades.ts';
 
 @Injectable()
 export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
@@ -123,9 +124,6 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     this.revocations = keepRevocations(config.data, log, (error) =>
       logger.error({ err: error }, 'a restore would undo a sign-out'),
     );
-    this.noticeFormatIfNeeded().catch((error: unknown) => {
-      if (!this.readiness.closing) logger.warn({ err: error }, 'earlier returns count twice until the next write');
-    });
     // If the OpenID provider does not work, keep serving.
     this.openIdIssuer?.check().catch((error: unknown) => {
       const reason = rejectionOf(error)?.details['why'] ?? String(error);
@@ -135,16 +133,18 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
 
   /** Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run. */
   private async startRunners(): Promise<void> {
+    const upgrading = this.upgrade();
     const deadlines = Promise.resolve(this.restoreRecorded).then(() => this.obligations.start());
     await Promise.all([deadlines, this.alerts.start()]);
     await this.obligations.ready;
-    await this.mail.start();
+    await Promise.all([this.mail.start(), upgrading]);
   }
 
-  /** Returns from before 2.0 leave the figures at the log's notice of the new format, which must not wait for a write. */
-  private async noticeFormatIfNeeded(): Promise<void> {
-    const { views, log } = this.stores;
-    const { tables } = await views.read(ledgerView, { waitFor: log.head().position });
-    if (hasReturnsToUndo(tables)) await raiseFormatNow(log);
+  /** If a view has failed or the log cannot be written, the next write finishes the upgrade. */
+  private upgrade(): Promise<void> {
+    return finishUpgrades(this.parts, () => this.readiness.closing).catch((error: unknown) => {
+      if (!this.readiness.closing)
+        this.parts.logger.error({ reason: errorMessageOf(error) }, 'the upgrade is unfinished');
+    });
   }
 }

@@ -1,5 +1,6 @@
 import type { Registered } from '#runtime';
 import { ledgerView } from './ledger.view.ts';
+import { returnsUpgrade } from './returns.upgrade.ts';
 
 export * from './check.ts';
 export * from './entries.ts';
@@ -12,5 +13,5 @@ export { listStockChanges, type MovementRow } from './movements.queries.ts';
 export { isOfOpeningStock } from './opening.rows.ts';
 export * from './timing.ts';
 
-export const ledgerRegistry: Registered = { views: [ledgerView] };
-export { countsReturnsTwice, hasReturnsToUndo } from './undoing.rows.ts';
+export const ledgerRegistry: Registered = { views: [ledgerView], upgrades: [returnsUpgrade] };
+export { countsReturnsTwice } from './undoing.rows.ts';

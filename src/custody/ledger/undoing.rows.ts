@@ -21,7 +21,7 @@ export const undoingTables = {
 type Rows = FigureRows & RowsOf<typeof undoingTables>;
 
 const KEY = 'ledger';
-const UNDOING_FORMAT = 9;
+export const UNDOING_FORMAT = 9;
 
 /** Whether this is a position from before 2.0, when a return counted as received and left its sale standing. */
 export const countsReturnsTwice = ({ beforeUndoing }: ReaderOf<typeof undoingTables>): boolean =>

@@ -32,7 +32,7 @@ export * from './views/index.ts';
 export { readWorkbook } from './workbooks/read-workbook.ts';
 export * from './workbooks/write-workbook.ts';
 export * from './zip.ts';
-export type { Registered } from './registered.ts';
+export type { Registered, Upgrade } from './registered.ts';
 export { freeBuffer } from './free-buffer.ts';
 export * from './upload-bytes.ts';
 export { toPublishedEvent } from './published.ts';
