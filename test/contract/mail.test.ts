@@ -105,7 +105,7 @@ describe('a server’s reply', () => {
       '554 no': 'deferred',
       '550 Sender verify failed': 'deferred',
       '550 5.7.1 <strict@quay.example> takes no mail from <town@quay.example>': 'deferred',
-      '550 5.2.1 disabled': 'refused',
+      '550 5.2.1 receiving mail too quickly': 'deferred',
       '550 no such user': 'deferred',
       '551 not local': 'deferred',
       '553 no': 'deferred',
@@ -141,6 +141,15 @@ describe('a server’s reply', () => {
     expect(await quoted.send(letter())).toMatchObject({ outcome: 'sent' });
     for (const mail of [bare, quoted]) mail.close();
   });
+
+  test('that never comes counts as an outage', async () => {
+    const silent = await smtpServer();
+    silent.hangs = true;
+    const mail = openMail(new URL(`smtp://127.0.0.1:${silent.port}?from=town@quay.example`));
+    await expect(mail.send(letter())).rejects.toMatchObject({ name: 'MailUnavailable' });
+    mail.close();
+    await silent.close();
+  }, 60_000);
 
   test('about its own state, or no reply at all, counts as an outage', async () => {
     const busy = await smtpServer();

@@ -18,6 +18,8 @@ export interface SmtpServer {
   readonly answers: Map<string, string>;
   /** Drops open connections, and tells new ones to try again later. */
   busy: boolean;
+  /** Takes connections, and answers nothing. They are dropped when that ends. */
+  hangs: boolean;
   /** The rejection of every email at one stage: `MAIL`, `RCPT`, or `.` for after its text. */
   readonly refusals: Map<'MAIL' | 'RCPT' | '.', string>;
   close(): Promise<void>;
@@ -38,11 +40,11 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
   const answers = new Map<string, string>();
   const refusals: SmtpServer['refusals'] = new Map(afterData === undefined ? [] : [['.', afterData]]);
   const sockets = new Set<Socket>();
-  const state = { busy: false };
+  const state = { busy: false, hangs: false };
   const serve = (socket: Socket): void => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket)).on('error', () => {});
-    const say = (line: string): void => void socket.write(`${line}\r\n`);
+    const say = (line: string): void => void (state.hangs || socket.write(`${line}\r\n`));
     if (state.busy) return void socket.end('421 4.3.2 come again later\r\n');
     let buffer = '';
     let to = '';
@@ -92,6 +94,13 @@ export async function smtpServer(port = 0, { certificate, offersUtf8, afterData 
     set busy(busy) {
       state.busy = busy;
       if (busy) for (const socket of sockets) socket.destroy();
+    },
+    get hangs() {
+      return state.hangs;
+    },
+    set hangs(hangs) {
+      if (state.hangs && !hangs) for (const socket of sockets) socket.destroy();
+      state.hangs = hangs;
     },
     close: () =>
       new Promise((closed) => {

@@ -54,8 +54,9 @@ export class SenderRefused extends MailUnavailable {}
 
 /**
  * The enhanced status codes (RFC 3463, 7505) that prove a mailbox gone: no such mailbox or domain, an invalid address, and
- * a mailbox that has moved or is disabled. Providers use others in 5.1 for the sender's own trouble.
+ * a mailbox that has moved. Providers use others in 5.1 for the sender's own trouble. 5.2.1 should mean a disabled
+ * mailbox, but Gmail also sends it when somebody gets too many emails at once.
  */
-const MAILBOX_GONE: readonly string[] = ['5.1.1', '5.1.2', '5.1.3', '5.1.6', '5.1.10', '5.2.1'];
+const MAILBOX_GONE: readonly string[] = ['5.1.1', '5.1.2', '5.1.3', '5.1.6', '5.1.10'];
 
 export const provesNoMailbox = (status: string): boolean => MAILBOX_GONE.includes(status);

@@ -137,7 +137,7 @@ export class NoticesController {
   @ForOperator()
   @Describes(
     'Report a bounced email',
-    'The notice is recorded as undelivered, which its recipient can see. After status 5.1.1, 5.1.2, 5.1.3, 5.1.6, 5.1.10 or 5.2.1, nothing more is sent to the address.',
+    'The notice is recorded as undelivered, which its recipient can see. After status 5.1.1, 5.1.2, 5.1.3, 5.1.6 or 5.1.10, nothing more is sent to the address.',
   )
   @Rejects('ReturnedBefore', 'NotFound')
   async returned(@Command(ReturnLetter) { letter, status }: ReturnLetter, @Acting() acting: Acting) {

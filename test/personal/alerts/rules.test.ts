@@ -145,6 +145,7 @@ describe('the operator’s webhooks', () => {
     ['chat.example/hidden', 'must be an http or https URL'],
     ['https://chat.example/hidden', 'needs #secret='],
     ['https://chat.example/hidden#secret=whsec_c2hvcnQ=', 'at least 24 bytes'],
+    [`https://chat.example/hidden#secret=${secret}ab==`, 'at least 24 bytes in base64'],
     [`https://chat.example/hidden#secret=${secret}&only=alarms`, 'takes only= with some of alarm,'],
     [
       `https://chat.example/hidden#secret=${secret}&for=alarm`,

@@ -20,8 +20,15 @@ export interface WebhookTarget {
 
 const SETTINGS = ['secret', 'only', 'endings', 'once', 'format'];
 
-/** Standard Webhooks asks for at least 24 bytes. */
-const SECRET = /^whsec_(?:[A-Za-z0-9+/]{4}){8,}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+/** Decodes it as strictly as signing will. Standard Webhooks asks for at least 24 bytes. */
+function isSecret(text: string): boolean {
+  const [, key = ''] = /^whsec_(\S+)$/.exec(text) ?? [];
+  try {
+    return Uint8Array.fromBase64(key, { lastChunkHandling: 'strict' }).length >= 24;
+  } catch {
+    return false;
+  }
+}
 
 const isTopic = (text: string): text is Topic => TOPICS.some((topic) => topic === text);
 
@@ -44,7 +51,7 @@ function parseWebhook(text: string, number: number): WebhookTarget {
   const ringsOnce = isSet('once', 'yes');
   const isChat = isSet('format', 'chat');
   const secret = settings.get('secret') ?? undefined;
-  if (secret === undefined ? !isChat : !SECRET.test(secret))
+  if (secret === undefined ? !isChat : !isSecret(secret))
     throw wrong(
       'needs #secret=whsec_ followed by at least 24 bytes in base64: try openssl rand -base64 32. A chat takes #format=chat instead',
     );

@@ -28,12 +28,12 @@ const NUMBERS: readonly (readonly [countries: string, ambulance: string, fire?: 
 /**
  * Both are undefined if no number is set and the country is not listed, since a wrong number is worse than none.
  * @param set The community's own number. It also serves for a fire, unless the country has another for that, or it
- *   is a short number that the list does not give for both, such as Austria's 144 for an ambulance.
+ *   is a short number, which may be for an ambulance only: 999 is that in Poland, although Britain uses it for both.
  */
 export function findEmergencyNumbers(visit: Visit, set: string | null) {
   const country = findCountry(visit) ?? '';
   const [, usual, fire = usual] = NUMBERS.find(([all]) => all.split(' ').includes(country)) ?? [];
   const ambulance = set ?? usual;
-  const isAmbulanceOnly = /^\d{2,3}$/.test(set ?? '') && !NUMBERS.some(([, one, other]) => one === set && !other);
-  return { ambulance, fire: fire !== usual || isAmbulanceOnly ? (fire ?? ambulance) : ambulance };
+  const isShort = /^\d{2,3}$/.test(set ?? '');
+  return { ambulance, fire: fire !== usual || isShort ? (fire ?? ambulance) : ambulance };
 }
