@@ -15,7 +15,7 @@ import { findingOf } from './standing.ts';
 export const INCIDENT_STATES = ['open', ...INCIDENT_ENDINGS] as const;
 export type IncidentState = (typeof INCIDENT_STATES)[number];
 
-/** Nothing goes further once an alarm is this old. So neither an outage nor a restore wakes anybody for an old one. */
+/** An alarm goes no further once nobody has been on it for this long. So a restore wakes nobody for an old one. */
 export const ESCALATION_LIMIT = { hours: 1 };
 
 export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by' | 'device' | 'reading'> {

@@ -37,6 +37,7 @@ export const escalationProcess = process<
     ResponderTurnedBack: awaitAnother,
     IncidentTaskGivenBack: awaitAnother,
     IncidentTaskOverdue: awaitAnother,
+    IncidentTaskFinished: awaitAnother,
   },
   discharges: { UndertakingSettled: undertakingKeyOf },
   run: ({ key, data }) => commandToRun<EscalateAlarms>('EscalateAlarms', { ...data, timer: key }),

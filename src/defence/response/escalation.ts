@@ -22,7 +22,13 @@ export const WAIT_BEFORE = { officers: { minutes: 5 }, members: { minutes: 10 } 
 /** An answer covers repeats for this long after it. So does a step, or repeated alarms would bring it every ten minutes. */
 const COVER = { hours: 1 };
 
-type Step = Pick<AlarmEscalated['data'], 'kind' | 'to' | 'escalatesTo'> & { readonly at: Instant };
+/** An incident may be left open long after it is over. Whoever then turns back, or leaves the town, must wake nobody. */
+const OLDEST_ALARM = { days: 1 };
+
+type Step = Pick<AlarmEscalated['data'], 'kind' | 'to' | 'escalatesTo'> & {
+  readonly at: Instant;
+  readonly position: number;
+};
 
 interface Answer {
   /** The person who set out, or the task that was taken. */
@@ -30,7 +36,7 @@ interface Answer {
   readonly kinds: readonly IncidentKind[] | undefined;
   readonly at: Instant;
   readonly position: number;
-  /** When it was taken back, its task became overdue, or its incident moved. */
+  /** When it was taken back, its task was done or became overdue, or its incident moved. */
   readonly endedAt?: Instant | undefined;
 }
 
@@ -48,18 +54,18 @@ const answersFold: Fold<ResponseEvent, Responses> = {
     const at = instantOf(time);
     if (type === 'ResponderSetOut' || type === 'IncidentTaskTaken')
       return { ...state, answers: [...state.answers, { key: answerKeyOf(data), kinds: data.kinds, at, position }] };
-    if (type === 'ResponderTurnedBack' || type === 'IncidentTaskGivenBack' || type === 'IncidentTaskOverdue') {
+    if (
+      type === 'ResponderTurnedBack' ||
+      type === 'IncidentTaskGivenBack' ||
+      type === 'IncidentTaskOverdue' ||
+      type === 'IncidentTaskFinished'
+    ) {
       const end = (one: Answer) => (one.key === answerKeyOf(data) ? { endedAt: at, ...one } : one);
       return { ...state, answers: state.answers.map(end) };
     }
-    // A task that is done late was an answer after all.
-    if (type === 'IncidentTaskFinished') {
-      const last = state.answers.findLast(({ key }) => key === data.task);
-      return { ...state, answers: state.answers.map((one) => (one === last ? { ...one, endedAt: undefined } : one)) };
-    }
     if (type === 'AlarmEscalated') {
       const { kind, to, escalatesTo } = data;
-      return { ...state, steps: [...state.steps, { kind, to, escalatesTo, at }] };
+      return { ...state, steps: [...state.steps, { kind, to, escalatesTo, at, position }] };
     }
     return state;
   },
@@ -91,8 +97,14 @@ type Raised = Pick<EscalatingAlarm, 'kind' | 'at'>;
 
 const covers = (at: Instant, alarm: Raised): boolean => alarm.at < after(at, COVER);
 
+const latestOf = (a: Instant, b: Instant): Instant => (a > b ? a : b);
+
+/** `kinds` leaves out an old alarm that had somebody on it. Whoever joins them is on it too. */
+const isAbout = ({ kinds, at }: Answer, alarm: Raised): boolean =>
+  (kinds?.includes(alarm.kind) ?? true) || at >= after(alarm.at, COVER);
+
 const listAnswersTo = ({ answers }: Escalation, alarm: Raised): Answer[] =>
-  answers.filter(({ kinds, at }) => (kinds?.includes(alarm.kind) ?? true) && covers(at, alarm));
+  answers.filter((answer) => isAbout(answer, alarm) && covers(answer.at, alarm));
 
 export const isAnswered = (escalation: Escalation, alarm: Raised): boolean =>
   listAnswersTo(escalation, alarm).some(({ endedAt }) => !endedAt);
@@ -114,10 +126,22 @@ export function listKindsToAnswer(escalation: Escalation, now: Instant): Inciden
   return [...new Set(current.map(({ kind }) => kind))];
 }
 
-/** The incidents that have an alarm which is recent enough to go further. */
-export const listStillEscalating = ({ incidents }: Escalation, now: Instant): string[] =>
-  incidents
-    .filter(({ escalating }) => escalating.some(({ raisedAt }) => now < after(raisedAt, ESCALATION_LIMIT)))
+/**
+ * When an alarm stops going further: an hour after it arrived, or after its last answer ended. An answer that came later
+ * than that does not revive it.
+ */
+function findLimit(escalation: Escalation, alarm: EscalatingAlarm): Instant {
+  const oldest = after(alarm.at, OLDEST_ALARM);
+  let limit = after(alarm.at, ESCALATION_LIMIT);
+  for (const { at, endedAt = oldest } of listAnswersTo(escalation, alarm).toSorted((a, b) => a.position - b.position))
+    if (at < limit) limit = latestOf(limit, after(endedAt, ESCALATION_LIMIT));
+  return limit < oldest ? limit : oldest;
+}
+
+/** The incidents that have an alarm which can still go further. */
+export const listStillEscalating = (escalation: Escalation, now: Instant): string[] =>
+  escalation.incidents
+    .filter(({ escalating }) => escalating.some((alarm) => now < findLimit(escalation, alarm)))
     .map(({ incident }) => incident);
 
 export interface NextStep {
@@ -128,7 +152,7 @@ export interface NextStep {
 }
 
 /** For an alarm that has nobody on it. Its five minutes start again when it loses its last answer. */
-function findNextStep(escalation: Escalation, alarm: EscalatingAlarm) {
+function findNextStep(escalation: Escalation, alarm: EscalatingAlarm): Pick<NextStep, 'to' | 'due'> | undefined {
   const { steps } = escalation;
   const isLastStep = alarm.escalatesTo === 'officers' || steps.some(({ to }) => to === 'members');
   // All members are woken only for an alarm that the officers' step could still have been about.
@@ -138,13 +162,15 @@ function findNextStep(escalation: Escalation, alarm: EscalatingAlarm) {
     (step) =>
       step.to === 'officers' && step.kind === alarm.kind && (isLastStep ? covers(step.at, alarm) : leadsOn(step)),
   );
-  if (taken && isLastStep) return undefined;
-  const to: EscalationStep = taken ? 'members' : 'officers';
-  const usual = after(taken?.at ?? alarm.at, WAIT_BEFORE[to]);
-  const resumed = listAnswersTo(escalation, alarm).flatMap(({ endedAt }) =>
-    endedAt ? after(endedAt, WAIT_BEFORE.officers) : [],
-  );
-  return { to, due: resumed.reduce((latest, one) => (one > latest ? one : latest), usual) };
+  const ends = listAnswersTo(escalation, alarm).flatMap(({ endedAt }) => endedAt ?? []);
+  const aloneSince = ends.reduce(latestOf, alarm.at);
+  const resumesAt = after(aloneSince, WAIT_BEFORE.officers);
+  if (!taken) return { to: 'officers', due: resumesAt };
+  if (!isLastStep) return { to: 'members', due: latestOf(resumesAt, after(taken.at, WAIT_BEFORE.members)) };
+  // Those who were alerted have seen that somebody was on it. So the officers must hear when nobody is any more.
+  const lastTold = steps.filter(({ to, kind }) => to === 'members' || kind === alarm.kind).map(({ at }) => at);
+  const isNews = ends.some((end) => end >= lastTold.reduce(latestOf, alarm.at));
+  return isNews ? { to: 'officers', due: resumesAt } : undefined;
 }
 
 /** What will happen unless somebody answers, earliest first. */
@@ -153,7 +179,7 @@ export const listNextSteps = (escalation: Escalation, now: Instant): NextStep[] 
     .flatMap((incident) =>
       incident.escalating.flatMap((alarm) => {
         const next = isAnswered(escalation, alarm) ? undefined : findNextStep(escalation, alarm);
-        const tooLate = after(alarm.raisedAt, ESCALATION_LIMIT);
+        const tooLate = findLimit(escalation, alarm);
         return next && next.due < tooLate && now < tooLate ? { incident, alarm, ...next } : [];
       }),
     )

@@ -41,7 +41,7 @@ export type TaskEvent =
   | Event<'IncidentTaskAdded', OfTask>
   | Event<'IncidentTaskTaken', OfTask & Answer & { readonly reportBy: Instant }>
   | Event<'IncidentTaskReported', OfTask & { readonly report: Encrypted; readonly reportBy: Instant }>
-  | Event<'IncidentTaskFinished', OfTask & { readonly report?: Encrypted }>
+  | Event<'IncidentTaskFinished', OfTask & Pick<AnswerWithdrawn, 'resumes'> & { readonly report?: Encrypted }>
   | Event<'IncidentTaskGivenBack', OfTask & AnswerWithdrawn>
   | Event<'IncidentTaskOverdue', OfTask & Pick<AnswerWithdrawn, 'resumes'> & { readonly reportBy: Instant }>;
 

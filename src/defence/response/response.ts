@@ -211,8 +211,12 @@ export const responseDecider = decider<ResponseEvent, Response>()({
 
     /** Any member may finish a task, since the person who did the work often has no hand free for a phone. */
     FinishIncidentTask({ task, report }: FinishIncidentTask, state, context: ResponseContext) {
-      const data = { ...requireUnfinishedTask(task, state, context).data, ...defined({ report }) };
-      return acceptWithNextDue(state, { type: 'IncidentTaskFinished', data });
+      const { task: before, data } = requireUnfinishedTask(task, state, context);
+      const resumed = before.state === 'taken' ? findResumed(context) : {};
+      return acceptWithNextDue(state, {
+        type: 'IncidentTaskFinished',
+        data: { ...data, ...defined({ report }), ...resumed },
+      });
     },
 
     GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: ResponseContext) =>

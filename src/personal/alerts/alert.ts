@@ -55,13 +55,19 @@ export interface Delivery extends SendResult {
 const MINUTE = 60_000;
 
 /**
- * How many minutes an alert is worth sending, if not 60. A late siren does harm, whereas a borrower's reminder is good
- * from its morning until the evening.
+ * How many minutes an alert is worth sending, if not 60. An alarm is until its all-clear replaces it, and a borrower's
+ * reminder from its morning until the evening.
  */
-const LIFETIMES: Readonly<Partial<Record<AlertKind, number>>> = { alarm: 15, 'loan-due': 12 * 60 };
+const LIFETIMES: Readonly<Partial<Record<AlertKind, number>>> = { alarm: 24 * 60, 'loan-due': 12 * 60 };
+
+/** A late siren does harm. */
+const WEBHOOK_LIFETIMES: typeof LIFETIMES = { alarm: 15 };
 
 /** The time after which an alert is no longer sent, in ms. */
-export const alertExpiryOf = ({ kind, since }: AlertOwed): number => msOf(since) + (LIFETIMES[kind] ?? 60) * MINUTE;
+export function alertExpiryOf({ kind, since }: AlertOwed, to: 'phone' | 'webhook' = 'phone'): number {
+  const lifetimes = to === 'webhook' ? WEBHOOK_LIFETIMES : LIFETIMES;
+  return msOf(since) + (lifetimes[kind] ?? 60) * MINUTE;
+}
 
 const FIRST_ROUND_MS = 15_000;
 

@@ -65,8 +65,6 @@ export interface Callout {
   readonly kind: 'alarm' | 'call-for-help';
   readonly path: string;
   readonly concerns: (person: string) => boolean;
-  /** Set if it was not emailed, so its ending is not either. */
-  readonly isPushOnly?: boolean;
 }
 
 export interface AddressedNotice {
@@ -76,6 +74,8 @@ export interface AddressedNotice {
    */
   readonly persons?: readonly string[];
   readonly concerns?: (person: string) => boolean;
+  /** Who is emailed before the others, if there are no `persons`. It must give the same answer in every round. */
+  readonly comesFirst?: (person: string) => boolean;
   readonly facts: Facts;
   /** The id of what it is about, if that was not known when it was scheduled. */
   readonly subject?: string;

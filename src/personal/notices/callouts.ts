@@ -45,12 +45,6 @@ export interface CalloutTables extends ReachTables {
 /** An ending is dropped after this long. An upgrade schedules one for everything that ever ended. */
 const ENDING_LIFETIME = { days: 1 };
 
-/** With more addresses, all members are alerted only by push. Mail servers refuse so many emails in a few minutes. */
-const MAX_EMAILS_TO_MEMBERS = 250;
-
-const hasTooManyAddresses = ({ notices }: CalloutTables): boolean =>
-  notices.contact.count({ state: 'in-use' }) > MAX_EMAILS_TO_MEMBERS;
-
 export const isEscalated = ({ facts }: PendingNotice): boolean => facts?.['escalatedTo'] !== undefined;
 
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
@@ -98,8 +92,8 @@ function isOvertaken(owed: PendingNotice, { load }: CalloutTables, now: Instant)
   const { subject, since, facts = {} } = owed;
   const kind = INCIDENT_KINDS.find((one) => one === facts['alarm']);
   const hasAnswer = kind !== undefined && isAnswered(loadEscalation(subject, load), { kind, at: since });
-  if (isEscalated(owed)) return hasAnswer || now >= after(facts['at'] ?? since, ESCALATION_LIMIT);
-  return hasAnswer && now >= after(since, ESCALATION_LIMIT);
+  const isOld = now >= after(since, ESCALATION_LIMIT);
+  return isEscalated(owed) ? hasAnswer || isOld : hasAnswer && isOld;
 }
 
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
@@ -114,10 +108,23 @@ export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: In
   };
 }
 
-export const addressAlarmByEmail: typeof addressAlarm = (owed, tables, now) =>
-  owed.facts?.['escalatedTo'] === 'members' && hasTooManyAddresses(tables)
-    ? undefined
-    : addressAlarm(owed, tables, now);
+/** Of all members, those without a phone for alerts come first, because a mail server may stop midway. */
+export function addressAlarmByEmail(
+  owed: PendingNotice,
+  tables: CalloutTables,
+  now: Instant,
+): AddressedNotice | undefined {
+  const addressed = addressAlarm(owed, tables, now);
+  if (!addressed || owed.facts?.['escalatedTo'] !== 'members') return addressed;
+  // The phones are those at the step. One that is dropped while the emails go out must not change its owner's turn.
+  const { steps } = loadEscalation(owed.subject, tables.load);
+  const { position = Infinity } = steps.find(({ to }) => to === 'members') ?? {};
+  const { persons: _all, ...toEveryAddress } = addressed;
+  return {
+    ...toEveryAddress,
+    comesFirst: (person) => !tables.alerts.subscriber.getAt(person, position)?.devices.length,
+  };
+}
 
 const calloutOfCall = ({ key, by }: { readonly key: string; readonly by: string }, tables: CalloutTables): Callout => ({
   kind: 'call-for-help',
@@ -159,7 +166,7 @@ export function addressGatheringMove(
 }
 
 /** Concerns everybody who is on record as alerted to an incident, its contacts, and whoever came to help. */
-function listIncidentCallouts(incident: IncidentRow, tables: CalloutTables): Callout[] {
+function calloutOfIncident(incident: IncidentRow, tables: CalloutTables): Callout {
   const { key: subject } = incident;
   const { mailing, delivery } = tables.alerts;
   const told = new Set([
@@ -167,15 +174,10 @@ function listIncidentCallouts(incident: IncidentRow, tables: CalloutTables): Cal
     ...listIncidentAlarms(tables.incidents, incident).flatMap(({ contacts, repeats }) => (repeats ? [] : contacts)),
     ...listHelpers(tables.responses, subject),
   ]);
-  const pushes = [...delivery.scan({ subject, isDelivered: true })].filter(({ kind }) => kind === 'alarm');
-  const pushed = new Set(pushes.map(({ person }) => person));
-  const callout = { kind: 'alarm', path: `/incidents/${subject}` } as const;
-  const isAmong = (people: ReadonlySet<string | null>) => (person: string) =>
-    people.has(person) && isMember(tables, person);
-  return [
-    { ...callout, concerns: isAmong(told) },
-    { ...callout, concerns: isAmong(pushed), isPushOnly: hasTooManyAddresses(tables) },
-  ];
+  for (const { kind, person } of delivery.scan({ subject, isDelivered: true }))
+    if (kind === 'alarm' && person !== null) told.add(person);
+  const concerns = (person: string) => told.has(person) && isMember(tables, person);
+  return { kind: 'alarm', path: `/incidents/${subject}`, concerns };
 }
 
 const calloutsCutShort = (subject: string, at: Instant, tables: CalloutTables): Callout[] =>
@@ -201,7 +203,7 @@ function describeClosedIncident({ subject, since }: PendingNotice, tables: Callo
       ...(parts.length > 0 && { parts: parts.map(({ key }) => key) }),
     },
     ends: [incident, ...parts].flatMap((one) => [
-      ...listIncidentCallouts(one, tables),
+      calloutOfIncident(one, tables),
       ...calloutsCutShort(one.key, since, tables),
     ]),
   };

@@ -99,6 +99,7 @@ interface Round {
   left?: { readonly owed: PendingNotice; readonly due?: Instant };
 }
 
+const hasBegun = (owed: PendingNotice): boolean => owed.after !== undefined || owed.hasToldFirst === true;
 const countAttempts = ({ sent, failed, deferred }: Round): number => sent + failed.length + deferred.length;
 const hasNoAttempts = (round: Round): boolean => countAttempts(round) === 0;
 
@@ -142,7 +143,7 @@ export class NoticeMailer {
       ? await this.sendRound(owed, about, tables)
       : { sent: 0, served: [], failed: [], deferred: [] };
     if (about?.again) round.left = { owed, due: about.again };
-    const isResumed = owed.after !== undefined || owed.tries !== undefined;
+    const isResumed = hasBegun(owed) || owed.tries !== undefined;
     // The summons to an emergency session is recorded even if it reaches nobody, along with how many members have no
     // address.
     const unaddressed = about && isSummons(owed.kind) && !isResumed ? await countUnreachable(about, tables) : undefined;
@@ -245,7 +246,7 @@ export class NoticeMailer {
         return { ...round, left: { owed: from } };
       const written = await Promise.all(persons.map((person) => this.sendTo(person, owed, about, tables)));
       const tried = written.filter((one) => one.outcome !== 'nowhere');
-      const stage = round.sent === 0 && owed.after === undefined ? 'first' : 'later';
+      const stage = round.sent === 0 && !hasBegun(owed) ? 'first' : 'later';
       const outage = await this.outage.judge(tried, owed.tries === undefined ? stage : 'retry');
       for (const one of tried) this.parts.written?.(one, outage !== undefined);
       if (outage) {

@@ -46,6 +46,8 @@ export interface PendingNotice {
   readonly facts?: Readonly<Record<string, string>>;
   /** A cursor into the list of addresses. Everybody up to here has been notified. */
   readonly after?: string;
+  /** Set once those who come first have been notified. `after` then counts the others. */
+  readonly hasToldFirst?: true;
   /** How many times sending has been deferred. */
   readonly tries?: number;
 }

@@ -27,7 +27,7 @@ export function recipientAddressOf(
   if (kind === 'confirmation') return awaiting === facts?.['contact'] ? (awaitingAddress ?? undefined) : undefined;
   if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
   if (isBindingNotice(kind)) return address;
-  const settings = ends?.filter(({ concerns, isPushOnly }) => !isPushOnly && concerns(person)) ?? [{ kind }];
+  const settings = ends?.filter(({ concerns }) => concerns(person)) ?? [{ kind }];
   const isWanted = settings.some((one) => !off.some((unwanted) => unwanted === one.kind));
   return isWanted && confirmedAt <= since ? address : undefined;
 }
@@ -46,21 +46,34 @@ export async function countUnreachable(
   return number;
 }
 
-/**
- * Yields the recipients in batches. Each batch comes with `from`, the pending notice to store if sending has to stop
- * before that batch.
- */
+interface Batch {
+  readonly persons: readonly string[];
+  /** The pending notice to store if sending has to stop before this batch. */
+  readonly from: PendingNotice;
+}
+
 export function* batchRecipients(
   owed: PendingNotice,
-  { persons: named, concerns = () => true }: AddressedNotice,
+  { persons: named, concerns = () => true, comesFirst }: AddressedNotice,
   { notices }: Tables,
-): Generator<{ readonly persons: readonly string[]; readonly from: PendingNotice }> {
+): Generator<Batch> {
   const persons = owed.persons ?? named;
   if (persons) {
     for (let at = 0; at < persons.length; at += BATCH)
       yield { persons: persons.slice(at, at + BATCH).filter(concerns), from: { ...owed, persons: persons.slice(at) } };
-    return;
-  }
+  } else if (comesFirst) {
+    const { after: _after, ...fromStart } = owed;
+    if (!owed.hasToldFirst) yield* batchAddresses(owed, (person) => comesFirst(person) && concerns(person), notices);
+    const rest: PendingNotice = owed.hasToldFirst ? owed : { ...fromStart, hasToldFirst: true };
+    yield* batchAddresses(rest, (person) => !comesFirst(person) && concerns(person), notices);
+  } else yield* batchAddresses(owed, concerns, notices);
+}
+
+function* batchAddresses(
+  owed: PendingNotice,
+  concerns: (person: string) => boolean,
+  notices: NoticesTables,
+): Generator<Batch> {
   for (let { after: cursor } = owed; ;) {
     const { rows, next } = notices.contact.list({
       where: { state: 'in-use' },

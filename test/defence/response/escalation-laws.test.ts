@@ -1,4 +1,4 @@
-// Alarms of several kinds, answers, turning back, overdue tasks, corrected places, closing, joining and restarts in any
+// Alarms of several kinds, answers, turning back, overdue and finished tasks, corrected places, closing, joining and restarts in any
 // order. The laws are checked against the log alone.
 import { randomUUID } from 'node:crypto';
 import { afterAll, expect, test } from '@jest/globals';
@@ -31,6 +31,7 @@ const acts = fc.array(
       'turn back',
       'task',
       'task',
+      'errand',
       'move',
       'join',
       'close',
@@ -53,9 +54,10 @@ async function play() {
   for (let n = 0; n < SITES; n += 1)
     sites.push(await town.makes(town.zara, 'POST /places', { name: `Site ${n}`, party: town.community }));
   const latest: string[] = [];
+  const errands: { path: string; minute: number }[] = [];
   const misplaced: { id: string; minute: number }[] = [];
   const [script = []] = await fc.sample(fc.noBias(acts), { seed: SEED, numRuns: 1 });
-  for (let minute = 0; minute <= LAST_MINUTE + 35; minute += 1) {
+  for (let minute = 0; minute <= LAST_MINUTE + 90; minute += 1) {
     await service.passTime(after(start, { minutes: minute }));
     if (minute % 47 === 46) {
       await service.close();
@@ -64,6 +66,8 @@ async function play() {
     }
     for (const { id } of misplaced.filter((one) => one.minute === minute))
       await town.does(town.zara, `POST /incidents/${id}/location`, { newPlace: `Beside ${id}` });
+    for (const { path } of errands.filter((one) => one.minute === minute))
+      await town.tries(town.zara, `${path}/completion`, {});
     for (const { site, who, kind, act } of script.filter((one) => one.minute === minute)) {
       const person = town.founders[who]!;
       const incident = `POST /incidents/${latest[site]}`;
@@ -86,7 +90,9 @@ async function play() {
         for (const one of town.founders) await town.tries(one, `${incident}/responders/withdrawal`);
       else {
         const { body } = await town.tries(person, `${incident}/tasks`, { title: 'Look' });
-        await town.tries(person, `${incident}/tasks/${String(body['id'])}/taking`, { minutes: who === 0 ? 240 : 7 });
+        const path = `${incident}/tasks/${String(body['id'])}`;
+        await town.tries(person, `${path}/taking`, { minutes: who === 0 ? 70 : 7 });
+        if (act === 'errand') errands.push({ path, minute: minute + site });
       }
     }
   }
@@ -111,7 +117,7 @@ async function play() {
   }));
 }
 
-test('no step is taken twice or while an answer covers it, and an alarm with nobody on it goes further', async () => {
+test('no step is taken without cause, and an alarm with nobody on it goes further, however late it loses its helper', async () => {
   const events = await play();
   type Happened = (typeof events)[number];
   const joiningOf = (incident: string) => events.find((one) => one.partOf && one.incident === incident);
@@ -123,15 +129,13 @@ test('no step is taken twice or while an answer covers it, and an alarm with nob
       if (one.incident !== incident || one.position < position) return false;
       const isTakenBack =
         type === 'task-taken'
-          ? one.type === 'task-overdue' && one.task === task
+          ? /task-(overdue|finished)/.test(one.type!) && one.task === task
           : one.type === 'responder-turned-back' && one.by === by;
       return isTakenBack || one.correctsPlace;
     });
   const answersTo = ({ incident }: Happened) => find(incident, 'responder-set-out', 'task-taken');
   const steps = events.filter(({ type }) => type === 'alarm-escalated');
 
-  const names = steps.map(({ incident, kind, raisedAt, to }) => [incident, kind, raisedAt, to].join());
-  expect(new Set(names).size).toBe(steps.length);
   for (const step of steps) {
     const before = (...types: string[]) => find(step.incident, ...types).filter((one) => one.position < step.position);
     const since = answersTo(step).filter(
@@ -139,12 +143,15 @@ test('no step is taken twice or while an answer covers it, and an alarm with nob
     );
     const lastEnd = Math.max(0, ...since.map((answer) => endOf(answer)?.time ?? Infinity));
     expect([step, before('incident-closed')]).toEqual([step, []]);
-    expect(step.time - msOf(step.raisedAt)).toBeLessThan(HOUR);
     const first = before('alarm-escalated').findLast(({ kind, to }) => kind === step.kind && to === 'officers');
     const waitsFrom = step.to === 'members' ? (first?.time ?? Infinity) + 5 * MINUTE : msOf(step.raisedAt);
     expect([step, step.time >= Math.max(waitsFrom, lastEnd) + 5 * MINUTE]).toEqual([step, true]);
     // A step stands for the alarms that follow it closely, as a sensor's do.
-    if (first && step.to === 'officers') expect(msOf(step.raisedAt) - first.time).toBeGreaterThan(10 * MINUTE);
+    const hasLostAnswer = answersTo(step)
+      .map(endOf)
+      .some((end) => end && end.position < step.position && end.time >= (first?.time ?? 0));
+    if (first && step.to === 'officers' && !hasLostAnswer)
+      expect(msOf(step.raisedAt) - first.time).toBeGreaterThan(10 * MINUTE);
     if (step.to === 'members') {
       expect(step.kind).not.toBe('damage');
       expect(before('alarm-escalated').filter(({ to }) => to === 'members')).toEqual([]);
@@ -152,31 +159,41 @@ test('no step is taken twice or while an answer covers it, and an alarm with nob
   }
 
   const alarms = events.filter(({ type, repeats, passedOn }) => /opened|joined/.test(type!) && !repeats && !passedOn);
-  const seen = { officers: 0, members: 0, otherKind: 0, turnedBack: 0, overdue: 0, moved: 0 };
+  const seen: Record<string, number> = { officers: 0, members: 0, otherKind: 0, turnedBack: 0, overdue: 0, finished: 0, moved: 0, late: 0 };
   for (const alarm of alarms) {
     const taken = find(alarm.incident, 'alarm-escalated');
     const closedAt = find(alarm.incident, 'incident-closed')[0]?.time ?? Infinity;
     const sameKind = find(alarm.incident, 'incident-opened', 'alarm-joined').filter(({ kind }) => kind === alarm.kind);
     const recent = answersTo(alarm).filter(({ time }) => time > alarm.time - HOUR);
     const covering = recent.filter(({ position }) => sameKind.some((one) => one.position < position));
-    if (recent.some((one) => !covering.includes(one) && !endOf(one))) seen.otherKind += 1;
+    if (recent.some((one) => !covering.includes(one) && !endOf(one))) seen['otherKind']! += 1;
     const ends = covering.flatMap((answer) => endOf(answer) ?? []).filter(({ time }) => time >= alarm.time);
     for (const from of [alarm, ...ends]) {
       const isLeftAlone = (until: number) =>
-        until < Math.min(closedAt, alarm.time + HOUR) &&
+        until < closedAt &&
         covering.every((answer) => answer.time > until || (endOf(answer)?.time ?? Infinity) <= from.time);
       const [first, second] = [from.time + 5 * MINUTE, from.time + 15 * MINUTE];
       if (!isLeftAlone(first)) continue;
-      const why = from.correctsPlace ? 'moved' : from.type === 'task-overdue' ? 'overdue' : 'turnedBack';
-      seen[from === alarm ? 'officers' : why] += 1;
+      const why = from.correctsPlace ? 'moved' : (/overdue|finished/.exec(from.type!)?.[0] ?? 'turnedBack');
+      if (from.time > alarm.time + HOUR) seen['late']! += 1;
+      seen[from === alarm ? 'officers' : why]! += 1;
       const ofKind = taken.filter(({ kind, to }) => kind === alarm.kind && to === 'officers');
       expect([alarm, from, ofKind.some(({ time }) => time > alarm.time - HOUR && time <= first)]).toEqual([
         alarm,
         from,
         true,
       ]);
+      // However often people were told before, somebody hears that the last helper is gone.
+      const isLatest = !sameKind.some(({ position, time }) => position > alarm.position && time <= second);
+      const wasInTime = covering.some((one) => endOf(one) === from && one.time < alarm.time + HOUR);
+      if (isLatest && wasInTime && isLeftAlone(second))
+        expect([alarm, from, taken.some(({ time }) => time > from.time && time <= second)]).toEqual([
+          alarm,
+          from,
+          true,
+        ]);
       if (alarm.kind === 'damage' || !isLeftAlone(second)) continue;
-      seen.members += 1;
+      seen['members']! += 1;
       expect([alarm, from, taken.some(({ to, time }) => to === 'members' && time <= second)]).toEqual([
         alarm,
         from,

@@ -1,9 +1,10 @@
 // Whom an unanswered alarm reaches by email and webhook, and what stops it.
 import { randomUUID } from 'node:crypto';
+import { connect } from 'node:net';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { derivedId, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { openReceivers, type Receivers } from '../../personal/alerts/receivers.ts';
+import { insteadOfConnecting, openReceivers, type Receivers } from '../../personal/alerts/receivers.ts';
 import { browserOf } from '../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
@@ -15,10 +16,12 @@ const OFFICERS = ['iva', 'kim', 'lee', 'oren', 'zara'];
 let town: TownWithYard;
 let mail: SmtpServer;
 let receivers: Receivers;
+let restore: () => void;
 let program: ReturnType<Receivers['webhook']>, siren: typeof program;
 
 beforeAll(async () => {
   [mail, receivers] = [await smtpServer(), await openReceivers()];
+  restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
   [program, siren] = [receivers.webhook('program'), receivers.webhook('siren', '&once=yes')];
   const argv = [...mailFlags(mail), '--webhooks', `${program.option} ${siren.option}`];
   town = await openTownWithYard({ argv, rules: { token: { days: 365 } } });
@@ -29,6 +32,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await town.close();
   await Promise.all([mail.close(), receivers.close()]);
+  restore();
 });
 
 /** Mara raises an alarm at a new place, whose only contact is Kim. */
@@ -100,7 +104,7 @@ test('so does giving back a task', async () => {
   expect(stepsOf(id)).toEqual(['officers', 'members']);
 });
 
-test('an overdue task is no answer any more, until it is done', async () => {
+test('an overdue task is no answer any more, not even once it is done', async () => {
   const { id, path } = await raiseAt('Culvert');
   const task = await town.makes(town.kim, `POST ${path}/tasks`, { title: 'Shut it' });
   await town.does(town.kim, `POST ${path}/tasks/${task}/taking`, { minutes: 10 });
@@ -110,7 +114,73 @@ test('an overdue task is no answer any more, until it is done', async () => {
   expect(stepsOf(id)).toEqual(['officers']);
   await town.does(town.kim, `POST ${path}/tasks/${task}/completion`, {});
   await town.passes({ minutes: 15 });
+  expect(stepsOf(id)).toEqual(['officers', 'members']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+async function runErrand(path: string, who = town.mara) {
+  const task = `${path}/tasks/${await town.makes(who, `POST ${path}/tasks`, { title: 'Ring Kai' })}`;
+  await town.does(who, `POST ${task}/taking`, { minutes: 10 });
+  await town.does(who, `POST ${task}/completion`, { report: 'No answer.' });
+}
+
+test('a finished errand does not silence a fire, but whoever did it and stays can', async () => {
+  const { id, path } = await raiseAt('Barn', 'heat');
+  await runErrand(path, town.oren);
+  await town.passes({ minutes: 5 });
   expect(stepsOf(id)).toEqual(['officers']);
+  expect(await textOf(path, town.oren)).toMatch(/I can deal with it.* all members are alerted at/);
+  expect(await textOf(path, town.kim)).toContain('I’m on my way');
+  await town.does(town.oren, `POST ${path}/responders`);
+  await town.passes({ minutes: 30 });
+  expect(stepsOf(id)).toEqual(['officers']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A spark.' });
+});
+
+test('an alarm goes on when its helper turns back after two hours, and is emailed', async () => {
+  const { id, path } = await raiseAt('Dam');
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ hours: 2 });
+  await town.does(town.kim, `POST ${path}/responders/withdrawal`);
+  await town.passes({ minutes: 5 });
+  await expectEmails('Alarm: .*Dam$', ['kim', ...OFFICERS, 'mara']);
+  await town.passes({ minutes: 10 });
+  expect(stepsOf(id)).toEqual(['officers', 'members']);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+test('it stays quiet if another helper has come in those hours', async () => {
+  const { id, path } = await raiseAt('Dyke');
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ hours: 2 });
+  await town.does(town.lee, `POST ${path}/responders`);
+  await town.does(town.kim, `POST ${path}/responders/withdrawal`);
+  await town.passes({ minutes: 20 });
+  expect(stepsOf(id)).toEqual([]);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+test('if the only helper turns back after the last step, the officers are told again, once', async () => {
+  const { id, path } = await raiseAt('Ford');
+  await town.passes({ minutes: 15 });
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ minutes: 10 });
+  await town.does(town.kim, `POST ${path}/responders/withdrawal`);
+  await town.passes({ hours: 2 });
+  expect(stepsOf(id)).toEqual(['officers', 'members', 'officers']);
+  await runErrand(path);
+  await town.passes({ minutes: 20 });
+  expect(stepsOf(id)).toHaveLength(3);
+  await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
+});
+
+test('turning back from yesterday’s alarm wakes nobody', async () => {
+  const { id, path } = await raiseAt('Pond');
+  await town.does(town.kim, `POST ${path}/responders`);
+  await town.passes({ days: 1 });
+  await town.does(town.kim, `POST ${path}/responders/withdrawal`);
+  await town.passes({ minutes: 20 });
+  expect(stepsOf(id)).toEqual([]);
   await town.does(town.kim, `POST ${path}/closure`, { cause: 'A branch.' });
 });
 
@@ -235,7 +305,7 @@ test('an email that could not be sent is dropped once somebody has answered', as
   expect(listEmailed(mail, 'Alarm: .*Quay')).toEqual(got.toSorted());
 });
 
-test('with over 250 addresses, neither the last step nor its all-clear is emailed to all', async () => {
+test('with 300 addresses, the last step is emailed to each once, first to those without a phone, and so is its all-clear', async () => {
   const { log, secrets } = town.service.service.stores;
   const put = (stream: string, ...events: Event[]) =>
     log.append({
@@ -248,7 +318,7 @@ test('with over 250 addresses, neither the last step nor its all-clear is emaile
       metadata: { actor: 'system' },
     });
   await Promise.all(
-    Array.from({ length: 250 }, async (_, n) => {
+    Array.from({ length: 300 }, async (_, n) => {
       const person = derivedId(randomUUID());
       const own = { person, contact: derivedId(person) };
       const address = secrets.seal(person, `p${n}@quay.example`);
@@ -260,13 +330,22 @@ test('with over 250 addresses, neither the last step nor its all-clear is emaile
       );
     }),
   );
+  const phones = ['kim', 'mara', 'zara'] as const;
+  for (const name of phones) await town.does(town[name], 'POST /my-page/push', receivers.phone(name).subscription);
   const { id, path } = await raiseAt('Harbour');
   await town.passes({ minutes: 5 });
-  await expectEmails('Alarm: .*Harbour', ['kim', ...OFFICERS, 'mara']);
+  const first = ['kim', ...OFFICERS, 'mara'];
+  await expectEmails('Alarm: .*Harbour', first);
+  const before = mail.taken.length;
   await town.passes({ minutes: 10 });
   expect(stepsOf(id)).toEqual(['officers', 'members']);
+  const all = [...OFFICERS, 'mara', 'ned', ...Array.from({ length: 300 }, (_, n) => `p${n}`)];
+  await expectEmails('Alarm: .*Harbour', [...first, ...all]);
+  const order = mail.taken.slice(before).map(({ to }) => to.split('@')[0]);
+  expect(order.slice(-3).toSorted()).toEqual(phones);
   await town.does(town.kim, `POST ${path}/closure`, { cause: 'A valve.' });
-  await expectEmails('All clear: .*Harbour', ['iva', 'lee', 'mara', 'oren', 'zara']);
-  await raiseAt('Slipway', 'damage');
-  expect(listEmailed(mail, '.*Harbour')).toHaveLength(12);
-});
+  await expectEmails(
+    'All clear: .*Harbour',
+    all.filter((name) => name !== 'kim'),
+  );
+}, 180_000);

@@ -129,7 +129,7 @@ describe('an alarm', () => {
     await alarmAt('Gate');
     const { publicKey } = await town.reads<{ publicKey: string }>(town.kim, '/my-page/push');
     const { authorization = '', ...headers } = receivers.at('kim')[0]?.headers ?? {};
-    expect(headers).toMatchObject({ 'content-encoding': 'aes128gcm', ttl: '900', urgency: 'high' });
+    expect(headers).toMatchObject({ 'content-encoding': 'aes128gcm', ttl: '86400', urgency: 'high' });
     const [, token = '', k] = /^vapid t=(.+), k=(.+)$/.exec(authorization) ?? [];
     expect(k).toBe(publicKey);
     const curve = { name: 'ECDSA', namedCurve: 'P-256' };

@@ -7,7 +7,7 @@ import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { roundDurationMs, alertExpiryOf, type AlertOwed, type Delivery, type SendResult } from '../alert.ts';
 import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
 import type { Receiver } from './receivers.ts';
-import { prepareRound, type PendingSend, type Round, type RoundParts } from './round.ts';
+import { prepareRound, type LateSends, type PendingSend, type Round, type RoundParts } from './round.ts';
 import { PUSH_KEY, WebPush } from './web-push.ts';
 
 export interface DispatcherParts extends RoundParts {
@@ -94,10 +94,7 @@ export class Dispatcher {
   }
 
   /** Keeps asking while a view is being built. Undefined if the round runs out first; the next one then goes on. */
-  private async awaitLateSends(
-    find: () => Promise<readonly PendingSend[]>,
-    hasTime: () => boolean,
-  ): Promise<readonly PendingSend[] | undefined> {
+  private async awaitLateSends(find: () => Promise<LateSends>, hasTime: () => boolean): Promise<LateSends | undefined> {
     do {
       const found = await unlessLagging(find());
       if (found) return found;
@@ -143,8 +140,8 @@ export class Dispatcher {
     if (findLate) {
       const finding = this.awaitLateSends(findLate, hasTime)
         .then((late) => {
-          sends.push(...(late ?? []));
-          knowsAll = late !== undefined;
+          sends.push(...(late?.sends ?? []));
+          knowsAll = late?.isFinal ?? false;
         }, this.parts.failed)
         .finally(() => underWay.delete(finding));
       underWay.add(finding);
@@ -172,7 +169,7 @@ export class Dispatcher {
   private async trySend(owed: AlertOwed, { to, send }: PendingSend, retryAt: Instant | undefined): Promise<SendResult> {
     const { clock, isMuted } = this.parts;
     if (isMuted) return { cause: 'Refused' };
-    const expiry = alertExpiryOf(owed);
+    const expiry = alertExpiryOf(owed, 'webhook' in to ? 'webhook' : 'phone');
     if (clock.now() >= expiry) return { cause: 'Expired' };
     if (retryAt !== undefined && clock.now() < msOf(retryAt)) return { cause: 'Unavailable' };
     try {

@@ -1,5 +1,6 @@
 // Builds push messages and webhook payloads, using the same wording as the notice's email. They never name a person,
 // because other people can read lock screens and chat rooms.
+import { hash } from 'node:crypto';
 import { defined, msOf } from '#kernel';
 import type { Language } from '#messages';
 import {
@@ -31,20 +32,30 @@ function pushExpiryOf(owed: AlertOwed, { at, isOverdue }: Facts, now: number): n
   return owed.kind === 'alarm' || until === undefined ? alertExpiryOf(owed) : Math.min(msOf(until), now + DAY);
 }
 
+/** A call-out and its ending share a topic, so that a phone which was out of reach for both gets only the ending. */
+function findTopic({ kind }: AlertOwed, { facts, ends }: AddressedNotice, person: string): string | undefined {
+  const isCallout = kind === 'alarm' || kind === 'call-for-help';
+  const path = isCallout ? facts.path : ends?.find(({ concerns }) => concerns(person))?.path;
+  return path && hash('sha256', path).slice(0, 32);
+}
+
 export function buildPushMessage(
   owed: AlertOwed,
-  { facts, ends }: AddressedNotice,
-  language: Language,
+  notice: AddressedNotice,
+  { person, language }: { readonly person: string; readonly language: Language },
   { timeZone }: SiteInfo,
   now: number,
 ): PushMessage {
+  const { facts, ends } = notice;
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
   const replaces = owed.kind === 'session-off' ? [facts.path] : ends && [...new Set(ends.map(({ path }) => path))];
   return {
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
     // An ending must wake a sleeping phone too, although it need not stay on the screen.
     isUrgent: isUrgent(owed) || replaces !== undefined,
-    seconds: Math.max(0, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
+    topic: findTopic(owed, notice, person),
+    // Windows' push service refuses a lifetime of zero.
+    seconds: Math.max(1, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
   };
 }
 

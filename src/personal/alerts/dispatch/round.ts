@@ -31,6 +31,12 @@ export interface PendingSend {
   readonly send: () => Promise<Attempt>;
 }
 
+export interface LateSends {
+  readonly sends: readonly PendingSend[];
+  /** False if a later round may have to reach other people. */
+  readonly isFinal: boolean;
+}
+
 export interface Round {
   /** What the list of undelivered alerts calls the alert. */
   readonly title: string;
@@ -38,7 +44,7 @@ export interface Round {
   readonly subject?: string | undefined;
   readonly sends: readonly PendingSend[];
   /** Finds an alarm's push messages. They need views, so the round begins without them. @throws Rejection ViewLagging */
-  readonly findLate?: () => Promise<readonly PendingSend[]>;
+  readonly findLate?: () => Promise<LateSends>;
   readonly isObsolete?: true;
   readonly retries?: AlertProgress['retries'];
 }
@@ -77,7 +83,10 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
       if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
       const chosen = notices.contact.get(person)?.language ?? null;
       const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
-      return push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, notice, language, place, clock.now()));
+      return push.send(
+        { endpoint, p256dh, auth },
+        buildPushMessage(owed, notice, { person, language }, place, clock.now()),
+      );
     };
     const people = await runInSteps(findWaitingPeople(owed, notice, progress, alerts));
     return people.map((to) => ({ to, send: () => sendTo(to) }));
@@ -87,7 +96,7 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
   const { retries } = progress;
   if (owed.kind !== 'alarm')
     return { title, retries, subject: about.subject, sends: [...toWebhooks, ...(await toPeople(about))] };
-  const findLate = async () => {
+  const findLate = async (): Promise<LateSends> => {
     const [community, notices, alerts, responses] = await Promise.all([
       read(communityView),
       read(noticesView),
@@ -98,10 +107,12 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
       findAlarmRecipients(owed, { community, notices, alerts, responses, mailWorks });
     const [withMail, withoutMail] = [findRecipients(true), findRecipients(false)];
     const dependsOnMail = withMail.persons?.length !== withoutMail.persons?.length;
-    const recipients = dependsOnMail && !(await parts.checkMail()) ? withoutMail : withMail;
+    const reliesOnMail = dependsOnMail && (await parts.checkMail());
     // The incident may have been closed or located during the wait.
     const current = await address();
-    return current ? toPeople({ ...current, ...recipients }) : [];
+    const sends = current ? await toPeople({ ...current, ...(reliesOnMail ? withMail : withoutMail) }) : [];
+    // A server that greets us may still refuse the email. By the second round, that is known.
+    return { sends, isFinal: !(reliesOnMail && owed.round === 1) };
   };
   return { title, retries, sends: toWebhooks, findLate };
 }

@@ -1,7 +1,7 @@
 // Web Push: delivery (RFC 8030), encryption (RFC 8291) and the service's signature (VAPID, RFC 8292).
 import { createECDH, type ECDH } from 'node:crypto';
 import type { Agent } from 'node:https';
-import { systemClock } from '#kernel';
+import { defined, systemClock } from '#kernel';
 import { isPublicHttps, isRefusedAddress, createPublicOnlyAgent } from '#outbound';
 import { isSuccess, sendHttpPost, type Attempt, type PostResponse } from './http-post.ts';
 
@@ -21,6 +21,8 @@ export interface PushMessage {
   readonly isUrgent: boolean;
   /** How long the push service keeps the message for an offline phone. */
   readonly seconds: number;
+  /** At the push service, the message replaces a waiting one with the same topic. At most 32 characters. */
+  readonly topic?: string | undefined;
 }
 
 /** Builds the P-256 key pair for a private key, or generates a new pair if none is given. */
@@ -74,7 +76,7 @@ export class WebPush {
     this.agent = agent;
   }
 
-  async send(target: PushTarget, { payload, isUrgent, seconds }: PushMessage): Promise<Attempt> {
+  async send(target: PushTarget, { payload, isUrgent, seconds, topic }: PushMessage): Promise<Attempt> {
     if (!isPublicHttps(target.endpoint)) return { cause: 'NotPublic' };
     const { href, origin } = new URL(target.endpoint);
     const [agent, authorization, body] = await Promise.all([
@@ -88,6 +90,7 @@ export class WebPush {
       'content-type': 'application/octet-stream',
       ttl: String(seconds),
       urgency: isUrgent ? 'high' : 'normal',
+      ...defined({ topic }),
     };
     return toAttempt(await sendHttpPost({ url: href, headers, body, agent }));
   }

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { IncidentRow } from '#defence/incidents';
 import {
   hasUnansweredAlarm,
+  listIncidentTasks,
   listNextSteps,
   listResponders,
   type Escalation,
@@ -40,7 +41,10 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
   const hasStopped = !next && escalation?.incidents.some(({ escalating }) => escalating.length > 0);
   // Somebody who answered this morning's alarm must be able to answer tonight's.
   const mine = needsAnswer ? undefined : coming.find(({ by }) => by === visit.viewer.person);
-  const isRaiser = next !== undefined && next.alarm.by === visit.viewer.person;
+  const hasFinishedTask = [incident, ...parts]
+    .flatMap((one) => listIncidentTasks(tables, one))
+    .some(({ state, by }) => state === 'done' && by === visit.viewer.person);
+  const mayBeThere = next !== undefined && (next.alarm.by === visit.viewer.person || hasFinishedTask);
   const mayAnswer = visit.viewer.member && !visit.isPast;
   return (
     <Section
@@ -75,11 +79,11 @@ export function WhoIsComing({ visit, tables, incident, parts, reached, escalatio
       {mayAnswer && !mine && (
         <ActionButton
           action={`/incidents/${incident.key}/on-my-way`}
-          variant={isRaiser || incident.by === visit.viewer.person ? 'secondary' : 'primary'}
+          variant={mayBeThere || incident.by === visit.viewer.person ? 'secondary' : 'primary'}
           wide
           class="acts"
         >
-          {isRaiser ? words.dealWithIt : words.setOut.submit}
+          {mayBeThere ? words.dealWithIt : words.setOut.submit}
         </ActionButton>
       )}
       {next && <p class="quote">{words.next({ to: next.to, time: visit.say.time(next.due) })}</p>}

@@ -106,6 +106,8 @@ export const responseForms = [
     path: 'incidents/:incident/tasks/:task/finish',
     text: (words) => words.response.finish,
     sample: () => ({}),
+    // The alarm may now go further, unless the reader says there that they can deal with it.
+    next: ({ incident }) => `/incidents/${incident}#coming`,
   }),
   commandForm(GiveBackIncidentTask, {
     ...taskFormOptions,
