@@ -159,7 +159,16 @@ test('no step is taken without cause, and an alarm with nobody on it goes furthe
   }
 
   const alarms = events.filter(({ type, repeats, passedOn }) => /opened|joined/.test(type!) && !repeats && !passedOn);
-  const seen: Record<string, number> = { officers: 0, members: 0, otherKind: 0, turnedBack: 0, overdue: 0, finished: 0, moved: 0, late: 0 };
+  const seen: Record<string, number> = {
+    officers: 0,
+    members: 0,
+    otherKind: 0,
+    turnedBack: 0,
+    overdue: 0,
+    finished: 0,
+    moved: 0,
+    late: 0,
+  };
   for (const alarm of alarms) {
     const taken = find(alarm.incident, 'alarm-escalated');
     const closedAt = find(alarm.incident, 'incident-closed')[0]?.time ?? Infinity;

@@ -80,6 +80,13 @@ test('each role is offered what it may start', async () => {
   expect((await new Browser(town.url).open('/')).text).not.toContain('Start something');
 });
 
+test('a plain member can report something from Today', async () => {
+  const links = await linksOn(as.member, '/', /<summary>Report something<.*?<\/details>/s);
+  expect([...links.keys()]).toEqual(['/sabotage/new', '/thefts/new', '/reported-attempts/new']);
+  await walk(as.member, '/sabotage/new');
+  await walk(as.member, '/reported-attempts/new');
+});
+
 test.each(ROLES)('every start of a %s leads to its form', async (role) => {
   for (const path of (await linksOn(as[role], '/', START_SOMETHING)).keys()) {
     const { status, html } = await as[role].open(path);

@@ -21,6 +21,7 @@ import { renderChecklist, renderNoEmailHint, renderWelcome } from './hints.page.
 import { Greeting, ToDoList } from './to-do.page.tsx';
 import type { ToDo } from './to-do.ts';
 import { renderOutsideAudit } from './audit.page.tsx';
+import { ReportSomething } from '#web/pages/defence/defence-log/report-something.tsx';
 import { renderRestoreNotice } from '#web/pages/community/restores/restore-notice.tsx';
 
 interface Props {
@@ -47,11 +48,12 @@ const MailDown = ({ visit: { words } }: Pick<Props, 'visit'>) => (
   </section>
 );
 
-const StartSomething = ({ visit }: Pick<Props, 'visit'>) => (
+const renderStartAndReport = (visit: Visit) => [
   <More visit={visit} label={visit.words.today.start}>
     {renderStarts(visit)}
-  </More>
-);
+  </More>,
+  <ReportSomething visit={visit} />,
+];
 
 /** @param count how many things wait for the reader. If none does, the headline suggests what to do. */
 function renderHeadline(visit: Visit, count: number, hasChecklist: boolean) {
@@ -60,7 +62,7 @@ function renderHeadline(visit: Visit, count: number, hasChecklist: boolean) {
   const sentence = describeFounding(visit) ?? guide;
   const propose = !sentence && <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>;
   return (
-    <Headline actions={visit.viewer.member && count === 0 && [propose, <StartSomething visit={visit} />]}>
+    <Headline actions={visit.viewer.member && count === 0 && [propose, ...renderStartAndReport(visit)]}>
       {sentence ? <Phrase of={sentence} /> : <Greeting visit={visit} count={count} />}
     </Headline>
   );
@@ -104,7 +106,7 @@ export function ForYou(props: Props) {
           ownRelinking,
           ...renderToDosAndAllClear(props),
           ...room.announced,
-          visit.viewer.member && count > 0 && <StartSomething visit={visit} />,
+          visit.viewer.member && count > 0 && <div class="acts start-or-report">{renderStartAndReport(visit)}</div>,
           ...renderAnnouncedRelinkings(visit),
           unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />,
           props.isMailDown && <MailDown visit={visit} />,

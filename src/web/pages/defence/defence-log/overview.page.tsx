@@ -8,7 +8,6 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { IncidentTables } from '#defence/incidents';
-import { theftPath } from '../incidents/losses.tsx';
 import { IncidentBanners, type OpenIncidents } from '../incidents/open-incidents.tsx';
 import { SabotageList } from '../sabotage/list.page.tsx';
 import { maySeeAllParties } from '#defence/siphoning';
@@ -16,6 +15,7 @@ import { PartySummariesSection, type SummariesData } from '../siphoning/summarie
 import type { SabotageRow } from '#defence/defence-log';
 import type { Line } from './lately.ts';
 import { LineList } from './refusals.page.tsx';
+import { ReportSomething } from './report-something.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -32,20 +32,12 @@ interface Props {
 }
 
 function ReportButtons({ visit }: Props) {
-  const { defence, incidents } = visit.words;
   return (
     <>
       <ButtonLink variant="danger" href="/alarm">
-        {incidents.raise}
+        {visit.words.incidents.raise}
       </ButtonLink>
-      <details class="more report-something">
-        <summary>{defence.report.title}</summary>
-        <div>
-          <a href="/sabotage/new">{defence.telling.title}</a>
-          <a href={theftPath()}>{incidents.theft.title}</a>
-          <a href="/reported-attempts/new">{defence.report.attempt}</a>
-        </div>
-      </details>
+      <ReportSomething visit={visit} />
       <More visit={visit} />
     </>
   );
