@@ -3,14 +3,8 @@ import { isMember, type Membership } from '#community';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Instant } from '#kernel';
 import type { RaiseAlarm, RaiseAlarmFromLockedPhone } from './incident.commands.ts';
 import type { Alarm, IncidentEvent, Site } from './incident.events.ts';
-import { ESCALATION_LIMIT, type EscalatingAlarm, type Incident } from './incident.ts';
+import { ESCALATION_LIMIT, QUIET_PERIOD, type EscalatingAlarm, type Incident } from './incident.ts';
 import { incidentRejections } from './rejections.ts';
-
-/**
- * Repeat alarms within this time alert nobody. Five people who see the same smoke should not make every phone ring five
- * times.
- */
-const QUIET_PERIOD = { minutes: 10 };
 
 export interface Scene {
   /** Undefined if the command's site id is neither a place nor a facility. */

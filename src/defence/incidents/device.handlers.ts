@@ -4,8 +4,7 @@ import { ACCESS_KEYS_STREAM, accessKeysDecider, loadKeyContext } from '#communit
 import { DeciderHandler } from '#http';
 import { CreateDeviceKey, RaiseAlarmFromDevice } from './device.commands.ts';
 import { deviceAlarmDecider, deviceKeyDecider, deviceStream } from './device.ts';
-import { loadScene, loadSite } from './incident.context.ts';
-import { incidentStream } from './incident.events.ts';
+import { loadIncidentOfAlarm, loadScene, loadSite } from './incident.context.ts';
 import { incidentFold } from './incident.ts';
 
 @CommandHandler(CreateDeviceKey)
@@ -26,7 +25,7 @@ export class RaiseAlarmFromDeviceHandler extends DeciderHandler(deviceAlarmDecid
         key?.site === undefined
           ? undefined
           : { name: key.name, scene: loadScene(loadSite(key.site, load), kind, act.newId(), load, act) },
-      latest: latest === undefined ? incidentFold.initial : load(incidentFold, incidentStream(latest)),
+      latest: latest === undefined ? incidentFold.initial : loadIncidentOfAlarm(latest, { by: act.actor, kind }, load),
     };
   },
 }) {}

@@ -1,10 +1,22 @@
 // Commands for alarms and incidents. Notes and phone numbers are personal data, so they are encrypted before they reach
 // the decider.
-import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateBy, IsBoolean, Matches } from 'class-validator';
+import {
+  ArrayMaxSize,
+  ArrayNotEmpty,
+  ArrayUnique,
+  IsArray,
+  IsIn,
+  IsUUID,
+  ValidateBy,
+  IsBoolean,
+  Matches,
+} from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsInstant, IsSha256, IsText, Optional, PublicText } from '#validation';
 import { ALARM_KINDS, type AlarmKind } from './incident.events.ts';
 import { readPhoneNumbers } from './phone-numbers.ts';
+
+const LOG_POSITION = /^[1-9][0-9]{0,14}$/;
 
 const IsPhoneNumber = (): PropertyDecorator =>
   ValidateBy({
@@ -56,6 +68,18 @@ export class LocateIncident extends OnIncident {
   @Optional()
   @IsText(200)
   readonly newPlace?: string;
+
+  @Doc(
+    'The `key`s of the alarms to move. Each takes its raiser’s other alarms of that kind along. By default your own ' +
+      'move, or for a steward who has none, those of the only raiser. Alarms without a place all get it.',
+  )
+  @Optional()
+  @IsArray()
+  @ArrayNotEmpty()
+  @ArrayMaxSize(1_000)
+  @ArrayUnique()
+  @Matches(LOG_POSITION, { each: true, message: 'alarms must be the keys of alarms' })
+  readonly alarms?: readonly string[];
 }
 
 export class AddIncidentNote extends OnIncident {
@@ -76,7 +100,7 @@ export class AddIncidentNote extends OnIncident {
 
 export class WithdrawIncidentNote extends OnIncident {
   @Doc('The note’s `key`.')
-  @Matches(/^[1-9][0-9]{0,14}$/, { message: 'note must be the key of a note' })
+  @Matches(LOG_POSITION, { message: 'note must be the key of a note' })
   readonly note!: string;
 }
 

@@ -16,8 +16,8 @@ import { after, defined, Rejection, type Act, derivedId } from '#kernel';
 import type { Load } from '#runtime';
 import { planFold, planStream, type AlarmPlan } from './alarm-plan.ts';
 import type { Scene } from './alarm.decider.ts';
-import { incidentStream, sceneOf, sceneStream, type IncidentKind, type Site } from './incident.events.ts';
-import { incidentFold, sceneFold, type Incident, type KnownIncident } from './incident.ts';
+import { incidentStream, sceneOf, sceneStream, type Alarm, type IncidentKind, type Site } from './incident.events.ts';
+import { incidentFold, isSameAlarm, sceneFold, type Incident, type KnownIncident } from './incident.ts';
 import { incidentsView } from './incidents.view.ts';
 import { alarmPlanLookupIds, resolveSite, type SiteLookup } from './site.ts';
 
@@ -130,6 +130,21 @@ export const loadIncidentParts = (whole: KnownIncident, load: LoadNow): KnownInc
   whole.joinedBy
     .map((id) => load(incidentFold, incidentStream(id)))
     .filter((part): part is KnownIncident => part.status === whole.status && part.partOf === whole.incident);
+
+/** The whole that an open incident belongs to, and then its parts. Empty if it is not open. */
+export function loadIncidentsTogether(id: string, load: LoadNow): KnownIncident[] {
+  const own = load(incidentFold, incidentStream(id));
+  const whole = own.status === 'open' && own.partOf ? load(incidentFold, incidentStream(own.partOf)) : own;
+  return whole.status === 'open' ? [whole, ...loadIncidentParts(whole, load)] : [];
+}
+
+/** The incident that an alarm is in now, which is another one if it was split off. */
+export function loadIncidentOfAlarm(id: string, alarm: Pick<Alarm, 'by' | 'kind'>, load: LoadNow): Incident {
+  const incident = load(incidentFold, incidentStream(id));
+  if (incident.status === 'absent' || incident.alarms.some((one) => isSameAlarm(one, alarm))) return incident;
+  const gone = incident.departed.findLast((one) => isSameAlarm(one, alarm));
+  return gone ? loadIncidentOfAlarm(gone.to, alarm, load) : incident;
+}
 
 /**
  * Loads the context for locating or closing an incident, or for correcting its closing note, with the incidents that

@@ -61,6 +61,36 @@ export interface Alarm extends Site {
   readonly escalatesTo?: EscalationStep;
 }
 
+/** One tap on an alarm button, or one signal from a device. */
+export interface RaisedAlarm extends Pick<
+  Alarm,
+  'kind' | 'by' | 'tappedAt' | 'lockedPhoneOf' | 'device' | 'reading' | 'escalatesTo'
+> {
+  /** The log position at which it was raised. */
+  readonly key: string;
+  /** When it arrived. */
+  readonly at: Instant;
+}
+
+/** The alarms that go out again with their new place. `raisedAt`, `device` and `reading` are those of the most urgent. */
+export interface MovedAlarms extends Pick<Alarm, 'device' | 'reading'> {
+  readonly kinds: readonly IncidentKind[];
+  readonly raisedAt: Instant;
+  /** When the first of them arrived. */
+  readonly since: Instant;
+  /** The other incidents that they have been part of, or shown with. */
+  readonly formerIncidents: readonly string[];
+  /** The contacts of their earlier places. */
+  readonly formerContacts: readonly string[];
+}
+
+/** What stays in an incident that alarms have left. `first` is the alarm or report that it now begins with. */
+export interface Remainder {
+  readonly incident: string;
+  readonly kinds: readonly IncidentKind[];
+  readonly first: Pick<RaisedAlarm, 'kind' | 'by' | 'device' | 'at'>;
+}
+
 export interface ClosingNote {
   /** For a false alarm, why it was false. */
   readonly cause: string;
@@ -76,7 +106,7 @@ export type IncidentEvent =
    * `repeats` is true if the same kind of alarm went out a few minutes ago, in which case nobody is alerted again.
    * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
    * `correctsPlace` is set if it had another place before, which ends the answers so far. `wasPartOf` is the incident
-   * of that place, where those answers were given.
+   * that stays at that place. `moved` says which alarms these are.
    */
   | Event<
       'AlarmJoined',
@@ -85,6 +115,20 @@ export type IncidentEvent =
         readonly passedOn?: true;
         readonly correctsPlace?: true;
         readonly wasPartOf?: string;
+        readonly moved?: MovedAlarms;
+      }
+    >
+  /**
+   * Alarms that named the wrong place leave the incidents in `left`, where other alarms or reports stay. They open
+   * `incident`, which is located next.
+   */
+  | Event<
+      'IncidentSplit',
+      {
+        readonly incident: string;
+        readonly by: string;
+        readonly alarms: readonly RaisedAlarm[];
+        readonly left: readonly Remainder[];
       }
     >
   /** The incident got a place, or another one. If an incident is open there already, it becomes part of that one. */
@@ -146,10 +190,16 @@ export const incidentEvents = describeEvents<IncidentEvent>({
     visibility: 'community',
     touches: ({ incident }) => [incidentStream(incident)],
   },
+  IncidentSplit: {
+    wire: 'incidents.incident-split.v1',
+    visibility: 'community',
+    touches: ({ incident, left }) => [incident, ...left.map((one) => one.incident)].map(incidentStream),
+  },
   IncidentLocated: {
     wire: 'incidents.incident-located.v1',
     visibility: 'community',
-    touches: ({ scene, formerScene, partOf }) => [
+    touches: ({ incident, scene, formerScene, partOf }) => [
+      incidentStream(incident),
       sceneStream(formerScene),
       partOf === undefined ? sceneStream(scene) : incidentStream(partOf),
     ],

@@ -28,12 +28,14 @@ import {
 import {
   loadChosenScene,
   loadIncidentContext,
+  loadIncidentsTogether,
   isInGoodStanding,
   loadMembership,
   loadScene,
   loadSite,
   incidentStreamForCommand,
 } from './incident.context.ts';
+import { incidentStream } from './incident.events.ts';
 import { incidentFold } from './incident.ts';
 import { locateIncidentDecider } from './locating.decider.ts';
 import { bookedTheftsFold, theftLinkDecider, theftLinkStream } from './theft-link.ts';
@@ -64,10 +66,15 @@ export class RaiseAlarmFromLockedPhoneHandler extends DeciderHandler(
 @CommandHandler(LocateIncident)
 export class LocateIncidentHandler extends DeciderHandler(locateIncidentDecider, LocateIncident, {
   stream: incidentStreamForCommand,
-  context: async (command, load, act, state) => ({
-    ...loadIncidentContext(command, load, act, state),
-    scene: await loadChosenScene(command, load, act),
-  }),
+  async context(command, load, act, state) {
+    // Alarms that are split off open this incident, and an event may only be written to streams that were loaded.
+    load(incidentFold, incidentStream(act.newId('incident')));
+    return {
+      ...loadIncidentContext(command, load, act, state),
+      together: loadIncidentsTogether(command.incident, load),
+      scene: await loadChosenScene(command, load, act),
+    };
+  },
 }) {}
 
 @CommandHandler(AddIncidentNote)

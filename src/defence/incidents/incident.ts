@@ -8,6 +8,9 @@ import {
   type EscalationStep,
   type IncidentEvent,
   type IncidentKind,
+  type MovedAlarms,
+  type RaisedAlarm,
+  type Remainder,
   type Site,
 } from './incident.events.ts';
 import { findingOf } from './standing.ts';
@@ -18,12 +21,41 @@ export type IncidentState = (typeof INCIDENT_STATES)[number];
 /** Nothing goes further once an alarm is this old. So neither an outage nor a restore wakes anybody for an old one. */
 export const ESCALATION_LIMIT = { hours: 1 };
 
+/**
+ * Repeat alarms within this time alert nobody. Five people who see the same smoke should not make every phone ring five
+ * times.
+ */
+export const QUIET_PERIOD = { minutes: 10 };
+
 export interface EscalatingAlarm extends Pick<Alarm, 'kind' | 'by' | 'device' | 'reading'> {
   readonly escalatesTo: EscalationStep;
   /** When it arrived. `raisedAt` is earlier if a phone sent it late. */
   readonly at: Instant;
   readonly raisedAt: Instant;
 }
+
+export interface KnownAlarm extends RaisedAlarm {
+  /** Set for a sabotage report, whether or not it raised the alarm. */
+  readonly isReport?: true;
+  /** The contacts who were alerted to it, at any of its places. */
+  readonly alerted: readonly string[];
+  /** Who last said where it is, if anybody did after it was raised. */
+  readonly locatedBy?: string;
+}
+
+export interface Move {
+  readonly at: Instant;
+  readonly position: number;
+  /** Absent for a move from before format 10. */
+  readonly moved?: MovedAlarms;
+}
+
+/** The member or device that an alarm comes from. */
+export const raiserOf = ({ by, lockedPhoneOf }: Pick<Alarm, 'by' | 'lockedPhoneOf'>): string => lockedPhoneOf ?? by;
+
+/** Whoever taps a button twice has raised one alarm. */
+export const isSameAlarm = (one: Pick<Alarm, 'by' | 'lockedPhoneOf' | 'kind'>, other: typeof one): boolean =>
+  one.kind === other.kind && raiserOf(one) === raiserOf(other);
 
 /** Who can close any incident. */
 export const OFFICER_ROLES = ['keeper', 'steward', 'guardian'] as const;
@@ -44,13 +76,17 @@ export interface KnownIncident extends Site {
   /** The kinds of its alarms and reports. */
   readonly kinds: readonly IncidentKind[];
   readonly lastAlarmAt: Instant;
+  /** Its alarms and reports, oldest first. */
+  readonly alarms: readonly KnownAlarm[];
+  /** The alarms that were split off, each with the incident that it opened. */
+  readonly departed: readonly (RaisedAlarm & { readonly to: string })[];
   /** Everybody who raised an alarm or added a report, in order. */
   readonly raisers: readonly string[];
   /** The raisers without devices and locked phones. */
   readonly raisingMembers: readonly string[];
   /** The authors of its sabotage reports. */
   readonly reporters: readonly string[];
-  /** The contacts listed in any of the incident's alarms. */
+  /** The contacts listed in any of the incident's alarms at its present place. */
   readonly contacts: readonly string[];
   /** When people were last alerted to each kind of alarm. */
   readonly alertedAt: Readonly<Partial<Record<IncidentKind, Instant>>>;
@@ -58,10 +94,8 @@ export interface KnownIncident extends Site {
   readonly alertedByDevice?: Readonly<Partial<Record<IncidentKind, boolean>>>;
   /** The alarms that go further if nobody answers: of each kind, the latest and those of the hour before it. */
   readonly escalating: readonly EscalatingAlarm[];
-  /** Whether a sabotage report, a device or another member's alarm has named its place, which can then no longer be changed. */
-  readonly isPlaceConfirmed: boolean;
   /** Each correction of its place. */
-  readonly moves: readonly { readonly at: Instant; readonly position: number }[];
+  readonly moves: readonly Move[];
   /** Who last said where it is, if anybody did after the alarm. */
   readonly locatedBy?: string;
   /** The incident that was already open where this one was located. The two are shown and closed together. */
@@ -81,18 +115,45 @@ export const union = <T>(some: readonly T[], others: readonly T[]): T[] => [...n
 
 type DataOf<T> = Extract<IncidentEvent, { type: T }>['data'];
 
-function addEscalating(before: readonly EscalatingAlarm[], alarm: Alarm, time: number) {
-  const { kind, by, lockedPhoneOf, escalatesTo, tappedAt, device, reading } = alarm;
+function addEscalating(before: readonly EscalatingAlarm[], alarm: RaisedAlarm): readonly EscalatingAlarm[] {
+  const { kind, escalatesTo, at, tappedAt = at, device, reading } = alarm;
   if (!escalatesTo) return before;
-  const at = instantOf(time);
   const others = before.filter((one) => one.kind !== kind || at < after(one.at, ESCALATION_LIMIT));
   return [
     ...others,
-    { kind, by: lockedPhoneOf ?? by, escalatesTo, at, raisedAt: tappedAt ?? at, ...defined({ device, reading }) },
+    { kind, by: raiserOf(alarm), escalatesTo, at, raisedAt: tappedAt, ...defined({ device, reading }) },
   ];
 }
 
-const raisingMemberOf = ({ by, device, lockedPhoneOf }: Alarm): string[] => ((device ?? lockedPhoneOf) ? [] : [by]);
+function toKnownAlarm(alarm: Omit<Alarm, 'incident'>, time: number, position: number): KnownAlarm {
+  const { kind, by, contacts, tappedAt, lockedPhoneOf, device, reading, escalatesTo, sabotage } = alarm;
+  return {
+    key: String(position),
+    kind,
+    by,
+    at: instantOf(time),
+    alerted: contacts,
+    ...defined({ tappedAt, lockedPhoneOf, device, reading, escalatesTo }),
+    ...(sabotage !== undefined && { isReport: true }),
+  };
+}
+
+/** A repeat alerts nobody, and may rely on the alarm before it to go further. It goes as far if the two are parted. */
+function asRepeat(alarm: KnownAlarm, { escalating }: KnownIncident): KnownAlarm {
+  const repeated = escalating.findLast(({ kind, at }) => kind === alarm.kind && alarm.at < after(at, QUIET_PERIOD));
+  const reach = repeated && (alarm.lockedPhoneOf === undefined ? repeated.escalatesTo : 'officers');
+  return { ...defined({ escalatesTo: reach }), ...alarm, alerted: [] };
+}
+
+const raisingMemberOf = ({ by, device, lockedPhoneOf }: RaisedAlarm): string[] =>
+  (device ?? lockedPhoneOf) ? [] : [by];
+
+/** The fields that list an incident's alarms and who raised them. */
+const withAlarms = (alarms: readonly KnownAlarm[]) => ({
+  alarms,
+  kinds: [...new Set(alarms.map(({ kind }) => kind))],
+  raisers: [...new Set(alarms.map(({ by }) => by))],
+});
 
 const reporterOf = ({ by, sabotage }: Alarm): string[] => (sabotage === undefined ? [] : [by]);
 
@@ -103,22 +164,38 @@ function withClosingNote(state: KnownIncident, { by, isAccident }: DataOf<'Closi
 }
 
 function addAlarm(state: KnownIncident, alarm: DataOf<'AlarmJoined'>, time: number, position: number): KnownIncident {
-  const { by, kind, contacts, location, sabotage, repeats, passedOn, correctsPlace } = alarm;
-  const confirmsPlace = !passedOn && location !== undefined && (sabotage !== undefined || by !== state.raisers[0]);
+  const { kind, contacts, repeats, moved } = alarm;
+  const isFromDevice = (moved ?? alarm).device !== undefined;
   return {
     ...state,
-    kinds: union(state.kinds, [kind]),
     lastAlarmAt: instantOf(time),
-    raisers: passedOn ? state.raisers : union(state.raisers, [by]),
-    raisingMembers: passedOn ? state.raisingMembers : union(state.raisingMembers, raisingMemberOf(alarm)),
-    reporters: union(state.reporters, reporterOf(alarm)),
     closedAt: undefined,
     contacts: union(state.contacts, contacts),
     alertedAt: repeats ? state.alertedAt : { ...state.alertedAt, [kind]: instantOf(time) },
-    ...(!repeats && { alertedByDevice: { ...state.alertedByDevice, [kind]: alarm.device !== undefined } }),
-    escalating: addEscalating(state.escalating, alarm, time),
-    moves: correctsPlace ? [...state.moves, { at: instantOf(time), position }] : state.moves,
-    isPlaceConfirmed: state.isPlaceConfirmed || confirmsPlace,
+    ...(!repeats && { alertedByDevice: { ...state.alertedByDevice, [kind]: isFromDevice } }),
+    ...(alarm.passedOn ? passOn(state, alarm, time, position) : raise(state, alarm, time, position)),
+  };
+}
+
+function raise(state: KnownIncident, data: DataOf<'AlarmJoined'>, time: number, position: number) {
+  const alarm = toKnownAlarm(data, time, position);
+  return {
+    ...withAlarms([...state.alarms, data.repeats ? asRepeat(alarm, state) : alarm]),
+    raisingMembers: union(state.raisingMembers, raisingMemberOf(alarm)),
+    reporters: union(state.reporters, reporterOf(data)),
+    escalating: addEscalating(state.escalating, alarm),
+  };
+}
+
+function passOn(state: KnownIncident, data: DataOf<'AlarmJoined'>, time: number, position: number) {
+  const { by, contacts, correctsPlace, moved } = data;
+  const alerted = union(moved?.formerContacts ?? [], contacts);
+  return {
+    alarms: state.alarms.map((alarm) => ({ ...alarm, alerted, locatedBy: by })),
+    ...(correctsPlace && {
+      contacts,
+      moves: [...state.moves, { at: instantOf(time), position, ...defined({ moved }) }],
+    }),
   };
 }
 
@@ -130,32 +207,79 @@ function relocate(
   return { ...rest, ...defined({ place, facility, location }), partOf, locatedBy: by };
 }
 
+function open(incident: string, first: KnownAlarm, later: readonly KnownAlarm[] = []): KnownIncident {
+  const alarms = [first, ...later];
+  return {
+    status: 'open',
+    incident,
+    kind: first.kind,
+    ...withAlarms(alarms),
+    departed: [],
+    lastAlarmAt: first.at,
+    alertedAt: {},
+    escalating: alarms.reduce(addEscalating, []),
+    raisingMembers: union(alarms.flatMap(raisingMemberOf), []),
+    reporters: first.isReport ? [first.by] : [],
+    contacts: first.alerted,
+    joinedBy: [],
+    moves: [],
+  };
+}
+
+/** If an alarm leaves, somebody else's repeat of it goes further in its stead, and at the same times. */
+function handOver(gone: EscalatingAlarm, staying: readonly KnownAlarm[]): readonly EscalatingAlarm[] {
+  const repeat = staying.find(({ kind, at, escalatesTo }) => kind === gone.kind && at >= gone.at && escalatesTo);
+  if (!repeat || repeat.at >= after(gone.at, QUIET_PERIOD)) return [];
+  return addEscalating([], repeat).map((alarm) => ({ ...alarm, at: gone.at }));
+}
+
+function removeAlarms(
+  state: KnownIncident,
+  split: DataOf<'IncidentSplit'>,
+  { first, kinds }: Remainder,
+): KnownIncident {
+  const keys = new Set(split.alarms.map(({ key }) => key));
+  const gone = state.alarms.filter(({ key }) => keys.has(key));
+  const staying = state.alarms.filter(({ key }) => !keys.has(key));
+  const hasGone = (alarm: EscalatingAlarm) => gone.some((one) => isSameAlarm(one, alarm));
+  return {
+    ...state,
+    kind: first.kind,
+    ...withAlarms(staying),
+    departed: [...state.departed, ...gone.map((alarm) => ({ ...alarm, to: split.incident }))],
+    raisingMembers: union(staying.flatMap(raisingMemberOf), []),
+    // The next alarm of a kind that has left is no repeat.
+    alertedAt: Object.fromEntries(
+      kinds.flatMap((kind) => (state.alertedAt[kind] ? [[kind, state.alertedAt[kind]]] : [])),
+    ),
+    escalating: state.escalating.flatMap((alarm) => (hasGone(alarm) ? handOver(alarm, staying) : alarm)),
+  };
+}
+
+function followSplit(state: Incident, split: DataOf<'IncidentSplit'>): Incident {
+  if (state.status === 'absent') {
+    const [first, ...later] = split.alarms.map((alarm) => ({ ...alarm, alerted: [] }));
+    return first ? open(split.incident, first, later) : state;
+  }
+  const remainder = split.left.find(({ incident }) => incident === state.incident);
+  return remainder ? removeAlarms(state, split, remainder) : state;
+}
+
 function evolve(state: Incident, { type, data, time, position }: Recorded<IncidentEvent>): Incident {
   if (type === 'IncidentOpened') {
-    const { incident, kind, by, contacts, place, facility, location, sabotage, device } = data;
-    const site = { ...defined({ place, facility, location }), isPlaceConfirmed: (sabotage ?? device) !== undefined };
-    const alarms = { kinds: [kind], lastAlarmAt: instantOf(time), alertedAt: { [kind]: instantOf(time) } };
-    const escalating = addEscalating([], data, time);
+    const { incident, kind, place, facility, location, device } = data;
     return {
-      status: 'open',
-      incident,
-      kind,
-      ...site,
-      ...alarms,
+      ...open(incident, toKnownAlarm(data, time, position)),
+      ...defined({ place, facility, location }),
+      alertedAt: { [kind]: instantOf(time) },
       ...(device !== undefined && { alertedByDevice: { [kind]: true } }),
-      escalating,
-      raisers: [by],
-      raisingMembers: raisingMemberOf(data),
-      reporters: reporterOf(data),
-      contacts,
-      joinedBy: [],
-      moves: [],
     };
   }
+  if (type === 'IncidentSplit') return followSplit(state, data);
   if (state.status === 'absent') return state;
-  // The stream also has events about the incidents that are part of this one. Their alarms go out again as they join.
+  // The stream also has events about the incidents that join this one or leave it. Their alarms go out again as they join.
   if (data.incident !== state.incident) {
-    if (type !== 'IncidentLocated') return state;
+    if (type !== 'IncidentLocated' || data.partOf !== state.incident) return state;
     return { ...state, joinedBy: union(state.joinedBy, [data.incident]), lastAlarmAt: instantOf(time) };
   }
   switch (type) {
@@ -164,9 +288,8 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
     case 'IncidentLocated':
       return relocate(state, data);
     case 'IncidentReportAdded': {
-      const raisers = union(state.raisers, [data.by]);
-      const reporters = union(state.reporters, [data.by]);
-      return { ...state, kinds: union(state.kinds, ['sabotage']), raisers, reporters, isPlaceConfirmed: true };
+      const report = toKnownAlarm({ ...data, kind: 'sabotage', contacts: [] }, time, position);
+      return { ...state, ...withAlarms([...state.alarms, report]), reporters: union(state.reporters, [data.by]) };
     }
     case 'IncidentClosed': {
       const closing = { by: data.by, corrections: 0 };
@@ -182,8 +305,10 @@ function evolve(state: Incident, { type, data, time, position }: Recorded<Incide
       if (!finding) return state;
       return { ...state, finding: { ...finding, agreedBy: [...finding.agreedBy, data.by], isAgreed: data.isFinal } };
     }
-    case 'IncidentReopened':
-      return { ...state, status: 'open', closing: undefined, finding: undefined, escalating: [] };
+    case 'IncidentReopened': {
+      const alarms = state.alarms.map(({ escalatesTo: _escalatesTo, ...alarm }) => alarm);
+      return { ...state, status: 'open', closing: undefined, finding: undefined, alarms, escalating: [] };
+    }
     case 'IncidentNoteAdded':
     case 'IncidentNoteWithdrawn':
       return state;
@@ -221,6 +346,7 @@ export const sceneFold: Fold<IncidentEvent, OpenAtScene> = {
       case 'IncidentReopened':
       case 'IncidentFindingAgreed':
       case 'AlarmJoined':
+      case 'IncidentSplit':
       case 'IncidentReportAdded':
       case 'IncidentNoteAdded':
       case 'IncidentNoteWithdrawn':

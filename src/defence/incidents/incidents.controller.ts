@@ -92,9 +92,11 @@ export class IncidentsController {
   @Post(':incident/location')
   @ForLinkedPersons()
   @Describes(
-    'Say where an incident is, or correct its place',
-    'For members. Its alarms go out again, as if they had been raised there. If an alarm there would join an ' +
-      'incident, this one becomes part of it and closes with it.',
+    'Say where an incident is, or move an alarm to the right place',
+    'Any member can give a place to an incident that has none. Whoever raised an alarm or named its place, or a ' +
+      'steward, can move it. That place’s people are alerted, and so is everybody who was told the wrong one. If ' +
+      'other alarms or reports stay behind, it gets an incident of its own, which `IncidentLocated` names. If an ' +
+      'alarm there would join an incident, it becomes part of that one and closes with it.',
   )
   @Rejects(
     'NoSuchIncident',
@@ -103,6 +105,9 @@ export class IncidentsController {
     'NoSuchSite',
     'IncidentThereAlready',
     'IncidentPlaceConfirmed',
+    'MayNotMoveAlarm',
+    'NeedsAlarms',
+    'NoSuchAlarm',
   )
   locate(@Command(LocateIncident) command: LocateIncident, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

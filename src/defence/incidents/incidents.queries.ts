@@ -20,6 +20,7 @@ export interface WordsReader {
 
 export type IncidentRow = RowIn<'incident'>;
 export type AlarmRow = RowIn<'alarm'>;
+export type DepartureRow = RowIn<'departure'>;
 export type NoteRow = RowIn<'note'>;
 export type ClosingWording = RowIn<'wording'>;
 export type IncidentTheft = Theft & { readonly incident: string };
@@ -78,9 +79,12 @@ export function listWholeIncidents(...query: Parameters<typeof listIncidents>): 
   return { ...page, rows: page.rows.flatMap((row) => (row.partOf === null ? withKindsOfParts(tables, row) : [])) };
 }
 
+/** Alarms and notes are keyed by their log position. */
+const byKey = (a: { readonly key: string }, b: { readonly key: string }): number => Number(a.key) - Number(b.key);
+
 /** An incident's alarms, oldest first. */
 export function listIncidentAlarms(tables: IncidentTables, row: IncidentRow): AlarmRow[] {
-  const alarms = [...tables.alarm.scan({ incident: row.key })];
+  const alarms = [...tables.alarm.scan({ incident: row.key })].toSorted(byKey);
   return findingOf(row) ? alarms.map((alarm) => ({ ...alarm, kind: withoutSuspicion(alarm.kind) })) : alarms;
 }
 
@@ -128,6 +132,7 @@ export const listIncidentNotes = (
 
 export interface IncidentEntries {
   readonly alarms: readonly AlarmRow[];
+  readonly departures: readonly DepartureRow[];
   readonly notes: readonly NoteRow[];
 }
 
@@ -135,10 +140,9 @@ export interface IncidentEntries {
 export function listIncidentEntries(tables: IncidentTables, row: IncidentRow, reader: WordsReader): IncidentEntries {
   const all = [row, ...listIncidentParts(tables, row)];
   return {
-    alarms: all.flatMap((one) => listIncidentAlarms(tables, one)).toSorted((a, b) => a.since - b.since),
-    notes: all
-      .flatMap((one) => listIncidentNotes(tables, one, reader))
-      .toSorted((a, b) => Number(a.key) - Number(b.key)),
+    alarms: all.flatMap((one) => listIncidentAlarms(tables, one)).toSorted(byKey),
+    departures: all.flatMap(({ key }) => [...tables.departure.scan({ incident: key })]),
+    notes: all.flatMap((one) => listIncidentNotes(tables, one, reader)).toSorted(byKey),
   };
 }
 

@@ -57,7 +57,7 @@ export const listedIncident = rowOf(incidentsView.tables.incident, INCIDENT_FIEL
 });
 
 const alarmRow = rowOf(incidentsView.tables.alarm, {
-  key: 'A unique key for this row.',
+  key: 'A unique key for this row. It stays the same if the alarm is moved.',
   incident: 'The incident’s id.',
   kind: { enum: INCIDENT_KINDS, description: 'The kind of alarm.' },
   by: 'Id of the member who raised it, or of the device’s key.',

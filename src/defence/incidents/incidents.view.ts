@@ -1,8 +1,8 @@
 // The view of incidents with their alarms, notes and thefts, plus alarm plans and the emergency number.
 import { wordingColumns, wordingsTable } from '#community';
 import { instantOf, type Recorded } from '#kernel';
-import { json, oneOf, temporal, view, type RowsOf } from '#runtime';
-import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
+import { facts, json, oneOf, temporal, view, type RowsOf } from '#runtime';
+import { sceneOf, type IncidentEvent, type IncidentKind, type Remainder, type Site } from './incident.events.ts';
 import { union, type IncidentState } from './incident.ts';
 import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
 import { findingOf, withoutSuspicion } from './standing.ts';
@@ -71,6 +71,18 @@ const tables = {
     },
     [['incident'], ['sabotage']],
   ),
+  /** The alarms that were moved away from an incident. `to` is the incident that they were in afterwards. */
+  departure: facts(
+    {
+      incident: 'text',
+      to: 'text',
+      kinds: json<readonly IncidentKind[]>(),
+      by: 'text',
+      location: 'text',
+      at: 'instant',
+    },
+    [['incident']],
+  ),
   /** Members' notes on incidents, keyed by log position. The text is encrypted. */
   note: temporal(
     {
@@ -133,6 +145,13 @@ function removeFinding(rows: RowsOf<typeof tables>, incident: string): void {
   rows.finding.close(incident);
 }
 
+const toFirstAlarmColumns = ({ kind, by, device, at }: Remainder['first']) => ({
+  kind,
+  by,
+  device: device ?? null,
+  openedAt: at,
+});
+
 const OPEN = {
   state: 'open',
   closedAt: null,
@@ -145,6 +164,28 @@ const OPEN = {
   agreedBy: null,
 } as const;
 
+function openIncident(
+  rows: RowsOf<typeof tables>,
+  incident: string,
+  { first, kinds }: Omit<Remainder, 'incident'>,
+  site: Site,
+): void {
+  const { place = null, facility = null, location = null } = site;
+  rows.incident.open(incident, {
+    ...toFirstAlarmColumns(first),
+    kinds,
+    scene: sceneOf(site, first.kind),
+    place,
+    facility,
+    location,
+    partOf: null,
+    movedAt: null,
+    ...OPEN,
+    reopenedAt: null,
+    reopenedBy: null,
+  });
+}
+
 function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>): void {
   const { incident, by, cause, lost = null, change = null, isAccident = false } = data;
   rows.incident.change(incident, { cause, lost, change, isAccident });
@@ -155,30 +196,31 @@ function writeClosingNote({ data, time }: NoteEvent, rows: RowsOf<typeof tables>
 
 export const incidentsView = view<IncidentEvent | PlanEvent | TheftLinkEvent>()({
   name: 'incidents',
-  version: 9,
+  version: 10,
   tables,
   project: {
     IncidentOpened(event, rows) {
-      const { incident, kind, by, device = null, place = null, facility = null, location = null } = event.data;
-      const site = { scene: sceneOf(event.data, kind), place, facility, location, partOf: null, movedAt: null };
-      rows.incident.open(incident, {
-        kind,
-        kinds: [kind],
-        by,
-        device,
-        openedAt: instantOf(event.time),
-        ...site,
-        ...OPEN,
-        reopenedAt: null,
-        reopenedBy: null,
-      });
+      const { data, time } = event;
+      openIncident(rows, data.incident, { first: { ...data, at: instantOf(time) }, kinds: [data.kind] }, data);
       addAlarm(event, rows);
     },
     AlarmJoined(event, rows) {
-      const { incident, kind } = event.data;
-      rows.incident.change(incident, { kinds: union(rows.incident.require(incident).kinds, [kind]) });
-      if (event.data.correctsPlace) rows.incident.change(incident, { movedAt: event.position });
+      const { incident, kind, by, location = '', passedOn, correctsPlace, wasPartOf, moved } = event.data;
+      const { kinds } = rows.incident.require(incident);
+      if (!passedOn) rows.incident.change(incident, { kinds: union(kinds, [kind]) });
+      if (correctsPlace) rows.incident.change(incident, { movedAt: event.position });
+      if (wasPartOf) {
+        const at = instantOf(event.time);
+        rows.departure.add({ incident: wasPartOf, to: incident, kinds: moved?.kinds ?? [kind], by, location, at });
+      }
       addAlarm(event, rows);
+    },
+    IncidentSplit({ data: { incident, alarms, left } }, rows) {
+      const [first] = alarms;
+      if (first) openIncident(rows, incident, { first, kinds: [...new Set(alarms.map(({ kind }) => kind))] }, {});
+      for (const { key } of alarms) rows.alarm.change(key, { incident });
+      for (const one of left)
+        rows.incident.change(one.incident, { ...toFirstAlarmColumns(one.first), kinds: one.kinds });
     },
     IncidentReportAdded({ data, position, time }, rows) {
       const { incident } = data;

@@ -6,11 +6,19 @@ import { theftLinkEvents } from './theft-link.ts';
 
 export { ALARM_PLAN_ROLES } from './alarm-plan.ts';
 export { toAlarmEvent } from './alarm.decider.ts';
-export { loadChosenScene, loadIncidentParts, loadSceneOfIncident, type ChosenScene } from './incident.context.ts';
+export {
+  loadChosenScene,
+  loadIncidentOfAlarm,
+  loadIncidentParts,
+  loadIncidentsTogether,
+  loadSceneOfIncident,
+  type ChosenScene,
+} from './incident.context.ts';
 export * from './incident.events.ts';
 export * from './incident.ts';
 export * from './incidents.queries.ts';
 export { incidentsView } from './incidents.view.ts';
+export { isOwnAlarm } from './locating.decider.ts';
 export * from './name.words.ts';
 export { readPhoneNumbers } from './phone-numbers.ts';
 export { incidentRejections } from './rejections.ts';

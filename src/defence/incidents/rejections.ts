@@ -12,8 +12,19 @@ export const incidentRejections = defineRejections({
   IncidentThereAlready: [409, 'the incident is already at this place', 'You do not need to do anything else.'],
   IncidentPlaceConfirmed: [
     409,
-    'another alarm or a sabotage report has named this place, so it cannot be changed',
-    'If something is wrong somewhere else, raise a new alarm there.',
+    'a sabotage report stays at the place that it names',
+    'If the damage is somewhere else, report it there, and have this incident closed.',
+  ],
+  MayNotMoveAlarm: [
+    403,
+    'only whoever raised an alarm, or a steward, can move it',
+    'Ask one of them. If something is wrong somewhere else, raise the alarm there.',
+  ],
+  NeedsAlarms: [422, 'it is not clear which alarm is to move', 'Choose at least one.'],
+  NoSuchAlarm: [
+    409,
+    'this alarm is not in this incident',
+    'It may have been moved already. The incident’s page shows where.',
   ],
   PartOfAnotherIncident: [
     409,

@@ -48,6 +48,8 @@ export interface Facts {
   readonly reading?: string;
   /** What the incident of an alarm or an ending is named after. */
   readonly incident?: NamedIncident;
+  /** Set if an alarm was moved away from an incident that is still open. */
+  readonly leftOpen?: NamedIncident;
   /** Set if an incident was closed while a newer one is open at its place. */
   readonly isAnotherOpen?: true;
   /** Set if an incident was closed as a false alarm. */
@@ -81,6 +83,8 @@ export interface AddressedNotice {
   readonly subject?: string;
   /** Set if there is nothing to tell yet: when to look again. */
   readonly again?: Instant;
+  /** Set if a later notice replaces this one for everybody but sirens, which get no later one. */
+  readonly isOnlyForSirens?: true;
   /** Set for an ending. It has no setting of its own, and goes wherever one of these call-outs goes. */
   readonly ends?: readonly Callout[];
 }

@@ -22,15 +22,8 @@ import { after, defined, type Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { AddressedNotice, Callout, Facts } from './addressed-notice.ts';
 import { canReachByAlarm, type ReachTables } from './alarm-reach.ts';
+import { findIncidentLeftOpen, findMovedAlarm, listPeopleToRedirect, type AlertRecord } from './moved-alarms.ts';
 import type { PendingNotice } from './notice.ts';
-
-/** The part of the alerts view that records whom an incident's alarms went to. */
-interface AlertRecord {
-  readonly delivery: {
-    scan(where: { subject: string; isDelivered: true }): Iterable<{ kind: string; person: string | null }>;
-  };
-  readonly mailing: { scan(where: { subject: string }): Iterable<{ emailed: readonly string[] | null }> };
-}
 
 export interface CalloutTables extends ReachTables {
   readonly alerts: ReachTables['alerts'] & AlertRecord;
@@ -56,15 +49,18 @@ export const isEscalated = ({ facts }: PendingNotice): boolean => facts?.['escal
 export const isMember = ({ community }: Pick<CalloutTables, 'community'>, person: string): boolean =>
   community.member.get(person)?.status === 'member';
 
-/** @param movedTo the incident's place, if it was named after the alarm: a retry must not send anybody to the old one */
+/** @param movedTo the incident's place, if it was named after the alarm, so that a retry has it too */
 export function describeAlarm(
-  { subject, since, facts = {} }: PendingNotice,
+  owed: PendingNotice,
   incident: NamedIncident,
   movedTo: string | undefined,
+  load: LoadNow,
 ): Facts {
+  const { subject, since, facts = {} } = owed;
+  const leftOpen = findIncidentLeftOpen(owed, load);
   const { title = '', alarm, at = since, escalatedTo, correctsPlace, device, reading } = facts;
   return {
-    ...(correctsPlace && { note: 'placeCorrected' }),
+    ...(leftOpen ? { leftOpen } : correctsPlace && { note: 'placeCorrected' }),
     ...(escalatedTo && { note: 'unanswered' }),
     title: movedTo ?? title,
     incident,
@@ -75,10 +71,11 @@ export function describeAlarm(
 }
 
 export function findAlarmRecipients(
-  { subject, since, facts = {} }: PendingNotice,
-  tables: ReachTables & Pick<CalloutTables, 'community' | 'responses'>,
+  owed: PendingNotice,
+  tables: ReachTables & Pick<CalloutTables, 'community' | 'responses' | 'alerts'>,
 ): Omit<AddressedNotice, 'facts'> {
-  const { by = '', contacts = '', escalatedTo, passedOn, wasPartOf, device } = facts;
+  const { since, facts = {} } = owed;
+  const { by = '', contacts = '', escalatedTo, device } = facts;
   const alarm = { by, contacts: contacts.split(',').filter(Boolean) };
   const concerns = (person: string) => isMember(tables, person);
   // They are listed, so that the record has those whom nothing reached.
@@ -88,9 +85,7 @@ export function findAlarmRecipients(
   const raisers = device === undefined ? [by] : [];
   if (escalatedTo) return { persons: union(alarm.contacts, [...listOfficers(tables.community), ...raisers]), concerns };
   const alerted = peopleToAlert(alarm, tables.community, (person) => canReachByAlarm(tables, person, since));
-  const answered = passedOn ? [subject, wasPartOf ?? []].flat() : [];
-  const helpers = answered.flatMap((one) => listHelpers(tables.responses, one)).filter((person) => person !== by);
-  return { persons: union(alerted, helpers), concerns };
+  return { persons: union(alerted, listPeopleToRedirect(owed, tables)), concerns };
 }
 
 /** An unsent step wakes nobody once it is answered or too old. The alarm itself is dropped only if it is both. */
@@ -104,13 +99,13 @@ function isOvertaken(owed: PendingNotice, { load }: CalloutTables, now: Instant)
 
 export function addressAlarm(owed: PendingNotice, tables: CalloutTables, now: Instant): AddressedNotice | undefined {
   const incident = tables.incidents.incident.get(owed.subject);
-  if (incident?.state !== 'open') return undefined;
+  if (incident?.state !== 'open' || findMovedAlarm(owed, tables.load)) return undefined;
   const whole = wholeIncidentOf(tables.incidents, incident);
   if (isOvertaken(owed, tables, now)) return undefined;
   const wasLocated = listIncidentAlarms(tables.incidents, incident).some(({ passedOn }) => passedOn);
   return {
     ...findAlarmRecipients(owed, tables),
-    facts: describeAlarm(owed, whole, wasLocated ? (incident.location ?? '') : undefined),
+    facts: describeAlarm(owed, whole, wasLocated ? (incident.location ?? '') : undefined, tables.load),
   };
 }
 

@@ -18,6 +18,7 @@ export {
 export * from './letters.ts';
 export { addressLoanReminder, remindOfExtendedLoan, remindOfLoan } from './loan-reminders.ts';
 export * from './mailboxes.ts';
+export { findMovedAlarm } from './moved-alarms.ts';
 export * from './notice-mailer.ts';
 export * from './notice.ts';
 export * from './notices.process.ts';

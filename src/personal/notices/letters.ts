@@ -84,7 +84,8 @@ export function composeNoticeText(
     alarm: alarm.incident ? nameIncident(language, alarm.incident) : '',
     what: describeWhatIsWrong(phrases, alarm),
   });
-  const body = note ? `${text} ${phrases.notes[note]}` : text;
+  const leftOpen = alarm.leftOpen && phrases.leftOpen({ incident: nameIncident(language, alarm.leftOpen) });
+  const body = [text, note && phrases.notes[note], leftOpen].filter(Boolean).join(' ');
   const agenda = decides ? ['', phrases.decides, ...decides.map((one) => `- ${toSubjectLine(one)}`)] : [];
   return [toSubjectLine(subject), [body, ...agenda].join('\n')];
 }

@@ -200,6 +200,9 @@ export const letterWordsIn = translatable('letters', {
     'To be decided at a meeting: {title}',
     '“{title}” will be decided by a show of hands at the meeting on {at}. There is no online vote, so come if you want a say.',
   ),
+  leftOpen: message<{ incident: string }>(
+    'This alarm named the wrong place before. If you come to this one, say so. Help may still be needed there too: {incident}.',
+  ),
   /** Replaces `incident-closed` where an all-clear would be wrong. */
   anotherOpen: pair<{ at: string; alarm: string }>(
     'Closed, but another is open: {alarm}',

@@ -15,7 +15,7 @@ import type {
   TableVoteEvent,
 } from '#governance';
 import { moveOf, unsettlesHelpers, type GatheringEvent } from '#defence/gatherings';
-import { INCIDENT_KINDS, type Alarm, type IncidentEvent } from '#defence/incidents';
+import { INCIDENT_KINDS, type Alarm, type IncidentEvent, type MovedAlarms } from '#defence/incidents';
 import type { AlarmEscalated } from '#defence/response';
 import { defined, instantOf, msOf, type Instant } from '#kernel';
 import { process } from '#runtime';
@@ -64,21 +64,32 @@ const scheduleVoteNotices = (event: OfVote) => [
 export function scheduleAlarmNotice(
   event: Happened & {
     readonly position: number;
-    readonly data: Alarm & { readonly passedOn?: true; readonly correctsPlace?: true; readonly wasPartOf?: string };
+    readonly data: Alarm & {
+      readonly passedOn?: true;
+      readonly correctsPlace?: true;
+      readonly wasPartOf?: string;
+      readonly moved?: MovedAlarms;
+    };
   },
 ): Scheduled<'alarm'> {
   const { incident, kind, by, contacts, location = '', tappedAt = instantOf(event.time), passedOn } = event.data;
-  const { device, reading } = event.data;
+  const { moved } = event.data;
+  const { device, reading } = moved ?? event.data;
   const facts = {
     title: location,
     alarm: kind,
     by,
     contacts: contacts.join(),
-    at: tappedAt,
+    at: moved?.raisedAt ?? tappedAt,
     ...defined({ device, reading }),
     ...(passedOn && { passedOn: 'yes' }),
     ...(event.data.correctsPlace && { correctsPlace: 'yes' }),
     ...(event.data.wasPartOf && { wasPartOf: event.data.wasPartOf }),
+    ...(moved && {
+      toldSince: moved.since,
+      formerIncidents: moved.formerIncidents.join(),
+      formerContacts: moved.formerContacts.join(),
+    }),
   };
   const hasOwnNotice = passedOn || device !== undefined;
   const key = noticeKey('alarm', hasOwnNotice ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);

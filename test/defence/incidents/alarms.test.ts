@@ -218,21 +218,12 @@ describe('an alarm without a place', () => {
     expect(await refused(locates({ site: works }))).toBe('IncidentOver');
   });
 
-  test('can be moved from a wrong place, until somebody else raises the alarm there', async () => {
-    await locates({ site: works });
+  test('can be moved from a wrong place by whoever named it', async () => {
+    await locates({ site: works }, 'iva');
     expect(await refused(locates({ site: works }))).toBe('IncidentThereAlready');
-    await locates({ site: await town.party('mill', 'facility') });
+    await locates({ site: await town.party('mill', 'facility') }, 'iva');
     expect(await raises('nils')).toMatchObject({ type: 'IncidentOpened' });
-    await raises('iva', { site: idOf('mill') });
-    expect(await refused(locates({ site: works }))).toBe('IncidentPlaceConfirmed');
-  });
-
-  test('is not moved by a second member who raised it too, since theirs may be another emergency', async () => {
-    await raisesAnywhere('nils');
-    await locates({ site: works });
-    expect(await refused(locates({ newPlace: 'Shed' }, 'nils'))).toBe('IncidentPlaceConfirmed');
-    await locates({ newPlace: 'Barn' });
-    expect(incidents()).toMatchObject([{ location: 'Barn' }]);
+    expect(await raises('nils', { site: idOf('mill') })).toMatchObject({ type: 'AlarmJoined', incident });
   });
 
   test('becomes part of the incident that is open there, and closes with it', async () => {
@@ -240,7 +231,6 @@ describe('an alarm without a place', () => {
     await locates({ site: works });
     expect(town.tables(incidentsView).incident.get(incident)).toMatchObject({ partOf: open });
     expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident: open });
-    expect(await refused(locates({ incident: open, newPlace: 'Shed' }))).toBe('IncidentPlaceConfirmed');
     const reason = 'Steam';
     expect(await refused(town.does('nils', CloseFalseAlarm, { incident: open, reason }))).toBe('MayNotCloseIncident');
     expect(await refused(town.does('zara', CloseFalseAlarm, { incident, reason }))).toBe('PartOfAnotherIncident');

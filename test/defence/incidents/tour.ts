@@ -6,6 +6,7 @@ export const incidents: YardTour = {
   sight: {
     IncidentOpened: MEMBERS,
     AlarmJoined: MEMBERS,
+    IncidentSplit: MEMBERS,
     IncidentLocated: MEMBERS,
     IncidentNoteAdded: MEMBERS,
     IncidentNoteWithdrawn: MEMBERS,
@@ -34,6 +35,8 @@ export const incidents: YardTour = {
     await does(zara, `POST /incidents/${mistake}/false-alarm`, { reason: 'Tapped by mistake.' });
     await does(zara, `PUT /incidents/${mistake}/false-alarm`, { reason: 'It was a drill.' });
     const incident = await makes(zara, 'POST /incidents', { site, kind: 'heat' });
+    await does(kim, 'POST /incidents', { site, kind: 'leak' });
+    await does(kim, `POST /incidents/${incident}/location`, { newPlace: 'Wash house' });
     await does(kim, 'POST /incidents', { site, kind: 'heat' });
     await does(kim, `POST /incidents/${incident}/notes`, { text: 'The valve is stuck.' });
     const { body } = await does(kim, `POST /incidents/${incident}/notes`, { text: 'Tom was there.' });

@@ -299,6 +299,21 @@ describe('an alarm that gets its place afterwards', () => {
   });
 });
 
+test('an alarm that is moved reaches each phone that had the wrong place once', async () => {
+  const [wrong, right] = [await newPlace('Sluice'), await newPlace('Jetty')];
+  await town.does(town.kim, `POST /incidents/plans/${right}`, { contacts: [town.kim.id] });
+  const incident = await town.makes(town.mara, 'POST /incidents', { kind: 'heat', site: wrong });
+  await does(town.mara, 'POST /incidents', { kind: 'hurt', site: wrong });
+  await later();
+  await does(town.mara, `POST /incidents/${incident}/location`, { site: right });
+  expect([kims, zaras, maras].map((phone) => phone.shown())).toMatchObject([
+    [{ title: 'Alarm: Injury and fire or heat at Jetty', replaces: [`/incidents/${incident}`] }],
+    [{ title: expect.stringContaining('Jetty') }],
+    [],
+  ]);
+  await does(town.lee, `POST /incidents/${incident}/closure`, { cause: 'A spark' });
+});
+
 describe('a receiver', () => {
   test('that is slow does not delay the other receivers, the delivery count or the next alarm', async () => {
     const { promise: late, resolve: answer } = Promise.withResolvers<number>();

@@ -16,7 +16,6 @@ import {
   CloseIncident,
   CorrectClosingNote,
   CorrectFalseAlarmReason,
-  LocateIncident,
   ReopenIncident,
 } from '#defence/incidents/incident.commands.ts';
 import { findingOf, type IncidentRow } from '#defence/incidents';
@@ -34,7 +33,7 @@ export async function loadPermissions(visit: Visit, row: IncidentRow, commands: 
   const hasFinding = findingOf(row) !== undefined;
   const calls = await listCallsForSubject(visit, row.key);
   return {
-    locate: isLive && (await mayRun(new LocateIncident(), { newPlace: '?' })),
+    locate: isLive && member && row.location === null,
     close: isLive && (await mayRun(new CloseIncident(), { cause: '?' })),
     dismiss: isLive && (await mayRun(new CloseFalseAlarm(), { reason: '?' })),
     correct:
@@ -98,7 +97,6 @@ export function IncidentActions({ visit, row: { key, kinds, state }, site, may, 
         {state === 'open' && print}
         {may.goLive && <a href={newLivePagePath('incident', key)}>{live.open.title}</a>}
         {site && <a href={visit.to(site.href)}>{words.seePlace}</a>}
-        {site && may.locate && <a href={`${path}/place`}>{words.location.correct}</a>}
         {may.close && <a href={`${path}/false-alarm`}>{words.falseAlarm.title}</a>}
       </More>
     </div>

@@ -6,10 +6,11 @@ import { isUuid } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { EMERGENCY_NUMBER_STREAM, emergencyNumberFold } from '#defence/incidents/alarm-plan.ts';
-import { loadAlarmPlan, loadSite } from '#defence/incidents/incident.context.ts';
+import { loadAlarmPlan, loadIncidentsTogether, loadSite } from '#defence/incidents/incident.context.ts';
 import { incidentStream, type Site } from '#defence/incidents/incident.events.ts';
-import { incidentFold, type KnownIncident } from '#defence/incidents/incident.ts';
+import { incidentFold, isSameAlarm, type KnownAlarm, type KnownIncident } from '#defence/incidents/incident.ts';
 import { maySeeIncidents } from '#defence/incidents/incidents.queries.ts';
+import { listMovableAlarms } from '#defence/incidents/locating.decider.ts';
 import type { Advice } from './advice.tsx';
 import type { LabelledSite } from './alarm.page.tsx';
 
@@ -45,6 +46,13 @@ export class AlarmFacts {
   openIncident({ viewer }: Visit, id: string | undefined): KnownIncident | undefined {
     const incident = maySeeIncidents(viewer) && isUuid(id) ? this.load(incidentFold, incidentStream(id)) : undefined;
     return incident?.status === 'open' ? incident : undefined;
+  }
+
+  /** The alarms that the reader may move, of an open incident and of those joined with it. Repeats are left out. */
+  movableAlarms({ viewer: { person, member, roles }, isPast }: Visit, incident: string): KnownAlarm[] {
+    if (person === undefined || !member || isPast) return [];
+    const alarms = listMovableAlarms(loadIncidentsTogether(incident, this.load), person, roles.includes('steward'));
+    return alarms.filter((alarm) => alarms.find((one) => isSameAlarm(one, alarm)) === alarm);
   }
 
   plan(visit: Visit, site: Site): Advice | undefined {

@@ -4,6 +4,7 @@ export const incidentsEvents = {
   acts: {
     IncidentOpened: 'Raised the alarm',
     AlarmJoined: 'Raised the alarm',
+    IncidentSplit: null,
     IncidentLocated: 'Said where an incident is',
     IncidentReportAdded: 'Added a report of sabotage to an incident',
     TheftLinked: 'Added a theft to an incident',
@@ -29,6 +30,7 @@ export const incidentsEvents = {
     'AlarmJoined + reading': 'It read: “{reading}”',
     'AlarmJoined lockedPhoneOf': 'Somebody raised another alarm in the incident {incident}, from a locked phone.',
     AlarmJoined: '{by} raised another alarm in the incident {incident}.',
+    IncidentSplit: '{by} gave an alarm that named the wrong place an [incident](/incidents/{incident}) of its own.',
     IncidentLocated: '{by} gave {location} as the place of an [incident](/incidents/{incident}).',
     IncidentReportAdded: '{by} added a report of sabotage to the incident {incident}.',
     TheftLinked: '{by} added the theft of lot {lot} to the incident {incident}.',

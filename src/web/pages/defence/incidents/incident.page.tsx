@@ -5,7 +5,7 @@ import { ErrorSummary } from '#web/kit/form.tsx';
 import { Headline } from '#web/kit/headline.tsx';
 import { EmergencyCallButton, PlanAdvice, SafetyAdvice } from './advice.tsx';
 import { LaterEnding } from './finding.tsx';
-import { describeAlarm, KnownFold, NoteFold, type KnownProps } from './known.tsx';
+import { describeAlarm, describeDeparture, KnownFold, NoteFold, type KnownProps } from './known.tsx';
 import { LocationForm } from './location.page.tsx';
 import { IncidentOutcomeSection, type OutcomeProps } from './outcome.tsx';
 import type { AlarmSite } from './sites.ts';
@@ -16,6 +16,8 @@ interface Props extends KnownProps, OutcomeProps {
   readonly today: IncidentRow;
   /** The sites to choose from, if the page should ask where the incident is. */
   readonly sitesToChoose: readonly AlarmSite[] | undefined;
+  /** Whether the reader may move one of its alarms to another place. */
+  readonly mayMove: boolean;
   readonly number: string | null;
   readonly isEmergency: boolean;
   readonly coming: ComponentChildren;
@@ -44,7 +46,8 @@ const LATER_READINGS = 3;
 function IncidentHeadline(props: Props) {
   const { visit, row, sitesToChoose, number } = props;
   const { incidents: words } = visit.words;
-  const first = props.alarms.find(({ by }) => by === row.by);
+  const first = props.alarms.find(({ by, passedOn }) => by === row.by && !passedOn);
+  const departures = props.departures.filter(({ to }) => props.alarms.every(({ incident }) => incident !== to));
   const phoneOf = first?.lockedPhoneOf;
   const laterReadings = props.alarms
     .filter((alarm) => alarm !== first && alarm.reading !== null)
@@ -59,6 +62,16 @@ function IncidentHeadline(props: Props) {
         row.reopenedAt &&
         `${words.finding.reopenedBy({ name: visit.name(row.reopenedBy ?? ''), when: visit.formatDayAndTime(row.reopenedAt) })} `}
       {laterReadings.map((alarm) => `${describeAlarm(visit, alarm)}. `)}
+      {departures.map((one) => (
+        <>
+          <a href={visit.to(`/incidents/${one.to}`)}>{describeDeparture(visit, one)}</a>.{' '}
+        </>
+      ))}
+      {props.mayMove && (
+        <a href={`/incidents/${row.key}/place`}>
+          <b>{words.location.wrong}</b>
+        </a>
+      )}
       {sitesToChoose && (
         <a href="#where">
           <b>{words.location.title}</b>

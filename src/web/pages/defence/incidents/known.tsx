@@ -6,7 +6,8 @@ import { Field, PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { EvidenceRow } from '#defence/defence-log';
-import type { AlarmRow, IncidentRow, NoteRow } from '#defence/incidents';
+import type { AlarmRow, DepartureRow, IncidentRow, NoteRow } from '#defence/incidents';
+import { incidentTitle } from './subject.ts';
 
 export interface Moment {
   readonly at: Instant;
@@ -19,6 +20,7 @@ export interface KnownProps {
   readonly visit: Visit;
   readonly row: IncidentRow;
   readonly alarms: readonly AlarmRow[];
+  readonly departures: readonly DepartureRow[];
   readonly notes: readonly NoteRow[];
   readonly fileOf: (hash: string) => EvidenceRow | undefined;
   /** The keys of the notes whose words a report no longer has. */
@@ -29,18 +31,33 @@ export interface KnownProps {
   readonly callout: readonly Moment[];
 }
 
-/** Who did what, without a full stop. */
-export function describeAlarm(
-  visit: Visit,
-  { by, kind, sabotage, location, passedOn, lockedPhoneOf, device, reading }: AlarmRow,
-): string {
+type Raising = Pick<AlarmRow, 'by' | 'kind'> & Partial<Pick<AlarmRow, 'lockedPhoneOf' | 'device' | 'reading'>>;
+
+/** Who raised which alarm, without a full stop. */
+export function describeRaising(visit: Visit, { by, kind, lockedPhoneOf, device, reading }: Raising): string {
   const { known: words, kinds } = visit.words.incidents;
-  if (device !== null) return words.fromDevice({ device, what: kinds[kind], reading: reading ?? undefined });
-  const name =
-    lockedPhoneOf === null ? visit.capitalisedName(by) : words.lockedPhone({ name: visit.name(lockedPhoneOf) });
-  if (sabotage !== null) return words[kind === 'sabotage' ? 'reported' : 'madeReport']({ name });
-  return passedOn ? words.located({ name, place: location ?? '' }) : words.raised({ name, what: kinds[kind] });
+  if (device) return words.fromDevice({ device, what: kinds[kind], reading: reading ?? undefined });
+  const name = lockedPhoneOf ? words.lockedPhone({ name: visit.name(lockedPhoneOf) }) : visit.capitalisedName(by);
+  return words.raised({ name, what: kinds[kind] });
 }
+
+/** Who did what, without a full stop. */
+export function describeAlarm(visit: Visit, alarm: AlarmRow): string {
+  const { by, kind, sabotage, location, passedOn } = alarm;
+  const { known: words } = visit.words.incidents;
+  if (sabotage !== null)
+    return words[kind === 'sabotage' ? 'reported' : 'madeReport']({ name: visit.capitalisedName(by) });
+  return passedOn
+    ? words.located({ name: visit.capitalisedName(by), place: location ?? '' })
+    : describeRaising(visit, alarm);
+}
+
+/** Who moved which alarm away, without a full stop. */
+export const describeDeparture = (visit: Visit, { by, kinds, location }: DepartureRow): string =>
+  visit.words.incidents.known.movedAway({
+    name: visit.capitalisedName(by),
+    alarm: incidentTitle(visit, { kinds, location }),
+  });
 
 /** An alarm with its repeats, if it has any. */
 type AlarmSeries = AlarmRow & { readonly count: number; readonly last: AlarmRow };
@@ -70,10 +87,9 @@ export function joinRepeats(alarms: readonly AlarmRow[]): AlarmSeries[] {
 export const describeRepeats = ({ words, say }: Visit, { count, last }: AlarmSeries): string =>
   count > 1 ? ` ${words.incidents.known.again({ count, when: say.dayAndTime(last.at) })}` : '';
 
-function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm: AlarmSeries }) {
-  const { known: words, location: place } = visit.words.incidents;
-  const { at, tappedAt, incident } = alarm;
-  const isJoining = incident !== row.key && alarms.findLast((one) => one.incident === incident) === alarm.last;
+function AlarmEntry({ visit, alarm }: KnownProps & { readonly alarm: AlarmSeries }) {
+  const { known: words } = visit.words.incidents;
+  const { at, tappedAt } = alarm;
   return (
     <li>
       <b>{describeAlarm(visit, alarm)}</b>
@@ -81,9 +97,6 @@ function AlarmEntry({ visit, row, alarms, alarm }: KnownProps & { readonly alarm
         {visit.say.dayAndTime(at)}.{describeRepeats(visit, alarm)}{' '}
         {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
         {alarm.repeats && `${alarm.sabotage === null ? words.repeats : words.silent} `}
-        {isJoining && row.state === 'open' && !visit.isPast && (
-          <a href={`/incidents/${incident}/place`}>{place.wrong}</a>
-        )}
       </span>
     </li>
   );

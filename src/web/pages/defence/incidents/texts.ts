@@ -75,9 +75,10 @@ export const incidents = {
     question: 'Where is it?',
     submit: 'Tell the others',
     wrong: 'Wrong place?',
-    correct: 'Correct the place',
+    correct: 'Move the alarm',
+    which: 'Which alarm is at the wrong place?',
     consequence:
-      'The alarm goes out again for the place that you choose, and joins any incident that is open there. Anybody who is on their way is told.',
+      'That place’s people are alerted, and so is everybody who was told the wrong place. Other alarms stay where they are.',
   },
   devices: {
     title: 'Devices',
@@ -108,6 +109,7 @@ export const incidents = {
     reported: message<{ name: string }>('{name} reported sabotage'),
     madeReport: message<{ name: string }>('{name} made a report'),
     located: message<{ name: string; place: string }>('{name} said where it is: {place}'),
+    movedAway: message<{ name: string; alarm: string }>('{name} moved an alarm away from here: {alarm}'),
     late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
     silent: 'Nobody was alerted again.',
     outdated: 'Its author has replaced this note with their report.',

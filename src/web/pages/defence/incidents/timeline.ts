@@ -6,7 +6,7 @@ import type { Visit } from '#web/visit.ts';
 import type { SabotageRow } from '#defence/defence-log';
 import { listIncidentTasks, type ResponseTables } from '#defence/response';
 import type { IncidentEntries, IncidentRow } from '#defence/incidents';
-import { describeAlarm, type Moment, describeRepeats, joinRepeats } from './known.tsx';
+import { describeAlarm, describeDeparture, type Moment, describeRepeats, joinRepeats } from './known.tsx';
 import { describeGoods, type Losses } from './losses.tsx';
 
 export interface TimelineSources extends IncidentEntries, Losses {
@@ -39,7 +39,7 @@ export function listCallout(
   return [...alertings, ...responses].toSorted((a, b) => a.since - b.since);
 }
 
-function listSightings({ visit, alarms, notes, reports, outdatedNotes }: TimelineSources): Moment[] {
+function listSightings({ visit, alarms, departures, notes, reports, outdatedNotes }: TimelineSources): Moment[] {
   const { timeline: words, known } = visit.words.incidents;
   return [
     ...reports.flatMap(({ occurredAt: at, reporter }) =>
@@ -49,6 +49,7 @@ function listSightings({ visit, alarms, notes, reports, outdatedNotes }: Timelin
       at: alarm.tappedAt ?? alarm.at,
       what: `${describeAlarm(visit, alarm)}.${describeRepeats(visit, alarm)}`,
     })),
+    ...departures.map((one) => ({ at: one.at, what: `${describeDeparture(visit, one)}.` })),
     ...notes.map(({ key, at, by, text, evidence, isWithdrawn }) => {
       const what = words[evidence.length > 0 ? 'photo' : 'note']({ name: visit.capitalisedName(by) });
       if (isWithdrawn) return { at, what: `${what} ${visit.words.defence.withdrawn}.` };

@@ -32,6 +32,7 @@ const LESSER = [
   'ContainerMoved',
   'PlaceRegistered',
   'IncidentReportAdded',
+  'IncidentSplit',
   'AlarmJoined',
   'IncidentOpened',
   'ProposalRevised',
