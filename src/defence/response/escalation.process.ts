@@ -2,7 +2,7 @@
 import { undertakingKeyOf, type UndertakingEvent } from '#governance';
 import { after, instantOf, type Duration } from '#kernel';
 import { commandToRun, process } from '#runtime';
-import type { Alarm, IncidentEvent } from '../incidents/index.ts';
+import type { Alarm, IncidentEvent, MovedAlarms } from '../incidents/index.ts';
 import { WAIT_BEFORE } from './escalation.ts';
 import type { EscalateAlarms } from './response.commands.ts';
 import type { ResponseEvent } from './response.events.ts';
@@ -19,6 +19,13 @@ const setTimer = (incident: string, { time, position }: Happened<unknown>, wait:
 const awaitAnswer = (event: Happened<Alarm>) =>
   event.data.escalatesTo && setTimer(event.data.incident, event, WAIT_BEFORE.officers);
 
+/** A moved alarm may have been to the officers already, under an incident whose timers no longer look at it. */
+function awaitAnswerAfterMove(event: Happened<Alarm & { readonly moved?: MovedAlarms }>) {
+  const first = setTimer(event.data.incident, event, WAIT_BEFORE.officers);
+  const second = setTimer(event.data.incident, event, WAIT_BEFORE.members);
+  return event.data.moved ? [first, { ...second, key: `${second.key}.members` }] : first;
+}
+
 const awaitAnother = (event: Happened<{ readonly resumes?: readonly string[] }>) =>
   event.data.resumes?.map((incident) => setTimer(incident, event, WAIT_BEFORE.officers));
 
@@ -30,8 +37,7 @@ export const escalationProcess = process<
   version: 1,
   opens: {
     IncidentOpened: awaitAnswer,
-    AlarmJoined: (event) =>
-      event.data.correctsPlace ? setTimer(event.data.incident, event, WAIT_BEFORE.officers) : awaitAnswer(event),
+    AlarmJoined: (event) => (event.data.correctsPlace ? awaitAnswerAfterMove(event) : awaitAnswer(event)),
     AlarmEscalated: (event) =>
       event.data.to === event.data.escalatesTo ? undefined : setTimer(event.data.incident, event, WAIT_BEFORE.members),
     ResponderTurnedBack: awaitAnother,

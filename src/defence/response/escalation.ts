@@ -4,9 +4,7 @@ import { undertakingSettledEvent, type UndertakingEvent } from '#governance';
 import { accept, after, decider, defined, instantOf, type Act, type Fold, type Instant } from '#kernel';
 import {
   ESCALATION_LIMIT,
-  incidentFold,
-  incidentStream,
-  loadIncidentParts,
+  loadIncidentsTogether,
   type EscalatingAlarm,
   type EscalationStep,
   type KnownIncident,
@@ -71,14 +69,32 @@ export interface Escalation extends Responses {
 }
 
 export function loadEscalation(id: string, load: LoadNow): Escalation {
-  const own = load(incidentFold, incidentStream(id));
-  const whole = own.status === 'open' && own.partOf ? load(incidentFold, incidentStream(own.partOf)) : own;
-  const incidents = whole.status === 'open' ? [whole, ...loadIncidentParts(whole, load)] : [];
-  const all = incidents.map(({ incident, moves }) => {
+  const incidents = loadIncidentsTogether(id, load);
+  const own = incidents.map(({ incident, moves }) => {
     const { answers, steps } = load(answersFold, responseStream(incident));
     return { answers: answers.map((answer) => endAtMove(answer, moves)), steps };
   });
+  const all = [...incidents.flatMap((one) => loadCarriedOver(one, incidents, load) ?? []), ...own];
   return { incidents, answers: all.flatMap(({ answers }) => answers), steps: all.flatMap(({ steps }) => steps) };
+}
+
+/**
+ * What alarms bring along from the wrong place. The move counts as an answer that ends at once, so their wait starts
+ * again, unless that would hold up the same alarm at the new place. Steps that were taken for them in other incidents
+ * count as taken at the move, whose message goes to the same people.
+ */
+function loadCarriedOver(incident: KnownIncident, all: readonly KnownIncident[], load: LoadNow): Responses | undefined {
+  const move = incident.moves.at(-1);
+  if (!move?.moved) return undefined;
+  const { at, position, moved } = move;
+  const waiting = all
+    .flatMap((other) => (other === incident ? [] : other.escalating))
+    .filter((alarm) => alarm.at <= at && at < after(alarm.at, WAIT_BEFORE.officers));
+  const kinds = moved.kinds.filter((kind) => !waiting.some((alarm) => alarm.kind === kind));
+  const steps = moved.formerIncidents
+    .flatMap((former) => (former === incident.incident ? [] : load(answersFold, responseStream(former)).steps))
+    .filter((step) => step.at >= moved.since && step.at <= at);
+  return { answers: [{ key: '', kinds, at, position, endedAt: at }], steps: steps.map((step) => ({ ...step, at })) };
 }
 
 /** An answer was for the place that the incident had then. */
