@@ -3,7 +3,7 @@ import { communityView, readCommunity, relinkingOf, type CommunityTables, type L
 import { loansView, materialCustodyView } from '#custody';
 import { callsView } from '#defence/calls-for-help';
 import { gatheringsView } from '#defence/gatherings';
-import { incidentFold, incidentStream, incidentsView, loadIncidentParts } from '#defence/incidents';
+import { incidentsView, loadIncidentsTogether } from '#defence/incidents';
 import { responseView } from '#defence/response';
 import { protocolStatusView, sessionsView } from '#governance';
 import { msOf, type Instant } from '#kernel';
@@ -16,6 +16,7 @@ import {
   addressSession,
   addressVote,
   describeAlarm,
+  findMovedAlarm,
   isEscalated,
   noticesView,
   type AddressedNotice,
@@ -45,13 +46,15 @@ async function addressEmergency(owed: AlertOwed, read: ReadView, now: Instant): 
 
 /** Reads no view, so that webhooks never wait for one. The people to alert are looked up afterwards. */
 function describeOpenAlarm(owed: AlertOwed, load: LoadNow): AddressedNotice | undefined {
-  const incident = load(incidentFold, incidentStream(owed.subject));
-  if (incident.status !== 'open') return undefined;
-  const joined = incident.partOf === undefined ? incident : load(incidentFold, incidentStream(incident.partOf));
-  const whole = joined.status === 'absent' ? incident : joined;
-  const kinds = [whole, ...loadIncidentParts(whole, load)].flatMap((one) => one.kinds);
+  const moved = findMovedAlarm(owed, load);
+  const id = moved?.incident ?? owed.subject;
+  const together = loadIncidentsTogether(id, load);
+  const incident = together.find((one) => one.incident === id);
+  if (!incident) return undefined;
+  const named = { kinds: together.flatMap((one) => one.kinds), location: together[0]?.location };
   const movedTo = incident.locatedBy === undefined ? undefined : incident.location;
-  return { persons: [], facts: describeAlarm(owed, { kinds, location: whole.location }, movedTo) };
+  const facts = describeAlarm({ ...owed, subject: id }, named, movedTo, load);
+  return { persons: [], facts, ...(moved && { isOnlyForSirens: true }) };
 }
 
 async function readCalloutTables(read: ReadView, load: LoadNow): Promise<CalloutTables> {

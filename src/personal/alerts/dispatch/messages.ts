@@ -39,7 +39,8 @@ export function buildPushMessage(
   now: number,
 ): PushMessage {
   const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
-  const replaces = owed.kind === 'session-off' ? [facts.path] : ends && [...new Set(ends.map(({ path }) => path))];
+  const isCorrection = owed.kind === 'session-off' || owed.facts?.['correctsPlace'] !== undefined;
+  const replaces = isCorrection ? [facts.path] : ends && [...new Set(ends.map(({ path }) => path))];
   return {
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed), replaces },
     // An ending must wake a sleeping phone too, although it need not stay on the screen.
@@ -82,6 +83,7 @@ export function buildWebhookPayload(
   const text = composeNoticeText(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone).join(
     '\n',
   );
+  const movedFrom = owed.facts?.['wasPartOf'];
   const url = place.url + facts.path;
   if (isChat) return buildChatMessage(text, url);
   return {
@@ -89,6 +91,6 @@ export function buildWebhookPayload(
     type: isEscalated(owed) ? 'alarm.unanswered' : WEBHOOK_TYPES[kind],
     timestamp: since,
     text: `${text}\n${url}`,
-    data: { id: subject, url, urgent: isUrgent(owed), ...webhookDetailsOf(kind, facts) },
+    data: { id: subject, url, urgent: isUrgent(owed), ...webhookDetailsOf(kind, facts), ...defined({ movedFrom }) },
   };
 }

@@ -33,14 +33,14 @@ const ifWaiting = <T>(to: T, before: { readonly cause?: Failure | null } | undef
 
 export function findWaitingWebhooks(
   owed: AlertOwed,
-  { ends }: AddressedNotice,
+  { ends, isOnlyForSirens }: AddressedNotice,
   progress: AlertProgress,
   webhooks: readonly WebhookTarget[],
 ): WaitingWebhook[] {
   // A reminder that somebody sends is only for those who have not voted, and a chat has other readers too.
   if (reminderSenderOf(owed) !== undefined) return [];
   const isWantedBy = ({ topics, takesEndings, ringsOnce }: WebhookTarget): boolean =>
-    !(ringsOnce && isPassedOn(owed)) &&
+    (ringsOnce ? !isPassedOn(owed) : !isOnlyForSirens) &&
     topics.some((topic) => (ends ? takesEndings && ends.some((ended) => ended.kind === topic) : topic === owed.kind));
   return webhooks.filter(isWantedBy).flatMap((webhook) => {
     const receiver = hash('sha256', `${webhook.secret ?? ''} ${webhook.url}`).slice(0, 16);

@@ -101,7 +101,7 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
     const recipients = dependsOnMail && !(await parts.checkMail()) ? withoutMail : withMail;
     // The incident may have been closed or located during the wait.
     const current = await address();
-    return current ? toPeople({ ...current, ...recipients }) : [];
+    return current && !current.isOnlyForSirens ? toPeople({ ...current, ...recipients }) : [];
   };
   return { title, retries, sends: toWebhooks, findLate };
 }
