@@ -26,6 +26,26 @@ inBrowser('the alarm', (browser) => {
     return (await Promise.all(read)).map(({ alarms }) => alarms.length);
   }
 
+  test('is moved from the wrong place with a link on the first screen', async () => {
+    const site = await town.makes(town.kim, 'POST /places', { name: 'Digester', party: town.community });
+    await town.makes(town.kim, 'POST /places', { name: 'Boathouse', party: town.community });
+    const incident = await town.makes(town.lee, 'POST /incidents', { kind: 'damage', site });
+    for (const kind of ['heat', 'leak']) await town.does(town.mara, 'POST /incidents', { kind, site });
+    const page = await browser.page(PHONE);
+    const [name = '', value = ''] = (await browserOf(town.service, town.mara.id)).cookie.split('=');
+    await page.context().addCookies([{ name, value, url: town.service.url }]);
+    await page.goto(`${town.service.url}/incidents/${incident}`);
+    const link = page.getByRole('link', { name: 'Wrong place?' });
+    expect((await link.boundingBox())?.y).toBeLessThan(PHONE.height / 2);
+    await link.click();
+    await page.getByRole('checkbox', { name: 'Leak or gas' }).uncheck();
+    await page.getByLabel('Where is it?').selectOption({ label: 'Boathouse' });
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Tell the others' }).click();
+    await page.getByRole('heading', { name: 'Fire or heat at Boathouse' }).waitFor();
+    expect(await alarmsAt('Digester')).toEqual([2]);
+  });
+
   test('is one tap from the label, and is raised once however the network is cut', async () => {
     const page = await browser.page(PHONE, { expects: /net::ERR_/ });
     const [name = '', value = ''] = (await browserOf(town.service, town.mara.id)).cookie.split('=');

@@ -13,6 +13,7 @@ import { confirmAddress, listEmailed, mailFlags } from './mail.ts';
 const OFFICERS = ['iva', 'kim', 'lee', 'oren', 'zara'];
 
 let town: TownWithYard;
+let ned: TownWithYard['mara'];
 let mail: SmtpServer;
 let receivers: Receivers;
 let program: ReturnType<Receivers['webhook']>, siren: typeof program;
@@ -23,7 +24,8 @@ beforeAll(async () => {
   const argv = [...mailFlags(mail), '--webhooks', `${program.option} ${siren.option}`];
   town = await openTownWithYard({ argv, rules: { token: { days: 365 } } });
   const { zara, oren, iva, kim, lee, mara } = town;
-  const people = { zara, oren, iva, kim, lee, mara, ned: await town.member('Ned') };
+  ned = await town.member('Ned');
+  const people = { zara, oren, iva, kim, lee, mara, ned };
   for (const [name, person] of Object.entries(people)) await confirmAddress(mail, person, name);
 });
 afterAll(async () => {
@@ -144,13 +146,15 @@ test('whoever ran to the wrong place is told the right one, and must answer agai
 
 test('so is whoever answered it as part of the wrong place’s own incident', async () => {
   const { site, path } = await raiseAt('Lock', 'damage');
+  const sent = mail.taken.length;
   const fire = await town.makes(town.mara, 'POST /incidents', { kind: 'heat' });
+  await until(() => mail.taken.length >= sent + OFFICERS.length);
   await town.does(town.mara, `POST /incidents/${fire}/location`, { site });
-  await town.does(town.oren, `POST ${path}/responders`);
+  await town.does(ned, `POST ${path}/responders`);
   const right = await town.makes(town.kim, 'POST /places', { name: 'Granary', party: town.community });
   await town.does(town.kim, `POST /incidents/plans/${right}`, { contacts: [town.lee.id] });
   await town.does(town.mara, `POST /incidents/${fire}/location`, { site: right });
-  await expectEmails('Alarm: .*Granary', ['lee', 'oren']);
+  await expectEmails('Alarm: .*Granary', [...OFFICERS, 'ned']);
   for (const one of [path, `/incidents/${fire}`]) await town.does(town.kim, `POST ${one}/closure`, { cause: 'Over.' });
 });
 

@@ -68,8 +68,8 @@ function IncidentHeadline(props: Props) {
         </>
       ))}
       {props.mayMove && (
-        <a href={`/incidents/${row.key}/place`}>
-          <b>{words.location.wrong}</b>
+        <a href={`/incidents/${row.key}/place`} class="wrong-place">
+          {words.location.wrong}
         </a>
       )}
       {sitesToChoose && (

@@ -166,7 +166,7 @@ test('an alarm from Today asks for its place, and joins the incident there with 
   expect(text).toMatch(
     /Nobody has answered the latest alarm Kim.*Fetch the first-aid box.*Lee has slipped.*East yard.*email: [^.]*Lee/,
   );
-  expect(html).toContain(`href="${path}/place"`);
+  expect(html).toContain(`href="${there}/place"`);
   expect((await kim.open('/defence')).text).toContain('One incident is open');
 
   await kim.send(`${path}/turn-back`);
