@@ -126,7 +126,7 @@ export function loadSceneOfIncident(id: string, load: Load): ChosenScene {
 export const incidentStreamForCommand = ({ incident }: { readonly incident: string }): string =>
   incidentStream(incident);
 
-export const loadIncidentParts = (whole: KnownIncident, load: LoadNow): KnownIncident[] =>
+const loadIncidentParts = (whole: KnownIncident, load: LoadNow): KnownIncident[] =>
   whole.joinedBy
     .map((id) => load(incidentFold, incidentStream(id)))
     .filter((part): part is KnownIncident => part.status === whole.status && part.partOf === whole.incident);

@@ -43,7 +43,7 @@ export interface KnownAlarm extends RaisedAlarm {
   readonly locatedBy?: string;
 }
 
-export interface Move {
+interface Move {
   readonly at: Instant;
   readonly position: number;
   /** Absent for a move from before format 10. */

@@ -9,7 +9,6 @@ export { toAlarmEvent } from './alarm.decider.ts';
 export {
   loadChosenScene,
   loadIncidentOfAlarm,
-  loadIncidentParts,
   loadIncidentsTogether,
   loadSceneOfIncident,
   type ChosenScene,

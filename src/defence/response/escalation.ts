@@ -85,22 +85,24 @@ export function loadEscalation(id: string, load: LoadNow): Escalation {
 }
 
 /**
- * What alarms bring along from the wrong place. The move counts as an answer that ends at once, so their wait starts
- * again, unless that would hold up the same alarm at the new place. Steps that were taken for them in other incidents
- * count as taken at the move, whose message goes to the same people.
+ * What alarms bring along from the wrong place. Their time there counts as an answer that ends with the move. So their
+ * wait and their hour start again, unless that would hold up the same alarm at the new place. Steps that were taken
+ * for them in other incidents count as taken at the move, whose message goes to the same people.
  */
 function loadCarriedOver(incident: KnownIncident, all: readonly KnownIncident[], load: LoadNow): Responses | undefined {
   const move = incident.moves.at(-1);
   if (!move?.moved) return undefined;
-  const { at, position, moved } = move;
+  const { at, moved } = move;
   const waiting = all
     .flatMap((other) => (other === incident ? [] : other.escalating))
     .filter((alarm) => alarm.at <= at && at < after(alarm.at, WAIT_BEFORE.officers));
-  const kinds = moved.kinds.filter((kind) => !waiting.some((alarm) => alarm.kind === kind));
+  const answers = incident.escalating
+    .filter((alarm) => alarm.at <= at && !waiting.some(({ kind }) => kind === alarm.kind))
+    .map((alarm) => ({ key: '', kinds: [alarm.kind], at: alarm.at, position: 0, endedAt: at }));
   const steps = moved.formerIncidents
     .flatMap((former) => (former === incident.incident ? [] : load(answersFold, responseStream(former)).steps))
     .filter((step) => step.at >= moved.since && step.at <= at);
-  return { answers: [{ key: '', kinds, at, position, endedAt: at }], steps: steps.map((step) => ({ ...step, at })) };
+  return { answers, steps: steps.map((step) => ({ ...step, at })) };
 }
 
 /** An answer was for the place that the incident had then. */

@@ -90,7 +90,7 @@ test('everybody who was told the wrong place hears the right one once, with the 
   await expectEmails('All clear: Fire or heat at Boathouse', ['iva', 'kim', 'lee', 'mara', 'ned', 'oren', 'pia']);
 });
 
-test('all members hear of each move once they were woken, and are not woken again', async () => {
+test('all members hear of each move once they were woken, and only the officers hear again that nobody is on it', async () => {
   const wrong = await addPlace('Kiln', town.kim);
   const incident = await raises(town.lee, 'damage', wrong);
   await raises(town.mara, 'leak', wrong);
@@ -101,7 +101,19 @@ test('all members hear of each move once they were woken, and are not woken agai
   await moves(town.zara, leak, await addPlace('Cellar', ned));
   await expectEmails('Alarm: .*Cellar', [...OFFICERS, 'mara', 'ned', 'pia']);
   for (const minutes of [5, 5, 10]) await town.passes({ minutes });
-  expect(stepsOf(leak)).toEqual([]);
+  expect(stepsOf(leak)).toEqual(['leak officers']);
+  for (const one of [incident, leak]) await closes(one);
+});
+
+test('an alarm that was answered at the wrong place for over an hour goes further at the right one', async () => {
+  const [wrong, right] = [await addPlace('Dock', town.kim), await addPlace('Ferry', town.lee)];
+  const incident = await raises(town.lee, 'damage', wrong);
+  await raises(town.mara, 'leak', wrong);
+  await town.does(town.kim, `POST /incidents/${incident}/responders`);
+  await town.passes({ minutes: 90 });
+  const leak = await moves(town.mara, incident, right);
+  for (const minutes of [5, 10]) await town.passes({ minutes });
+  expect([stepsOf(incident), stepsOf(leak)]).toEqual([[], ['leak officers', 'leak members']]);
   for (const one of [incident, leak]) await closes(one);
 });
 
