@@ -110,7 +110,10 @@ export async function prepareRound(owed: AlertOwed, parts: RoundParts, push: Web
     const reliesOnMail = dependsOnMail && (await parts.checkMail());
     // The incident may have been closed or located during the wait.
     const current = await address();
-    const sends = current ? await toPeople({ ...current, ...(reliesOnMail ? withMail : withoutMail) }) : [];
+    const sends =
+      current && !current.isOnlyForSirens
+        ? await toPeople({ ...current, ...(reliesOnMail ? withMail : withoutMail) })
+        : [];
     // A server that greets us may still refuse the email. By the second round, that is known.
     return { sends, isFinal: !(reliesOnMail && owed.round === 1) };
   };
