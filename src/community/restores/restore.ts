@@ -25,6 +25,8 @@ export interface Restore {
   readonly position: number;
   readonly at: Instant;
   readonly upTo: Instant;
+  /** The restore before it, whose losses may still have to be made up. */
+  readonly previous?: Restore;
 }
 
 /** Its state is the latest restore. */
@@ -32,7 +34,7 @@ export const restoreDecider = decider<BackupRestored, Restore | null>()({
   name: 'restores',
   initial: null,
   evolve: (last, { type, position, time, data }) =>
-    type === 'BackupRestored' ? { position, at: instantOf(time), upTo: data.upTo } : ignoreUnknown(last, type),
+    type === 'BackupRestored' ? { position, at: instantOf(time), upTo: data.upTo, ...(last && { previous: last }) } : ignoreUnknown(last, type),
   decide: {
     RecordRestore: ({ lastPosition, upTo }: RecordRestore) =>
       accept({ type: 'BackupRestored', data: { lastPosition, upTo } }),

@@ -1,8 +1,9 @@
-// The service records heartbeats while a vote is open, so that anyone can see from the log when an outage stopped
-// people from voting.
+// The service records heartbeats while people have a deadline to meet, so that anyone can see from the log when an
+// outage stopped them.
 import {
   accept,
   decider,
+  defined,
   describeEvents,
   ignoreUnknown,
   instantOf,
@@ -16,33 +17,42 @@ import {
   type Recorded,
   type Fold,
 } from '#kernel';
-import { commandToRun, process, type Process } from '#runtime';
 import { proposalReaders } from '#community';
-import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
-import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
-import { proposalRejections } from '../proposal-state/rejections.ts';
-import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
 import type { MissedPeriod } from '../proposal-state/certificate.ts';
+import { CLOSED_IN_TIME } from '../proposal-state/extensions.ts';
+import { proposalRejections } from '../proposal-state/rejections.ts';
+import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
+import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
+import { findOutages, laterOf, listMissed, type Period } from './periods.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 
 interface Heartbeat {
-  /** The deadline for the next heartbeat. Omitted once no open vote needs them. */
+  /** The deadline for the next heartbeat. Omitted once nothing needs them. */
   readonly next?: Instant;
+}
+
+/** A deadline that needs heartbeats. */
+interface Watched {
+  readonly proposal: string;
+  /** Set if the deadline is that of this dispute’s ruling. */
+  readonly dispute?: string;
+  readonly since: Instant;
+  readonly until: Instant;
+  readonly everyMs: number;
 }
 
 export type AvailabilityEvent =
   /**
-   * Starts heartbeats for a vote that has opened or been extended. A gap longer than twice `everyMs` extends the vote.
+   * Starts heartbeats for a vote, or for a wait that follows it. A gap longer than twice `everyMs` is an outage.
    */
   | Event<
       'AvailabilityWatched',
-      Heartbeat & {
-        readonly proposal: string;
-        readonly since: Instant;
-        readonly until: Instant;
-        readonly everyMs: number;
-      }
+      Heartbeat &
+        Watched & {
+          /** Set if the heartbeats were running already, and an outage has yet to be made up. */
+          readonly interrupted?: true;
+        }
     >
   | Event<'AvailabilityConfirmed', Heartbeat>;
 
@@ -51,45 +61,78 @@ export const availabilityEvents = describeEvents<AvailabilityEvent>({
   AvailabilityConfirmed: { wire: 'governance.availability-confirmed.v1', isBookkeeping: true, visibility: 'public' },
 });
 
-/** A period without heartbeats, in log time, and the position of the heartbeat that ended it. */
-interface Gap {
-  readonly from: Instant;
-  readonly to: Instant;
-  readonly endedAt: number;
-}
-
 export interface Availability {
-  /**
-   * Set while heartbeats are needed. Says when they can stop (`until`), how often they are due, and when the last and
-   * next ones fall.
-   */
-  readonly watch?: { readonly until: Instant; readonly everyMs: number; readonly last: number; readonly next: Instant };
-  /** The most recent gaps that were long enough to extend a vote open at the time. */
-  readonly gaps: readonly Gap[];
+  /** Set while heartbeats are needed: what for, and when the last and next ones fall. */
+  readonly watch?: { readonly deadlines: readonly Watched[]; readonly last: Instant; readonly next: Instant };
+  /** The most recent times that a heartbeat was late, each from the one before it, in log time. */
+  readonly gaps: readonly MissedPeriod[];
 }
 
-/** The most gaps to remember. This is more than enough, since votes last a year at most and outages are rare. */
+/** The most gaps to remember. Each is made up as soon as it ends, so this is more than enough. */
 const MAX_GAPS = 1_000;
+/** The most deadlines that one heartbeat reports as interrupted. The next one then follows at once. */
+const MAX_INTERRUPTED = 50;
+const FASTEST_PACE_MS = 60_000;
+
+/** A proposal has one deadline at a time, and so has each of its disputes. */
+export const subjectOf = ({ proposal, dispute }: Pick<Watched, 'proposal' | 'dispute'>): string => dispute ?? proposal;
+export const watchKey = (subject: string): string => `watch ${subject}`;
+
+const paceOf = (deadlines: readonly Watched[]): number => Math.min(...deadlines.map(({ everyMs }) => everyMs));
+
+const isLate = (due: Instant, now: Instant, deadlines: readonly Watched[]): boolean =>
+  msOf(now) - msOf(due) > Math.min(msOfDuration(CLOSED_IN_TIME), paceOf(deadlines));
+
+/** The gaps in the heartbeats, including one that no heartbeat has ended yet. */
+export const gapsUpTo = ({ watch, gaps }: Availability, now: Instant): readonly MissedPeriod[] =>
+  watch && isLate(watch.next, now, watch.deadlines) ? [...gaps, { from: watch.last, to: now }].slice(-MAX_GAPS) : gaps;
+
+/** The service can also go down between the setting of a deadline and its first heartbeat. */
+function gapsUpToWatching(state: Availability, watched: Watched, now: Instant): readonly MissedPeriod[] {
+  const gaps = gapsUpTo(state, now);
+  const from = laterOf(state.watch?.last ?? watched.since, watched.since);
+  return gaps === state.gaps && isLate(from, now, [watched]) ? [...gaps, { from, to: now }].slice(-MAX_GAPS) : gaps;
+}
+
+const isInterrupted = ({ since: from, until, everyMs }: Watched, gaps: readonly MissedPeriod[]): boolean =>
+  findOutages({ from, until, limitMs: 2 * everyMs }, gaps).length > 0;
+
+/** Each deadline keeps one heartbeat after it, so that there is no break before the wait that follows. */
+const stillWatched = ({ watch }: Availability, gaps: readonly MissedPeriod[]): readonly Watched[] =>
+  watch?.deadlines.filter((one) => one.until >= watch.next || isInterrupted(one, gaps)) ?? [];
+
+const withDeadline = ({ watch }: Availability, watched: Watched): readonly Watched[] => [
+  ...(watch?.deadlines.filter((one) => subjectOf(one) !== subjectOf(watched)) ?? []),
+  watched,
+];
+
+/**
+ * An outage counts from the heartbeat before it. So heartbeats come quickly after a gap, and then slow down. Otherwise
+ * no time would ever count on a computer that is on for only a few hours a day. One falls on each deadline.
+ */
+function nextHeartbeat(deadlines: readonly Watched[], gaps: readonly MissedPeriod[], now: Instant): Instant {
+  const back = gaps.at(-1)?.to;
+  const afterGap = back === undefined ? Infinity : Math.max(FASTEST_PACE_MS, Math.floor((msOf(now) - msOf(back)) / 4));
+  const ahead = deadlines.filter(({ until }) => until > now).map(({ until }) => msOf(until));
+  return instantOf(Math.min(msOf(now) + Math.min(paceOf(deadlines), afterGap), ...ahead));
+}
 
 function evolve(state: Availability, event: Recorded<AvailabilityEvent>): Availability {
-  if (event.type !== 'AvailabilityWatched' && event.type !== 'AvailabilityConfirmed')
-    return ignoreUnknown(state, event);
-  const { watch, gaps } = state;
-  const { time, position } = event;
-  const { next } = event.data;
-  const watched = event.type === 'AvailabilityWatched' ? event.data : undefined;
-  const last = watch?.last ?? (watched ? msOf(watched.since) : time);
-  const everyMs = Math.min(watch?.everyMs ?? Infinity, watched?.everyMs ?? Infinity);
-  const found =
-    time - last > 2 * everyMs
-      ? [...gaps, { from: instantOf(last), to: instantOf(time), endedAt: position }].slice(-MAX_GAPS)
-      : gaps;
-  if (next === undefined) return { gaps: found };
-  const until = [watch?.until, watched?.until]
-    .filter((one) => one !== undefined)
-    .toSorted()
-    .at(-1) as Instant;
-  return { watch: { until, everyMs, last: time, next }, gaps: found };
+  const last = instantOf(event.time);
+  switch (event.type) {
+    case 'AvailabilityWatched': {
+      const { next = last, interrupted: _, ...watched } = event.data;
+      const gaps = gapsUpToWatching(state, watched, last);
+      return { watch: { deadlines: withDeadline(state, watched), last, next }, gaps };
+    }
+    case 'AvailabilityConfirmed': {
+      const { next } = event.data;
+      const gaps = gapsUpTo(state, last);
+      return next === undefined ? { gaps } : { watch: { deadlines: stillWatched(state, gaps), last, next }, gaps };
+    }
+    default:
+      return ignoreUnknown(state, event);
+  }
 }
 
 export const availability: Fold<AvailabilityEvent, Availability> = {
@@ -98,79 +141,56 @@ export const availability: Fold<AvailabilityEvent, Availability> = {
   evolve,
 };
 
+const interruption = (watched: Watched, now: Instant, next: Instant): AvailabilityEvent => ({
+  type: 'AvailabilityWatched',
+  data: { ...watched, since: now, next, interrupted: true },
+});
+
 export const availabilityDecider = decider<AvailabilityEvent, Availability>()({
   ...availability,
   name: 'confirming-availability',
   decide: {
     WatchAvailability(
-      { proposal: id, since }: WatchAvailability,
-      { watch },
-      { proposal, now }: { readonly proposal: Proposal } & Act,
+      command: WatchAvailability,
+      state,
+      { period, now }: { readonly period: Period | undefined } & Act,
     ): Decision<AvailabilityEvent> {
-      const frozen = proposal.status === 'absent' ? undefined : proposal.frozen;
-      if (!frozen?.outage) return refuse(proposalRejections.WrongPhase({ phase: proposal.status }));
-      const everyMs = msOfDuration(frozen.outage) / 2;
-      const next = instantOf(Math.min(msOf(now) + everyMs, watch ? msOf(watch.next) : Infinity));
-      return accept({
-        type: 'AvailabilityWatched',
-        data: { proposal: id, since, until: frozen.closesAt, everyMs, next },
-      });
+      const isVote = period?.kind === 'vote' || period?.kind === 'room';
+      if (period?.limitMs === undefined || (!isVote && period.until <= now))
+        return refuse(
+          proposalRejections.WrongPhase({ phase: 'not watched' }),
+          undertakingSettledEvent(watchKey(subjectOf(command))),
+        );
+      const watched: Watched = {
+        proposal: command.proposal,
+        ...defined({ dispute: command.dispute }),
+        // Releases before 3.0 watched no waits, so the time since one began is no sign of an outage.
+        since: isVote ? command.since : now,
+        until: period.until,
+        everyMs: Math.floor(period.limitMs / 2),
+      };
+      const gaps = gapsUpToWatching(state, watched, now);
+      const paced = nextHeartbeat(withDeadline(state, watched), gaps, now);
+      // A heartbeat that is due may have other deadlines' outages to report, so it is never postponed.
+      const next = state.watch && state.watch.next < paced ? laterOf(state.watch.next, now) : paced;
+      return accept(
+        { type: 'AvailabilityWatched', data: { ...watched, next } },
+        ...(listMissed(period, gaps).length > 0 ? [interruption(watched, now, next)] : []),
+      );
     },
 
-    ConfirmAvailability(_: ConfirmAvailability, { watch }, { now }: Act): Decision<AvailabilityEvent> {
+    ConfirmAvailability(_: ConfirmAvailability, state, { now }: Act): Decision<AvailabilityEvent> {
+      const { watch } = state;
       if (!watch || now < watch.next) return refuse(proposalRejections.NotYetDue({ due: watch?.next ?? null }));
-      return accept({
-        type: 'AvailabilityConfirmed',
-        data: now < watch.until ? { next: instantOf(msOf(now) + watch.everyMs) } : {},
-      });
+      const gaps = gapsUpTo(state, now);
+      const deadlines = stillWatched(state, gaps);
+      if (deadlines.length === 0) return accept({ type: 'AvailabilityConfirmed', data: {} });
+      const interrupted = deadlines.filter((one) => isInterrupted(one, gaps));
+      const next = interrupted.length > MAX_INTERRUPTED ? now : nextHeartbeat(deadlines, gaps, now);
+      return accept(
+        { type: 'AvailabilityConfirmed', data: { next } },
+        ...interrupted.slice(0, MAX_INTERRUPTED).map((one) => interruption(one, now, next)),
+      );
     },
   },
 });
-
-/**
- * The outages that lasted longer than the vote's `outage` limit while it should have been open. They include a late
- * opening, and any gap in the heartbeats that ended before the polls closed.
- */
-export function outagesDuringVote(
-  { frozen, opened, pollsClosedAt = 0 }: Pick<ExistingProposal, 'frozen' | 'opened' | 'pollsClosedAt'>,
-  { gaps }: Pick<Availability, 'gaps'>,
-): MissedPeriod[] {
-  if (!frozen?.outage || !opened) return [];
-  const { closesAt } = frozen;
-  const longest = msOfDuration(frozen.outage);
-  const open = gaps
-    .filter(({ endedAt }) => endedAt <= pollsClosedAt)
-    .map(({ from, to }): MissedPeriod => ({
-      from: from < opened.at ? opened.at : from,
-      to: to > closesAt ? closesAt : to,
-    }));
-  return [{ from: opened.due, to: opened.at }, ...open].filter(({ from, to }) => msOf(to) - msOf(from) > longest);
-}
-
-type InTime = Event<string, { readonly proposal: string; readonly watched?: true }>;
-const toWatchTask = ({ data: { proposal, watched: asked }, time }: Recorded<InTime>) =>
-  asked ? { key: proposal, data: { proposal, since: instantOf(time) } } : undefined;
-
-export const availabilityWatchProcess = process<ProposalEvent | AvailabilityEvent, WatchAvailability>()({
-  name: 'availability-watching',
-  version: 1,
-  opens: { VotingOpened: toWatchTask, VotingExtended: toWatchTask, OverrideVotingOpened: toWatchTask },
-  discharges: { AvailabilityWatched: ({ data }) => data.proposal },
-  run: ({ data }) => commandToRun<WatchAvailability>('WatchAvailability', data),
-});
-
-const SELF = 'self';
-const scheduleNextHeartbeat = ({ data: { next } }: { readonly data: Heartbeat }) =>
-  next === undefined ? undefined : { key: SELF, due: next };
-const heartbeatKey = () => SELF;
-
-/** Any replica can record the next heartbeat, so losing one replica is not an outage. */
-export const heartbeatProcess = process<AvailabilityEvent>()({
-  name: 'availability-confirming',
-  version: 1,
-  opens: { AvailabilityWatched: scheduleNextHeartbeat, AvailabilityConfirmed: scheduleNextHeartbeat },
-  discharges: { AvailabilityWatched: heartbeatKey, AvailabilityConfirmed: heartbeatKey },
-  run: () => commandToRun<ConfirmAvailability>('ConfirmAvailability', {}),
-});
-
-export const availabilityProcesses: readonly Process[] = [availabilityWatchProcess, heartbeatProcess];

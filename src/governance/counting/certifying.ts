@@ -6,7 +6,6 @@ import {
   decider,
   instantOf,
   msOf,
-  msOfDuration,
   refuse,
   type Act,
   type Decision,
@@ -33,16 +32,11 @@ import {
   type RollSummary,
 } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
-import { isUndecidedInRoom, type Certificate, type MissedPeriod } from '../proposal-state/certificate.ts';
+import { isUndecidedInRoom, type Certificate } from '../proposal-state/certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
-import {
-  CLOSED_IN_TIME,
-  reopenAfterRestore,
-  restartPeriod,
-  wasExtended,
-  outageWatchFlag,
-  type Restored,
-} from '../proposal-state/extensions.ts';
+import { findRestoreAffecting, wasExtended, outageWatchFlag, type Restored } from '../proposal-state/extensions.ts';
+import { endIfInterrupted, extensionFor } from './making-up.ts';
+import type { Downtime } from './periods.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
 
 /** The tallies at the start of the late-swing period and at the close. */
@@ -54,7 +48,6 @@ export interface Swing {
 /** The context for deciding whether to close or extend a vote. */
 export interface CloseVotingContext {
   readonly swing: Swing | undefined;
-  readonly missed?: readonly MissedPeriod[] | undefined;
   /**
    * The state of the work after the close. `open`: papers need counting or claims need deciding. `complete`: all claims
    * are decided and there are no papers. Unset if the vote had neither papers nor claims.
@@ -114,7 +107,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
         // A vote that opened and closed in the time that a restore lost is opened, and then extended at its close.
-        const isTooLate = now >= closesAt && !reopenAfterRestore(present, closesAt, { restore, now });
+        const isTooLate = now >= closesAt && !findRestoreAffecting(present, closesAt, restore);
         if (emergency) {
           const counted = { proposal: id, present: roll.size, eligible: roll.eligible ?? roll.size };
           if (roll.size === 0 || !reachesShare(counted.present, counted.eligible, emergency.presence))
@@ -144,41 +137,24 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       });
     },
 
-    ClosePolls(_: ClosePolls, state, { now }: Act): Decision<ProposalEvent> {
+    ClosePolls(_: ClosePolls, state, context: Downtime & Act): Decision<ProposalEvent> {
       return withProposalInPhase(state, VOTING_STATES, (present) => {
         const { closesAt } = frozenTermsOf(present);
-        if (now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
+        if (context.now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
+        const ending = endIfInterrupted(present, context);
+        if (ending) return accept(...ending);
         return accept({ type: 'PollsClosed', data: { proposal: present.proposal } });
       });
     },
 
-    CloseVoting(
-      _: CloseVoting,
-      state,
-      { swing, missed = [], canvass: needed, restore, now: currentTime }: CloseVotingContext & Restored & Act,
-    ): Decision<ProposalEvent> {
+    CloseVoting(_: CloseVoting, state, context: CloseVotingContext & Downtime & Act): Decision<ProposalEvent> {
+      const { swing, canvass: needed, now: currentTime } = context;
       return withProposalInPhase(state, 'polls-closed', (closing) => {
         const { proposal: id, extended, closedEarly } = closing;
-        const { lateSwing, closesAt, canvass, outage } = frozenTermsOf(closing);
+        const { lateSwing, closesAt, canvass } = frozenTermsOf(closing);
         const closed = { proposal: id, pollsClosedAt: closingPositionOf(closing) };
-        // Count the extension from now if the close is handled late, so that voters get all of it.
-        const extendedDeadlineFields = (ms: number) => ({
-          closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
-          ...outageWatchFlag(closing),
-        });
-        const extendForOutage = (ms: number, periods?: readonly MissedPeriod[]) =>
-          accept<ProposalEvent>({
-            type: 'VotingExtended',
-            data: { ...closed, reason: 'Outage', ...defined({ missed: periods }), ...extendedDeadlineFields(ms) },
-          });
-        const isOutageNew = !closedEarly && !wasExtended(extended, 'Outage');
-        const lost = isOutageNew ? missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0) : 0;
-        const reopened = !closedEarly && reopenAfterRestore(closing, closesAt, { restore, now: currentTime });
-        if (restore && reopened)
-          return extendForOutage(Math.max(lost, msOf(reopened) - msOf(currentTime)), [
-            { from: restore.upTo, to: restore.at },
-          ]);
-        if (lost > 0) return extendForOutage(lost, missed);
+        const extension = extensionFor(closing, context, { isDue: true });
+        if (extension) return accept(extension);
         if (!closedEarly && lateSwing && swing && !wasExtended(extended, 'LateSwing')) {
           if (
             effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.before)) !==
@@ -189,18 +165,17 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
               data: {
                 ...closed,
                 reason: 'LateSwing',
-                ...extendedDeadlineFields(msOf(lateSwing.until) - msOf(closesAt)),
+                // Count the extension from now if the close is handled late, so that voters get all of it.
+                closesAt: instantOf(Math.max(0, msOf(currentTime) - msOf(closesAt)) + msOf(lateSwing.until)),
+                ...outageWatchFlag(closing),
               },
             });
           }
         }
-        if (isOutageNew && outage && currentTime > after(closesAt, CLOSED_IN_TIME))
-          return extendForOutage(msOfDuration(outage));
         return accept({
           type: 'VotingClosed',
           data: {
             ...closed,
-            ...(!closedEarly && missed.length > 0 && { missed }),
             ...(needed && canvass
               ? { canvassUntil: needed === 'open' ? after(currentTime, canvass) : currentTime }
               : {}),
@@ -212,8 +187,9 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
     CertifyProposal(
       _: CertifyProposal,
       state,
-      { tally, lot, leavers = 0, restore, now }: CertifyContext & Restored & Act,
+      context: CertifyContext & Downtime & Act,
     ): Decision<ProposalEvent> {
+      const { tally, lot, leavers = 0, now } = context;
       return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;
         if (present.status === 'voting-closed' && present.frozen?.sealing && !tally)
@@ -221,15 +197,8 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
         if (!tally) return refuse(proposalRejections.NotYetDue({ due: 'the opening of its ballots' }));
         if ('unopened' in tally && unsealingUntil !== undefined) {
           if (now < unsealingUntil) return refuse(proposalRejections.NotYetDue({ due: unsealingUntil }));
-          const until = restartPeriod(present, unsealingUntil, present.frozen?.sealing?.release ?? {}, {
-            restore,
-            now,
-          });
-          if (until)
-            return accept({
-              type: 'UnsealingBegan',
-              data: { proposal: present.proposal, round: present.round, until, again: true },
-            });
+          const extension = extensionFor(present, context, { isDue: true });
+          if (extension) return accept(extension);
         }
         const { proposal: id, rollRound, canvassedAt, extended, closedEarly } = present;
         const { rule, at, emergency, room, council, atTable } = frozenTermsOf(present);

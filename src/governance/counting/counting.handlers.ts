@@ -1,13 +1,19 @@
 // Command handlers for opening, closing and certifying a vote, and for heartbeats.
-import { charter, CHARTER_STREAM, loadRestore } from '#community';
-import { handles } from '#runtime';
+import { charter, CHARTER_STREAM } from '#community';
+import { handles, type Load } from '#runtime';
 import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
 import { proposalFold, proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
-import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
+import { disputesStream } from '../disputes/dispute.events.ts';
+import { blockingDisputes, disputes, rulingPeriodOf } from '../disputes/dispute.ts';
+import { hasEnoughKeys } from '../privacy/privacy.context.ts';
+import { ConfirmAvailability, MakeUpForOutage, WatchAvailability } from './availability.commands.ts';
+import { AVAILABILITY_STREAM, availabilityDecider } from './availability.ts';
+import { loadDowntime, loadOutageRule } from './downtime.context.ts';
+import { makingUpDecider } from './making-up.ts';
+import { currentPeriodOf, type Period } from './periods.ts';
 import {
   countFromLog,
   countSealedBallots,
@@ -18,6 +24,14 @@ import {
 } from './counting.context.ts';
 import { votingDecider } from './certifying.ts';
 
+function loadWatchedPeriod({ proposal, dispute: id }: WatchAvailability, load: Load): Period | undefined {
+  const vote = load(proposalFold, proposalStream(proposal));
+  if (id === undefined) return currentPeriodOf(vote, loadOutageRule(load));
+  const dispute = load(disputes, disputesStream(proposal)).find((one) => one.dispute === id);
+  if (dispute?.status !== 'open' || vote.status === 'absent') return undefined;
+  return rulingPeriodOf(dispute, vote, loadOutageRule(load));
+}
+
 export const serviceCommands = [
   handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
     stream: (command) => proposalStream(command.proposal),
@@ -26,16 +40,14 @@ export const serviceCommands = [
         roll: undefined,
         tally: undefined,
         swing: undefined,
-        missed: undefined,
         lot: undefined,
-        restore: loadRestore(load),
+        ...loadDowntime(load, now),
         charter: command instanceof OpenVoting ? load(charter, CHARTER_STREAM) : undefined,
       };
       if (state.status === 'polls-closed' && command instanceof CloseVoting) {
         return {
           ...none,
           swing: await loadSwingTallies(state, load),
-          missed: state.frozen?.outage && outagesDuringVote(state, load(availability, AVAILABILITY_STREAM)),
           canvass: await loadCanvassStatus(state, load),
         };
       }
@@ -61,10 +73,16 @@ export const serviceCommands = [
   handles(availabilityDecider, [WatchAvailability, ConfirmAvailability], {
     stream: () => AVAILABILITY_STREAM,
     context: (command, load) => ({
-      proposal:
-        command instanceof WatchAvailability
-          ? load(proposalFold, proposalStream(command.proposal))
-          : proposalFold.initial,
+      period: command instanceof WatchAvailability ? loadWatchedPeriod(command, load) : undefined,
+    }),
+  }),
+  handles(makingUpDecider, [MakeUpForOutage], {
+    stream: ({ proposal }) => proposalStream(proposal),
+    context: ({ proposal }, load, { now }, state) => ({
+      ...loadDowntime(load, now),
+      isDisputed:
+        state.status !== 'absent' && blockingDisputes(load(disputes, disputesStream(proposal)), state.round).length > 0,
+      hasKeys: state.status === 'unsealing' && hasEnoughKeys(state, load),
     }),
   }),
 ];

@@ -85,6 +85,8 @@ export class ReplaceArbiter extends OnDispute {
   readonly arbiter!: string;
 }
 
+export class ExtendRuling extends OnDispute {}
+
 export class LapseDispute extends OnDispute {}
 
 export class RecountVote extends OnDispute {}

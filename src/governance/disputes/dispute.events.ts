@@ -142,10 +142,12 @@ export type DisputeEvent =
         readonly against: number;
       }
     >
-  /** The deadline passed during an outage, so the arbiters get the full period again. */
+  /** The arbiters’ deadline was moved, to make up for an outage. */
   | Event<
       'RulingExtended',
-      { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant }
+      { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant;
+/** The new deadline of those who have yet to give their side, if they lost time too. */
+readonly answerBy?: Instant }
     >
   /** There was no ruling, so the vote's result remains valid. */
   | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' | 'VoteReturned' }>

@@ -1,8 +1,9 @@
 // Handlers for commands on disputes.
 import { CommandHandler } from '@nestjs/cqrs';
-import { membership, memberStream, loadRestore } from '#community';
+import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
+import { loadDowntime } from '../counting/downtime.context.ts';
 import { provisionalBallotFold } from '../paper-votes/provisional.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';
@@ -16,6 +17,7 @@ import {
   CorrectDispute,
   CorrectDisputeAnswer,
   DrawArbiters,
+  ExtendRuling,
   GiveOpinion,
   LapseDispute,
   OpenDispute,
@@ -93,7 +95,7 @@ const rulingStreams: StreamsOf<typeof rulingDecider> = {
       representatives: drawnFor ? loadRepresentatives(of, load, now) : [],
       membership: command instanceof GiveOpinion ? load(membership, memberStream(actor)) : membership.initial,
       hands: drawnFor ? voteOfficialsOf(command.proposal, drawnFor.round, load) : [],
-      restore: command instanceof LapseDispute ? loadRestore(load) : null,
+      ...((command instanceof LapseDispute || command instanceof ExtendRuling) && loadDowntime(load, now)),
       secret: isDraw ? drawSecretForDispute(state, command, load) : '',
       holds: createRoleCheck(load),
     };
@@ -111,7 +113,7 @@ export class GiveOpinionHandler extends DeciderHandler(rulingDecider, GiveOpinio
 
 export const serviceCommands = [
   handles(disputeDecider, [RecountVote], disputeStreams),
-  handles(rulingDecider, [DrawArbiters, ReplaceArbiter, LapseDispute], rulingStreams),
+  handles(rulingDecider, [DrawArbiters, ReplaceArbiter, ExtendRuling, LapseDispute], rulingStreams),
   handles(annulmentDecider, [AnnulVote], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, _, state) => ({

@@ -4,7 +4,7 @@ import {
   accept,
   after,
   decider,
-  ignoreUnknown,
+  ignoreUnknown, instantOf,
   refuse,
   emptyBuckets,
   bucketOf,
@@ -24,6 +24,7 @@ import { effectOfResult } from '../voting/election.ts';
 import type { DisputeEvent, Finding, Irregularity, DrawPool, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { MAX_DISPUTES_PER_VOTE } from '../counting/draw-secrets.ts';
 import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '../counting/margin.ts';
+import { waitOf, type Downtime, type Period } from '../counting/periods.ts';
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
 import type { Provisional } from '../paper-votes/provisional.ts';
@@ -65,8 +66,8 @@ export interface Dispute {
   readonly answers: Readonly<Record<string, Correctable>>;
   readonly answerBy: Instant;
   readonly until: Instant;
-  /** True if the deadline was extended after an outage. */
-  readonly again?: boolean;
+  /** When `until` was set. Only later outages still count. */
+  readonly countedFrom: Instant;
   /** The number of arbiters to draw. */
   readonly panel: number;
   readonly arbiters?: readonly string[];
@@ -95,6 +96,10 @@ export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boole
 /** Whether arbiters can still rule on a dispute. They cannot once the vote has been annulled or rerun. */
 export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: ExistingProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
+
+/** The arbiters' time for their ruling. */
+export const rulingPeriodOf = ({ countedFrom: from, until }: Dispute, { frozen }: ExistingProposal, outage: Downtime['outage']): Period =>
+  waitOf('ruling', { from, until, length: frozen?.aftermath?.disputes?.ruling }, outage);
 
 /** The person who made a claim; undefined if the claim is not part of this dispute. */
 export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
@@ -127,6 +132,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
           answers: {},
           answerBy: answerDeadline(event.time, until),
           until,
+          countedFrom: instantOf(event.time),
           panel: arbiters,
           steppedAside: [],
           opinions: [],
@@ -141,7 +147,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
         by: withPerson(one.by, by),
         claims: withClaim(one.claims, claim, by),
         until,
-        again: false,
+        countedFrom: instantOf(event.time),
         opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
       }));
     }
@@ -171,7 +177,7 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     case 'DisputeRuled':
       return updateDispute(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
     case 'RulingExtended':
-      return updateDispute(() => ({ until: event.data.until, again: true }));
+      return updateDispute(({ answerBy }) => ({ until: event.data.until, answerBy: event.data.answerBy ?? answerBy, countedFrom: instantOf(event.time) }));
     case 'DisputeLapsed':
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':

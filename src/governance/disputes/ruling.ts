@@ -1,6 +1,6 @@
 // Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
 // deadline.
-import { accept, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
+import { accept, defined, instantOf, msOf, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
 import { holdsRole, drawCandidates, type Membership } from '#community';
 import { sealedRollOf, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { proposalRejections } from '../proposal-state/rejections.ts';
@@ -9,7 +9,7 @@ import type {
   AnswerDispute,
   DrawArbiters,
   GiveOpinion,
-  LapseDispute,
+  ExtendRuling, LapseDispute,
   ReplaceArbiter,
   StepAsideFromDispute,
 } from './dispute.commands.ts';
@@ -19,7 +19,7 @@ import {
   drawTermsFor,
   everSteppedAside,
   isDisputedBy,
-  isAwaitingRuling,
+  isAwaitingRuling, rulingPeriodOf,
   resumesFieldAfterSettling,
   withOpinion,
   type BenchContext,
@@ -30,9 +30,10 @@ import type { DisputeEvent, Finding } from './dispute.events.ts';
 import { computeDrawSeed } from '../counting/draw-secrets.ts';
 import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
-import { restartPeriod, type Restored } from '../proposal-state/extensions.ts';
+import { nothingToMakeUp } from '../counting/making-up.ts';
+import { laterOf, newDeadlineFor, type Downtime } from '../counting/periods.ts';
 
-interface Context extends BenchContext, Pick<Restored, 'restore'> {
+interface Context extends BenchContext, Omit<Downtime, 'now'> {
   readonly proposal: Proposal;
   readonly membership: Membership;
   /** The service's secret for this dispute's draw. Each dispute has its own. */
@@ -98,6 +99,33 @@ function tallyOpinions({ arbiters = [], opinions }: Dispute): {
   const counts = { for: upheld, against: opinions.length - upheld };
   if (upheld >= needed) return { finding: 'upheld', ...counts };
   return counts.against > arbiters.length - needed ? { finding: 'rejected', ...counts } : counts;
+}
+
+/** The event that gives the arbiters, and those who have yet to give their side, the time that they lost. */
+function extendRuling(
+  dispute: Dispute,
+  vote: ExistingProposal,
+  downtime: Downtime,
+  timing: { readonly isDue: boolean },
+): DisputeEvent | undefined {
+  if (vote.status === 'annulled' || vote.round !== dispute.round) return undefined;
+  const period = rulingPeriodOf(dispute, vote, downtime.outage);
+  const moved = newDeadlineFor(period, vote, downtime, timing);
+  if (!moved) return undefined;
+  const forAnswers =
+    dispute.unheard.length > 0 ? newDeadlineFor({ ...period, until: dispute.answerBy }, vote, downtime, { isDue: false }) : undefined;
+  // The arbiters wait for the answers, so they keep the time that they had after those.
+  const afterAnswers = forAnswers && instantOf(msOf(forAnswers.until) + msOf(dispute.until) - msOf(dispute.answerBy));
+  return {
+    type: 'RulingExtended',
+    data: {
+      proposal: vote.proposal,
+      dispute: dispute.dispute,
+      reason: 'Outage',
+      until: laterOf(moved.until, afterAnswers ?? moved.until),
+      ...defined({ answerBy: forAnswers?.until }),
+    },
+  };
 }
 
 export const rulingDecider = decider<DisputeEvent, Disputes>()({
@@ -225,21 +253,18 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
       });
     },
 
-    LapseDispute(
-      { dispute: id }: LapseDispute,
-      state,
-      { proposal, restore, now }: Context & Act,
-    ): Decision<DisputeEvent> {
-      return withOpenDispute(state, proposal, id, ({ until, again = false }, present) => {
-        if (now < until) return refuse(proposalRejections.NotYetDue({ due: until }));
-        const { ruling } = present.frozen?.aftermath?.disputes ?? {};
-        const restarted = ruling && restartPeriod({ ...present, again }, until, ruling, { restore, now });
-        if (restarted) {
-          return accept({
-            type: 'RulingExtended',
-            data: { proposal: present.proposal, dispute: id, reason: 'Outage', until: restarted },
-          });
-        }
+    ExtendRuling({ dispute: id }: ExtendRuling, state, context: Context & Act): Decision<DisputeEvent> {
+      const { proposal } = context;
+      const dispute = state.find((one) => one.dispute === id && one.status === 'open');
+      const extension = dispute && proposal.status !== 'absent' && extendRuling(dispute, proposal, context, { isDue: false });
+      return extension ? accept(extension) : nothingToMakeUp(id);
+    },
+
+    LapseDispute({ dispute: id }: LapseDispute, state, context: Context & Act): Decision<DisputeEvent> {
+      return withOpenDispute(state, context.proposal, id, (dispute, present) => {
+        if (context.now < dispute.until) return refuse(proposalRejections.NotYetDue({ due: dispute.until }));
+        const extension = extendRuling(dispute, present, context, { isDue: true });
+        if (extension) return accept(extension);
         return accept({
           type: 'DisputeLapsed',
           data: {

@@ -1,5 +1,5 @@
 // The steps between certification and enactment: contest period, timelock, guardians' veto and override vote.
-import { accept, after, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
+import { accept, decider, defineRejections, refuse, type Act, type Decision } from '#kernel';
 import { holdsRole, isForCouncil, type Membership } from '#community';
 import type { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
 import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
@@ -8,9 +8,10 @@ import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { electedOptionOf, hasConflictOfInterest, proposalFold, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
-import type { Certificate, FrozenTerms } from '../proposal-state/certificate.ts';
-import { reopenAfterRestore, restartPeriod, restartsAfterOutage, type Restored } from '../proposal-state/extensions.ts';
-import { contestPeriodOf, startTimelock, openOverrideVote } from '../counting/enactment-delays.ts';
+import type { FrozenTerms } from '../proposal-state/certificate.ts';
+import { startTimelock, openOverrideVote } from '../counting/enactment-delays.ts';
+import { extensionFor } from '../counting/making-up.ts';
+import type { Downtime } from '../counting/periods.ts';
 
 const vetoRejections = defineRejections({
   NoVeto: [
@@ -58,23 +59,17 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
     EndContest(
       _: EndContest,
       state,
-      { disputes, restore, now }: { readonly disputes: Disputes } & Restored & Act,
+      context: { readonly disputes: Disputes } & Downtime & Act,
     ): Decision<ProposalEvent> {
+      const { disputes, now } = context;
       return withProposalInPhase(state, ['contestable', 'failed', 'veto-upheld'], (present) => {
-        const { status, certificate, contestableUntil: until } = present;
+        const { status, contestableUntil: until } = present;
         if (until === undefined || now < until) return refuse(proposalRejections.NotYetDue({ due: until ?? null }));
         if (blockingDisputes(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
-        // If the vote was disputed, a delay may be due to the dispute, so only a restore restarts the period.
-        const counted = certificate as Certificate;
-        const restarted = disputes.some(({ round }) => round === present.round)
-          ? reopenAfterRestore(present, until, { restore, now })
-          : restartPeriod(present, until, contestPeriodOf(present, counted), { restore, now });
-        if (restarted)
-          return accept({
-            type: 'ProposalContestable',
-            data: { proposal: present.proposal, until: restarted, outcome: counted.outcome, again: true },
-          });
+        // If the vote was disputed, being late is no sign of an outage.
+        const extension = extensionFor(present, context, { isDue: disputes.every(({ round }) => round !== present.round) });
+        if (extension) return accept(extension);
         // The proposal failed, so there is nothing to release. Just mark the scheduled task as done.
         if (status !== 'contestable')
           return refuse(
@@ -90,22 +85,12 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
       });
     },
 
-    EndTimelock(_: EndTimelock, state, { restore, now }: Restored & Act): Decision<ProposalEvent> {
+    EndTimelock(_: EndTimelock, state, context: Downtime & Act): Decision<ProposalEvent> {
       return withProposalInPhase(state, 'timelocked', (present) => {
-        const { reason, until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
-        if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
-        const { veto, notBefore } = present.frozen?.aftermath ?? {};
-        // If only a term's first day was waited for, an outage on that day has cost the guardians nothing.
-        const wasDown = veto && due !== notBefore && restartsAfterOutage(present, due, now);
-        const until =
-          vetoUntil &&
-          (reopenAfterRestore(present, vetoUntil, { restore, now }) ?? (wasDown && after(now, veto.window)));
-        if (until) {
-          return accept({
-            type: 'ProposalTimelocked',
-            data: { proposal: present.proposal, reason, until, vetoUntil: until, again: true },
-          });
-        }
+        const { until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
+        if (context.now < due) return refuse(proposalRejections.NotYetDue({ due }));
+        const extension = extensionFor(present, context, { isDue: due === vetoUntil });
+        if (extension) return accept(extension);
         return accept({ type: 'ProposalReleased', data: { proposal: present.proposal, reason: 'TimelockOver' } });
       });
     },

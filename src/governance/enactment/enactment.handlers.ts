@@ -1,9 +1,10 @@
 // Command handlers for what follows a vote: the contest period, a veto and enactment.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, loadRestore, membership, memberStream, partyStream } from '#community';
+import { charter, CHARTER_STREAM, membership, memberStream, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
+import { loadDowntime } from '../counting/downtime.context.ts';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import { disputes } from '../disputes/dispute.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
@@ -70,11 +71,11 @@ export class DeclineRoleHandler extends DeciderHandler(decliningDecider, Decline
 export const serviceCommands = [
   handles(preEnactmentDecider, [EndContest, EndTimelock], {
     stream: (command) => proposalStream(command.proposal),
-    context: (command, load, _, state) => ({
+    context: (command, load, { now }, state) => ({
       sealedFor: () => overrideVoteSealing(state, load),
       membership: membership.initial,
       representatives: [],
-      restore: loadRestore(load),
+      ...loadDowntime(load, now),
       membershipOf: (person) => load(membership, memberStream(person)),
       disputes: command instanceof EndContest ? load(disputes, disputesStream(command.proposal)) : disputes.initial,
     }),

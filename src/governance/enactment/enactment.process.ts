@@ -23,8 +23,10 @@ export const contestEndProcess = process<ProposalEvent | DisputeEvent | Undertak
   name: 'contest-ending',
   version: 4,
   opens: {
-    ProposalContestable: (event) =>
-      event.data.outcome === 'passed' || event.data.renewable ? scheduleContestEnd(event, event.data.until) : undefined,
+    ProposalContestable(event) {
+      const { outcome, renewable, disputed, until } = event.data;
+      return (outcome === 'passed' || renewable) && !disputed ? scheduleContestEnd(event, until) : undefined;
+    },
     DisputeRuled: rescheduleContestEnd,
     DisputeLapsed: rescheduleContestEnd,
     VoteRecounted: rescheduleContestEnd,

@@ -8,7 +8,8 @@ import type { CloseCanvass } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { isOfficer, countPendingCorrections, type Polling } from './paper-votes.ts';
 import type { PaperDifference } from '../proposal-state/certificate.ts';
-import { restartPeriod, type Restored } from '../proposal-state/extensions.ts';
+import { extensionFor } from '../counting/making-up.ts';
+import type { Downtime } from '../counting/periods.ts';
 
 const canvassRejections = defineRejections({
   CanvassIncomplete: [
@@ -18,7 +19,7 @@ const canvassRejections = defineRejections({
   ],
 });
 
-interface Context extends Pick<Restored, 'restore'> {
+interface Context extends Omit<Downtime, 'now'> {
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly polling: Polling;
@@ -36,19 +37,15 @@ export const canvassDecider = decider<ProposalEvent, Proposal>()({
     CloseCanvass(
       _: CloseCanvass,
       state,
-      { polling, differences, undecided, membership, representatives, restore, actor, now }: Context & Act,
+      context: Context & Act,
     ): Decision<ProposalEvent> {
+      const { polling, differences, undecided, membership, representatives, actor, now } = context;
       return withProposalInPhase(state, 'canvass', (present) => {
-        const { proposal: id, round, canvassUntil = now, frozen } = present;
+        const { proposal: id, round, canvassUntil = now } = present;
         const corrections = countPendingCorrections(polling, round);
         const isOpen = differences.length > 0 || undecided > 0 || corrections > 0;
-        const restarted =
-          isOpen &&
-          now >= canvassUntil &&
-          frozen?.canvass &&
-          restartPeriod(present, canvassUntil, frozen.canvass, { restore, now });
-        if (restarted)
-          return accept({ type: 'CanvassExtended', data: { proposal: id, reason: 'Outage', canvassUntil: restarted } });
+        const extension = isOpen && now >= canvassUntil && extensionFor(present, context, { isDue: true });
+        if (extension) return accept(extension);
         if (now >= canvassUntil)
           return accept({ type: 'CanvassClosed', data: { proposal: id, reason: isOpen ? 'TimeOver' : 'Complete' } });
         if (actor === SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue({ due: canvassUntil }));

@@ -10,7 +10,7 @@ import {
   officeStream,
   person,
   personStream,
-  loadRestore,
+ 
 } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';
@@ -41,6 +41,7 @@ import {
   OpenStation,
   StrikeMark,
 } from './paper-votes.commands.ts';
+import { loadDowntime } from '../counting/downtime.context.ts';
 import { isStillOnRoll, wasOnRollAtFreeze } from './paper-votes.context.ts';
 import { pollingStream } from './paper-votes.events.ts';
 import { officersOf, polling, pollingDecider } from './paper-votes.ts';
@@ -159,7 +160,7 @@ export class CloseCanvassHandler extends DeciderHandler(canvassDecider, CloseCan
     return {
       polling: stations,
       differences,
-      restore: loadRestore(load),
+      ...loadDowntime(load, now),
       membership: load(membership, memberStream(actor)),
       representatives: loadRepresentatives(state, load, now),
       undecided:

@@ -100,12 +100,12 @@ export interface MissedPeriod {
   readonly to: Instant;
 }
 
-/** The reasons for extending a vote: a late change in the outcome, or an outage. Each can extend it once. */
+/** The reasons for extending a vote: a late change in the outcome, or an outage. */
 export const EXTENSIONS = ['LateSwing', 'Outage'] as const;
 
 export type Extension = (typeof EXTENSIONS)[number];
 
-/** Why a vote was extended. `Both` means once for each reason. */
+/** Why a vote was extended. `Both` means for each reason. */
 export type Extended = Extension | 'Both';
 
 /** The delegation rules that apply to a vote. */

@@ -1,11 +1,10 @@
-// Rules for extending a vote, and for restarting its deadlines after an outage or a restore.
-import type { Restore } from '#community';
-import { after, instantOf, msOf, type Duration, type Instant } from '#kernel';
+// Rules for extending a vote or a wait, after a late swing, an outage or a restore.
+import { MIN_OUTAGE, type Restore } from '#community';
+import { after, instantOf, msOf, msOfDuration, type Duration, type Instant } from '#kernel';
 import type { Extended, Extension, FrozenTerms } from './certificate.ts';
 
 interface Timing {
   readonly frozen?: FrozenTerms & { readonly at: { readonly position: number } };
-  readonly again?: boolean;
 }
 
 /** Moves the late-swing window to a new closing time, keeping its length. */
@@ -23,12 +22,14 @@ export const outageWatchFlag = ({ frozen }: Timing): { readonly watched?: true }
   frozen?.outage ? { watched: true } : {};
 
 /**
- * Whether a waiting period should start again in full because of an outage. It should if the service handles the
- * period's deadline late, by more than the vote's outage limit. Nobody can then tell how much of the period was usable.
- * A period restarts only once.
+ * The longest outage that a period puts up with: the charter's limit, or half the period if that is shorter. Undefined
+ * if the charter sets none.
  */
-export const restartsAfterOutage = ({ frozen, again = false }: Timing, until: Instant, now: Instant): boolean =>
-  !again && frozen?.outage !== undefined && now > after(until, frozen.outage);
+export function outageLimitMs(outage: Duration | undefined, periodMs: number): number | undefined {
+  const ruled = msOfDuration(outage ?? {});
+  const half = Math.max(MIN_OUTAGE, Math.floor(periodMs / 2_000) * 1_000);
+  return ruled === 0 ? undefined : Math.min(ruled, half);
+}
 
 /** A running service closes a vote well within this time of its deadline. */
 export const CLOSED_IN_TIME = { minutes: 5 };
@@ -40,37 +41,27 @@ export interface Restored {
 }
 
 /** How long people get to repeat what a restore has lost. */
-const TIME_TO_REPEAT = { days: 2 };
+export const TIME_TO_REPEAT = { days: 2 };
 
 /** Until when a vote must not close early, because a restore may have lost changes to its ballots. */
 export const keptOpenAfterRestore = ({ frozen }: Timing, restore: Restored['restore']): Instant | undefined =>
   restore && frozen && frozen.at.position < restore.position ? after(restore.at, TIME_TO_REPEAT) : undefined;
 
 /**
- * A new deadline, if a restore may have lost something that was done for this one, and has left too little time to do it
- * again. That holds whatever the charter says of outages, and after any earlier extension.
+ * The restore that may have lost something that was done for this deadline, and has left too little time to do it again.
+ * It moves the deadline whatever the charter says of outages.
  */
-export function reopenAfterRestore(
+export function findRestoreAffecting(
   { frozen }: Timing,
-  until: Instant,
-  { restore, now }: Restored,
-): Instant | undefined {
+  deadline: Instant,
+  restore: Restored['restore'],
+): Restore | undefined {
   if (!restore || !frozen || frozen.at.position > restore.position) return undefined;
-  const isAffected = until > restore.upTo && until < after(restore.at, TIME_TO_REPEAT);
-  return isAffected ? after(now, TIME_TO_REPEAT) : undefined;
+  const isAffected = deadline > restore.upTo && deadline < after(restore.at, TIME_TO_REPEAT);
+  return isAffected ? restore : findRestoreAffecting({ frozen }, deadline, restore.previous);
 }
 
-/** The new end of a waiting period that a restore or an outage has cut short, if one has. */
-export const restartPeriod = (
-  timing: Timing,
-  until: Instant,
-  period: Duration,
-  context: Restored,
-): Instant | undefined =>
-  reopenAfterRestore(timing, until, context) ??
-  (restartsAfterOutage(timing, until, context.now) ? after(context.now, period) : undefined);
-
-/** Whether a vote has already been extended for this reason. Each reason extends it once. */
+/** Whether a vote has already been extended for this reason. */
 export const wasExtended = (extended: Extended | null | undefined, by: Extension): boolean =>
   extended === by || extended === 'Both';
 

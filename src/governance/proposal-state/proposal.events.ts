@@ -139,7 +139,7 @@ export type ProposalEvent =
         readonly proposal: string;
         /** When the vote closes, unless it is extended or closed early. */
         readonly closesAt: Instant;
-        /** Set if the service records heartbeats while the vote is open, to detect outages. */
+        /** Set if an outage would extend the vote. */
         readonly watched?: true;
         /** Set if a meeting holds the vote. Nobody is then notified that it opens or closes. */
         readonly inRoom?: true;
@@ -159,8 +159,8 @@ export type ProposalEvent =
    * attended an emergency vote. `NotPassed`: an emergency vote failed. `NotOpenedInTime`: the vote did not open in
    * time. `NotCounted`: the session ended without its show of hands. `NotDecided`: a vote in the room lacked only its
    * quorum or the majority of all members. `CouncilChanged`: councillors who left office without voting could have
-   * carried it. `Disowned`, `TakenBack`: the record of a vote at the council’s table no longer stands. `present` and
-   * `eligible` are set only for an emergency vote.
+   * carried it. `Disowned`, `TakenBack`: the record of a vote at the council’s table no longer stands. `Interrupted`:
+   * the service was down during a vote in the room. `present` and `eligible` are set only for an emergency vote.
    */
   | Event<
       'ProposalReturned',
@@ -186,14 +186,15 @@ export type ProposalEvent =
         readonly proposal: string;
         readonly reason: Extension;
         readonly missed?: readonly MissedPeriod[];
+        /** The position of the `PollsClosed` that this undoes, or 0 if the vote was extended before its deadline. */
         readonly pollsClosedAt: number;
         readonly closesAt: Instant;
         readonly watched?: true;
       }
     >
   /**
-   * Sealed ballots can now be opened. `until` is the trustees' deadline, if there are trustees. `again` marks a restart
-   * after an outage.
+   * Sealed ballots can now be opened. `until` is the trustees' deadline, if there are trustees. `again` means that an
+   * outage has moved it.
    */
   | Event<
       'UnsealingBegan',
@@ -206,17 +207,17 @@ export type ProposalEvent =
         readonly proposal: string;
         readonly pollsClosedAt: number;
         readonly canvassUntil?: Instant;
-        /** Every long outage during the vote, including those that extended it. Only the first extension is granted. */
+        /** Only before 3.0, which made up just the first outage: every long outage during the vote. */
         readonly missed?: readonly MissedPeriod[];
       }
     >
-  /** The canvass deadline passed during an outage, so the full period starts again. */
+  /** The deadline for counting paper ballots was moved, to make up for an outage. */
   | Event<'CanvassExtended', { readonly proposal: string; readonly reason: 'Outage'; readonly canvassUntil: Instant }>
   | Event<'CanvassClosed', { readonly proposal: string; readonly reason: 'Complete' | 'TimeOver' }>
   | Event<'ProposalCertified', Certificate & { readonly proposal: string }>
   /**
-   * The vote can be disputed, and enactment waits, until `until`. `again` means that the period was restarted after an
-   * outage. `renewable` means that the proposal failed, but an outage at the deadline would still restart the period.
+   * The vote can be disputed, and enactment waits, until `until`. `again` means that an outage has moved that
+   * deadline. `renewable` means that the proposal failed, but an outage would still move it.
    */
   | Event<
       'ProposalContestable',
@@ -228,6 +229,8 @@ export type ProposalEvent =
         readonly lot?: string;
         readonly again?: true;
         readonly renewable?: true;
+        /** Set if a dispute is unsettled, so that enactment waits for that too. */
+        readonly disputed?: true;
       }
     >
   /** An emergency decision is enacted at once, but can be disputed and undone until `until`. */
@@ -241,8 +244,8 @@ export type ProposalEvent =
       }
     >
   /**
-   * A passed proposal waits before enactment. `vetoUntil` is the guardians' deadline, if they can veto. `again` marks a
-   * restart after an outage.
+   * A passed proposal waits before enactment. `vetoUntil` is the guardians' deadline, if they can veto. `again` means
+   * that an outage has moved it.
    */
   | Event<
       'ProposalTimelocked',
@@ -322,7 +325,8 @@ export type ReturnReason =
   | 'NotDecided'
   | 'CouncilChanged'
   | 'Disowned'
-  | 'TakenBack';
+  | 'TakenBack'
+  | 'Interrupted';
 
 export type TimelockReason = 'Certified' | 'ContestOver' | 'VetoOverridden';
 

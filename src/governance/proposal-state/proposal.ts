@@ -75,8 +75,8 @@ export type Proposal =
       readonly passedAt?: Instant;
       readonly contestableUntil?: Instant;
       readonly timelock?: { readonly reason: TimelockReason; readonly until: Instant; readonly vetoUntil?: Instant };
-      /** True if the current deadline was already restarted after an outage. See `restartsAfterOutage`. */
-      readonly again?: boolean;
+      /** When the current vote or wait began, or an outage was last made up. Only later outages still count. */
+      readonly countedFrom?: Instant;
       readonly vetoes?: readonly Veto[];
       /** If its vote was taken back, the copy that takes its place. */
       readonly correctedBy?: string;
@@ -191,6 +191,7 @@ function applyOverrideVote(
     canvassedAt: _____,
     unsealingUntil: ______,
     closedEarly: _early,
+    contestableUntil: _contestable,
     frozen,
     ...rest
   } = state;
@@ -200,6 +201,7 @@ function applyOverrideVote(
     ...rest,
     round,
     opened: { due: at, at },
+    countedFrom: at,
     rollRound: state.rollRound ?? state.round,
     ...(frozen
       ? {
@@ -342,11 +344,10 @@ function applyEventData(state: ExistingProposal, event: Recorded<ProposalEvent>)
 
 /** Applies the events from the opening of a vote to enactment. */
 function applyVoteData(state: ExistingProposal, event: Recorded<ProposalEvent>): ExistingProposal {
+  const at = instantOf(event.time);
   switch (event.type) {
-    case 'VotingOpened': {
-      const at = instantOf(event.time);
-      return { ...state, opened: { due: state.frozen?.opensAt ?? at, at } };
-    }
+    case 'VotingOpened':
+      return { ...state, opened: { due: state.frozen?.opensAt ?? at, at }, countedFrom: at };
     case 'PollsClosed':
       return { ...state, pollsClosedAt: event.position, ...(event.data.early ? { closedEarly: true } : {}) };
     case 'VotingExtended': {
@@ -355,45 +356,46 @@ function applyVoteData(state: ExistingProposal, event: Recorded<ProposalEvent>):
       return {
         ...rest,
         extended: addExtensionReason(state.extended, reason),
+        ...(reason === 'Outage' && { countedFrom: at }),
         ...(frozen ? { frozen: { ...frozen, closesAt, ...shiftLateSwing(closesAt, frozen) } } : {}),
       };
     }
     case 'VotingClosed': {
       const { canvassUntil } = event.data;
-      return canvassUntil === undefined ? state : { ...state, canvassUntil, again: false };
+      return canvassUntil === undefined ? state : { ...state, canvassUntil, countedFrom: at };
     }
     case 'CanvassExtended':
-      return { ...state, canvassUntil: event.data.canvassUntil, again: true };
+      return { ...state, canvassUntil: event.data.canvassUntil, countedFrom: at };
     case 'CanvassClosed':
       return { ...state, canvassedAt: event.position };
     case 'UnsealingBegan': {
-      const { until, again = false } = event.data;
-      return until === undefined ? state : { ...state, unsealingUntil: until, again };
+      const { until } = event.data;
+      return until === undefined ? state : { ...state, unsealingUntil: until, countedFrom: at };
     }
     case 'ProposalCertified': {
       const { proposal: _, ...certificate } = event.data;
       return {
         ...state,
         certificate,
-        ...(certificate.outcome === 'passed' ? { passedAt: instantOf(event.time) } : {}),
+        ...(certificate.outcome === 'passed' ? { passedAt: at } : {}),
       };
     }
     case 'ProposalContestable':
-      return { ...state, contestableUntil: event.data.until, again: event.data.again ?? false };
+      return { ...state, contestableUntil: event.data.until, countedFrom: at };
     case 'ProposalDisputable':
       return { ...state, contestableUntil: event.data.until };
     case 'ProposalTimelocked': {
-      const { proposal: _, again = false, ...timelock } = event.data;
-      return { ...state, timelock, again };
+      const { proposal: _, again: __, ...timelock } = event.data;
+      return { ...state, timelock, countedFrom: at };
     }
     case 'ProposalReleased':
-      return { ...state, passedAt: instantOf(event.time) };
+      return { ...state, passedAt: at };
     case 'VetoCast': {
       const { proposal: _, ...veto } = event.data;
       return { ...state, vetoes: [...(state.vetoes ?? []), veto] };
     }
     case 'OverrideVotingOpened':
-      return applyOverrideVote(state, event.data, instantOf(event.time));
+      return applyOverrideVote(state, event.data, at);
     default:
       return state;
   }

@@ -60,6 +60,7 @@ import {
 } from '../proposal-state/measure.ts';
 import { candidatesMayCall } from '../proposal-state/seats.ts';
 import type { FreezeProposal } from './proposal.commands.ts';
+import { outageLimitMs } from '../proposal-state/extensions.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
 import { mayProposerFreeze, type ExistingProposal, type Proposal } from '../proposal-state/proposal.ts';
 import { withProposalInPhase, proposalRejections } from '../proposal-state/rejections.ts';
@@ -162,11 +163,10 @@ export const rankingTermsFor = (measure: Measure): Pick<FrozenTerms, 'equalLinks
  * be detected.
  */
 export function outageTermsFor({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<FrozenTerms, 'outage'> {
-  const ruled = msOfDuration(outage ?? {});
   const open = msOf(closesAt) - msOf(opensAt);
-  if (!outage || ruled === 0 || open <= MIN_OUTAGE) return {};
-  const half = Math.max(MIN_OUTAGE, Math.floor(open / 2_000) * 1_000);
-  return { outage: ruled <= half ? outage : { seconds: half / 1_000 } };
+  const limit = outageLimitMs(outage, open);
+  if (!outage || limit === undefined || open <= MIN_OUTAGE) return {};
+  return { outage: limit === msOfDuration(outage) ? outage : { seconds: limit / 1_000 } };
 }
 
 /**

@@ -9,7 +9,7 @@ import type {
   EnactMeasure,
 } from '../enactment/enactment.commands.ts';
 import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../counting/counting.commands.ts';
-import { availabilityProcesses } from '../counting/availability.ts';
+import { availabilityProcesses } from '../counting/availability.process.ts';
 import { inactivityProcess } from './inactivity.ts';
 import { sunsetAnnouncementProcess, sunsetProcess } from './renewal.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';
@@ -60,7 +60,7 @@ export const closeVotingProcess = process<ProposalEvent>()({
   name: 'voting-closing',
   version: 2,
   opens: { PollsClosed: immediateTask },
-  discharges: { VotingClosed: proposalIdOf, VotingExtended: proposalIdOf },
+  discharges: { VotingClosed: proposalIdOf, VotingExtended: proposalIdOf, ProposalReturned: proposalIdOf },
   run: ({ key }) => commandToRun<CloseVoting>('CloseVoting', { proposal: key }),
 });
 

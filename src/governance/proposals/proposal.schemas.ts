@@ -176,7 +176,7 @@ export const proposalPage = rowOf(
       ...duration,
       description: 'How long someone must have been a member at the freeze to be on the roll.',
     },
-    outage: { ...duration, description: 'An outage longer than this extends the vote, once.' },
+    outage: { ...duration, description: 'An outage longer than this extends the vote.' },
     rule: { ...rule, description: 'What it takes to pass; null before the freeze.' },
     rollRoot: root,
     extended,

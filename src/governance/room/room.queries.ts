@@ -49,12 +49,21 @@ export const listAnnounced = (tables: RoomTables, meeting: SessionRow): Proposal
     (row) => awaitsVote(row) && !checkBody(row, meeting) && findAnnouncement(tables, meeting, row) !== 'floor',
   );
 
+/** Whether a row from `findRoomVote` is of a vote that an outage sent back to discussion, uncounted. */
+export const wasInterrupted = ({ state, room }: ProposalRow): boolean => state === 'deliberation' && room !== null;
+
+/** An interrupted vote has no result, so it is told only until something else happens to its proposal. */
+function findEndedVote(governance: GovernanceTables, { key, since, state }: ProposalRow): ProposalRow | undefined {
+  const before = governance.proposal.getAt(key, since - 1);
+  return before?.state === 'polls-closed' ? { ...before, state } : listCertifiedRounds(governance, key).at(-1);
+}
+
 /**
  * A proposal's row during its latest vote, if that was in a room. It may have gone back to discussion since.
  * A vote at the council's table has pages of its own.
  */
 export function findRoomVote(governance: GovernanceTables, row: ProposalRow): ProposalRow | undefined {
-  const latest = row.frozenAt === null && row.round > 0 ? listCertifiedRounds(governance, row.key).at(-1) : row;
+  const latest = row.frozenAt === null && row.round > 0 ? findEndedVote(governance, row) : row;
   return latest?.room && !latest.atTable && latest.round === row.round ? latest : undefined;
 }
 
@@ -71,7 +80,7 @@ export const listRoomVotes = ({ sessions, governance }: RoomTables, session: str
   (sessions.text.get(session)?.text.items ?? [])
     .flatMap(({ id }) => [governance.proposal.get(id), findSecondRound(governance, id)])
     .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
-    .filter((row) => row.room === session && (row.certificate || row.state === 'withdrawn' || isUnderWay(row)))
+    .filter((row) => row.room === session && (row.certificate || row.state === 'withdrawn' || wasInterrupted(row) || isUnderWay(row)))
     .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));
 
 /** Those whom the secretary has ticked in the minutes, but who neither checked in nor were ticked off by a steward. */

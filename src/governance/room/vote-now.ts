@@ -28,7 +28,7 @@ interface Context extends RoomContext {
   readonly isProposerPresent: boolean;
 }
 
-/** There is no late swing, paper, extension for an outage, or early close by a steward. */
+/** There is no late swing, paper, or early close by a steward. An outage does not extend the vote, but ends it. */
 export function roomBallotTerms(
   asked: TermsInput,
   room: string,

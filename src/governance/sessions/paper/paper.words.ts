@@ -244,7 +244,7 @@ export const paperWordsIn = translatable('papers', {
       present?: number | undefined;
       eligible?: number | undefined;
     }>(
-      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} CouncilChanged {Back in discussion: councillors who left office could have carried it} Disowned {This result does not count, because a councillor disowned the record. Back in discussion} TakenBack {This result does not count, because its record was taken back. Back in discussion} other {Back in discussion}}',
+      '{reason, select, TooFewPresent {Not voted on: only {present} of {eligible} were present} NotOpenedInTime {Not voted on: it was not opened in time} NotCounted {Back in discussion: no show of hands was counted} CouncilChanged {Back in discussion: councillors who left office could have carried it} Disowned {This result does not count, because a councillor disowned the record. Back in discussion} TakenBack {This result does not count, because its record was taken back. Back in discussion} Interrupted {Back in discussion: the service was down during the vote} other {Back in discussion}}',
     ),
     VotingExtended: message<{ reason: 'LateSwing' | 'Outage' }>(
       '{reason, select, Outage {Vote extended, because people could not vote for a while} other {Vote extended, because the result changed shortly before the deadline}}',

@@ -104,7 +104,7 @@ export const charter = {
       '{hasShare, select, true {If the outcome flips in the last {share} of the voting time, the vote is extended once by the same length of time.} other {A vote is not extended when its outcome flips late.}}',
     ),
     outage: message<{ time: string | undefined }>(
-      '{hasTime, select, true {If the service is down for more than {time}, open votes are extended once.} other {An outage does not extend a vote.}}',
+      '{hasTime, select, true {If the service is down for more than {time}, open votes and the time for a dispute or a veto are extended.} other {An outage does not extend a vote.}}',
     ),
     objections: message<{ time: string | undefined }>(
       '{hasTime, select, true {Members have {time} to object to a list of voters or an imported register.} other {There is no period for objecting to a list of voters.}}',

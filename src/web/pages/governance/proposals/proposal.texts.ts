@@ -69,10 +69,11 @@ export const proposal = {
       'The record was restored from a backup on {to}. Any ballot cast after {from} was lost, and must be cast again.',
     ),
     extended: 'The vote was extended to make up for that.',
-    notAgain: 'That cut the vote short, because a vote is extended only once.',
-    atTheEnd: message<{ back: string }>(
-      'The service was down at the deadline, and came back on {back}. The vote was not extended for that, so some people may have been unable to vote.',
+    often: message<{ count: number; from: string; to: string }>(
+      'The service was down {count} times during the vote, most recently from about {from} to {to}.',
     ),
+    cutShort: 'That cut the vote short.',
+    interrupted: 'The service was down during the vote in the room, so it went back to discussion.',
     step: 'The vote was extended, because the service had been down or was restored.',
   },
   /** A step has no `name` if the reader may not know who took it. */

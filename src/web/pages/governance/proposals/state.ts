@@ -228,7 +228,7 @@ export const explainProposalStatus = (
   [
     !isWhollyForgone(row) && (describeOvertaking(visit, tables, row) ?? explainState(visit, row, moves)),
     ...explainForgoneTerms(visit, row),
-    ...describeOutages(visit, row, moves),
+    ...describeOutages(visit, moves),
     describeDisputeStatus(visit, row),
   ]
     .filter(Boolean)

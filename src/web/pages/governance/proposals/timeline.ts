@@ -16,6 +16,9 @@ import { isWhollyForgone } from '#governance/protocol-status/won-terms.queries.t
 
 const STEPS_OF_A_BALLOT: readonly PhaseChange['type'][] = ['VotingOpened', 'PollsClosed', 'VotingClosed'];
 
+const isOutageStep = ({ type, reason }: Pick<PhaseChange, 'type' | 'reason'>): boolean =>
+  type === 'VotingExtended' && reason === 'Outage';
+
 function describeTimelineEvent(
   visit: Visit,
   row: ProposalRow,
@@ -35,7 +38,8 @@ function describeTimelineEvent(
   if (type === 'VotingOpened' && row.rollSize !== null && isLatest && !isForCouncil(row))
     return step.opened({ roll: visit.say.number(row.rollSize) });
   if (type === 'ProposalEnacted' && isStatement(enactedMeasureOf(row))) return step.adopted;
-  if (type === 'VotingExtended' && reason === 'Outage') return visit.words.decisions.outage.step;
+  if (isOutageStep({ type, reason })) return visit.words.decisions.outage.step;
+  if (type === 'ProposalReturned' && reason === 'Interrupted') return visit.words.decisions.outage.interrupted;
   if (type === 'VotingClosed' && row.meeting !== null) return step.handsCounted;
   return step.past[type as keyof typeof step.past];
 }
@@ -57,7 +61,10 @@ export function listPastSteps(visit: Visit, row: ProposalRow, moves: readonly Ph
   const shownFrom = maySee(visit.viewer, ['community']) ? 'ProposalSubmitted' : 'ProposalAdmitted';
   let showsChanges = false;
   let isAtTable = false;
-  for (const move of moves) {
+  for (const [index, move] of moves.entries()) {
+    // A computer that is off at night extends the vote every morning.
+    const next = moves.slice(index + 1).find(({ type }) => type !== 'PollsClosed');
+    if (isOutageStep(move) && next && isOutageStep(next)) continue;
     if (move.type === 'ProposalFrozen') isAtTable = move.atTable === true;
     if (isAtTable && STEPS_OF_A_BALLOT.includes(move.type)) continue;
     showsChanges ||= move.type === shownFrom;

@@ -129,6 +129,7 @@ export const room = {
     undecided: 'Not decided',
     elected: 'The result',
     returned: 'It goes back to discussion, and can be put to the vote again.',
+    interrupted: 'The service was down during this vote, so no ballot was counted.',
     withdrawn: 'Its proposer withdrew it during the ballot. No vote was counted, and anybody can move it again.',
     runoffReturned: 'It goes back to discussion, and now takes an ordinary vote or a later meeting.',
     takesEffect: message<{ when: string; isDisputable: boolean }>(

@@ -12,7 +12,7 @@ import { describeProposalState, disputableUntil, explainWait, describeOvertaking
 import { runoffOf } from '#governance/proposal-state/measure.ts';
 import type { GovernanceTables, ProposalRow } from '#governance/protocol-status/protocol-status.queries.ts';
 import { countMissingBallots } from '#governance/voting/early-close.queries.ts';
-import type { RoomTables } from '#governance/room/room.queries.ts';
+import { wasInterrupted, type RoomTables } from '#governance/room/room.queries.ts';
 import { isUndecidedInRoom } from '#governance/proposal-state/certificate.ts';
 import { DECIDED_STATES } from '#governance/proposal-state/machine.ts';
 import { countPresent, describeMajorityOfAll, titleOfMotion, countCouncillorsPresent } from './room.ts';
@@ -89,7 +89,7 @@ export function Turnout({ visit, tables, row, isFollowed }: VoteProps & { readon
 /** The result in a word or two. */
 export function verdictOf(visit: Visit, row: ProposalRow): string {
   const { result } = visit.words.room;
-  if (isUndecidedInRoom(row.outcome)) return result.undecided;
+  if (isUndecidedInRoom(row.outcome) || wasInterrupted(row)) return result.undecided;
   if (!DECIDED_STATES.includes(row.state)) return describeProposalState(visit, row);
   if (row.kind === 'choose-one') return result.elected;
   return row.outcome === 'passed' ? result.carried : result.notCarried;
@@ -100,6 +100,7 @@ export function describeConsequence(visit: Visit, tables: GovernanceTables, row:
   const { result } = visit.words.room;
   const { state, outcome } = row;
   if (state === 'withdrawn') return result.withdrawn;
+  if (wasInterrupted(row)) return `${result.interrupted} ${result.returned}`;
   if (hasReturnedForLeavers(visit, tables, row))
     return `${visit.words.council.leaversCouldHaveCarried} ${result.returned}`;
   if (outcome === 'NoMajorityOfAll') return `${describeMajorityOfAll(visit, row)} ${result.returned}`;
@@ -113,6 +114,7 @@ export function describeConsequence(visit: Visit, tables: GovernanceTables, row:
 }
 
 export function Result({ visit, tables, row }: VoteProps) {
+  if (wasInterrupted(row)) return <p>{describeConsequence(visit, tables.governance, row)}</p>;
   const standing = describeVoteStanding(visit, tables.governance, row);
   const wait = row.state === 'contestable' && explainWait(visit, row);
   const consequence = [wait, describeConsequence(visit, tables.governance, row)].filter(Boolean).join(' ');
