@@ -44,7 +44,8 @@ export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   ProposalContestable: 'The result of `proposal` can be disputed until `until`. If it passed, it waits until then.',
   ProposalDisputable: 'The emergency decision `proposal` takes effect at once, but can be disputed until `until`.',
   ProposalReleased: 'The time for disputes or the waiting period ended, so `proposal` can take effect.',
-  AvailabilityWatched: 'The service began to record that it is running, so that an outage can extend an open vote.',
+  AvailabilityWatched:
+    'The service began to record that it is running, so that an outage can extend a vote or a wait after it.',
   AvailabilityConfirmed: 'The service recorded that it is still running.',
   BatchEntered: 'One officer entered a count of paper ballots. A second officer must enter the same figures.',
   MarkStated: 'One officer noted that `voter` voted on paper, or did not after all. A second officer must agree.',

@@ -7,7 +7,7 @@ import { temporaryDirectory, type TemporaryDirectory } from '../support/temporar
 import { Person, told } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
-import { Browser } from '../support/plain-browser.ts';
+import { Browser, browserOf } from '../support/plain-browser.ts';
 
 journey();
 
@@ -41,7 +41,7 @@ afterAll(async () => {
 });
 
 describe('given a two-day vote, under a charter that counts outages of more than an hour', () => {
-  test('when the service is down for nine hours, then the vote resumes where it was', async () => {
+  test('when the service is down for nine hours, then the vote is open for nine hours more, as soon as it is back', async () => {
     proposal = await town.proposal('night-bell', []);
     await town.passes({ days: 3 });
     closing = town.in({ days: 2 });
@@ -50,11 +50,17 @@ describe('given a two-day vote, under a charter that counts outages of more than
     [away, back] = [town.in({}), town.in({ hours: 9 })];
     await town.service.close();
     later = await startTestService({ data: files.path, clock: new SimulatedClock(back) });
-    expect(await shown()).toMatchObject({ state: 'voting', closesAt: closing, outage: { hours: 1 }, extended: null });
+    const closesAt = after(closing, { hours: 9 });
+    expect(await shown()).toMatchObject({ state: 'voting', closesAt, outage: { hours: 1 }, extended: 'Outage' });
+    const { text: calendar } = await again(town.zara).reads(
+      '/my-page/calendar',
+      later.service.stores.log.head().position,
+    );
+    expect(calendar).toContain(closesAt.replaceAll(/[-:]|\.000/g, ''));
     expect(told(await votes(again(town.zara), 'yes'))).toBe('200 BallotCast');
   });
 
-  test('when its closing time comes, then it is open for nine hours more, and the log says when nobody could vote', async () => {
+  test('when its first closing time comes, then it goes on, and the log says when nobody could vote', async () => {
     await later.passTime(closing as string);
     const {
       body: { closesAt, ...page },
@@ -85,15 +91,21 @@ describe('given a two-day vote, under a charter that counts outages of more than
       await later.close();
       later = await startTestService({ data: files.path, clock: new SimulatedClock(atHour(to)) });
     }
-    await later.passTime(atHour(72));
+    await later.passTime(atHour(96));
     return pageOf(id);
   }
 
-  test('when a second outage takes the extension away, then the result says that the vote was cut short', async () => {
+  test('when a second outage takes the extension away, then that is made up too', async () => {
     const page = await holdVoteWithOutages('dawn-bell', [10, 20], [49, 57]);
     expect(page.match(/Nobody could vote from about/g)).toHaveLength(2);
-    expect(page).toContain('That cut the vote short');
+    expect(page).not.toContain('cut the vote short');
     expect(page).toContain('Too few people voted.');
+  });
+
+  test('when the service is down again and again, then the page sums that up', async () => {
+    const page = await holdVoteWithOutages('evening-bell', [1, 5], [6, 10], [11, 15]);
+    expect(page).toContain('The service was down 3 times during the vote, most recently from about');
+    expect(page.match(/The vote was extended, because the service/g)).toHaveLength(1);
   });
 
   test('when a short outage covers the deadline, then the vote is extended, and otherwise its result speaks of none', async () => {
@@ -105,11 +117,50 @@ describe('given a two-day vote, under a charter that counts outages of more than
 
   test('when no vote is open, then no heartbeats are written to the log', async () => {
     const head = async () => (await new Person(later.url).reads('/health/ready')).body.checks.log.position as number;
-    await later.passTime('2147-04-01T00:00:00.000Z');
+    await later.passTime('2147-04-15T00:00:00.000Z');
     const before = await head();
     await later.passTime('2147-05-01T00:00:00.000Z');
     expect(await head()).toBe(before);
   });
+});
+
+test('given a vote in the room, when the power fails and is back before the close, then one ballot decides nothing', async () => {
+  const place = temporaryDirectory();
+  const first = await openTown({ data: place.path, rules: { roomVotes: true } });
+  const draft = { title: 'Sell the van', prose: 'To the best bidder.', measure: { kind: 'resolution' } };
+  const id = await first.makes(first.oren, 'POST /proposals', draft);
+  await first.does(first.oren, `POST /proposals/${id}/submission`);
+  await first.does(first.zara, `POST /proposals/${id}/admission`);
+  const meeting = { title: 'Spring', place: 'Hall', beginsAt: first.in({ days: 4 }), proposals: [id] };
+  const session = await first.makes(first.zara, 'POST /sessions', meeting);
+  await first.passes({ days: 4 });
+  await first.does(first.zara, `POST /sessions/${session}/opening`);
+  for (const one of first.founders) await first.does(one, `PUT /sessions/${session}/presence`);
+  const start = [`POST /proposals/${id}/room-vote`, { session, textRevision: 1, minutes: 15 }] as const;
+  await first.does(first.zara, ...start);
+  await first.passes({});
+  await first.does(first.oren, `PUT /proposals/${id}/ballot`, { choice: 'yes' });
+  const returns = first.in({ minutes: 13 });
+  await first.close();
+
+  const there = await startTestService({ data: place.path, clock: new SimulatedClock(returns) });
+  const { zara, founders, does } = first.at(there.url);
+  const head = () => there.service.stores.log.head().position;
+  const row = async () => (await does(zara, `GET /proposals/${id}?waitFor=${head()}`)).body;
+  expect(await row()).toMatchObject({ state: 'deliberation', certificate: null });
+  const phone = await browserOf(there, zara.id);
+  for (const path of [`/sessions/${session}`, `/sessions/${session}/screen`, `/proposals/${id}`])
+    expect((await phone.open(`${path}?waitFor=${head()}`)).text).toContain(
+      'The service was down during this vote, so no ballot was counted.',
+    );
+
+  await does(zara, ...start);
+  await there.passTime(returns);
+  for (const one of founders.slice(1)) await does(one, `PUT /proposals/${id}/ballot`, { choice: 'no' });
+  await there.passTime(after(returns, { minutes: 15 }));
+  expect(await row()).toMatchObject({ state: 'failed', certificate: { yes: 0, no: 2 } });
+  await there.close();
+  place.remove();
 });
 
 test('given a vote on paper, when the service is down for the whole canvass, then the papers are counted once it is back', async () => {

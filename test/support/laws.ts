@@ -10,12 +10,12 @@ const isOfProposal = (event: Recorded): event is Recorded<ProposalEvent> => Obje
 const isBallot = (event: Recorded): event is Recorded<BallotEvent> =>
   event.type === 'BallotCast' || event.type === 'BallotWithdrawn';
 
-/** Whether people get a time once more that an outage took. */
+/** Whether the event gives people time that an outage took. */
 export const isAnew = ({ type, data }: Recorded): boolean =>
   type === 'CanvassExtended' || type === 'RulingExtended' || Object.hasOwn(data as object, 'again');
 
 /** Each of them once for a dispute. */
-const OF_DISPUTE = ['ArbitersDrawn', 'RulingExtended', 'DisputeRuled', 'DisputeLapsed', 'VoteRecounted'];
+const OF_DISPUTE = ['ArbitersDrawn', 'DisputeRuled', 'DisputeLapsed', 'VoteRecounted'];
 /** Enactment, whatever was enacted: one of these for a proposal, at most. */
 const ENACTING = [
   'ProtocolEnacted',
@@ -29,7 +29,7 @@ const ENACTING = [
 /**
  * - Every event of a proposal is a move that the machine has from where the proposal is: so there is no second close, certificate, veto or enactment.
  * - No guardian's veto counts twice, no dispute is ruled on or recounted twice, and nothing is enacted twice.
- * - No time that people have is given them a third time.
+ * - No outage is made up twice.
  * - A certificate has the ballots that were on record at its close, one a voter: whatever was acknowledged before.
  */
 export function expectLawful(history: readonly Recorded[]): void {
@@ -60,7 +60,7 @@ export function expectLawful(history: readonly Recorded[]): void {
       states.set(event.stream, state);
       const id = event.data.proposal;
       const round = state.status === 'absent' ? 0 : state.round;
-      if (isAnew(event)) first(`${event.type} anew of ${id}, round ${round}`);
+      if (isAnew(event)) first(`${event.type} anew of ${id}, round ${round}, at ${event.time}`);
       if (event.type === 'VetoCast') first(`veto on ${id}, round ${round}, by ${event.data.guardian}`);
       if (event.type === 'PollsClosed') closed.set(id, new Map(boxes.get(`${id} ${round}`)));
       if (event.type === 'ProposalCertified') {

@@ -297,7 +297,9 @@ export class StatedRules {
   @Nested(() => StatedFraction)
   readonly lateSwing?: StatedFraction;
 
-  @Doc('Every outage longer than this extends open votes, and the waits after them. At least 10 minutes, or zero to turn it off.')
+  @Doc(
+    'Every outage longer than this extends open votes, and the waits after them. At least 10 minutes, or zero to turn it off.',
+  )
   @Optional()
   @Nested(() => StatedDuration)
   readonly outage?: StatedDuration;

@@ -34,7 +34,9 @@ export const restoreDecider = decider<BackupRestored, Restore | null>()({
   name: 'restores',
   initial: null,
   evolve: (last, { type, position, time, data }) =>
-    type === 'BackupRestored' ? { position, at: instantOf(time), upTo: data.upTo, ...(last && { previous: last }) } : ignoreUnknown(last, type),
+    type === 'BackupRestored'
+      ? { position, at: instantOf(time), upTo: data.upTo, ...(last && { previous: last }) }
+      : ignoreUnknown(last, type),
   decide: {
     RecordRestore: ({ lastPosition, upTo }: RecordRestore) =>
       accept({ type: 'BackupRestored', data: { lastPosition, upTo } }),

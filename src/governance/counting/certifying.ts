@@ -184,11 +184,7 @@ export const votingDecider = decider<ProposalEvent, Proposal>()({
       });
     },
 
-    CertifyProposal(
-      _: CertifyProposal,
-      state,
-      context: CertifyContext & Downtime & Act,
-    ): Decision<ProposalEvent> {
+    CertifyProposal(_: CertifyProposal, state, context: CertifyContext & Downtime & Act): Decision<ProposalEvent> {
       const { tally, lot, leavers = 0, now } = context;
       return withProposalInPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;

@@ -145,9 +145,14 @@ export type DisputeEvent =
   /** The arbiters’ deadline was moved, to make up for an outage. */
   | Event<
       'RulingExtended',
-      { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant;
-/** The new deadline of those who have yet to give their side, if they lost time too. */
-readonly answerBy?: Instant }
+      {
+        readonly proposal: string;
+        readonly dispute: string;
+        readonly reason: 'Outage';
+        readonly until: Instant;
+        /** The new deadline of those who have yet to give their side, if they lost time too. */
+        readonly answerBy?: Instant;
+      }
     >
   /** There was no ruling, so the vote's result remains valid. */
   | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' | 'VoteReturned' }>

@@ -4,7 +4,8 @@ import {
   accept,
   after,
   decider,
-  ignoreUnknown, instantOf,
+  ignoreUnknown,
+  instantOf,
   refuse,
   emptyBuckets,
   bucketOf,
@@ -98,8 +99,11 @@ export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: Existi
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
 /** The arbiters' time for their ruling. */
-export const rulingPeriodOf = ({ countedFrom: from, until }: Dispute, { frozen }: ExistingProposal, outage: Downtime['outage']): Period =>
-  waitOf('ruling', { from, until, length: frozen?.aftermath?.disputes?.ruling }, outage);
+export const rulingPeriodOf = (
+  { countedFrom: from, until }: Dispute,
+  { frozen }: ExistingProposal,
+  outage: Downtime['outage'],
+): Period => waitOf('ruling', { from, until, length: frozen?.aftermath?.disputes?.ruling }, outage);
 
 /** The person who made a claim; undefined if the claim is not part of this dispute. */
 export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
@@ -177,7 +181,11 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     case 'DisputeRuled':
       return updateDispute(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
     case 'RulingExtended':
-      return updateDispute(({ answerBy }) => ({ until: event.data.until, answerBy: event.data.answerBy ?? answerBy, countedFrom: instantOf(event.time) }));
+      return updateDispute(({ answerBy }) => ({
+        until: event.data.until,
+        answerBy: event.data.answerBy ?? answerBy,
+        countedFrom: instantOf(event.time),
+      }));
     case 'DisputeLapsed':
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':

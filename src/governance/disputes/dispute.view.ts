@@ -209,7 +209,8 @@ export const disputesView = view<DisputeEvent>()({
       rows.dispute.change(dispute, { state: finding });
       rows.ending.add({ dispute, at: instantOf(time) });
     },
-    RulingExtended: ({ data: { dispute, until, answerBy } }, rows) => rows.dispute.change(dispute, { until, ...(answerBy !== undefined && { answerBy }) }),
+    RulingExtended: ({ data: { dispute, until, answerBy } }, rows) =>
+      rows.dispute.change(dispute, { until, ...(answerBy !== undefined && { answerBy }) }),
     DisputeLapsed({ data: { dispute }, time }, rows) {
       rows.dispute.change(dispute, { state: 'lapsed' });
       rows.ending.add({ dispute, at: instantOf(time) });

@@ -9,7 +9,8 @@ import type {
   AnswerDispute,
   DrawArbiters,
   GiveOpinion,
-  ExtendRuling, LapseDispute,
+  ExtendRuling,
+  LapseDispute,
   ReplaceArbiter,
   StepAsideFromDispute,
 } from './dispute.commands.ts';
@@ -19,7 +20,8 @@ import {
   drawTermsFor,
   everSteppedAside,
   isDisputedBy,
-  isAwaitingRuling, rulingPeriodOf,
+  isAwaitingRuling,
+  rulingPeriodOf,
   resumesFieldAfterSettling,
   withOpinion,
   type BenchContext,
@@ -113,7 +115,9 @@ function extendRuling(
   const moved = newDeadlineFor(period, vote, downtime, timing);
   if (!moved) return undefined;
   const forAnswers =
-    dispute.unheard.length > 0 ? newDeadlineFor({ ...period, until: dispute.answerBy }, vote, downtime, { isDue: false }) : undefined;
+    dispute.unheard.length > 0
+      ? newDeadlineFor({ ...period, until: dispute.answerBy }, vote, downtime, { isDue: false })
+      : undefined;
   // The arbiters wait for the answers, so they keep the time that they had after those.
   const afterAnswers = forAnswers && instantOf(msOf(forAnswers.until) + msOf(dispute.until) - msOf(dispute.answerBy));
   return {
@@ -256,7 +260,8 @@ export const rulingDecider = decider<DisputeEvent, Disputes>()({
     ExtendRuling({ dispute: id }: ExtendRuling, state, context: Context & Act): Decision<DisputeEvent> {
       const { proposal } = context;
       const dispute = state.find((one) => one.dispute === id && one.status === 'open');
-      const extension = dispute && proposal.status !== 'absent' && extendRuling(dispute, proposal, context, { isDue: false });
+      const extension =
+        dispute && proposal.status !== 'absent' && extendRuling(dispute, proposal, context, { isDue: false });
       return extension ? accept(extension) : nothingToMakeUp(id);
     },
 

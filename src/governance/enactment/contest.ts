@@ -68,7 +68,9 @@ export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
         if (blockingDisputes(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
         // If the vote was disputed, being late is no sign of an outage.
-        const extension = extensionFor(present, context, { isDue: disputes.every(({ round }) => round !== present.round) });
+        const extension = extensionFor(present, context, {
+          isDue: disputes.every(({ round }) => round !== present.round),
+        });
         if (extension) return accept(extension);
         // The proposal failed, so there is nothing to release. Just mark the scheduled task as done.
         if (status !== 'contestable')

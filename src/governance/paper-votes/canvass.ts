@@ -34,11 +34,7 @@ interface Context extends Omit<Downtime, 'now'> {
 export const canvassDecider = decider<ProposalEvent, Proposal>()({
   ...proposalFold,
   decide: {
-    CloseCanvass(
-      _: CloseCanvass,
-      state,
-      context: Context & Act,
-    ): Decision<ProposalEvent> {
+    CloseCanvass(_: CloseCanvass, state, context: Context & Act): Decision<ProposalEvent> {
       const { polling, differences, undecided, membership, representatives, actor, now } = context;
       return withProposalInPhase(state, 'canvass', (present) => {
         const { proposal: id, round, canvassUntil = now } = present;

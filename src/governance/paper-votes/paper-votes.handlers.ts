@@ -10,7 +10,6 @@ import {
   officeStream,
   person,
   personStream,
- 
 } from '#community';
 import { DeciderHandler } from '#http';
 import type { StreamsOf } from '#runtime';

@@ -7,14 +7,24 @@ interface Timing {
   readonly frozen?: FrozenTerms & { readonly at: { readonly position: number } };
 }
 
-/** Moves the late-swing window to a new closing time, keeping its length. */
+/**
+ * Moves the late-swing window to a new closing time. If an outage interrupted the window, it keeps its start, so that a
+ * swing before the outage still counts.
+ */
 export function shiftLateSwing(
   closesAt: Instant,
-  { lateSwing }: Pick<FrozenTerms, 'lateSwing'>,
+  { lateSwing, closesAt: before }: Pick<FrozenTerms, 'lateSwing' | 'closesAt'>,
+  downSince?: Instant,
 ): Pick<FrozenTerms, 'lateSwing'> {
   if (!lateSwing) return {};
-  const window = (msOf(lateSwing.until) - msOf(lateSwing.from)) / 2;
-  return { lateSwing: { from: instantOf(msOf(closesAt) - window), until: instantOf(msOf(closesAt) + window) } };
+  const window = msOf(lateSwing.until) - msOf(before);
+  const hasBegun = downSince !== undefined && downSince >= lateSwing.from;
+  return {
+    lateSwing: {
+      from: hasBegun ? lateSwing.from : instantOf(msOf(closesAt) - window),
+      until: instantOf(msOf(closesAt) + window),
+    },
+  };
 }
 
 /** The `watched` flag for an event that opens a vote. It is set if an outage would extend the vote. */

@@ -51,7 +51,11 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalWithdrawn: 'withdrawn',
   },
   voting: { VotingExtended: 'voting', PollsClosed: 'polls-closed', ProposalWithdrawn: 'withdrawn' },
-  'polls-closed': { VotingExtended: ['voting', 'override-voting'], VotingClosed: ['voting-closed', 'canvass'], ProposalReturned: 'deliberation' },
+  'polls-closed': {
+    VotingExtended: ['voting', 'override-voting'],
+    VotingClosed: ['voting-closed', 'canvass'],
+    ProposalReturned: 'deliberation',
+  },
   canvass: { CanvassExtended: 'canvass', CanvassClosed: 'voting-closed' },
   'voting-closed': { UnsealingBegan: 'unsealing', ProposalCertified: ['passed', 'failed'] },
   unsealing: { UnsealingBegan: 'unsealing', ProposalCertified: ['passed', 'failed'] },

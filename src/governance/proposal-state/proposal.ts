@@ -351,13 +351,14 @@ function applyVoteData(state: ExistingProposal, event: Recorded<ProposalEvent>):
     case 'PollsClosed':
       return { ...state, pollsClosedAt: event.position, ...(event.data.early ? { closedEarly: true } : {}) };
     case 'VotingExtended': {
-      const { closesAt, reason } = event.data;
+      const { closesAt, reason, missed } = event.data;
       const { frozen, pollsClosedAt: _, ...rest } = state;
+      const downSince = reason === 'Outage' ? (missed?.[0]?.from ?? frozen?.closesAt) : undefined;
       return {
         ...rest,
         extended: addExtensionReason(state.extended, reason),
         ...(reason === 'Outage' && { countedFrom: at }),
-        ...(frozen ? { frozen: { ...frozen, closesAt, ...shiftLateSwing(closesAt, frozen) } } : {}),
+        ...(frozen ? { frozen: { ...frozen, closesAt, ...shiftLateSwing(closesAt, frozen, downSince) } } : {}),
       };
     }
     case 'VotingClosed': {

@@ -80,7 +80,11 @@ export const listRoomVotes = ({ sessions, governance }: RoomTables, session: str
   (sessions.text.get(session)?.text.items ?? [])
     .flatMap(({ id }) => [governance.proposal.get(id), findSecondRound(governance, id)])
     .flatMap((row) => (row && findRoomVote(governance, row)) ?? [])
-    .filter((row) => row.room === session && (row.certificate || row.state === 'withdrawn' || wasInterrupted(row) || isUnderWay(row)))
+    .filter(
+      (row) =>
+        row.room === session &&
+        (row.certificate || row.state === 'withdrawn' || wasInterrupted(row) || isUnderWay(row)),
+    )
     .toSorted((a, b) => (a.frozenAt ?? 0) - (b.frozenAt ?? 0));
 
 /** Those whom the secretary has ticked in the minutes, but who neither checked in nor were ticked off by a steward. */

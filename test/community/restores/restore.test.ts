@@ -2,7 +2,7 @@
 import { readdirSync, rmSync, appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { instantOf, msOfDuration, type Duration } from '#kernel';
+import { instantOf, msOf, msOfDuration, type Duration } from '#kernel';
 import { biolithic } from '../../cli/biolithic.ts';
 import { SteeredClock } from '../../engine/runtime/service.ts';
 import { findFreePort } from '../../support/free-port.ts';
@@ -22,6 +22,16 @@ const reaches = (proposal: string, state: string) =>
 function pass(time: Duration): void {
   clock.pass(msOfDuration(time));
   here.service.clockKeeper?.look();
+}
+
+/** Lets the hours pass with the service up, so that it records its heartbeats. */
+async function staysUp(time: Duration): Promise<void> {
+  const { obligations } = here.service;
+  for (const end = clock.now() + msOfDuration(time); clock.now() < end;) {
+    await obligations.clockMoved();
+    const due = obligations.nextDue();
+    pass({ seconds: Math.max(1, Math.ceil((Math.min(end, due ? msOf(due) : end) - clock.now()) / 1_000)) });
+  }
 }
 
 /** The backup is dated by the real clock, which the town's must then be ahead of. */
@@ -66,25 +76,22 @@ test('a vote that closed in the lost time opens again, so that the lost ballots 
   await restoreAfter({ hours: 8 });
   const reopened = (body: Record<string, unknown>) => body['state'] === 'voting' && body['extended'] === 'Outage';
   await town.until(`/proposals/${proposal}`, town.zara.token, reopened);
-  pass({ hours: 47 });
+  await staysUp({ hours: 47 });
   for (const one of [town.zara, town.iva]) await town.does(one, `PUT /proposals/${proposal}/ballot`, { choice: 'no' });
-  pass({ hours: 1, minutes: 1 });
+  await staysUp({ hours: 1, minutes: 1 });
   const { body } = await town.until(`/proposals/${proposal}`, town.zara.token, ({ certificate }) => !!certificate);
   expect(body['certificate']).toMatchObject({ yes: 1, no: 2 });
 });
 
 test('so does the time for a dispute', async () => {
   const proposal = await callVote();
-  // The jump counts as an outage, which extends the vote once.
-  pass({ hours: 6, minutes: 1 });
-  await town.until(`/proposals/${proposal}`, town.zara.token, ({ extended }) => extended === 'Outage');
-  pass({ hours: 6, minutes: 2 });
+  await staysUp({ hours: 7 });
   await reaches(proposal, 'contestable');
   await backUp();
   await restoreAfter({ hours: 7 });
   const tomorrow = instantOf(clock.now() + msOfDuration({ hours: 47 }));
   await town.until(`/proposals/${proposal}`, town.zara.token, (body) => String(body['contestableUntil']) > tomorrow);
-  pass({ hours: 49 });
+  await staysUp({ hours: 49 });
   await reaches(proposal, 'enacted');
 });
 

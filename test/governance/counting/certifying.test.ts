@@ -153,11 +153,11 @@ describe('the vote', () => {
     close([...again, at(pollsClosed, { position: 52 })], [2, 2], [3, 2]).then(votingClosed(52));
   });
 
-  test('gets the full extension even if the service was down at the close', () => {
-    const late = after(CLOSES, { days: 3 });
+  test('gets the full extension even if its close is handled a little late', () => {
+    const late = after(CLOSES, { minutes: 3 });
     close(polled, [2, 2], [3, 2], late).then({
       ...extended,
-      data: { ...extended.data, closesAt: after(EXTENDED_TO, { days: 3 }) },
+      data: { ...extended.data, closesAt: after(EXTENDED_TO, { minutes: 3 }) },
     } as ProposalEvent);
   });
 

@@ -726,20 +726,47 @@ describe('the ruling', () => {
     lapse(RULING_ENDS).then(lapsed('NoRuling', CONTEST_ENDS));
   });
 
-  test('gets a new, full period if the service was down at its deadline', () => {
+  test('gets back the time of an outage at once, and so do those who have yet to give their side', () => {
+    const first = opened() as Extract<DisputeEvent, { type: 'DisputeOpened' }>;
+    const naming = at({ ...first, data: { ...first.data, named: [ILMARI] } }, { time: msOf(CLOSES) });
+    const gaps = [{ from: after(CLOSES, { days: 1 }), to: after(CLOSES, { days: 2 }) }];
+    const [until, answerBy] = [after(RULING_ENDS, { days: 1 }), after(CLOSES, { days: 3, hours: 12 })];
+    const moved = at(
+      {
+        type: 'RulingExtended' as const,
+        data: { proposal: P, dispute: D, reason: 'Outage' as const, until, answerBy },
+      },
+      { time: msOf(gaps[0]!.to) },
+    );
+    const extend = (...past: Past<DisputeEvent>[]) =>
+      given(rulingDecider, past, context({ outage: { hours: 12 }, gaps })).when(
+        'ExtendRuling',
+        { proposal: P, dispute: D },
+        { now: gaps[0]!.to },
+      );
+    extend(naming).then(moved);
+    extend(naming, moved).thenRefused('WrongPhase');
+    given(disputesView, naming, moved).thenRow('dispute', D, { until, answerBy });
+  });
+
+  test('gets a new, full period if it ended in an outage that no heartbeats measured', () => {
     const back = after(RULING_ENDS, { hours: 13 });
     const until = after(back, { days: 5 });
     const again: DisputeEvent = { type: 'RulingExtended', data: { proposal: P, dispute: D, reason: 'Outage', until } };
     const lapse = (past: readonly Past<DisputeEvent>[], now: string) =>
-      given(rulingDecider, past, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
+      given(rulingDecider, past, context({ outage: { hours: 12 } })).when(
+        'LapseDispute',
+        { proposal: P, dispute: D },
+        { now },
+      );
     lapse(before, back).then(again);
     given(rulingDeadlineProcess, before, again)
       .thenOwed(D)
       .thenRuns(D, { command: 'LapseDispute', body: { proposal: P, dispute: D } }, until);
     given(disputesView, before, again).thenRow('dispute', D, { state: 'open', until });
     opine([...before, again], 'a', 'upheld', {}, back).then(opinion('a', 'upheld'));
-    lapse([...before, again], after(until, { days: 30 })).then(lapsed('NoRuling', CONTEST_ENDS));
-    // Somebody who joins sets a new deadline, which an outage can extend once more.
+    lapse([...before, again], until).then(lapsed('NoRuling', CONTEST_ENDS));
+    // Somebody who joins sets a new deadline, which an outage can extend too.
     const further = after(until, { days: 1 });
     lapse([...before, again, joins(ZARA, further)], after(further, { hours: 13 })).then({
       ...again,

@@ -67,7 +67,7 @@ const VETO: VetoRule = {
   override: OVERRIDE,
 };
 const WITH: EnactmentDelays = { contest: { days: 2 }, timelock: { days: 5 }, veto: { ...VETO, voting: { days: 7 } } };
-const undisputed = { disputes: [] };
+const undisputed = { disputes: [], outage: { hours: 12 } };
 const none = { roll: undefined, tally: undefined, swing: undefined };
 
 /** A proposal that was frozen with these delays, and certified at position 9. */
@@ -254,7 +254,7 @@ describe('a proposal that passed', () => {
       .then(released('TimelockOver'));
   });
 
-  test('gets its full contest and veto periods again if the service was down when they ended', () => {
+  test('gets its full contest and veto periods again if they ended in an outage that no heartbeats measured', () => {
     const ends = after(CLOSES, { days: 2 });
     const back = after(CLOSES, { days: 2, hours: 13 });
     const past = [...held(WITH), contestable()];
@@ -266,12 +266,12 @@ describe('a proposal that passed', () => {
     given(contestEndProcess, past, again)
       .thenOwed(`contest ${P}`)
       .thenRuns(`contest ${P}`, { command: 'EndContest', body: { proposal: P } }, after(back, { days: 2 }));
-    const late = after(back, { days: 4 });
+    const late = after(back, { days: 2 });
     given(preEnactmentDecider, past, again, undisputed)
       .when('EndContest', { proposal: P }, { now: late })
       .then(timelocked('ContestOver', after(late, { days: 5 }), after(late, { days: 3 })));
     // Here a dispute, not an outage, caused the delay.
-    given(preEnactmentDecider, past, { disputes: [{ round: 1, status: 'settled' } as never] })
+    given(preEnactmentDecider, past, { ...undisputed, disputes: [{ round: 1, status: 'settled' } as never] })
       .when('EndContest', { proposal: P }, { now: back })
       .then(timelocked('ContestOver', after(back, { days: 5 }), after(back, { days: 3 })));
 
@@ -283,7 +283,7 @@ describe('a proposal that passed', () => {
     };
     given(preEnactmentDecider, waits, undisputed).when('EndTimelock', { proposal: P }, { now: back }).then(vetoable);
     given(preEnactmentDecider, waits, vetoable, undisputed)
-      .when('EndTimelock', { proposal: P }, { now: after(anew, { days: 1 }) })
+      .when('EndTimelock', { proposal: P }, { now: anew })
       .then(released('TimelockOver'));
     given(preEnactmentDecider, past, timelocked('ContestOver', ends), undisputed)
       .when('EndTimelock', { proposal: P }, { now: back })
@@ -381,7 +381,7 @@ test('a proposal that failed can be disputed, and has no waiting period', () => 
   });
 });
 
-test('a proposal that failed gets one more contest period if the service was down when it ended', () => {
+test('a proposal that failed gets its contest period again if the service was down when it ended', () => {
   const ends = after(CLOSES, { days: 2 });
   const back = after(CLOSES, { days: 2, hours: 13 });
   const of: EnactmentDelays = { ...WITH, disputes: { arbiters: 3, ruling: { days: 5 } } };
@@ -391,7 +391,7 @@ test('a proposal that failed gets one more contest period if the service was dow
   };
   const again: ProposalEvent = {
     type: 'ProposalContestable',
-    data: { proposal: P, until: after(back, { days: 2 }), outcome: 'NotApproved', again: true },
+    data: { proposal: P, until: after(back, { days: 2 }), outcome: 'NotApproved', again: true, renewable: true },
   };
   expect(follows(of, 1, 5)).toEqual([failed]);
   const past = [...held(of, 1, 5), failed];
@@ -399,7 +399,7 @@ test('a proposal that failed gets one more contest period if the service was dow
     .thenOwed(`contest ${P}`)
     .thenRuns(`contest ${P}`, { command: 'EndContest', body: { proposal: P } }, ends);
   given(preEnactmentDecider, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
-  given(contestEndProcess, past, again).thenOwed();
+  given(contestEndProcess, past, again).thenOwed(`contest ${P}`);
   expect(folded(proposalFold, ...past, again)).toMatchObject({
     status: 'failed',
     contestableUntil: after(back, { days: 2 }),

@@ -612,6 +612,7 @@ describe('the canvass', () => {
       undecided: 0,
       representatives: [],
       membership: MEMBER,
+      outage: { hours: 12 },
       ...more,
     }).when('CloseCanvass', { proposal: P }, { actor, now });
   const over = (reason: 'Complete' | 'TimeOver'): ProposalEvent => ({
@@ -674,7 +675,7 @@ describe('the canvass', () => {
       representatives: [],
       membership: MEMBER,
     })
-      .when('CloseCanvass', { proposal: P }, { actor: SYSTEM_ACTOR, now: after(back, { days: 30 }) })
+      .when('CloseCanvass', { proposal: P }, { actor: SYSTEM_ACTOR, now: after(back, CANVASS) })
       .then(over('TimeOver'));
   });
 

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
+import { makingUpDecider } from '#governance/counting/making-up.ts';
 import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendment.ts';
 import { inadmissibilityDecider, sponsoredAdmissionDecider } from '#governance/deliberation/admissibility.ts';
 import { attachmentDecider } from '#governance/deliberation/attachment.ts';
@@ -25,10 +26,22 @@ import { protocolStatusView } from '#governance/protocol-status/protocol-status.
 import { emergencyVoteDecider } from '#governance/sessions/emergency-vote.ts';
 import type { Session } from '#governance/sessions/session.events.ts';
 import { concludeShowOfHandsDecider, showOfHandsDecider } from '#governance/show-of-hands/show-of-hands.ts';
-import { after, derivedId, msOf, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
+import { after, derivedId, msOf, SYSTEM_ACTOR, type Act, type Decision, type Recorded } from '#kernel';
 import { at, COMMAND, folded, NOON, recorded } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
-import { admitted, drafted, enacted, ILMARI, inForce, NOOR, P, text, ZARA } from '../village.ts';
+import {
+  admitted,
+  drafted,
+  enacted,
+  frozen,
+  ILMARI,
+  inDeliberation,
+  inForce,
+  NOOR,
+  P,
+  text,
+  ZARA,
+} from '../village.ts';
 
 const HELD: Partial<Rules> = {
   canvass: { days: 2 },
@@ -90,6 +103,7 @@ const CHARTERS = [
 const TRUSTEES = ['one', 'other', 'third'];
 const trusteesFor = (chance: number): readonly string[] =>
   chance % CHARTERS.length === CHARTERS.length - 1 ? TRUSTEES : [];
+const OUTAGE = { hours: 12 };
 const MOVED = folded(charter, ...inForce, enacted('another', 1_000));
 
 type Decides = (command: object, state: Proposal, context: object) => Decision<ProposalEvent>;
@@ -101,8 +115,13 @@ const takeBack: Decides = (_, vote, context) => {
     ? { ...decision, events: decision.events.filter(({ data }) => data.proposal === P) }
     : decision;
 };
+/** The service has been down ever since the proposal was drafted. */
+const makeUp: Decides = (_, vote, context) => {
+  const gaps = [{ from: NOON, to: (context as Act).now }];
+  return makingUpDecider.decide.MakeUpForOutage({ proposal: P }, vote, { ...context, outage: OUTAGE, gaps } as never);
+};
 const DECIDERS = [
-  { decide: { TakeBackVote: takeBack } },
+  { decide: { TakeBackVote: takeBack, MakeUpForOutage: makeUp } },
   emergencyVoteDecider,
   proposalDecider,
   revisionDecider,
@@ -128,6 +147,7 @@ const COMMANDS = DECIDERS.flatMap(
 const dispute = (status: Dispute['status'], state: Proposal): Dispute => ({
   dispute: 'd',
   round: state.status === 'absent' ? 0 : state.round,
+  countedFrom: NOON,
   by: [],
   claims: [],
   irregularity: 'miscount',
@@ -297,9 +317,9 @@ const placeOf = (state: Proposal): string =>
           state.rollRound !== undefined,
           state.roll?.size,
           state.extended,
-          state.again,
           state.frozen?.privacy,
           state.frozen?.meeting,
+          state.frozen?.room,
           state.frozen?.council,
           Object.keys(state.frozen?.aftermath ?? {}),
         ],
@@ -309,11 +329,13 @@ const placeOf = (state: Proposal): string =>
 function movesMade(): Set<string> {
   const made = new Set<string>();
   const seen = new Set<string>();
+  const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
   const open: { readonly state: Proposal; readonly now: string }[] = [
-    drafted(),
-    drafted(ILMARI, 1, URGENT),
-    drafted(ILMARI, 1, FOR_COUNCIL),
-  ].map((event) => ({ state: folded(proposalFold, event), now: NOON }));
+    [drafted()],
+    [drafted(ILMARI, 1, URGENT)],
+    [drafted(ILMARI, 1, FOR_COUNCIL)],
+    [...inDeliberation, { ...freeze, data: { ...freeze.data, room: 's' } }],
+  ].map((events) => ({ state: folded(proposalFold, ...events), now: NOON }));
   for (let from = open.pop(); from; from = open.pop()) {
     for (const [, decide] of COMMANDS) {
       for (let turn = 0; turn < 24; turn += 1) {

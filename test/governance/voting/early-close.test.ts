@@ -78,7 +78,7 @@ test('neither a late swing nor an outage extends a vote that was closed early', 
   const tally = (yes: number, no: number) => ({ yes, no, abstain: 0, stampedLater: [] });
   given(votingDecider, voted(), closedEarly, {
     swing: { before: tally(0, 1), now: tally(3, 0) },
-    missed: [{ from: OPENS, to: QUIET }],
+    gaps: [{ from: OPENS, to: CLOSES }],
   })
     .when('CloseVoting', { proposal: P })
     .then(votingClosed(7));

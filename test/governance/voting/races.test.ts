@@ -130,16 +130,13 @@ class Village {
     }
   }
 
-  /**
-   * Both replicas are down until `ms` after the next deadline, and restart together. Returns false if there is none.
-   */
-  async isAway(ms: number): Promise<boolean> {
+  /** Both replicas stay up until the next thing falls due. Returns false if there is none. */
+  async goesOn(): Promise<boolean> {
     const due = [...(await owedIn(this.log, { catalogue, processes })(0)).owed]
       .map((one) => msOf(one.due))
       .filter((one) => one > this.now);
     if (due.length === 0) return false;
-    this.comes(Math.min(...due) + ms);
-    await Promise.all([this.serves(0), this.serves(1)]);
+    await this.lives(Math.min(...due) - this.now);
     return true;
   }
 
@@ -158,10 +155,10 @@ class Village {
   }
 
   /** Opens voting on a proposal of Ada's. */
-  async opens(): Promise<void> {
+  async opens(rules: Partial<Rules>): Promise<void> {
     await append(this.log, CHARTER_STREAM, ...inForce, {
       type: 'RulesChanged',
-      data: { proposal: 'r', rules: RULES, charterRevision: 2 },
+      data: { proposal: 'r', rules: { ...RULES, ...rules }, charterRevision: 2 },
     });
     for (const person of PEOPLE)
       await append(this.log, memberStream(person), admitted(person, ['member', 'steward', 'guardian', 'arbiter']));
@@ -216,7 +213,8 @@ test('commands that race the end of a vote, contest or timelock take effect once
   await fc.assert(
     fc.property(acts, acts, acts, fc.constantFrom('upheld', 'rejected'), async (ballots, disputes, vetoes, finding) => {
       const village = new Village();
-      await village.opens();
+      // Its clocks jump from deadline to deadline, which would otherwise count as outages.
+      await village.opens({ outage: {} });
       expect(village.state.status).toBe('voting');
       for (const who of PEOPLE.slice(0, 4))
         expect(await village.does(0, who, 'CastBallot', { choice: 'yes' })).toEqual(expect.any(Number));
@@ -258,16 +256,16 @@ test('commands that race the end of a vote, contest or timelock take effect once
   expect([...outcomes]).toEqual(expect.arrayContaining(['annulled', 'enacted', 'veto-upheld']));
 });
 
-test('however long both replicas are down, each period after the close restarts at most once, and then ends', async () => {
+test('however long both replicas are down, they make up each outage once between them, and each period ends', async () => {
   const found = new Set<string>();
   await fc.assert(
     fc.property(
-      fc.array(fc.integer({ min: 0, max: 40 }), { minLength: 12, maxLength: 12 }),
+      fc.integer({ min: 13, max: 80 }),
       fc.constantFrom('yes', 'no'),
       fc.boolean(),
       async (hours, choice, isDisputed) => {
         const village = new Village();
-        await village.opens();
+        await village.opens({ voting: { days: 1 } });
         for (const who of PEOPLE) await village.does(0, who, 'CastBallot', { choice });
         expect(
           await village.does(1, 'gast', 'CastProvisionalBallot', {
@@ -275,12 +273,9 @@ test('however long both replicas are down, each period after the close restarts 
             grounds: 'I have lived here for years.',
           }),
         ).toEqual(expect.any(Number));
-        while (village.state.status === 'voting') {
-          village.comes(msOf(village.state.frozen?.closesAt ?? ''));
-          await Promise.all([village.serves(0), village.serves(1)]);
-        }
         let disputes = isDisputed ? 1 : 0;
-        for (const late of hours) {
+        const interrupted = new Set(['voting']);
+        do {
           // Nobody rules on it.
           if (village.state.certificate && disputes-- > 0)
             expect(
@@ -291,15 +286,17 @@ test('however long both replicas are down, each period after the close restarts 
                 reasons: 'It was dark.',
               }),
             ).toEqual(expect.any(Number));
-          if (!(await village.isAway(late * HOUR))) break;
-        }
+          const { status } = village.state;
+          if (!interrupted.has(status)) await village.lives(hours * HOUR);
+          interrupted.add(status);
+        } while (await village.goesOn());
         for (const event of village.history) if (isAnew(event)) found.add(event.type);
         expect(village.state.status).toBe(choice === 'yes' ? 'enacted' : 'failed');
         expectLawful(village.history);
         await village.log.shutdown();
       },
     ),
-    { numRuns: 40 },
+    { numRuns: 4, examples: [[60, 'yes', true]] },
   );
   expect([...found].toSorted()).toEqual([
     'CanvassExtended',

@@ -15,7 +15,9 @@ function describePeriods({ words: { decisions }, say, people }: Visit, periods: 
   const outages = periods.filter((one) => !isLostInRestore(one)).map(format);
   const last = outages.at(-1);
   return [
-    ...(last && outages.length > MAX_LISTED ? [often({ count: outages.length, ...last })] : outages.map((one) => down(one))),
+    ...(last && outages.length > MAX_LISTED
+      ? [often({ count: outages.length, ...last })]
+      : outages.map((one) => down(one))),
     ...periods.filter(isLostInRestore).map((one) => restored(format(one))),
   ];
 }
