@@ -185,7 +185,9 @@ const schedules = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), fc.integer
   maxLength: 12,
 });
 
-test.each(fc.sample(schedules, { seed: SEED, numRuns: 3, unbiased: true }).map((schedule, n) => ({ schedule, n })))(
+const sampled = await fc.sample(schedules, { seed: SEED, numRuns: 3, unbiased: true });
+
+test.each(sampled.map((schedule, n) => ({ schedule, n })))(
   'no vote or wait loses time to an outage that is longer than the charter’s: schedule $n',
   async ({ schedule }) => {
     await holdVotes(schedule);

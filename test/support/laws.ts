@@ -67,7 +67,8 @@ export function expectLawful(history: readonly Recorded[]): void {
         first(`certificate of ${id}, round ${round}`);
         const says = (choice: string): number =>
           [...(closed.get(id)?.values() ?? [])].filter((one) => one === choice).length;
-        expect(event.data).toMatchObject({ yes: says('yes'), no: says('no'), abstain: says('abstain') });
+        const counts = { yes: says('yes'), no: says('no'), abstain: says('abstain') };
+        expect(event.data).toMatchObject('unopened' in event.data ? { unopened: closed.get(id)?.size } : counts);
       }
     } else if (OF_DISPUTE.includes(event.type)) {
       first(`${event.type} of ${(event.data as { readonly dispute: string }).dispute}`);

@@ -115,36 +115,36 @@ export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opini
   given,
 ];
 
+function toDispute({ data, time, position }: Recorded<Extract<DisputeEvent, { type: 'DisputeOpened' }>>): Dispute {
+  const { dispute, round, by, irregularity, remedy, until, arbiters, named = [] } = data;
+  return {
+    dispute,
+    round,
+    by: withPerson(NOBODY, by),
+    claims: withClaim(emptyBuckets({}), dispute, by),
+    corrected: {},
+    irregularity,
+    remedy,
+    named,
+    unheard: named,
+    answers: {},
+    answerBy: answerDeadline(time, until),
+    until,
+    countedFrom: instantOf(time),
+    panel: arbiters,
+    steppedAside: [],
+    opinions: [],
+    status: 'open',
+    opened: { position },
+  };
+}
+
 function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
   const updateDispute = (patch: (one: Dispute) => Partial<Dispute>): Disputes =>
     state.map((one) => (one.dispute === event.data.dispute ? { ...one, ...patch(one) } : one));
   switch (event.type) {
-    case 'DisputeOpened': {
-      const { dispute, round, by, irregularity, remedy, until, arbiters, named = [] } = event.data;
-      return [
-        ...state,
-        {
-          dispute,
-          round,
-          by: withPerson(NOBODY, by),
-          claims: withClaim(emptyBuckets({}), dispute, by),
-          corrected: {},
-          irregularity,
-          remedy,
-          named,
-          unheard: named,
-          answers: {},
-          answerBy: answerDeadline(event.time, until),
-          until,
-          countedFrom: instantOf(event.time),
-          panel: arbiters,
-          steppedAside: [],
-          opinions: [],
-          status: 'open',
-          opened: { position: event.position },
-        },
-      ];
-    }
+    case 'DisputeOpened':
+      return [...state, toDispute(event)];
     case 'DisputeJoined': {
       const { claim, by, until } = event.data;
       return updateDispute((one) => ({
@@ -180,12 +180,14 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     }
     case 'DisputeRuled':
       return updateDispute(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
-    case 'RulingExtended':
-      return updateDispute(({ answerBy }) => ({
-        until: event.data.until,
-        answerBy: event.data.answerBy ?? answerBy,
+    case 'RulingExtended': {
+      const { until, answerBy } = event.data;
+      return updateDispute((one) => ({
+        until,
+        answerBy: answerBy ?? one.answerBy,
         countedFrom: instantOf(event.time),
       }));
+    }
     case 'DisputeLapsed':
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':

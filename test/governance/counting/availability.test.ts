@@ -169,7 +169,7 @@ describe('heartbeats', () => {
     const told: string[] = [];
     for (let { decision } = beats(history, back); decision.accepted; { decision } = beats(history, back)) {
       expect(decision.events.length).toBeLessThanOrEqual(51);
-      history.push(...decision.events.map((event) => on(back, event as AvailabilityEvent)));
+      history.push(...decision.events.map((event) => on(back, event)));
       told.push(...decision.events.flatMap(({ data }) => (data as { proposal?: string }).proposal ?? []));
     }
     expect([told.length, new Set(told).size]).toEqual([500, 500]);
