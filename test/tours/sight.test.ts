@@ -29,7 +29,7 @@ import type {
 } from '#custody';
 import type { AlarmEscalated } from '#defence/response';
 import type { SabotageEvent } from '#defence/sabotage';
-import type { AvailabilityEvent } from '#governance/counting/availability.ts';
+import type { AvailabilityEvent } from '#governance/outages/availability.ts';
 import type { DelegationEvent } from '#governance/delegation/delegation.ts';
 import type { AmendmentEvent } from '#governance/deliberation/amendment.ts';
 import type { CommentEvent } from '#governance/deliberation/comment.ts';

@@ -35,8 +35,8 @@ import { withProposalInPhase, proposalRejections } from '../proposal-state/rejec
 import { isUndecidedInRoom, type Certificate } from '../proposal-state/certificate.ts';
 import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from '../voting/result.ts';
 import { findRestoreAffecting, wasExtended, outageWatchFlag, type Restored } from '../proposal-state/extensions.ts';
-import { endIfInterrupted, extensionFor } from './making-up.ts';
-import type { Downtime } from './periods.ts';
+import { endIfInterrupted, extensionFor } from '../outages/making-up.ts';
+import type { Downtime } from '../outages/periods.ts';
 import { hasHumanTrustees } from '../voting/sealing.ts';
 
 /** The tallies at the start of the late-swing period and at the close. */

@@ -1,19 +1,12 @@
-// Command handlers for opening, closing and certifying a vote, and for heartbeats.
+// Command handlers for opening, closing and certifying a vote.
 import { charter, CHARTER_STREAM } from '#community';
-import { handles, type Load } from '#runtime';
+import { handles } from '#runtime';
 import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
 import { proposalFold, proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
-import { disputesStream } from '../disputes/dispute.events.ts';
-import { blockingDisputes, disputes, rulingPeriodOf } from '../disputes/dispute.ts';
-import { hasEnoughKeys } from '../privacy/privacy.context.ts';
-import { ConfirmAvailability, MakeUpForOutage, WatchAvailability } from './availability.commands.ts';
-import { AVAILABILITY_STREAM, availabilityDecider } from './availability.ts';
-import { loadDowntime, loadOutageRule } from './downtime.context.ts';
-import { makingUpDecider } from './making-up.ts';
-import { currentPeriodOf, type Period } from './periods.ts';
+import { loadDowntime } from '../outages/downtime.context.ts';
 import {
   countFromLog,
   countSealedBallots,
@@ -23,14 +16,6 @@ import {
   loadSealedVoteTally,
 } from './counting.context.ts';
 import { votingDecider } from './certifying.ts';
-
-function loadWatchedPeriod({ proposal, dispute: id }: WatchAvailability, load: Load): Period | undefined {
-  const vote = load(proposalFold, proposalStream(proposal));
-  if (id === undefined) return currentPeriodOf(vote, loadOutageRule(load));
-  const dispute = load(disputes, disputesStream(proposal)).find((one) => one.dispute === id);
-  if (dispute?.status !== 'open' || vote.status === 'absent') return undefined;
-  return rulingPeriodOf(dispute, vote, loadOutageRule(load));
-}
 
 export const serviceCommands = [
   handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
@@ -69,20 +54,5 @@ export const serviceCommands = [
       }
       return none;
     },
-  }),
-  handles(availabilityDecider, [WatchAvailability, ConfirmAvailability], {
-    stream: () => AVAILABILITY_STREAM,
-    context: (command, load) => ({
-      period: command instanceof WatchAvailability ? loadWatchedPeriod(command, load) : undefined,
-    }),
-  }),
-  handles(makingUpDecider, [MakeUpForOutage], {
-    stream: ({ proposal }) => proposalStream(proposal),
-    context: ({ proposal }, load, { now }, state) => ({
-      ...loadDowntime(load, now),
-      isDisputed:
-        state.status !== 'absent' && blockingDisputes(load(disputes, disputesStream(proposal)), state.round).length > 0,
-      hasKeys: state.status === 'unsealing' && hasEnoughKeys(state, load),
-    }),
   }),
 ];

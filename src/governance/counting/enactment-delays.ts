@@ -2,7 +2,7 @@
 import { after, msOfDuration, type Duration, type Instant, defined } from '#kernel';
 import type { DecisionClass, Rules } from '#community';
 import { earliestEnactment, longerDuration } from '../proposal-state/earliest-start.ts';
-import { isCloseResult } from './margin.ts';
+import { contestPeriodOf } from '../proposal-state/contest-period.ts';
 import { applicableSettings, firstDayOf, type Measure } from '../proposal-state/measure.ts';
 import type { ProposalEvent, TimelockReason } from '../proposal-state/proposal.events.ts';
 import type { ExistingProposal } from '../proposal-state/proposal.ts';
@@ -47,12 +47,6 @@ export function enactmentDelaysFor(measure: Measure, rules: Rules): EnactmentDel
         ...defined({ notBefore }),
       }
     : undefined;
-}
-
-/** How long enactment waits for disputes. The period is longer if the result was close. */
-export function contestPeriodOf({ frozen }: ExistingProposal, certificate: Certificate): Duration {
-  const { contest = {}, close } = frozen?.aftermath ?? {};
-  return close && isCloseResult(certificate, frozen?.corrections) ? close : contest;
 }
 
 /**

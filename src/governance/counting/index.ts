@@ -1,5 +1,5 @@
 import type { Registered } from '#runtime';
-import { availabilityEvents } from './availability.ts';
+import { availabilityEvents } from '../outages/availability.ts';
 import { ballotCountInquiry, talliesAtPositionsInquiry } from './counting.ts';
 import { delegateLoadsInquiry } from './delegates.ts';
 import { recountInquiry } from './recount.ts';

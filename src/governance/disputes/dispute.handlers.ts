@@ -3,7 +3,7 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type StreamsOf } from '#runtime';
-import { loadDowntime } from '../counting/downtime.context.ts';
+import { loadDowntime } from '../outages/downtime.context.ts';
 import { provisionalBallotFold } from '../paper-votes/provisional.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';
 import { proposalFold, proposalStream } from '../proposal-state/proposal.ts';

@@ -32,8 +32,8 @@ import type { DisputeEvent, Finding } from './dispute.events.ts';
 import { computeDrawSeed } from '../counting/draw-secrets.ts';
 import { drawPanel, findSuccessor, panelRejections, roleRequiredOf, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
-import { nothingToMakeUp } from '../counting/making-up.ts';
-import { laterOf, newDeadlineFor, type Downtime } from '../counting/periods.ts';
+import { nothingToMakeUp } from '../outages/making-up.ts';
+import { laterOf, newDeadlineFor, type Downtime } from '../outages/periods.ts';
 
 interface Context extends BenchContext, Omit<Downtime, 'now'> {
   readonly proposal: Proposal;

@@ -10,8 +10,8 @@ import { withProposalInPhase, proposalRejections } from '../proposal-state/rejec
 import { undertakingSettledEvent } from '../proposal-state/undertaking.events.ts';
 import type { FrozenTerms } from '../proposal-state/certificate.ts';
 import { startTimelock, openOverrideVote } from '../counting/enactment-delays.ts';
-import { extensionFor } from '../counting/making-up.ts';
-import type { Downtime } from '../counting/periods.ts';
+import { extensionFor } from '../outages/making-up.ts';
+import type { Downtime } from '../outages/periods.ts';
 
 const vetoRejections = defineRejections({
   NoVeto: [

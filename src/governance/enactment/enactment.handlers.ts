@@ -4,7 +4,7 @@ import { charter, CHARTER_STREAM, membership, memberStream, partyStream } from '
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
-import { loadDowntime } from '../counting/downtime.context.ts';
+import { loadDowntime } from '../outages/downtime.context.ts';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import { disputes } from '../disputes/dispute.ts';
 import { overrideVoteSealing } from '../privacy/privacy.context.ts';

@@ -8,8 +8,8 @@ import type { CloseCanvass } from './paper-votes.commands.ts';
 import { pollingRejections } from './rejections.ts';
 import { isOfficer, countPendingCorrections, type Polling } from './paper-votes.ts';
 import type { PaperDifference } from '../proposal-state/certificate.ts';
-import { extensionFor } from '../counting/making-up.ts';
-import type { Downtime } from '../counting/periods.ts';
+import { extensionFor } from '../outages/making-up.ts';
+import type { Downtime } from '../outages/periods.ts';
 
 const canvassRejections = defineRejections({
   CanvassIncomplete: [

@@ -40,7 +40,7 @@ import {
   OpenStation,
   StrikeMark,
 } from './paper-votes.commands.ts';
-import { loadDowntime } from '../counting/downtime.context.ts';
+import { loadDowntime } from '../outages/downtime.context.ts';
 import { isStillOnRoll, wasOnRollAtFreeze } from './paper-votes.context.ts';
 import { pollingStream } from './paper-votes.events.ts';
 import { officersOf, polling, pollingDecider } from './paper-votes.ts';

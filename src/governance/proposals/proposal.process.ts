@@ -9,7 +9,7 @@ import type {
   EnactMeasure,
 } from '../enactment/enactment.commands.ts';
 import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../counting/counting.commands.ts';
-import { availabilityProcesses } from '../counting/availability.process.ts';
+import { availabilityProcesses } from '../outages/availability.process.ts';
 import { inactivityProcess } from './inactivity.ts';
 import { sunsetAnnouncementProcess, sunsetProcess } from './renewal.ts';
 import type { ProposalEvent } from '../proposal-state/proposal.events.ts';

@@ -5,6 +5,7 @@ import { DirectoryModule } from '#community/directory/directory.module.ts';
 import { proposalsRegistry } from './index.ts';
 import { PrivateDecisionsGuard } from './private-decisions.guard.ts';
 import { ProposalController } from './proposal.controller.ts';
+import * as outageHandlers from './outage.handlers.ts';
 import * as proposalHandlers from './proposal.handlers.ts';
 import { ProtocolController, ResolutionController } from './protocol.controller.ts';
 import * as renewalHandlers from './renewal.handlers.ts';
@@ -14,7 +15,7 @@ import * as resolutionHandlers from './resolution.handlers.ts';
   featureModule({
     imports: [DirectoryModule],
     registry: proposalsRegistry,
-    handlers: [renewalHandlers, resolutionHandlers, proposalHandlers],
+    handlers: [outageHandlers, renewalHandlers, resolutionHandlers, proposalHandlers],
     controllers: [ProposalController, ProtocolController, ResolutionController],
     providers: [{ provide: APP_GUARD, useClass: PrivateDecisionsGuard }],
   }),

@@ -12,7 +12,7 @@ import {
 } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
 import { matchesCommitment, drawSecretOf, computeDrawSeed } from '#governance/counting/draw-secrets.ts';
-import { couldChangeOutcome, fewestBallotsToChangeOutcome, type Judgement } from '#governance/counting/margin.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome, type Judgement } from '#governance/proposal-state/margin.ts';
 import { annulmentDecider } from '#governance/disputes/annulment.ts';
 import { disputeCorrectionDecider } from '#governance/disputes/correction.ts';
 import type { DisputeEvent, Finding, RecountOnRecord, Remedy } from '#governance/disputes/dispute.events.ts';

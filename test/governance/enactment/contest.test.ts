@@ -13,7 +13,7 @@ import {
 } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
 import { enactmentDelaysFor } from '#governance/counting/enactment-delays.ts';
-import { isCloseResult, type Judgement } from '#governance/counting/margin.ts';
+import { isCloseResult, type Judgement } from '#governance/proposal-state/margin.ts';
 import { preEnactmentDecider } from '#governance/enactment/contest.ts';
 import { contestEndProcess, timelockEndProcess } from '#governance/enactment/enactment.process.ts';
 import type { EnactmentDelays } from '#governance/proposal-state/certificate.ts';

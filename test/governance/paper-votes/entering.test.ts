@@ -1,7 +1,7 @@
 // Two stewards enter the ballot of a member who has no sign-in.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { isCloseResult } from '#governance/counting/margin.ts';
+import { isCloseResult } from '#governance/proposal-state/margin.ts';
 import { enteringDecider } from '#governance/paper-votes/entering.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
 import { proposalFold } from '#governance/proposal-state/proposal.ts';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
 import { votingDecider } from '#governance/counting/certifying.ts';
-import { makingUpDecider } from '#governance/counting/making-up.ts';
+import { makingUpDecider } from '#governance/outages/making-up.ts';
 import { acceptAmendmentDecider } from '#governance/deliberation/accept-amendment.ts';
 import { inadmissibilityDecider, sponsoredAdmissionDecider } from '#governance/deliberation/admissibility.ts';
 import { attachmentDecider } from '#governance/deliberation/attachment.ts';

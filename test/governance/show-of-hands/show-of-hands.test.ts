@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, communityView, membership, type EmergencyRule, type Rules } from '#community';
 import { USUAL_EMERGENCY } from '#web/pages/community/charter/suggested-rules.ts';
-import { isCloseResult } from '#governance/counting/margin.ts';
+import { isCloseResult } from '#governance/proposal-state/margin.ts';
 import type { PollingEvent } from '#governance/paper-votes/paper-votes.events.ts';
 import type { ProposedText } from '#governance/proposal-state/measure.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { DecisionRule } from '#community';
-import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '#governance/counting/margin.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '#governance/proposal-state/margin.ts';
 import { canonicalChoice, STATUS_QUO } from '#governance/proposal-state/choice.ts';
 import { ELECTION_METHODS, ELECTION_TIES, type ChooseOne } from '#governance/proposal-state/measure.ts';
 import { winnersOf } from '#governance/proposal-state/seats.ts';

@@ -9,7 +9,7 @@ import {
   OpenDispute,
   StepAsideFromDispute,
 } from '#governance/disputes/dispute.commands.ts';
-import { fewestBallotsToChangeOutcome } from '#governance/counting/margin.ts';
+import { fewestBallotsToChangeOutcome } from '#governance/proposal-state/margin.ts';
 import { REMEDIES, type Remedy } from '#governance/disputes/dispute.events.ts';
 import { disputesView, findDispute, type DisputeRow } from '#governance/disputes/dispute.view.ts';
 import { loadProposalSubject } from '../proposals/subjects.ts';

@@ -6,7 +6,7 @@ import { More } from '#web/kit/more.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { fewestBallotsToChangeOutcome } from '#governance/counting/margin.ts';
+import { fewestBallotsToChangeOutcome } from '#governance/proposal-state/margin.ts';
 import type { Recount } from '#governance/counting/recount.ts';
 import {
   listDisputeWordings,

@@ -3,7 +3,7 @@
 import { votesNeededAgainstAllOthers, isForCouncil } from '#community';
 import type { Instant } from '#kernel';
 import type { Visit, Words } from '#web/visit.ts';
-import { fewestBallotsToChangeOutcome, hasNarrowMargin, isCloseResult } from '#governance/counting/margin.ts';
+import { fewestBallotsToChangeOutcome, hasNarrowMargin, isCloseResult } from '#governance/proposal-state/margin.ts';
 import { explainFailure } from '../counting/count.ts';
 import type { PhaseChange } from '#governance/deliberation/timeline.ts';
 import type { Certificate } from '#governance/proposal-state/certificate.ts';

@@ -1,9 +1,9 @@
 // Works out a vote's margin: whether changing a given number of ballots could have changed the outcome.
 import { decideApproval, hasQuorum, decideVoteOutcome, type Counts } from '#community';
-import { STATUS_QUO } from '../proposal-state/choice.ts';
-import type { RollCorrections } from '../proposal-state/on-roll.ts';
-import { winnersOf } from '../proposal-state/seats.ts';
-import type { Certified, Counted, ElectionCounts } from '../proposal-state/certificate.ts';
+import { STATUS_QUO } from './choice.ts';
+import type { RollCorrections } from './on-roll.ts';
+import { winnersOf } from './seats.ts';
+import type { Certified, Counted, ElectionCounts } from './certificate.ts';
 
 /** A vote's counts, with the roll and rule that decided its outcome. */
 export type Judgement = Pick<Certified, 'roll' | 'rule' | 'outcome' | 'delegation'> & Counted;

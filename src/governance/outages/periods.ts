@@ -10,7 +10,7 @@ import {
   wasExtended,
 } from '../proposal-state/extensions.ts';
 import type { ExistingProposal, Proposal } from '../proposal-state/proposal.ts';
-import { contestPeriodOf } from './enactment-delays.ts';
+import { contestPeriodOf } from '../proposal-state/contest-period.ts';
 
 /** What a decision knows of the times when nobody could act. */
 export interface Downtime {

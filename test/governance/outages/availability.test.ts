@@ -6,16 +6,16 @@ import {
   availabilityWatchProcess,
   heartbeatProcess,
   makingUpProcess,
-} from '#governance/counting/availability.process.ts';
+} from '#governance/outages/availability.process.ts';
 import {
   availability,
   availabilityDecider,
   gapsUpTo,
   type AvailabilityEvent,
-} from '#governance/counting/availability.ts';
+} from '#governance/outages/availability.ts';
 import { votingDecider } from '#governance/counting/certifying.ts';
-import { makingUpDecider } from '#governance/counting/making-up.ts';
-import { currentPeriodOf } from '#governance/counting/periods.ts';
+import { makingUpDecider } from '#governance/outages/making-up.ts';
+import { currentPeriodOf } from '#governance/outages/periods.ts';
 import { contestEndProcess } from '#governance/enactment/enactment.process.ts';
 import type { FrozenTerms, MissedPeriod } from '#governance/proposal-state/certificate.ts';
 import type { ProposalEvent } from '#governance/proposal-state/proposal.events.ts';
