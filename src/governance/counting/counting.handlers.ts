@@ -5,7 +5,7 @@ import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
-import { proposalFold, proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
+import { proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
 import { loadDowntime } from '../outages/downtime.context.ts';
 import {
   countFromLog,

@@ -56,7 +56,7 @@ const open = (terms: Partial<FrozenTerms> = { outage: AN_HOUR }, late: Duration 
 ];
 
 const WATCHED = { proposal: P, until: CLOSES, everyMs: HALF_AN_HOUR };
-const watched = (since = OPENS) =>
+const watched = (since = OPENS): Past<AvailabilityEvent> =>
   on(since, { type: 'AvailabilityWatched', data: { ...WATCHED, since, next: after(since, { minutes: 30 }) } });
 const beat = (time: string, next: string | null = after(time, { minutes: 30 })) =>
   on(time, { type: 'AvailabilityConfirmed', data: next === null ? {} : { next } });
@@ -332,7 +332,7 @@ describe('an upgrade from a release that watched no waits', () => {
 
 describe('a vote in the room', () => {
   const inRoom = (minutes: number) => open({ room: 's', closesAt: into({ minutes }) });
-  const returned: ProposalEvent[] = [
+  const returned: [ProposalEvent, ProposalEvent] = [
     pollsClosed,
     { type: 'ProposalReturned', data: { proposal: P, reason: 'Interrupted' } },
   ];
