@@ -188,7 +188,7 @@ const schedules = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), fc.integer
 test('no vote or wait loses time to an outage that is longer than the charter’s', async () => {
   const property = fc.property(schedules, async (schedule) => void (await holdVotes(schedule)));
   // Each run starts the service a dozen times, which is too slow for shrinking.
-  await fc.assert(property, { seed: SEED, numRuns: 3, unbiased: true, endOnFailure: true });
+  await fc.assert(property, { seed: SEED, numRuns: 3, endOnFailure: true });
 }, 900_000);
 
 test('a computer that is off every night still ends each vote and wait, and gives none much more than its time', async () => {
