@@ -1,13 +1,12 @@
-// Command handlers for opening, closing and certifying a vote, and for heartbeats.
-import { charter, CHARTER_STREAM, loadRestore } from '#community';
+// Command handlers for opening, closing and certifying a vote.
+import { charter, CHARTER_STREAM } from '#community';
 import { handles } from '#runtime';
 import { loadLeavers } from '../voting/voting.context.ts';
 import { drawSecretOf } from './draw-secrets.ts';
 import { voteKey } from '../voting/vote-key.ts';
 import { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from './counting.commands.ts';
-import { proposalFold, proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
-import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
+import { proposalStream, closingPositionOf, frozenTermsOf } from '../proposal-state/proposal.ts';
+import { loadDowntime } from '../outages/downtime.context.ts';
 import {
   countFromLog,
   countSealedBallots,
@@ -26,16 +25,14 @@ export const serviceCommands = [
         roll: undefined,
         tally: undefined,
         swing: undefined,
-        missed: undefined,
         lot: undefined,
-        restore: loadRestore(load),
+        ...loadDowntime(load, now),
         charter: command instanceof OpenVoting ? load(charter, CHARTER_STREAM) : undefined,
       };
       if (state.status === 'polls-closed' && command instanceof CloseVoting) {
         return {
           ...none,
           swing: await loadSwingTallies(state, load),
-          missed: state.frozen?.outage && outagesDuringVote(state, load(availability, AVAILABILITY_STREAM)),
           canvass: await loadCanvassStatus(state, load),
         };
       }
@@ -57,14 +54,5 @@ export const serviceCommands = [
       }
       return none;
     },
-  }),
-  handles(availabilityDecider, [WatchAvailability, ConfirmAvailability], {
-    stream: () => AVAILABILITY_STREAM,
-    context: (command, load) => ({
-      proposal:
-        command instanceof WatchAvailability
-          ? load(proposalFold, proposalStream(command.proposal))
-          : proposalFold.initial,
-    }),
   }),
 ];

@@ -5,6 +5,7 @@ import {
   after,
   decider,
   ignoreUnknown,
+  instantOf,
   refuse,
   emptyBuckets,
   bucketOf,
@@ -23,7 +24,8 @@ import type { OpenDispute, RecountVote } from './dispute.commands.ts';
 import { effectOfResult } from '../voting/election.ts';
 import type { DisputeEvent, Finding, Irregularity, DrawPool, RecountOnRecord, Remedy } from './dispute.events.ts';
 import { MAX_DISPUTES_PER_VOTE } from '../counting/draw-secrets.ts';
-import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '../counting/margin.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome } from '../proposal-state/margin.ts';
+import { waitOf, type Downtime, type Period } from '../outages/periods.ts';
 import { answerDeadline, checkNames, type Candidates, type DrawTerms, type Holds } from './panel.ts';
 import { disputeRejections } from './rejections.ts';
 import type { Provisional } from '../paper-votes/provisional.ts';
@@ -65,8 +67,8 @@ export interface Dispute {
   readonly answers: Readonly<Record<string, Correctable>>;
   readonly answerBy: Instant;
   readonly until: Instant;
-  /** True if the deadline was extended after an outage. */
-  readonly again?: boolean;
+  /** When `until` was set. Only later outages still count. */
+  readonly countedFrom: Instant;
   /** The number of arbiters to draw. */
   readonly panel: number;
   readonly arbiters?: readonly string[];
@@ -96,6 +98,13 @@ export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boole
 export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: ExistingProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
+/** The arbiters' time for their ruling. */
+export const rulingPeriodOf = (
+  { countedFrom: from, until }: Dispute,
+  { frozen }: ExistingProposal,
+  outage: Downtime['outage'],
+): Period => waitOf('ruling', { from, until, length: frozen?.aftermath?.disputes?.ruling }, outage);
+
 /** The person who made a claim; undefined if the claim is not part of this dispute. */
 export const claimantOf = ({ claims }: Pick<Dispute, 'claims'>, claim: string): string | undefined =>
   bucketOf(claims, claim)[claim];
@@ -106,42 +115,43 @@ export const withOpinion = (opinions: Dispute['opinions'], given: Dispute['opini
   given,
 ];
 
+function toDispute({ data, time, position }: Recorded<Extract<DisputeEvent, { type: 'DisputeOpened' }>>): Dispute {
+  const { dispute, round, by, irregularity, remedy, until, arbiters, named = [] } = data;
+  return {
+    dispute,
+    round,
+    by: withPerson(NOBODY, by),
+    claims: withClaim(emptyBuckets({}), dispute, by),
+    corrected: {},
+    irregularity,
+    remedy,
+    named,
+    unheard: named,
+    answers: {},
+    answerBy: answerDeadline(time, until),
+    until,
+    countedFrom: instantOf(time),
+    panel: arbiters,
+    steppedAside: [],
+    opinions: [],
+    status: 'open',
+    opened: { position },
+  };
+}
+
 function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
   const updateDispute = (patch: (one: Dispute) => Partial<Dispute>): Disputes =>
     state.map((one) => (one.dispute === event.data.dispute ? { ...one, ...patch(one) } : one));
   switch (event.type) {
-    case 'DisputeOpened': {
-      const { dispute, round, by, irregularity, remedy, until, arbiters, named = [] } = event.data;
-      return [
-        ...state,
-        {
-          dispute,
-          round,
-          by: withPerson(NOBODY, by),
-          claims: withClaim(emptyBuckets({}), dispute, by),
-          corrected: {},
-          irregularity,
-          remedy,
-          named,
-          unheard: named,
-          answers: {},
-          answerBy: answerDeadline(event.time, until),
-          until,
-          panel: arbiters,
-          steppedAside: [],
-          opinions: [],
-          status: 'open',
-          opened: { position: event.position },
-        },
-      ];
-    }
+    case 'DisputeOpened':
+      return [...state, toDispute(event)];
     case 'DisputeJoined': {
       const { claim, by, until } = event.data;
       return updateDispute((one) => ({
         by: withPerson(one.by, by),
         claims: withClaim(one.claims, claim, by),
         until,
-        again: false,
+        countedFrom: instantOf(event.time),
         opinions: one.opinions.map((given) => ({ ...given, earlier: true })),
       }));
     }
@@ -170,8 +180,14 @@ function evolve(state: Disputes, event: Recorded<DisputeEvent>): Disputes {
     }
     case 'DisputeRuled':
       return updateDispute(() => ({ status: event.data.finding === 'upheld' ? 'upheld' : 'settled' }));
-    case 'RulingExtended':
-      return updateDispute(() => ({ until: event.data.until, again: true }));
+    case 'RulingExtended': {
+      const { until, answerBy } = event.data;
+      return updateDispute((one) => ({
+        until,
+        answerBy: answerBy ?? one.answerBy,
+        countedFrom: instantOf(event.time),
+      }));
+    }
     case 'DisputeLapsed':
       return updateDispute(() => ({ status: 'settled' }));
     case 'VoteRecounted':

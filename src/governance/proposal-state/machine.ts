@@ -50,8 +50,12 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalSuperseded: 'superseded',
     ProposalWithdrawn: 'withdrawn',
   },
-  voting: { PollsClosed: 'polls-closed', ProposalWithdrawn: 'withdrawn' },
-  'polls-closed': { VotingExtended: ['voting', 'override-voting'], VotingClosed: ['voting-closed', 'canvass'] },
+  voting: { VotingExtended: 'voting', PollsClosed: 'polls-closed', ProposalWithdrawn: 'withdrawn' },
+  'polls-closed': {
+    VotingExtended: ['voting', 'override-voting'],
+    VotingClosed: ['voting-closed', 'canvass'],
+    ProposalReturned: 'deliberation',
+  },
   canvass: { CanvassExtended: 'canvass', CanvassClosed: 'voting-closed' },
   'voting-closed': { UnsealingBegan: 'unsealing', ProposalCertified: ['passed', 'failed'] },
   unsealing: { UnsealingBegan: 'unsealing', ProposalCertified: ['passed', 'failed'] },
@@ -85,7 +89,7 @@ export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>>
     ProposalReleased: 'passed',
   },
   vetoed: { OverrideVotingOpened: 'override-voting', VetoUpheld: 'veto-upheld' },
-  'override-voting': { PollsClosed: 'polls-closed' },
+  'override-voting': { VotingExtended: 'override-voting', PollsClosed: 'polls-closed' },
   'needs-rebase': {
     ProposalRebased: 'deliberation',
     ProposalTakenOver: 'needs-rebase',
