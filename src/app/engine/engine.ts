@@ -133,12 +133,12 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     });
   }
 
-  /** Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run. */
+  /** Alerts start at once. Deadlines and mail wait until a restore is on record. */
   private async startRunners(): Promise<void> {
-    const deadlines = Promise.resolve(this.restoreRecorded).then(() => this.obligations.start());
-    await Promise.all([deadlines, this.alerts.start()]);
+    const restored = Promise.resolve(this.restoreRecorded);
+    const others = [this.obligations, this.mail].map((runner) => restored.then(() => runner.start()));
+    await Promise.all([...others, this.alerts.start()]);
     await this.obligations.ready;
-    await this.mail.start();
   }
 
   /** Returns from before 2.0 leave the figures at the log's notice of the new format, which must not wait for a write. */
