@@ -77,6 +77,7 @@ export type IncidentEvent =
    * `passedOn` marks an earlier alarm that goes out again, because the incident has been located.
    * `correctsPlace` is set if it had another place before, which ends the answers so far. `wasPartOf` is the incident
    * of that place, where those answers were given.
+   * `isResent` marks an earlier alarm that goes out again, because the service's clock was behind. `tappedAt` is its true time.
    */
   | Event<
       'AlarmJoined',
@@ -85,6 +86,7 @@ export type IncidentEvent =
         readonly passedOn?: true;
         readonly correctsPlace?: true;
         readonly wasPartOf?: string;
+        readonly isResent?: true;
       }
     >
   /** The incident got a place, or another one. If an incident is open there already, it becomes part of that one. */

@@ -23,6 +23,7 @@ import {
   TakeIncidentTask,
   TurnBackFromIncident,
 } from './response.commands.ts';
+import { resendingCommands } from './resending.ts';
 import { responseStream } from './response.events.ts';
 import { responseDecider } from './response.ts';
 
@@ -81,4 +82,5 @@ export class LiftHoldHandler extends DeciderHandler(liftHoldDecider, LiftHold, {
 export const serviceCommands = [
   handles(responseDecider, [ReopenOverdueTasks, ReleaseResponder], streams),
   handles(escalationDecider, [EscalateAlarms], streams),
+  resendingCommands,
 ];

@@ -80,7 +80,7 @@ export function scheduleAlarmNotice(
     ...(event.data.correctsPlace && { correctsPlace: 'yes' }),
     ...(event.data.wasPartOf && { wasPartOf: event.data.wasPartOf }),
   };
-  const hasOwnNotice = passedOn || device !== undefined;
+  const hasOwnNotice = passedOn || 'isResent' in event.data || device !== undefined;
   const key = noticeKey('alarm', hasOwnNotice ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
