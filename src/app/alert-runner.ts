@@ -5,6 +5,7 @@ import { msOf, type Instant } from '#kernel';
 import { Dispatcher } from '#personal/alerts/dispatch';
 import { alertingProcess, alertsView, type AlertOwed } from '#personal/alerts';
 import { isPublicHttps } from '#outbound';
+import { isAlarmObligation } from './clock/alarm-work.ts';
 import { combineRunners, type SendingParts, type TimedRunner, type MailRunner } from './mail-runner.ts';
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner, unlessLagging, type Process, type ReadOpenObligations } from '#runtime';
@@ -59,6 +60,7 @@ export function createAlertRunner(parts: SendingParts & Pick<MailRunner, 'checkM
       clockWatch,
       executor: dispatcher,
       owed,
+      isUrgent: isAlarmObligation,
       takes: ({ data }) => takes(data as AlertOwed),
       observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && logFailure(error) },
     });

@@ -1,5 +1,6 @@
 // Sends notices by mail. It has its own obligations runner, separate from the one that closes votes.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isAlarmObligation } from './clock/alarm-work.ts';
 import type { Config } from './config.ts';
 import { Post, type PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
@@ -48,6 +49,12 @@ export abstract class SendingParts extends Stores {
   abstract readonly run: string;
 }
 
+interface MailRunnerParts extends SendingParts {
+  readonly written: (outcome: string) => void;
+  /** All mail but alarms waits for this, since overdue deadlines can make it obsolete. */
+  readonly deadlinesReady: Promise<void>;
+}
+
 export function createMailRunner({
   config,
   log,
@@ -60,7 +67,8 @@ export function createMailRunner({
   site,
   written,
   run,
-}: SendingParts & { readonly written: (outcome: string) => void }): MailRunner {
+  deadlinesReady,
+}: MailRunnerParts): MailRunner {
   const mail = openMail(config.mail, config.publicUrl);
   for (const option of unknownMailOptions(config.mail)) {
     logger.warn(`option ${option} of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed`);
@@ -90,6 +98,8 @@ export function createMailRunner({
     clock,
     clockWatch,
     executor: postman,
+    isUrgent: isAlarmObligation,
+    startsAfter: deadlinesReady,
     goesFirst: ({ data }) => (data as PendingNotice).kind === 'alarm',
     owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: {

@@ -11,7 +11,7 @@ interface Watched {
   readonly views: Pick<LiveViews, 'status'>;
   readonly obligations: Pick<ObligationsRunner, 'status'>;
   readonly clockWatch: Pick<ClockWatch, 'trusted' | 'trustedIn' | 'drift'>;
-  readonly clockKeeper?: Pick<ClockKeeper, 'describeDoubt'> | undefined;
+  readonly clockKeeper?: Pick<ClockKeeper, 'describeDoubt' | 'describeHold'> | undefined;
   /** How far the log and the views may lag, in ms. */
   readonly maxLag: number;
 }
@@ -70,18 +70,21 @@ export class ServiceReadiness implements Readiness {
   private checkObligations(): ReadinessCheck {
     const { ready, open, overdue, aside } = this.watched.obligations.status();
     const late = Object.values(overdue).reduce((sum, n) => sum + n, 0);
+    const ok = ready || this.watched.clockKeeper?.describeHold() !== undefined;
     return {
-      ok: ready,
+      ok,
       open,
       overdue: late,
       refused: aside.length,
-      ...(ready ? {} : { reason: 'what fell due before the start is being carried out' }),
+      ...(ok ? {} : { reason: 'what fell due before the start is being carried out' }),
     };
   }
 
   private checkClock(): ReadinessCheck {
     const { clockWatch, clockKeeper } = this.watched;
     if (clockWatch.trusted()) return { ok: true };
+    const hold = clockKeeper?.describeHold();
+    if (hold !== undefined) return { ok: true, reason: hold };
     const driftMs = Math.round(clockWatch.drift());
     const seconds = Math.ceil(clockWatch.trustedIn() / 1000);
     const jumped = `the clock has jumped by ${driftMs} ms; if it runs steadily, the service resumes in ${seconds} s`;

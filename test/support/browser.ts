@@ -34,7 +34,7 @@ export interface Viewport {
 export const PHONE: Viewport = { width: 360, height: 740 };
 export const DESK: Viewport = { width: 1280, height: 800 };
 
-interface PageOptions {
+export interface PageOptions {
   /** An error that the page must report; the test fails when it does not. */
   readonly expects?: RegExp;
   /** false: a browser that runs no scripts. */

@@ -42,3 +42,6 @@ export function describeClockDoubt({ now, lastRan }: ClockDoubt, timeZone: strin
   const [today, then] = [now, lastRan].map((at) => dayOf(msOf(at), timeZone));
   return `the clock says ${today}, but the service last ran on ${then}. If the clock is wrong, set it. If it is right, look at a calendar and run: biolithic confirm-date YYYY-MM-DD`;
 }
+
+export const describeClockHold = (gap: ClockDoubt, timeZone: string): string =>
+  `a protocol, barrier or term would end, so deadlines wait until a member’s browser agrees with the date: ${describeClockDoubt(gap, timeZone)}`;

@@ -16,10 +16,11 @@ import {
   TokenVerifier,
 } from '#engine/http/opening';
 import { isAccusation, isVoterOrSubject } from '#governance';
-import { ApiReference, CallerStanding, ExampleCast, LocalIssuer, PracticeCopy, PublicUrl } from '#http';
+import { ApiReference, CallerStanding, ClockGate, ExampleCast, LocalIssuer, PracticeCopy, PublicUrl } from '#http';
 import { Outbound } from '#outbound';
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner } from '#runtime';
+import { ALARM_ROUTES } from '../clock/alarm-work.ts';
 import { ClockKeeper } from '../clock/clock-keeper.ts';
 import { createIssuers, Issuers } from '../issuers.ts';
 import { SendingParts } from '../mail-runner.ts';
@@ -33,13 +34,14 @@ import { Site } from './site.ts';
 import { Startup } from './startup.ts';
 
 const createRouteSettings = (
-  { config, logger, log, clock, clockWatch, executor }: SendingParts,
+  { config, logger, log, clock, executor }: SendingParts,
   { example }: Settings,
   engine: Engine,
   { hints }: ApiReference,
   staleness: OutageWatch,
   metrics: Metrics,
   startup: Startup,
+  clockGate: ClockGate,
 ): RouteSettings => ({
   bodyLimit: config.bodyLimit,
   allowOrigins: config.allowOrigins,
@@ -52,7 +54,7 @@ const createRouteSettings = (
     timeZone: () => readCommunityTimeZone(executor),
   },
   staleness,
-  clockWatch,
+  clockGate,
   heldUntil: engine.restoreRecorded,
   onProblem: (name) => metrics.countRejection(name),
   onFailedStart: startup.abort,
@@ -72,8 +74,13 @@ function createReadiness(
 export const httpProviders = [
   provide(
     RouteSettings,
-    [SendingParts, Settings, Engine, ApiReference, OutageWatch, Metrics, Startup],
+    [SendingParts, Settings, Engine, ApiReference, OutageWatch, Metrics, Startup, ClockGate],
     createRouteSettings,
+  ),
+  provide(
+    ClockGate,
+    [SendingParts],
+    ({ clockWatch, executor }) => new ClockGate(clockWatch, ALARM_ROUTES, () => readCommunityTimeZone(executor)),
   ),
   provide(PublicUrl, [Site], (site) => site),
   provide(

@@ -9,6 +9,7 @@ import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type Obligati
 import { ServiceModule } from '#service.module.ts';
 import { AlertRunner, createAlertRunner, isAlertProcess } from '../alert-runner.ts';
 import { BackupRunner } from '../backups/backup-runner.ts';
+import { ALARM_COMMANDS, isAlarmObligation } from '../clock/alarm-work.ts';
 import { ClockKeeper } from '../clock/clock-keeper.ts';
 import { ErasureRunner } from '../erasure-runner.ts';
 import { combineRunners, createMailRunner, isMailProcess, MailRunner, SendingParts } from '../mail-runner.ts';
@@ -31,6 +32,7 @@ function createExecutor(stores: Stores, { config }: Settings, clockWatch: ClockW
     inquire: (...asked) => inquiries.answerForService(...asked),
     clock,
     clockWatch,
+    urgent: ALARM_COMMANDS,
     observer: metrics,
     cacheBytes: config.cacheBytes,
   });
@@ -53,6 +55,7 @@ function createMainRunner({ log, views, clock, clockWatch, executor, logger }: S
     clock,
     clockWatch,
     executor,
+    isUrgent: isAlarmObligation,
     owed: (atLeast) => views.readOpenObligations(atLeast),
     observer: createObligationsLogger(logger),
   });
@@ -80,11 +83,7 @@ function createBackupRunner(parts: SendingParts): BackupRunner | undefined {
 
 export const runtimeProviders = [
   provide(EventCatalogue, [], () => catalogue),
-  provide(
-    ClockWatch,
-    [Stores, Settings],
-    ({ clock }, { logger }) => new ClockWatch(clock, (byMs) => logger.warn({ byMs }, 'the clock has jumped')),
-  ),
+  provide(ClockWatch, [Stores], ({ clock }) => (clock instanceof ClockWatch ? clock : new ClockWatch(clock))),
   provide(CommandExecutor, [Stores, Settings, ClockWatch, Metrics], createExecutor),
   provide(
     SendingParts,
@@ -101,8 +100,8 @@ export const runtimeProviders = [
   ),
   provide(ObligationsRunner, [SendingParts], createMainRunner),
   provide(Obligations, [Stores, ObligationsRunner], createObligations),
-  provide(MailRunner, [SendingParts, Metrics], (parts, metrics) =>
-    createMailRunner({ ...parts, written: (outcome) => metrics.countLetter(outcome) }),
+  provide(MailRunner, [SendingParts, Metrics, ObligationsRunner], (parts, metrics, { ready }) =>
+    createMailRunner({ ...parts, deadlinesReady: ready, written: (outcome) => metrics.countLetter(outcome) }),
   ),
   provide(Post, [MailRunner], (mail) => mail),
   provide(AlertRunner, [SendingParts, MailRunner], (parts, { checkMail }) =>

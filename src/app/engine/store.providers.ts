@@ -3,7 +3,8 @@ import { Metrics, provide } from '#engine/http/opening';
 import { OwnProjections } from '#engine/runtime/views';
 import { linksStreamOf, toDiskError } from '#event-log';
 import { Blobs, Inquiries, LogReader, Secrets, ServiceClock, ViewKeeping, Views } from '#http';
-import { PublishedFiles } from '#runtime';
+import { systemClock, type Clock } from '#kernel';
+import { ClockWatch, PublishedFiles } from '#runtime';
 import { listEventLogWarnings } from '../config.ts';
 import { openStores, Stores, type StoresObserver } from '../stores.ts';
 import { Settings } from './settings.ts';
@@ -24,8 +25,15 @@ const createObserver = ({ config: { namespace }, logger }: Settings, metrics: Me
       : logger.warn({ stream: linksStreamOf(namespace), reason }, 'events are not being linked'),
 });
 
+/** A real clock is watched, so that the log and everything else get no time that is not trusted. */
+function chooseClock({ config, clock, logger }: Settings): Clock | undefined {
+  if ((clock?.kind ?? config.clock) === 'simulated') return clock;
+  return new ClockWatch(clock ?? systemClock, (byMs) => logger.warn({ byMs }, 'the clock has jumped'));
+}
+
 async function open(settings: Settings, metrics: Metrics, startup: Startup): Promise<Stores> {
-  const { config, logger, clock, projections } = settings;
+  const { config, logger, projections } = settings;
+  const clock = chooseClock(settings);
   for (const warning of listEventLogWarnings(config)) logger.warn(warning);
   const stores = await openStores(config, createObserver(settings, metrics), clock, projections).catch(
     (error: unknown) => {

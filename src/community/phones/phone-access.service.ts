@@ -107,7 +107,7 @@ export class SharedPhoneAccess implements PhoneAccess {
 
   private isInUse(user: Sharer, cookie: PhoneCookie): boolean {
     if (cookie.isLockedByHand) return false;
-    return this.clock.now() < idleDeadlineOf(user, cookie);
+    return (this.clock.latest?.() ?? this.clock.now()) < idleDeadlineOf(user, cookie);
   }
 
   /** Returns undefined if nobody is using the phone. The request learns of the phone either way. */

@@ -1,7 +1,6 @@
 // The Fastify hooks, body parsers and exception filter of Biolithic's routes.
 import type { Abstract, ExceptionFilter } from '@nestjs/common';
 import type { FastifyInstance } from 'fastify';
-import type { ClockWatch } from '#runtime';
 import { CALLER } from './auth/caller.ts';
 import { PHONE } from './auth/shared-phone.ts';
 import { rowSchemaOf, type Providers } from './openapi/api-routes.ts';
@@ -11,7 +10,7 @@ import { PROBLEM_FILTER } from './own-routes.ts';
 import { createHintFinder, type Hints } from './problems/hints.ts';
 import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
 import { installBodyParsers } from './requests/body.ts';
-import { holdRequests, refuseWhileClockIsInDoubt } from './requests/clock-gate.ts';
+import type { ClockGate } from './requests/clock-gate.ts';
 import { installFormParsers } from './requests/form-body.ts';
 import { lowerIdsOfRequests } from './requests/id-case.ts';
 import { lineUpPages } from './requests/page-line.ts';
@@ -40,7 +39,7 @@ export abstract class RouteSettings {
   abstract readonly logger: Logger;
   abstract readonly timeline: Timeline;
   abstract readonly staleness: Staleness;
-  abstract readonly clockWatch?: ClockWatch;
+  abstract readonly clockGate?: ClockGate;
   /** Requests wait for this, and fail if it does. */
   abstract readonly heldUntil?: Promise<void> | undefined;
   abstract readonly onProblem: (name: string) => void;
@@ -66,8 +65,8 @@ export async function installHooks(
   await installSecurityHeaders(server);
   if (allowOrigins) allowCrossOriginReads(server, allowOrigins);
   if (settings.playerKey !== undefined) admitOnlyPlayer(server, settings.playerKey);
-  if (settings.clockWatch) refuseWhileClockIsInDoubt(server, settings.clockWatch);
-  if (settings.heldUntil) holdRequests(server, settings.heldUntil);
+  settings.clockGate?.install(server);
+  if (settings.heldUntil) settings.clockGate?.holdRequests(server, settings.heldUntil);
   server.decorateRequest(CALLER, undefined);
   server.decorateRequest(PHONE, undefined);
   installBodyParsers(server);

@@ -123,7 +123,7 @@ export {
   createPositionTimeLookup,
   Views,
 } from './ports.ts';
-export { CONFIRM_DATE_PATH, isLaterDate } from './requests/clock-gate.ts';
+export { ClockGate, CONFIRM_DATE_PATH, isLaterDate } from './requests/clock-gate.ts';
 export { isBiolithicRoute, ownControllers } from './own-routes.ts';
 export { BrowserPages, Html, PageHooks, SeeOther } from './responses/pages.ts';
 export { Shared } from './responses/response-cache.ts';
@@ -144,6 +144,7 @@ export {
   AUTHOR_FIELD,
   pinFieldOf,
   submittedFieldsOf,
+  TODAY_FIELD,
 } from './requests/form-body.ts';
 export { asksForPage, FormRoute, NEGOTIATED_BY, PageRoute } from './requests/representation.ts';
 export { routeMetadata } from './openapi/metadata.ts';

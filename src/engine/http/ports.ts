@@ -77,6 +77,7 @@ export const createPositionTimeLookup =
 export abstract class ServiceClock implements Clock {
   abstract now(): number;
   abstract monotonic(): number;
+  abstract latest?(): number;
   abstract readonly kind: 'system' | 'simulated';
 }
 
@@ -151,6 +152,7 @@ export abstract class Backups {
 /** Provided only where the clock is held to the last run: not if it is simulated, and not on a replica. */
 export abstract class ClockConfirmation {
   abstract doubt(): ClockDoubt | undefined;
+  abstract gap(): ClockDoubt | undefined;
   /** Accepts what the clock says now. */
   abstract confirm(): void;
 }

@@ -12,6 +12,8 @@ export interface Clock {
   now(): number;
   /** Milliseconds of a clock that never jumps, from an arbitrary start. */
   monotonic(): number;
+  /** The latest that it may be. It is after `now` only while a clock that went ahead is not trusted. */
+  latest?(): number;
   readonly kind: 'system' | 'simulated';
 }
 

@@ -39,6 +39,13 @@ export interface Submission {
   readonly causedAt?: number;
 }
 
+/** The names of the commands that are taken although the clock is not trusted. */
+export interface UrgentCommands {
+  /** Those that start a timer. */
+  readonly timed: readonly string[];
+  readonly others: readonly string[];
+}
+
 export interface CommandExecutorParts {
   readonly log: EventLog;
   readonly catalogue: EventCatalogue;
@@ -50,6 +57,7 @@ export interface CommandExecutorParts {
   readonly clock: Clock;
   /** Shared with the obligations runner. By default the executor creates its own. */
   readonly clockWatch?: ClockWatch;
+  readonly urgent?: UrgentCommands;
   readonly observer?: ExecutorObserver;
   /** Size limit of the stream cache, in bytes. Defaults to 64 MiB. */
   readonly cacheBytes?: number;
@@ -69,6 +77,8 @@ export class CommandExecutor {
   private readonly secrets: Secrets;
   private readonly clock: Clock;
   private readonly clockWatch: ClockWatch;
+  private readonly log: EventLog;
+  private readonly urgent: UrgentCommands;
   private readonly observer: ExecutorObserver;
   /** The cache of folded streams. Public, so that other code can read a stream's current state. */
   readonly folds: StreamCache;
@@ -84,6 +94,8 @@ export class CommandExecutor {
     this.secrets = parts.secrets;
     this.clock = parts.clock;
     this.clockWatch = parts.clockWatch ?? new ClockWatch(parts.clock);
+    this.log = parts.log;
+    this.urgent = parts.urgent ?? { timed: [], others: [] };
     this.observer = parts.observer ?? {};
     this.folds = new StreamCache(parts.log, parts.catalogue, parts.cacheBytes ?? 64 * 1024 * 1024);
     const executeAsSystem = ({ command, body }: NamedCommand, commandId: string) =>
@@ -105,7 +117,7 @@ export class CommandExecutor {
     let stream: string | undefined;
     try {
       if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
-      this.clockWatch.assertTrusted();
+      this.checkClock(bound.name);
       const execution = this.prepareExecution(bound, submission);
       stream = execution.stream;
       if (this.queues.depth(stream) >= MAX_QUEUE) throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
@@ -130,7 +142,6 @@ export class CommandExecutor {
    */
   async rehearse(submission: Submission): Promise<Rehearsal> {
     if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
-    this.clockWatch.assertTrusted();
     const execution = this.prepareExecution(this.findBinding(submission.command), submission);
     return this.loop.rehearse({ ...execution, act: () => ({ ...execution.act(), rehearsed: true }) });
   }
@@ -150,6 +161,13 @@ export class CommandExecutor {
   async close(): Promise<void> {
     this.closing = true;
     await this.queues.whenIdle();
+  }
+
+  /** During a gap, the runners and the routes hold back what must wait. The rest is bookkeeping, such as a note of a read. */
+  private checkClock(command: string): void {
+    const { urgent, clockWatch } = this;
+    if (urgent.timed.includes(command)) clockWatch.keepTimeForAlarm(this.log.head().time);
+    else if (!urgent.others.includes(command) && !clockWatch.gap()) clockWatch.assertTrusted();
   }
 
   private registerCommandClass(binding: CommandBinding, commandClass: new () => object): void {

@@ -57,6 +57,9 @@ export interface ObligationsParts {
   readonly takes?: (obligation: Pick<OpenObligation, 'data'>) => boolean;
   /** These run before all others and in the order of the log, even while they wait for a retry. */
   readonly goesFirst?: (obligation: Pick<OpenObligation, 'data'>) => boolean;
+  /** These run even while the clock is not trusted, and before `startsAfter`. */
+  readonly isUrgent?: (obligation: OpenObligation) => boolean;
+  readonly startsAfter?: Promise<void>;
   /** The command executor, or a wrapper that does some work first, such as sending a letter. */
   readonly executor: Pick<CommandExecutor, 'commandNamed'> & {
     execute(submission: Submission): Promise<Pick<Acknowledgement, 'position'>>;
@@ -109,6 +112,7 @@ export class ObligationsRunner {
   private opened = 0;
   private started = false;
   private isReady = false;
+  private isAwaitingStart: boolean;
   private stopped = false;
   private pauses = 0;
   private paused = false;
@@ -128,6 +132,11 @@ export class ObligationsRunner {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.ready = promise;
     this.becomeReady = resolve;
+    this.isAwaitingStart = parts.startsAfter !== undefined;
+    void parts.startsAfter?.then(() => {
+      this.isAwaitingStart = false;
+      this.startWork();
+    });
   }
 
   /**
@@ -180,8 +189,8 @@ export class ObligationsRunner {
    */
   async clockMoved(): Promise<void> {
     for (const todo of this.list.all()) if (todo.aside === 'refused') this.list.resume(todo);
-    const { log, clock, clockWatch } = this.parts;
-    const isDue = (): boolean => (this.list.next()?.dueMs ?? Infinity) <= clock.now() && clockWatch.trusted();
+    const { log, clock } = this.parts;
+    const isDue = (): boolean => this.started && (this.findNext()?.dueMs ?? Infinity) <= clock.now();
     do {
       await this.waitForPosition(log.head().position);
       this.startWork();
@@ -281,12 +290,23 @@ export class ObligationsRunner {
       });
   }
 
+  private mayRunAll(): boolean {
+    return this.parts.clockWatch.trusted() && !this.isAwaitingStart;
+  }
+
+  /** The earliest obligation that may run. It need not be due yet. */
+  private findNext(): ToDo | undefined {
+    if (this.mayRunAll()) return this.list.next();
+    const urgent = [...this.list.all()].filter((todo) => !todo.aside && this.parts.isUrgent?.(todo));
+    return urgent.toSorted((a, b) => a.dueMs - b.dueMs)[0];
+  }
+
   private async runDueObligations(): Promise<void> {
-    const { clock, clockWatch } = this.parts;
-    while (!this.stopped && !this.paused && clockWatch.trusted()) {
-      const todo = this.list.next();
+    const { clock } = this.parts;
+    while (!this.stopped && !this.paused) {
+      const todo = this.findNext();
       if (!todo || todo.dueMs > clock.now()) {
-        if (this.isReady) return;
+        if (this.isReady || !this.mayRunAll()) return;
         this.isReady = true;
         this.becomeReady();
         return;
@@ -385,11 +405,11 @@ export class ObligationsRunner {
    */
   private scheduleWakeUp(): void {
     clearTimeout(this.glance);
-    const { clock, clockWatch } = this.parts;
+    const { clock } = this.parts;
     if (this.stopped || this.paused) return;
-    const wait = (this.list.next()?.dueMs ?? Infinity) - clock.now();
+    const wait = (this.findNext()?.dueMs ?? Infinity) - clock.now();
     if (clock instanceof SimulatedClock && clock.stands && wait > 0) return;
-    const ms = clockWatch.trusted() ? Math.min(Math.max(wait, 0), CLOCK_CHECK_MS) : UNTRUSTED_CLOCK_CHECK_MS;
+    const ms = Math.min(Math.max(wait, 0), this.mayRunAll() ? CLOCK_CHECK_MS : UNTRUSTED_CLOCK_CHECK_MS);
     this.glance = setTimeout(() => this.startWork(), ms).unref();
   }
 }

@@ -30,6 +30,7 @@ import { exportAsCsv, exportAsWorkbook, findSheetSettings } from './spreadsheets
 import { Visits } from '#web/visits.ts';
 import { describePhoneRefusal } from '#web/pages/community/phones/refusal.ts';
 import { describeClockDoubtPage } from './clock/clock-doubt.page.tsx';
+import { describeDateCheckPage } from './clock/date-check.tsx';
 import { type Visit } from '#web/visit.ts';
 
 /** Refusals that can come before the guard has noted who is asking. */
@@ -42,10 +43,10 @@ const BEFORE_IDENTIFYING = new Set([
 ]);
 
 /** The guard has not checked where this form came from. What another site has sent is never offered to be sent again. */
-function keepOwnForm(visit: Visit, request: FastifyRequest) {
+function findOwnForm(visit: Visit, request: FastifyRequest) {
   const typed = submittedFieldsOf(request);
   const isKept = typed.length > 0 && isSameOrigin(request) && !visit.phone;
-  return isKept && Kept({ visit, url: request.url, typed });
+  return isKept ? { url: request.url, typed } : undefined;
 }
 
 /** The one download for which a program asks with `text/html`. */
@@ -70,7 +71,8 @@ export class PlainPages extends BrowserPages {
 
   async refused(request: FastifyRequest, rejection: Rejection): Promise<Html | SeeOther> {
     const doubt = rejection.name === 'ClockUntrusted' ? this.clock?.doubt() : undefined;
-    if (doubt || BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request))
+    const gap = rejection.name === 'ClockUntrusted' ? this.clock?.gap() : undefined;
+    if (doubt || gap || BEFORE_IDENTIFYING.has(rejection.name) || phoneOf(request))
       await this.guard.identifyForErrorPage(request);
     // Drop the query string before rendering the error page, because an invalid `asOf` in it may be what caused the
     // rejection.
@@ -78,7 +80,9 @@ export class PlainPages extends BrowserPages {
       Object.assign(Object.create(request) as FastifyRequest, { query: {} }),
       rejection,
     );
-    if (doubt) return this.pages.show(visit, describeClockDoubtPage(visit, doubt, keepOwnForm(visit, request)));
+    const form = findOwnForm(visit, request);
+    if (doubt) return this.pages.show(visit, describeClockDoubtPage(visit, doubt, form && Kept({ visit, ...form })));
+    if (gap) return this.pages.show(visit, describeDateCheckPage({ visit, gap }, form));
     const onPhone = describePhoneRefusal(visit, request, rejection, this.log);
     if (onPhone) return this.pages.show(visit, onPhone);
     if (isOpeningPage(request) && asksToSignIn(visit, rejection)) return new SeeOther(visit.signInPath);

@@ -22,6 +22,7 @@ import { map } from 'rxjs';
 import request from 'supertest';
 import { ForLinkedPersons, ForRoles, isBiolithicRoute, Viewing } from '#app/library/index.ts';
 import { BiolithicWebModule } from '#app/library/web.ts';
+import { Call } from '#app/library/parts.ts';
 import type { Viewer } from '#kernel';
 import { ClockWatch } from '#runtime';
 import { startHost, type Host } from '../../support/host.ts';
@@ -174,6 +175,26 @@ describe('a plain host with the web app', () => {
     try {
       await http().get('/till').set(signed(town.zara)).expect(503);
       await http().get('/').expect(200);
+    } finally {
+      watch.resumeFrom({ at: Date.now() });
+    }
+  });
+
+  test('an alarm is taken while the clock is in doubt, also from the host’s own code', async () => {
+    class RaiseAlarm extends Call {
+      readonly route = 'POST /incidents';
+    }
+    const watch = host.app.get(ClockWatch);
+    watch.resumeFrom({ at: Date.now() + 400 * 86_400_000 }, Date.now());
+    try {
+      await http()
+        .post('/incidents')
+        .set(signed(town.zara))
+        .set('Idempotency-Key', 'fire')
+        .send({ kind: 'heat' })
+        .expect(200);
+      await host.commands.execute(new RaiseAlarm({ kind: 'leak' }, { as: town.zara.id, key: 'leak' }));
+      expect(host.log.head().time).toBeLessThan(Date.now() + 60_000);
     } finally {
       watch.resumeFrom({ at: Date.now() });
     }

@@ -6,6 +6,7 @@ import { exportJWK, exportSPKI, generateKeyPair, SignJWT, UnsecuredJWT, type JWT
 import request from 'supertest';
 import { TokenVerifier } from '#engine/http/opening';
 import { instantOf, OPERATOR, personIdOf, SimulatedClock, systemClock } from '#kernel';
+import { ClockWatch } from '#runtime';
 import { NoLocalIssuer } from '#engine/http/auth/local-issuer.ts';
 import { AUDIENCE, openToyService, simulated, type ToyService } from './toy-service.ts';
 
@@ -193,6 +194,16 @@ describe('with an external issuer', () => {
       name: 'InvalidToken',
       why,
     });
+  });
+
+  test('a token that was issued since the last run works while the clock is in doubt, and is checked anew afterwards', async () => {
+    const watch = new ClockWatch(systemClock);
+    const verifier = TokenVerifier.external(keySetUrl(), issuer, audience, watch);
+    const fresh = await token({ nbf: seconds(systemClock.now()) + 30 });
+    watch.resumeFrom({ at: systemClock.now() - 400 * 86_400_000 });
+    expect((await verifier.identify(fresh)).person).toBe(person);
+    watch.accept();
+    await expect(verifier.identify(fresh)).rejects.toMatchObject({ details: { why: 'claim nbf' } });
   });
 
   test('a key that the set does not have is refused', async () => {

@@ -28,6 +28,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 import { CallerStanding, Renewals } from './standing.ts';
 import { TokenVerifier } from './tokens.ts';
 import { authorOf, isByAnother, PhoneAccess, phoneOf, rejectAuthor, setPhone } from './shared-phone.ts';
+import { ClockGate } from '../requests/clock-gate.ts';
 import { pinFieldOf } from '../requests/form-body.ts';
 
 const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
@@ -86,6 +87,7 @@ export class AccessGuard implements CanActivate {
     @Optional() @Inject(Renewals) private readonly renewals?: Renewals,
     @Optional() @Inject(AccessKeys) private readonly keys?: AccessKeys,
     @Optional() @Inject(PhoneAccess) private readonly phones?: PhoneAccess,
+    @Optional() @Inject(ClockGate) private readonly clock?: ClockGate,
   ) {}
 
   canActivate(context: ExecutionContext): boolean | Promise<boolean> {
@@ -129,7 +131,7 @@ export class AccessGuard implements CanActivate {
     const identity = phone
       ? phone.active && this.browsers.identityOf(phone.active)
       : await this.identifyBrowser(request);
-    if (identity)
+    if (identity && !this.clock?.hasExpired(request, identity))
       setCaller(request, new Caller(this.standing.requireCurrentIdentity(identity), this.standing, undefined));
   }
 
@@ -184,9 +186,10 @@ export class AccessGuard implements CanActivate {
   private admitBrowser(
     context: ExecutionContext,
     access: Access,
-    signedIn: Identity | undefined,
+    known: Identity | undefined,
   ): boolean | Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
+    const signedIn = known && this.clock?.hasExpired(request, known) ? undefined : known;
     const isExempt = access.to === 'public' && access.crowds && isCrowdRequest(request);
     if (!signedIn && !isExempt) this.enforceRateLimit(request.ip);
     if (!isRead(request) && (signedIn || asksForPage(request))) assertSameOrigin(request);
@@ -258,6 +261,7 @@ export class AccessGuard implements CanActivate {
   ): boolean | Promise<boolean> {
     if (!identity) return this.authorise(request, access, undefined);
     this.enforceRateLimit(identity.person);
+    if (this.clock?.hasExpired(request, identity)) throw edgeRejections.InvalidToken({ why: 'expired' });
     return this.retryAfterCatchUp(() => this.authorise(request, access, identity));
   }
 
@@ -283,6 +287,7 @@ export class AccessGuard implements CanActivate {
     if (access.to === 'roles' && !caller.hasAnyRole(access.roles))
       throw edgeRejections.RoleRequired({ roles: access.roles });
     setCaller(request, caller);
+    this.clock?.noteAdmitted(request);
     return true;
   }
 

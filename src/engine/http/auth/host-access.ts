@@ -26,7 +26,7 @@ class HostRouteGuard implements CanActivate {
     if (context.getType() !== 'http') throw new Error('@ForRoles and @ForLinkedPersons work on HTTP routes only');
     try {
       // Our hooks do not run here. A wrong clock or an unfinished restore would bring back access that has ended.
-      this.settings.clockWatch?.assertTrusted();
+      this.settings.clockGate?.assertNoDoubt();
       await this.settings.heldUntil;
       return await this.guard.admitPerson(context);
     } catch (error) {

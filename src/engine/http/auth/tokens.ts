@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto';
 import {
   createRemoteJWKSet,
+  decodeJwt,
   errors,
   jwtVerify,
   type JWTPayload,
@@ -11,6 +12,7 @@ import {
 } from 'jose';
 import { LRUCache } from 'lru-cache';
 import { isUuid, OPERATOR, personIdOf, Rejection, type Clock } from '#kernel';
+import { ClockWatch } from '#runtime';
 import type { Identity } from './caller.ts';
 import type { SigningIssuer } from './local-issuer.ts';
 import { edgeRejections } from '../problems/rejections.ts';
@@ -111,11 +113,24 @@ export class TokenVerifier {
   }
 
   private async verifyAndCache(token: string, key: string): Promise<Identity> {
-    const identity = await this.verify(token, new Date(this.clock.now())).catch((error: unknown) => {
+    try {
+      if (this.isClockUnsure()) return await this.verifyAtEarliest(token);
+      const identity = await this.verify(token, new Date(this.clock.now()));
+      this.verified.set(key, identity);
+      return identity;
+    } catch (error) {
       throw toTokenRejection(error);
-    });
-    this.verified.set(key, identity);
-    return identity;
+    }
+  }
+
+  private isClockUnsure(): boolean {
+    return this.clock instanceof ClockWatch && !this.clock.trusted();
+  }
+
+  /** The service then counts on from its last run, and a token may have been issued since. The result is not cached. */
+  private verifyAtEarliest(token: string): Promise<Identity> {
+    const { nbf } = decodeJwt(token);
+    return this.verify(token, new Date(Math.max(this.clock.now(), typeof nbf === 'number' ? nbf * 1000 : 0)));
   }
 }
 

@@ -13,11 +13,16 @@ export type FormKind = 'fields' | 'file';
 
 export const AUTHOR_FIELD = 'sent-by';
 
+/** The date that the sender of a form has agreed with, after a gap. */
+export const TODAY_FIELD = 'agreed-date';
+export const TODAY_HEADER = 'biolithic-agreed-date';
+
 /** Forms cannot send headers, so these form fields are copied to the headers named here. */
 const HEADERS: Readonly<Record<string, string>> = {
   'idempotency-key': 'idempotency-key',
   'on-behalf-of': 'biolithic-on-behalf-of',
   [AUTHOR_FIELD]: AUTHOR_HEADER,
+  [TODAY_FIELD]: TODAY_HEADER,
 };
 
 /** These are kept out of the body, and out of any form that is shown again. */

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { CONFIRM_DATE_PATH, isLaterDate } from '#http';
 import type { ClockDoubt } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, Field, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Shown } from '#web/pages.ts';
@@ -28,7 +29,7 @@ const ConfirmDateForm = ({ visit, visit: { words } }: { readonly visit: Visit })
 
 /** @param kept a form that met the wait, to be sent again */
 export function describeClockDoubtPage(visit: Visit, doubt: ClockDoubt, kept?: ComponentChildren): Shown {
-  const { clockDoubt: words } = visit.words;
+  const { clockDoubt: words, incidents } = visit.words;
   const { dayAndYear } = visit.say;
   const mayConfirm = isLaterDate(doubt) && visit.viewer.roles.includes('steward') && !visit.phone;
   const main = (
@@ -38,6 +39,12 @@ export function describeClockDoubtPage(visit: Visit, doubt: ClockDoubt, kept?: C
       </h1>
       <p class="big">{words.dates({ now: dayAndYear(doubt.now), lastRan: dayAndYear(doubt.lastRan) })}</p>
       <p>{words.meanwhile}</p>
+      <div class="acts">
+        <ButtonLink href="/alarm">{incidents.raise}</ButtonLink>
+        <ButtonLink variant="secondary" href="/incidents">
+          {incidents.title}
+        </ButtonLink>
+      </div>
       <Section title={words.ifWrong}>
         <p>{words.correct}</p>
       </Section>

@@ -1,5 +1,5 @@
 // What is around every page: the document, with its header, tabs and, in the past, the core.
-import type { VNode } from 'preact';
+import type { ComponentChild, VNode } from 'preact';
 import { isolate } from '#messages';
 import { MoreFromFrame } from '#web/kit/more.tsx';
 import { Patterns } from '#web/kit/patterns.tsx';
@@ -25,6 +25,9 @@ export interface Around {
   readonly asset: (name: string) => string;
   /** Above everything: who one can be in the example. */
   readonly top?: VNode | undefined;
+  /** Above everything, while the service's date is not settled. */
+  readonly dateCheck?: ComponentChild;
+  readonly alarmWarning?: ComponentChild;
   /** While the example's year is played, the whole page updates itself, and not only its content. */
   readonly isPlaying?: boolean;
 }
@@ -54,14 +57,15 @@ function OpenGraph({ visit, title, preview }: { visit: Visit; title: string; pre
 function Head({
   visit,
   shown,
-  asset,
+  around: { asset, dateCheck },
 }: {
   readonly visit: Visit;
   readonly shown: Shown;
-  readonly asset: Around['asset'];
+  readonly around: Around;
 }) {
   const { community } = visit;
   const scripts = [
+    ...(dateCheck ? ['date-check'] : []),
     ...(visit.phone ? ['phone'] : []),
     ...(shown.refreshesItself ? [] : ['live']),
     ...(shown.isWaiting ? ['progress'] : []),
@@ -110,14 +114,14 @@ export function Document({
     community,
   } = visit;
   const { marks = [], alone = false, isBare = false, replay, main } = shown;
-  const { strata, asset, top } = around;
+  const { strata, top } = around;
   const current = shown.tab ?? tabOfPath(visit.path);
   const tabs = { current, offered: TAB_NAMES.filter((tab) => tab === shown.tab || around.tabs.includes(tab)) };
   const reader = visit.viewer.person ?? ((shown.status ?? 200) < 400 ? 'nobody' : undefined);
   const classes = [isPast && 'then', alone && 'alone', isBare && 'bare'];
   return (
     <html lang={say.language} class={classes.filter(Boolean).join(' ') || undefined}>
-      <Head visit={visit} shown={shown} asset={asset} />
+      <Head visit={visit} shown={shown} around={around} />
       <body
         {...(around.isPlaying ? { 'data-waiting': '' } : { 'data-position': around.newsAfter })}
         data-reader={reader}
@@ -127,6 +131,8 @@ export function Document({
         data-news={frame.showNews}
       >
         <PhoneContext.Provider value={visit.phone}>
+          {around.alarmWarning}
+          {around.dateCheck}
           {shown.isLeadOnly ? (
             main
           ) : isBare ? (

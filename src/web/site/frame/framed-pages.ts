@@ -4,13 +4,14 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { disclosureEvents } from '#community';
-import { assetPath, ClockDial, ExampleCast, Html, LogReader, PracticeCopy, Views } from '#http';
+import { assetPath, ClockConfirmation, ClockDial, ExampleCast, Html, LogReader, PracticeCopy, Views } from '#http';
+import { DateCheckBar, mayAnswerDateCheck, UnsureAlarmBar } from '../clock/date-check.tsx';
 import { ExampleSignInBar } from '../example/cast.tsx';
 import { PracticeBar } from '../example/practice.tsx';
 import { TrialBar } from '../example/skip.tsx';
 import type { Pages, Shown } from '#web/pages.ts';
 import { findSkips } from '../example/waits.ts';
-import { Document } from './frame.tsx';
+import { Document, type Around } from './frame.tsx';
 import { OfferedTabs } from './offered-tabs.ts';
 import { Core } from './strata.ts';
 import { isolateRenderedTexts } from '#web/kit/isolation.ts';
@@ -21,6 +22,8 @@ import { YearBar } from '../example/year.tsx';
 isolateRenderedTexts();
 
 const MAX_DISCLOSURES_OF_A_PAGE = 5;
+
+const SHOWS_ALARMS = /^\/(incidents|phone\/alarm)/;
 
 @Injectable()
 export class FramedPages implements Pages {
@@ -33,6 +36,7 @@ export class FramedPages implements Pages {
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(ClockDial) private readonly dial?: ClockDial,
     @Optional() @Inject(PracticeCopy) private readonly practice?: PracticeCopy,
+    @Optional() @Inject(ClockConfirmation) private readonly clock?: ClockConfirmation,
   ) {}
 
   async show(visit: Visit, asked: Shown): Promise<Html> {
@@ -49,9 +53,20 @@ export class FramedPages implements Pages {
       asset: assetPath,
       top: shown.isLeadOnly ? undefined : await this.renderBar(visit),
       isPlaying: playing !== undefined,
+      ...this.renderClockNotes(visit, shown),
     };
     const page = h(WrittenLanguage.Provider, { value: writtenLanguageOf(visit) }, Document({ visit, shown, around }));
     return new Html(`<!doctype html>${renderToString(page)}`, status);
+  }
+
+  private renderClockNotes(visit: Visit, shown: Shown): Pick<Around, 'dateCheck' | 'alarmWarning'> {
+    const gap = this.clock?.gap();
+    const asks = gap && mayAnswerDateCheck(visit) && !shown.scripts?.includes('date-check');
+    const warns = (gap ?? this.clock?.doubt()) && SHOWS_ALARMS.test(visit.path) && !shown.isBare;
+    return {
+      dateCheck: asks ? h(DateCheckBar, { visit, gap, reloads: !shown.refreshesItself && !visit.refused }) : undefined,
+      alarmWarning: warns ? UnsureAlarmBar({ visit }) : undefined,
+    };
   }
 
   private async renderBar(visit: Visit) {

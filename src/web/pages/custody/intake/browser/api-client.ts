@@ -2,6 +2,7 @@
 import { YARD_DATA, type Entry, type EntryResult, type Yard, type YardWords } from '#web/pages/custody/intake/screens';
 import { timeLimit } from '#web/browser/time-limit.ts';
 import { REFRESH, sentBy } from '#web/browser/phone/requests.ts';
+import { findZoneOfDateCheck, reportToday } from '#web/browser/date-check.ts';
 import { isOwnPage } from '#web/browser/copy.ts';
 
 const TIMEOUT_MS = 20_000;
@@ -28,6 +29,9 @@ export async function fetchYard(waiting: readonly string[]): Promise<{
   const html = await answer.text();
   if (answer.status === 503 && html.includes('class="clock-doubt"')) throw new ClockInDoubt();
   if (!answer.ok || !isOwnPage(html)) throw new Error(`the yard did not answer: ${answer.status}`);
+  // After a gap, the service takes no entry until a browser agrees with its date.
+  const zone = findZoneOfDateCheck(html);
+  if (zone !== undefined && (await reportToday(zone)) !== 'agreed') throw new ClockInDoubt();
   const json = new RegExp(`id="${YARD_DATA}">([^<]+)`).exec(html)?.[1];
   return { yard: json === undefined ? undefined : (JSON.parse(json) as Yard), html, headers: answer.headers };
 }
