@@ -30,6 +30,7 @@ inBrowser('after a gap', (browser) => {
     await ebbing.restartAfterJump(21 * DAY);
     await page.goto(`${ebbing.service.url}/members`);
     await page.getByText(/This device says \d/).waitFor();
+    expect(await page.getByRole('button', { name: 'Yes, that is today' }).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
     expect(ebbing.service.clockKeeper?.gap()).toBeDefined();
   });

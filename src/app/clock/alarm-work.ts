@@ -1,5 +1,5 @@
 // What goes on while the clock is not trusted: raising an alarm, sending it, seeing it, answering it and ending it.
-import { escalationProcess } from '#defence/response/escalation.process.ts';
+import { escalationProcess } from '#defence/response';
 import { alertingProcess } from '#personal/alerts';
 import { noticesProcess, type PendingNotice } from '#personal/notices';
 import type { OpenObligation, UrgentCommands } from '#runtime';

@@ -1,6 +1,6 @@
 // When the service's time leaps ahead, an alarm that has just come in would look too old to be sent or to go further.
 import { ESCALATION_LIMIT, incidentEvents, type Alarm } from '#defence/incidents';
-import type { ResendAlarm } from '#defence/response/resending.ts';
+import type { ResendAlarm } from '#defence/response';
 import type { LogReader } from '#event-log';
 import { derivedId, instantOf, msOf, msOfDuration, Rejection, SYSTEM_ACTOR } from '#kernel';
 import type { CommandExecutor } from '#runtime';

@@ -6,6 +6,8 @@ function showOwnDate(check: HTMLElement): void {
   const format = { dateStyle: 'long', timeZone: check.dataset['zone'] ?? 'UTC' } as const;
   const day = new Intl.DateTimeFormat(check.dataset['locale'], format).format(Date.now());
   if (line) line.textContent = line.dataset['ownDate']?.replace('…', day) ?? '';
+  // A tap in a hurry must not overrule a clock that is probably right.
+  check.querySelector('button')?.remove();
   check.hidden = false;
 }
 
