@@ -131,13 +131,12 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     });
   }
 
-  /** Alerts start at once. Deadlines wait until a restore is on record, and mail until the overdue ones have run. */
+  /** Alerts start at once. Deadlines and mail wait until a restore is on record. */
   private async startRunners(): Promise<void> {
-    const upgrading = this.upgrade();
-    const deadlines = Promise.resolve(this.restoreRecorded).then(() => this.obligations.start());
-    await Promise.all([deadlines, this.alerts.start()]);
+    const restored = Promise.resolve(this.restoreRecorded);
+    const others = [this.obligations, this.mail].map((runner) => restored.then(() => runner.start()));
+    await Promise.all([...others, this.alerts.start(), this.upgrade()]);
     await this.obligations.ready;
-    await Promise.all([this.mail.start(), upgrading]);
   }
 
   /** If a view has failed or the log cannot be written, the next write finishes the upgrade. */

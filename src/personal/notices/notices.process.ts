@@ -91,7 +91,7 @@ export function scheduleAlarmNotice(
       formerContacts: moved.formerContacts.join(),
     }),
   };
-  const hasOwnNotice = passedOn || device !== undefined;
+  const hasOwnNotice = passedOn || 'isResent' in event.data || device !== undefined;
   const key = noticeKey('alarm', hasOwnNotice ? `${incident}.${kind}.${event.position}` : `${incident}.${kind}`);
   return { ...scheduleNotice(event, 'alarm', incident, { facts }), key };
 }
