@@ -34,6 +34,11 @@ async function warnIfPushLacksPublicUrl({ config, site, views, logger }: Sending
     );
 }
 
+interface AlertRunnerParts extends SendingParts, Pick<MailRunner, 'checkMail'> {
+  /** All alerts but alarms wait for this, so that no reminder gives a deadline which an outage is about to move. */
+  readonly deadlinesReady: Promise<void>;
+}
+
 /** How many events back a starting service looks for alarms that were not sent yet. */
 const TAIL_EVENTS = 2_000;
 
@@ -41,7 +46,7 @@ const TAIL_EVENTS = 2_000;
  * Alarms have a runner to themselves, which reads them from the log's tail. So they wait neither for the obligations
  * view, nor behind an alert whose view is being built. The other runner takes the rest, and any alarm before that tail.
  */
-export function createAlertRunner(parts: SendingParts & Pick<MailRunner, 'checkMail'>): AlertRunner {
+export function createAlertRunner(parts: AlertRunnerParts): AlertRunner {
   const { config, log, views, clock, clockWatch, logger } = parts;
   // Log only the error's name, because its message may contain an endpoint URL.
   const logFailure = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
@@ -61,6 +66,7 @@ export function createAlertRunner(parts: SendingParts & Pick<MailRunner, 'checkM
       executor: dispatcher,
       owed,
       isUrgent: isAlarmObligation,
+      startsAfter: parts.deadlinesReady,
       takes: ({ data }) => takes(data as AlertOwed),
       observer: { refused: (_, error) => error.name !== 'AlertTakenElsewhere' && logFailure(error) },
     });

@@ -104,8 +104,8 @@ export const runtimeProviders = [
     createMailRunner({ ...parts, deadlinesReady: ready, written: (outcome) => metrics.countLetter(outcome) }),
   ),
   provide(Post, [MailRunner], (mail) => mail),
-  provide(AlertRunner, [SendingParts, MailRunner], (parts, { checkMail }) =>
-    createAlertRunner({ ...parts, checkMail }),
+  provide(AlertRunner, [SendingParts, MailRunner, ObligationsRunner], (parts, { checkMail }, { ready }) =>
+    createAlertRunner({ ...parts, checkMail, deadlinesReady: ready }),
   ),
   provide(ErasureRunner, [SendingParts], (parts) => new ErasureRunner(parts)),
   provide(ClockKeeper, [SendingParts], createClockKeeper),
