@@ -134,16 +134,17 @@ function formatStartupMessage(service: Service): string {
   return `${lines.join('\n')}\n`;
 }
 
-const foundingInstructions = (service: Service): string[] =>
-  service.config.issuer === undefined || service.openIdIssuer
-    ? [
-        'There is no community here yet. To start one, open this link. It works once, until tomorrow:',
-        '',
-        `  ${service.foundingUrl()}`,
-      ]
-    : [
-        `There is no community here yet. Whoever has a token of ${service.config.issuer} can found one: POST ${service.url}/community`,
-      ];
+function foundingInstructions(service: Service): string[] {
+  const { config, openIdIssuer, url } = service;
+  const byLink = () => [
+    'There is no community here yet. To start one, open this link. It works once, until tomorrow:',
+    '',
+    `  ${service.foundingUrl()}`,
+  ];
+  if (config.issuer === undefined) return byLink();
+  const byCode = `send POST ${url}/community with a token of ${config.issuer}, and "code": "${service.foundingCode()}"`;
+  return openIdIssuer ? [...byLink(), '', `Or ${byCode}`] : [`There is no community here yet. To start one, ${byCode}`];
+}
 
 if (import.meta.main) {
   process.exitCode = await start(process.argv.slice(2));

@@ -24,6 +24,8 @@ export declare class Biolithic {
   foundingUrl(): string;
   /** A token for `POST /community`, valid for a day. */
   founderToken(): Promise<string>;
+  /** The `code` that `POST /community` needs beside a token of an external issuer. */
+  foundingCode(): string;
   /** Moves a simulated clock, and waits for everything that falls due on the way. */
   passTime(to: string): Promise<void>;
   /** Waits until handlers and sagas have had every event so far. */

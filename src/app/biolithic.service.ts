@@ -1,7 +1,7 @@
 // What a host can do besides commands and reads: found the community, move a simulated clock, and wait for its handlers.
 import { Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { CHARTER_STREAM } from '#community';
+import { CHARTER_STREAM, deriveFoundingCode } from '#community';
 import { findOptional } from '#engine/http/opening';
 import { BrowserPages, ClockDial } from '#http';
 import { after, instantOf } from '#kernel';
@@ -42,8 +42,14 @@ export class Biolithic {
   /** Returns a token for `POST /community`, valid for a day. */
   async founderToken(): Promise<string> {
     const { signing } = this.issuers;
-    if (!signing) throw new Error('with an external issuer, get the founder’s token from it');
+    if (!signing)
+      throw new Error('with an external issuer, get the founder’s token from it, and send foundingCode() too');
     return signing.firstFounderToken(after(this.now(), { days: 1 }));
+  }
+
+  /** Returns the `code` that `POST /community` needs beside a token of an external issuer. */
+  foundingCode(): string {
+    return deriveFoundingCode(this.parts.secrets);
   }
 
   /** Moves the simulated clock, and waits for everything that falls due on the way. */

@@ -24,7 +24,7 @@ import { Engine } from './engine/engine.ts';
 import { Issuers } from './issuers.ts';
 import { Stores } from './stores.ts';
 
-export interface Service extends Pick<Biolithic, 'isFounded' | 'foundingUrl' | 'passTime'> {
+export interface Service extends Pick<Biolithic, 'isFounded' | 'foundingUrl' | 'foundingCode' | 'passTime'> {
   readonly config: Config;
   /** The URL that the service listens on, without a trailing slash. */
   readonly url: string;
@@ -115,6 +115,7 @@ function toService(edge: Edge, url: string, config: Config, logger: Logger): Ser
       return biolithic.isFounded;
     },
     foundingUrl: () => biolithic.foundingUrl(),
+    foundingCode: () => biolithic.foundingCode(),
     passTime: (to) => biolithic.passTime(to),
   };
 }

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { testIssuer, type TestIssuer } from '../support/openid-issuer.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
+import { submit } from './founders.ts';
 import { done } from '../support/requests.ts';
 
 interface Invitation {
@@ -27,6 +28,7 @@ inBrowser('an external account', (browser) => {
       charterText: 'What we reclaim is ours.',
       founderName: 'Zara',
       founders: 3,
+      code: here.service.foundingCode(),
     };
     const { invitations } = await does('zara', '/community', founding);
     const [oren, iva] = invitations as [Invitation, Invitation];
@@ -38,6 +40,26 @@ inBrowser('an external account', (browser) => {
   afterAll(async () => {
     await here.close();
     await issuer.close();
+  });
+
+  test('founds a community only after the printed link', async () => {
+    const own = await testIssuer();
+    const empty = await startTestService({ argv: own.argv });
+    try {
+      const zara = await browser.page(PHONE);
+      await zara.goto(empty.service.foundingUrl());
+      await zara.getByRole('main').getByRole('link', { name: 'Sign in with Rivermouth ID' }).click();
+      await zara.getByLabel('Account').fill('zara');
+      await zara.getByRole('button', { name: 'Agree' }).click();
+      await zara.getByLabel('Name of the community').fill('Ebbing');
+      await zara.getByLabel('Your name').fill('Zara');
+      await submit(zara, 'Start the community');
+      expect(empty.service.isFounded).toBe(true);
+      await zara.close();
+    } finally {
+      await empty.close();
+      await own.close();
+    }
   });
 
   test('is enough to accept an invitation and to sign in again', async () => {

@@ -35,6 +35,11 @@ export const communityRejections = defineRejections({
     'Ask the person who started the community for an invitation.',
   ],
   CharterAlreadyAccepted: [409, 'you have already accepted the charter', 'You do not need to do anything else.'],
+  FoundingCodeRequired: [
+    403,
+    'an account is not enough to start the community',
+    'Ask whoever runs the service for the link or the code that it prints at its start.',
+  ],
   FirstFounderOnly: [
     403,
     'only the person who started the community can invite founders',

@@ -46,6 +46,11 @@ export class FoundCommunity {
   @Optional()
   @Nested(() => StatedRules)
   readonly rules?: StatedRules;
+
+  @Doc('The founding code that the service prints at its start. Required if it takes tokens of an external issuer.')
+  @Optional()
+  @IsText(200)
+  readonly code?: string;
 }
 
 export class AcceptCharter {}

@@ -30,6 +30,7 @@ import { personLinkingProcess } from '../people/joining.process.ts';
 import { readCommunity } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
+import { isFoundingCode } from './founding-code.ts';
 import { StatedRules } from '../charter/rules.commands.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { withInvitationCode, type IssuedInvitation } from '../people/issued-invitation.ts';
@@ -127,8 +128,10 @@ export class FoundingController {
   )
   @Creates()
   @Answers(FoundingAnswer)
-  @Rejects('CommunityAlreadyFounded', 'PersonRequired', 'InvalidRules', 'LinkingDelayed')
+  @Rejects('CommunityAlreadyFounded', 'FoundingCodeRequired', 'PersonRequired', 'InvalidRules', 'LinkingDelayed')
   async found(@Command(FoundCommunity) command: FoundCommunity, @Acting() acting: Acting): Promise<FoundingAnswer> {
+    if (!this.issuer.enabled && !isFoundingCode(this.secrets, command.code))
+      throw communityRejections.FoundingCodeRequired();
     const ack = await this.commands.run(command, acting);
     const owed = await this.obligations.settled(ack.position);
     if (owed.some(({ process }) => process === personLinkingProcess.name))

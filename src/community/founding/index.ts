@@ -1,2 +1,3 @@
+export * from './founding-code.ts';
 export * from './founding.queries.ts';
 export * from './founding.ts';

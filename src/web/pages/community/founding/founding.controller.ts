@@ -2,7 +2,14 @@
 // force when the last of them accepts the charter.
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath, USUAL_COUNCIL } from '#community';
+import {
+  applyRulesChange,
+  communityRejections,
+  readFoundingProgress,
+  INVITATION_KEY,
+  joinPath,
+  USUAL_COUNCIL,
+} from '#community';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '#community/founding/founding.commands.ts';
 import {
   Acting,
@@ -12,7 +19,9 @@ import {
   ForLinkedPersons,
   LogReader,
   Obligations,
+  LocalIssuer,
   OpenIdIssuer,
+  PendingSignIns,
   PublicUrl,
   Secrets,
   SeeOther,
@@ -50,11 +59,13 @@ export class FoundingPages {
     private readonly site: PublicUrl,
     private readonly pages: Pages,
     private readonly visits: Visits,
+    private readonly issuer: LocalIssuer,
+    private readonly pendingSignIns: PendingSignIns,
     @Optional() @Inject(OpenIdIssuer) private readonly account?: OpenIdIssuer,
   ) {}
 
   @Page('founding')
-  async founding(@Visiting() visit: Visit): Promise<Html | SeeOther> {
+  async founding(@Visiting() visit: Visit, @Req() request?: FastifyRequest): Promise<Html | SeeOther> {
     const { founding } = visit.words;
     const title = founding.start;
     const shown = readFoundingProgress(visit.people, visit.viewer);
@@ -72,7 +83,8 @@ export class FoundingPages {
         main: FoundingCompletePage({ visit, founders: founders.length }),
       });
     if (visit.community) return new SeeOther('/');
-    if (visit.viewer.person === undefined)
+    // A refused form is shown again without its request.
+    if (visit.viewer.person === undefined || (request && !(await this.mayFound(request))))
       return this.pages.show(visit, {
         title: '',
         main: NoCommunityPage({ visit, isByAccount: this.account !== undefined }),
@@ -93,6 +105,7 @@ export class FoundingPages {
     @Body() { preset, publicity, small: _small, town: _town, ...fields }: Record<string, unknown> = {},
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
+    if (!(await this.mayFound(request))) throw communityRejections.FoundingCodeRequired();
     const form = PRESETS.find(({ name }) => name === preset);
     const typed = new Map(submittedFieldsOf(request));
     const chosen = form && applyRulesChange(form.rules, readSettings(form, typed, visit.say.language));
@@ -116,6 +129,11 @@ export class FoundingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, PATH);
+  }
+
+  /** With an external issuer, the browser must have opened the printed link. Otherwise only that link signs anybody in. */
+  private async mayFound(request: FastifyRequest): Promise<boolean> {
+    return this.issuer.enabled || (await this.pendingSignIns.readFromCookie(request))?.founds === true;
   }
 
   private async acceptCharterAndRedirect(acting: Acting): Promise<SeeOther> {

@@ -50,6 +50,14 @@ const signsIn = async (browser: Browser, account: string, way?: Way): Promise<Pa
 const invitationsOn = (html: string): URL[] =>
   [...html.matchAll(/data-share="([^"]+)"/g)].map(([, url = '']) => new URL(url));
 
+const FOUNDING = {
+  name: 'Rivermouth',
+  founderName: 'Zara',
+  charterText: 'What we reclaim is ours.',
+  language: 'en',
+  timeZone: 'Europe/Lisbon',
+};
+
 describe('founding', () => {
   test('needs the link that the service prints, not just an account', async () => {
     const passer = new Browser(here.url);
@@ -58,20 +66,33 @@ describe('founding', () => {
     expect((await passer.open('/founding')).text).toContain('There is no community here yet');
   });
 
+  test('is refused to a mere token, at the route and at the form', async () => {
+    const token = await issuer.token('mallory');
+    const body = { ...FOUNDING, founders: 3 };
+    for (const guess of [{}, { code: 'x'.repeat(43) }]) {
+      const refused = await call(here.url, 'POST', '/community', { token, body: { ...body, ...guess } });
+      expect([refused.status, refused.body['name']]).toEqual([403, 'FoundingCodeRequired']);
+    }
+    const passer = new Browser(here.url, { authorization: `Bearer ${token}` });
+    expect((await passer.open('/founding')).text).toContain('There is no community here yet');
+    expect((await passer.send('/founding', { ...FOUNDING, 'founders:number': '3' })).status).toBe(403);
+    expect(here.service.isFounded).toBe(false);
+  });
+
   test('begins with the link, and continues with the founder’s own account', async () => {
     const link = fieldsOfLink(here.service.foundingUrl());
     expect(await zara.send('/sign-in', link)).toMatchObject({ status: 303, location: '/sign-in' });
+    const ofLink = zara.cookie;
     expect((await new Browser(here.url).send('/sign-in', link)).status).toBe(410);
     expect((await zara.open('/sign-in')).text).toContain('Then you can start the community.');
     expect(await signsIn(zara, 'zara', { to: '/founding' })).toMatchObject({ status: 303, location: '/founding' });
-    const founding = {
-      name: 'Rivermouth',
-      founderName: 'Zara',
-      charterText: 'What we reclaim is ours.',
-      'founders:number': '3',
-      language: 'en',
-      timeZone: 'Europe/Lisbon',
-    };
+    // Unlike a real browser, this one keeps only the latest cookie.
+    zara.cookie += `; ${ofLink}`;
+    const founding = { ...FOUNDING, 'founders:number': '3' };
+    expect(await zara.send('/founding', { ...founding, name: '' })).toMatchObject({
+      status: 400,
+      html: expect.stringContaining('What we reclaim is ours.'),
+    });
     expect(await zara.send('/founding', founding)).toMatchObject({ status: 303, location: '/founding' });
   });
 
