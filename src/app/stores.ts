@@ -3,9 +3,8 @@
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALARM_VIEWS } from '#personal/alerts';
-import { isBackup, listBackups, MANIFEST } from './backups/backup-files.ts';
+import { assertIsNotBackup, listBackups } from './backups/backup-files.ts';
 import { areBackupsGone } from './backups/last-backup.ts';
-import { readRunNote } from './clock/last-run.ts';
 import { ConfigError, nightlyTargetOf, type Config } from './config.ts';
 import { addLaterKeys } from './early-keys.ts';
 import { logFileIn, LogTooNew, LogUnavailable, openSqliteLog, type EventLog } from '#event-log';
@@ -43,8 +42,6 @@ export interface StoresObserver {
   readonly checked?: () => void;
   /** Called when a view fails. It keeps serving the data that it has. */
   readonly viewFailed?: (view: string, reason: string) => void;
-  /** Called for each of the service's keys that was missing from a log in use, and has been replaced. */
-  readonly keyReplaced?: (file: string) => void;
   /** Called for each event that somebody else wrote into the log's namespace in the cluster. */
   readonly skipped?: (event: { readonly stream: string; readonly type: string }) => void;
   /** Called with the reason when the cluster's stream of links cannot be written, and without one when it can again. */
@@ -104,19 +101,10 @@ async function assertLogIsNotLost(config: Config): Promise<void> {
   ]);
 }
 
-/** A start would spoil the backup, and skip what a restore does for the town. One that has run there may go on. */
-async function assertIsNotBackup({ data }: Config): Promise<void> {
-  if (!(await isBackup(data)) || readRunNote(data) !== undefined) return;
-  throw new ConfigError([
-    `${data} is a backup. To bring the community back, run: biolithic restore ${data} --data DIRECTORY. To only look at it, add --practice`,
-    `If your community has been running in this directory, delete its ${MANIFEST}`,
-  ]);
-}
-
 /**
  * @throws ConfigError for a simulated clock on an existing log, for a backup, or for backups without a log
  * @throws DirectoryUnwritable, LogLocked, LogFileRejected, LogTooNew, LogUnavailable, LogDiverged, SecretsMissing,
- * ViewsLocked
+ * KeyMissing, ViewsLocked
  */
 export async function openStores(
   config: Config,
@@ -128,7 +116,7 @@ export async function openStores(
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
   }
-  await assertIsNotBackup(config);
+  assertIsNotBackup(config);
   await assertLogIsNotLost(config);
   ensureWritableDirectory(config.data, '--data');
   ensureWritableDirectory(config.evidence, '--evidence');
@@ -146,7 +134,7 @@ export async function openStores(
       throw new ConfigError([
         '--clock simulated needs a new log; the cluster has one under this name. Give another --namespace',
       ]);
-    const secrets = openSecretsDirectory(config.secrets, { create: isFresh, onKeyReplaced: observer.keyReplaced });
+    const secrets = openSecretsDirectory(config.secrets, { create: isFresh });
     addLaterKeys(log, config.secrets);
     for (const purpose of KEY_PURPOSES) secrets.key(purpose);
     const viewsParts = {

@@ -5,7 +5,7 @@ import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
 import { Failure } from '#app/failure.ts';
 import { resolveLogFile, openConfiguredLog } from './log.ts';
-import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
+import { readConfigForReading, LOG_OPTIONS, addConfigOptions } from './options.ts';
 import { formatNumber, printLine } from './terminal.ts';
 
 export function addCustodyCommand(verify: Command): void {
@@ -13,7 +13,7 @@ export function addCustodyCommand(verify: Command): void {
     .command('custody')
     .description('Check that every material adds up for every owner, at every position of the log');
   addConfigOptions(command, LOG_OPTIONS).action(() => {
-    const config = readCommandConfig(command, LOG_OPTIONS);
+    const config = readConfigForReading(command, LOG_OPTIONS);
     const reader = openConfiguredLog(config, resolveLogFile(config));
     try {
       const { position } = reader.head();

@@ -5,7 +5,7 @@ import { verifyLog, linksStreamOf } from '#event-log';
 import { Failure } from '#app/failure.ts';
 import { getInterruptSignal } from './interruption.ts';
 import { checkTypeFilter, formatEventLine, openConfiguredLog, readMatchingEvents, resolveLogFile } from './log.ts';
-import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions } from './options.ts';
+import { readConfigForReading, LOG_OPTIONS, parsePositionArgument, addConfigOptions } from './options.ts';
 import { formatNumber, Progress, printLine } from './terminal.ts';
 
 const VERIFY_OPTIONS = [...LOG_OPTIONS, 'eventLog'] as const;
@@ -44,7 +44,7 @@ export function addLogCommands(program: Command, verify: Command): void {
       ),
     VERIFY_OPTIONS,
   ).action(async () => {
-    const config = readCommandConfig(verifyLogCommand, VERIFY_OPTIONS);
+    const config = readConfigForReading(verifyLogCommand, VERIFY_OPTIONS);
     const file = resolveLogFile(config);
     openConfiguredLog(config, file).close();
     const progress = new Progress('Checking the log', 'events');
@@ -103,7 +103,7 @@ async function checkClusterLinks(config: Config): Promise<void> {
 }
 
 async function printLog(command: Command, { follow, stream, type, from, to, last }: LogOptions): Promise<void> {
-  const config = readCommandConfig(command, LOG_OPTIONS);
+  const config = readConfigForReading(command, LOG_OPTIONS);
   checkTypeFilter(type ?? []);
   const reader = openConfiguredLog(config, resolveLogFile(config));
   const signal = getInterruptSignal();

@@ -1,5 +1,6 @@
 // Adds the service's options to other commands, using the same option table as the service.
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { assertIsNotBackup } from '#app/backups/backup-files.ts';
 import { listEventLogWarnings, readConfig, type Config } from '#app/config.ts';
 import { OPTIONS } from '#app/options.ts';
 import { printNote } from './terminal.ts';
@@ -37,9 +38,16 @@ export const isGiven = (command: Command, name: OptionName): boolean =>
 
 /**
  * Reads the configuration from this command's flags and variables, considering only the named options.
- * @throws ConfigError
+ * @throws ConfigError, also if the data is a backup
  */
 export function readCommandConfig(command: Command, names: readonly OptionName[]): Config {
+  const config = readConfigForReading(command, names);
+  assertIsNotBackup(config);
+  return config;
+}
+
+/** For a command that writes nothing, and so may look at a backup. @throws ConfigError */
+export function readConfigForReading(command: Command, names: readonly OptionName[]): Config {
   const others = new Set<string>(ALL_OPTIONS.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !others.has(name)));
   const argv = names.flatMap((name) => {

@@ -23,7 +23,13 @@ import { catalogue } from '#registry.ts';
 import { openSecretsDirectory, readLogAsOf, type WholeLog } from '#runtime';
 import { Failure } from '#app/failure.ts';
 import { resolveLogFile, openConfiguredLog } from './log.ts';
-import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions, type OptionName } from './options.ts';
+import {
+  readConfigForReading,
+  LOG_OPTIONS,
+  parsePositionArgument,
+  addConfigOptions,
+  type OptionName,
+} from './options.ts';
 import { formatNumber, printLine, formatTable } from './terminal.ts';
 
 /** Includes the secrets directory, because reading secret ballots needs one of the service's keys. */
@@ -92,7 +98,7 @@ export function addRecountCommand(program: Command): void {
 }
 
 async function printRecount(command: Command, proposal: string, options: RecountOptions): Promise<void> {
-  const config = readCommandConfig(command, RECOUNT_OPTIONS);
+  const config = readConfigForReading(command, RECOUNT_OPTIONS);
   const reader = openConfiguredLog(config, resolveLogFile(config));
   try {
     const asOf = Math.min(options.asOf ?? Infinity, reader.head().position);

@@ -1,4 +1,5 @@
 // One command backs up everything beside a running service, one restores it, and stewards see how long ago that was.
+import { randomUUID } from 'node:crypto';
 import { spawnSync } from 'node:child_process';
 import {
   chownSync,
@@ -28,7 +29,6 @@ import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { TestTown } from '../support/town.ts';
 import { BIN, biolithic } from './biolithic.ts';
-import { createLogger } from '#engine/http/opening';
 
 const KEY = 'secrets/service/issuer.key';
 
@@ -150,20 +150,19 @@ test.each([
   expect(readdirSync(at(`kept-${how}`))).toHaveLength(2);
 });
 
-test('only a starting service replaces a missing key of its own, and it says so', async () => {
+test('the service does not start without a key of its own, until it is put back or a new one is asked for', async () => {
   const data = at('without-a-key');
   await biolithic('restore', backup, '--data', data, '--move');
+  expect(await biolithic('new-key', 'issuer', '--yes', '--data', data)).toMatchObject(failure(2, 'is not missing'));
   rmSync(join(data, KEY));
-  expect(await biolithic('token', '--operator', '--data', data)).toMatchObject(
-    failure(1, 'issuer.key: the key is missing'),
+  expect(await biolithic('start', '--data', data, '--port', '0')).toMatchObject(
+    failure(1, 'issuer.key: the key is missing; restore it from a backup'),
   );
-  let logged = '';
-  const logger = createLogger('error', { write: (line) => void (logged += line) });
-  await (await startTestService({ data, logger })).close();
-  expect(JSON.parse(logged)).toMatchObject({ file: join(data, KEY), msg: 'a missing key of the service was replaced' });
-  expect(await biolithic('backup', at('after-the-loss'), '--data', data)).toMatchObject(
-    failure(1, 'issuer.key.replaced'),
-  );
+  expect(await biolithic('new-key', 'issuer', '--data', data)).toMatchObject(failure(1, 'again with --yes'));
+  expect(existsSync(join(data, KEY))).toBe(false);
+  expect(await biolithic('new-key', 'issuer', '--yes', '--data', data)).toMatchObject({ code: 0 });
+  await (await startTestService({ data })).close();
+  expect(await biolithic('backup', at('after-the-loss'), '--data', data)).toMatchObject({ code: 0 });
 });
 
 test('--keep deletes the oldest backups of this history, and nothing else', async () => {
@@ -199,15 +198,36 @@ test('no service starts in a backup, which can still be restored afterwards', as
   expect(await biolithic('restore', copy, '--data', at('after-opening'))).toMatchObject({ code: 0 });
 });
 
-test('a town that has been running in a backup goes on', async () => {
+test('no command that writes takes a backup for the data, the keys or the evidence', async () => {
+  const copy = copyOfBackup('untouched');
+  const list = () => readdirSync(copy, { recursive: true }).toSorted();
+  const before = list();
+  for (const command of [
+    ['erase', randomUUID(), '--yes', '--data', copy],
+    ['erase', randomUUID(), '--yes', '--data', at('elsewhere'), '--secrets', join(copy, 'secrets')],
+    ['restore', backup, '--data', at('elsewhere'), '--evidence', join(copy, 'evidence')],
+    ['rebuild', '--data', copy],
+    ['confirm-date', '2147-03-01', '--data', copy],
+    ['new-key', 'issuer', '--yes', '--data', copy],
+    ['backup', at('of-a-backup'), '--data', copy],
+  ])
+    expect(await biolithic(...command)).toMatchObject(failure(2, `${copy} is a backup`));
+  expect(await biolithic('verify', 'log', '--data', copy)).toMatchObject({ code: 0 });
+  expect(list()).toEqual(before);
+});
+
+test('a town that has been running in a backup goes on once its manifest is deleted', async () => {
   const data = copyOfBackup('lived-in');
   writeRunNote(data, Date.now());
+  await expect(startTestService({ data })).rejects.toThrow('delete its manifest.txt');
+  rmSync(join(data, 'manifest.txt'));
   const living = await startTestService({ data });
   expect(await page(`${living.url}/members`).finally(() => living.close())).toContain('Zara');
 });
 
 test('--keep spares a backup that has become the data directory', async () => {
   const inUse = copyOfBackup(join('last-resort', basename(backup)));
+  rmSync(join(inUse, 'manifest.txt'));
   const outcome = await backUp(at('last-resort'), '--keep', '1', '--data', inUse);
   expect(outcome).toMatchObject(failure(0, `Left alone, because the service uses it: ${inUse}`));
   expect(existsSync(join(inUse, KEY))).toBe(true);

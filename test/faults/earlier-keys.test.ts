@@ -66,10 +66,9 @@ test.each([
   ['earlier-version.json.br', 'body-hash.key'],
   ['signed-in.json.br', 'receipt.key'],
   ['release-1.4.json.br', 'push.key'],
-])('%s still raises the alarm if it has lost %s', async (sample, key) => {
+])('%s is faulty, and does not start, if it has lost %s', async (sample, key) => {
   unpack(SAMPLES.find(({ name }) => name === sample)!.files);
   rmSync(join(data, 'secrets/service', key));
   expect(await backUp()).toContain(key);
-  expect(await startAndStop()).toContain(key);
-  expect(await backUp()).toContain(`${key}.replaced`);
+  await expect(startAndStop()).rejects.toThrow(`${key}: the key is missing`);
 });

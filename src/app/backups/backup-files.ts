@@ -1,8 +1,9 @@
 // File handling for full backups: their names, durable copies, and the manifest that lists each file's hash.
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { ConfigError, type Config } from '../config.ts';
 import { Failure, EXIT } from '../failure.ts';
 import { toDiskError } from '#event-log';
 import { INSTANT, VERSION, type Instant } from '#kernel';
@@ -11,7 +12,7 @@ import { removalMarkerPathOf, syncDirectory } from '#runtime';
 /** The directories that a full backup holds besides the log. */
 export const STORES = ['secrets', 'evidence'] as const;
 
-export const MANIFEST = 'manifest.txt';
+const MANIFEST = 'manifest.txt';
 const FORMAT = 'biolithic backup 1';
 const ENTRY = /^([0-9a-f]{64}) {2}(log\.sqlite|(?:secrets|evidence)(?:\/[^./][^/]*)+)$/;
 
@@ -33,8 +34,20 @@ async function readManifestTime(backup: string): Promise<Instant | undefined> {
   return format === FORMAT && INSTANT.test(at) ? at : undefined;
 }
 
-export const isBackup = async (directory: string): Promise<boolean> =>
-  (await readManifestTime(directory)) !== undefined;
+function isBackup(directory: string): boolean {
+  const manifest = join(directory, MANIFEST);
+  return existsSync(manifest) && readFileSync(manifest, 'utf8').startsWith(`${FORMAT}\n`);
+}
+
+/** A backup is laid out like a data directory, but whatever writes into it makes it unfit for a restore. */
+export function assertIsNotBackup({ data, secrets, evidence }: Pick<Config, 'data' | 'secrets' | 'evidence'>): void {
+  const backup = [data, dirname(secrets), dirname(evidence)].find(isBackup);
+  if (backup === undefined) return;
+  throw new ConfigError([
+    `${backup} is a backup, and must stay as it is. To bring the community back, run: biolithic restore ${backup} --data DIRECTORY. To only look at it, add --practice`,
+    `If your community has been running in this directory, delete its ${MANIFEST}`,
+  ]);
+}
 
 /** Whether a directory is a finished backup that still has the name it was given. */
 export async function hasOriginalName(backup: string): Promise<boolean> {

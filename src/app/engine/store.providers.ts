@@ -9,14 +9,10 @@ import { openStores, Stores, type StoresObserver } from '../stores.ts';
 import { Settings } from './settings.ts';
 import { Startup } from './startup.ts';
 
-const KEY_REPLACED =
-  'What the old key signed or encrypted can no longer be checked or read. Stop the service now, copy this file back from a backup, and delete the .replaced file beside it';
-
 const createObserver = ({ config: { namespace }, logger }: Settings, metrics: Metrics): StoresObserver => ({
   committed: (appends) => metrics.recordCommit(appends),
   checked: () => logger.debug('the log file is intact'),
   viewFailed: (view, reason) => logger.error({ view, reason }, 'a view has failed'),
-  keyReplaced: (file) => logger.error({ file, reason: KEY_REPLACED }, 'a missing key of the service was replaced'),
   skipped: ({ stream, type }) => logger.warn({ stream: `${namespace}.${stream}`, type }, 'a foreign event was skipped'),
   linking: (reason) =>
     reason === undefined

@@ -42,8 +42,8 @@ export class SecretsMissing extends Error {
 
 /** A key is missing, although the service never destroyed it. */
 export class KeyMissing extends Error {
-  constructor(file: string) {
-    super(`${file}: the key is missing; restore it from a backup of the secrets`);
+  constructor(file: string, lastResort = '') {
+    super(`${file}: the key is missing; restore it from a backup of the secrets${lastResort}`);
     this.name = 'KeyMissing';
   }
 }
@@ -59,8 +59,6 @@ export class SealBroken extends Error {
 export interface SecretsDirectoryOptions {
   /** Whether to create the store if it is missing. Must be false if replicas on several machines share one store. */
   readonly create: boolean;
-  /** Lets a store that is in use replace a missing service key, and is told of each. Without it, that is an error. */
-  readonly onKeyReplaced?: ((file: string) => void) | undefined;
   /** The clock that expires cached keys. */
   readonly clock?: Pick<Clock, 'monotonic'>;
 }
@@ -68,7 +66,7 @@ export interface SecretsDirectoryOptions {
 /** @throws SecretsMissing, or Error if the directory holds unrelated files */
 export function openSecretsDirectory(
   directory: string,
-  { create, onKeyReplaced, clock = systemClock }: SecretsDirectoryOptions,
+  { create, clock = systemClock }: SecretsDirectoryOptions,
 ): Secrets {
   const marker = join(directory, MARKER);
   if (!existsSync(marker)) {
@@ -80,16 +78,8 @@ export function openSecretsDirectory(
     writeFileSync(marker, MARKER_TEXT, { mode: 0o600 });
   }
   removeStaleDrafts(directory);
-  return new SecretsDirectory(directory, clock, create ? () => {} : onKeyReplaced && markingReplaced(onKeyReplaced));
+  return new SecretsDirectory(directory, clock, create);
 }
-
-/** An empty file beside the new key. Backups count it as a fault, so the last one with the old key stays. */
-export const REPLACED_KEY_SUFFIX = '.replaced';
-
-const markingReplaced = (tell: (file: string) => void) => (file: string) => {
-  writeFileAtomically(file + REPLACED_KEY_SUFFIX, new Uint8Array());
-  tell(file);
-};
 
 export const serviceKeyFileIn = (directory: string, purpose: string): string =>
   join(directory, 'service', `${purpose}.key`);
@@ -110,12 +100,12 @@ interface CachedKey {
 class SecretsDirectory implements Secrets {
   private readonly directory: string;
   private readonly clock: Pick<Clock, 'monotonic'>;
-  private readonly onKeyMade: ((file: string) => void) | undefined;
+  private readonly mayMakeServiceKeys: boolean;
   private readonly purposes = new Map<string, Uint8Array>();
   private readonly persons = new LRUCache<string, CachedKey>({ max: CACHED_KEYS });
 
-  constructor(directory: string, clock: Pick<Clock, 'monotonic'>, onKeyMade: SecretsDirectory['onKeyMade']) {
-    this.onKeyMade = onKeyMade;
+  constructor(directory: string, clock: Pick<Clock, 'monotonic'>, mayMakeServiceKeys: boolean) {
+    this.mayMakeServiceKeys = mayMakeServiceKeys;
     this.directory = directory;
     this.clock = clock;
   }
@@ -189,9 +179,9 @@ class SecretsDirectory implements Secrets {
     let key = readKeyFile(file);
     if (key === undefined) {
       this.assertDirectoryExists();
-      if (!this.onKeyMade) throw new KeyMissing(file);
+      if (!this.mayMakeServiceKeys)
+        throw new KeyMissing(file, `. Only if no backup has it, run: biolithic new-key ${purpose}`);
       key = makeKeyFile(file);
-      this.onKeyMade(file);
     }
     if (key === 'destroyed') throw new Error(`${file}: the service's key was destroyed`);
     this.purposes.set(purpose, key);
