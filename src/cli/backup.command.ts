@@ -52,10 +52,7 @@ export function addBackupCommands(program: Command): void {
       'Restore a backup into a data directory that has no log. With --event-log esdb://…, also fill an empty namespace',
     )
     .argument('<backup>', 'the directory of a full backup, or the file of a log backup')
-    .option(
-      '--erasures <file>',
-      'the output of biolithic erase --list, so that people erased since the backup stay erased',
-    )
+    .option('--erasures <file>', 'further people who must stay erased, with one PersonId on each line')
     .option('--move', 'nothing was written after the backup, so do not tell the town that entries are lost')
     .option('--practice', 'restore into an empty directory, from which no service can reach anybody')
     .action((backup: string, { erasures, move, practice }: RestoreOptions, command: Command) => {

@@ -6,7 +6,7 @@ import { isPackAfterErasures, isTombstone, openSecretsDirectory, listErasedPeopl
 import { EXIT, Failure } from '#app/failure.ts';
 import { printNote } from './terminal.ts';
 
-/** Reads the person ids from a file written by `biolithic erase --list`. @throws Failure FileNotRead */
+/** Reads the person ids from a list that an earlier version printed. @throws Failure FileNotRead */
 export function readErasureList(file: string | undefined): string[] {
   if (file === undefined) return [];
   let lines: string[];
@@ -21,7 +21,7 @@ export function readErasureList(file: string | undefined): string[] {
   if (wrong >= 0)
     throw new Failure(
       'FileNotRead',
-      `${file}: line ${wrong + 1} is not a PersonId; make the list with biolithic erase --list`,
+      `${file}: line ${wrong + 1} is not a PersonId; the list needs one on each line`,
       EXIT.usage,
     );
   return lines.filter((line) => line !== '');

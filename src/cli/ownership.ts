@@ -6,7 +6,8 @@ import { printNote } from './terminal.ts';
 
 const ROOT = 0;
 /** What a directory may hold and still be the restore's own: a new disk's entry, or what an interrupted restore left. */
-const LEFTOVER = /^(lost\+found|restoring|writer\.(lock|pid)|secrets|evidence|last-backup|last-run|restored)$/;
+const LEFTOVER =
+  /^(lost\+found|restoring|writer\.(lock|pid)|secrets|evidence|last-backup|last-run|restored|revoked\.jsonl)$/;
 
 /** The directory if it exists. Otherwise the first one that has to be made on the way to it. */
 const topOf = (directory: string): string =>

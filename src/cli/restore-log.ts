@@ -1,4 +1,6 @@
 // Restores a backup's log to SQLite or EventStoreDB, whichever is configured, and shows progress.
+import { mkdirSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import type { Config } from '#app/config.ts';
 import { restoreLog, type RestoreOptions } from '#event-log';
 import { formatNumber, printNote, Progress } from './terminal.ts';
@@ -6,6 +8,8 @@ import { deleteRestoreMarker, leaveRestoreMarker } from '#app/backups/restore-ma
 import { deleteRunNote } from '#app/clock/last-run.ts';
 import { instantOf, type Instant, msOf, systemClock } from '#kernel';
 import { reapplyErasures } from './erasures.ts';
+import { addRevocations, communityOf, listDestroyed, readOwnRevocations } from '#app/backups/revocations-file.ts';
+import { PublishedFiles } from '#runtime';
 import { openConfiguredLog } from './log.ts';
 
 export interface RestoredLog {
@@ -39,6 +43,21 @@ function markRestore(config: Config, file: string, at: Instant | undefined): voi
   printNote('Ask the keepers to check the paydays: one that was paid after the backup would be paid again.');
 }
 
+/** Fetches the revocations from beside the backup, and from inside it, where a copy from elsewhere has them. */
+async function takeOverRevocations(config: Config, file: string, isFull: boolean, erased: readonly string[]) {
+  const log = openConfiguredLog(config, file);
+  const community = communityOf(log);
+  log.close();
+  const directory = dirname(resolve(file));
+  mkdirSync(config.data, { recursive: true, mode: 0o700 });
+  for (const place of isFull ? [directory, dirname(directory)] : [directory])
+    addRevocations(config.data, readOwnRevocations(place, community));
+  // A log alone may be restored before its keys and evidence are there. The next start then sees to them.
+  const { people, media } = listDestroyed(isFull ? readOwnRevocations(config.data, community) : []);
+  reapplyErasures(config, [...erased, ...people]);
+  for (const medium of media) await new PublishedFiles(config.evidence).remove(medium);
+}
+
 export async function restoreConfiguredLog(
   config: Config,
   file: string,
@@ -51,7 +70,7 @@ export async function restoreConfiguredLog(
     onProgress: ({ position, of }) => progress.update(position, of),
     async prepare(isInCluster) {
       await others?.restore();
-      reapplyErasures(config, erased);
+      await takeOverRevocations(config, file, others !== undefined, erased);
       deleteRunNote(config.data);
       if (isMove) deleteRestoreMarker(config.data);
       else if (!isInCluster) markRestore(config, file, others?.at);

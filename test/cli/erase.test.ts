@@ -38,14 +38,14 @@ beforeAll(async () => {
     await biolithic('backup', '--all', backups, '--data', data);
     backup = join(backups, readdirSync(backups)[0] ?? '');
     await biolithic('erase', mara.id, '--yes', '--data', data, '--url', here.url);
-    writeFileSync(list, (await biolithic('erase', '--list', '--data', data)).stdout);
+    writeFileSync(list, `${mara.id}\n`);
   } finally {
     await here.close();
   }
 });
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-test('a restore destroys the keys on the list, and the service then records the erasure and ends the sign-ins', async () => {
+test('a restore destroys the keys on an operator’s own list, and the service then records the erasure and ends the sign-ins', async () => {
   const restored = join(scratch, 'restored');
   expect(await biolithic('restore', backup, '--data', restored, '--erasures', list)).toMatchObject({ code: 0 });
   expect(namesIn(restored)).toEqual([undefined, 'Zara']);

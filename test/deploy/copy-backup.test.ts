@@ -1,7 +1,7 @@
 // The manual's encrypted copy: restic takes the newest backup, and a town comes back from that alone.
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -47,10 +47,11 @@ afterEach(async () => {
   files.remove();
 });
 
-resticTest('a town that has lost its disk comes back from the copy, with its history, names and evidence', async () => {
+resticTest('a town that has lost its disk comes back from the copy, with all but an erased name', async () => {
   const clock = new SteeredClock('2147-07-01T12:00:00.000Z');
   here = await startTestService({ data: at('data'), clock });
-  const { zara } = await TestTown.found(here);
+  const town = await TestTown.found(here);
+  const [zara, kai] = [town.zara, await town.member('Kai')];
   const passNight = async () => {
     clock.pass(msOfDuration({ hours: 20 }));
     await here?.service.backups?.backUpIfDue();
@@ -59,6 +60,8 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
   const { hash } = (await zara.brings('a cut fence', 'text/plain')).body;
   const { position, chain } = here.service.stores.log.head();
   await passNight();
+  await town.does({ token: await here.operatorToken() }, 'POST /erasures', { person: kai.id });
+  await until(() => existsSync(at('data/backups/revoked.jsonl')), 'the erasure beside the backups');
   await run('restic', 'init');
   // Copies from long ago, made on other machines. Only two may stay beside the new one.
   const longAgo = ['--time', '2020-01-01 06:00:00', at('data/secrets')];
@@ -88,6 +91,7 @@ resticTest('a town that has lost its disk comes back from the copy, with its his
     token: await tokenFor(here, zara.id),
   });
   expect(JSON.stringify(body)).toContain('Zara');
+  expect(JSON.stringify(body)).not.toContain('Kai');
 });
 
 resticTest(

@@ -22,7 +22,6 @@ import {
   SealBroken,
   syncDirectory,
   KEY_PURPOSES,
-  REPLACED_KEY_SUFFIX,
 } from '#runtime';
 import type { Config } from '../config.ts';
 import { lacksOnlyLaterKeys } from '../early-keys.ts';
@@ -35,6 +34,7 @@ import {
   STORES,
   writeManifest,
 } from './backup-files.ts';
+import { addRevocations, readRevocations } from './revocations-file.ts';
 
 const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
 /** Skips temporary key files, unfinished uploads and the file system's own entries. */
@@ -101,6 +101,8 @@ export async function backUpAll(
     const fault = toFault(damaged, findPeopleWithoutKeys(log, keys), findFaultyServiceKeys(log, keys), config.secrets);
     if (fault) await writeFile(join(draft, FAULTS), `${fault.message}\n`, { mode: 0o600, flush: true });
     await writeManifest(draft, { at, hashes });
+    // For the older backups in the same place.
+    addRevocations(target, readRevocations(config.data));
     await rename(draft, directory);
     await syncDirectory(target);
     return { ...verified, directory, fault };
@@ -139,7 +141,7 @@ function toFault(
   }
   if (serviceKeys.length > 0)
     faults.push(
-      `these keys of the service are missing, damaged or replaced; stop it, and copy them from an older backup into ${join(secrets, 'service')}: ${serviceKeys.join(', ')}`,
+      `these keys of the service are missing or damaged; stop it, and copy them from an older backup into ${join(secrets, 'service')}: ${serviceKeys.join(', ')}`,
     );
   if (faults.length === 0) return undefined;
   return new Failure(
@@ -240,8 +242,7 @@ function findFaultyServiceKeys(file: string, keys: string): string[] {
   return KEY_PURPOSES.flatMap((purpose) => {
     try {
       secrets.key(purpose);
-      const marker = `${purpose}.key${REPLACED_KEY_SUFFIX}`;
-      return existsSync(join(keys, 'service', marker)) ? [`${purpose}.key (then delete ${marker})`] : [];
+      return [];
     } catch (error) {
       if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged)) throw error;
       return mayLackKeys && error instanceof KeyMissing ? [] : [`${purpose}.key`];

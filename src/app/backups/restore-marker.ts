@@ -3,10 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTANT, isUuid, SYSTEM_ACTOR, type Instant } from '#kernel';
-import type { SendingParts } from '../mail-runner.ts';
 import { retryWhileUnavailable } from '../retry.ts';
-import { repeatRevocations } from './revocations.ts';
-import type { Standing } from '#community/people/standing.service.ts';
+import { repeatRevocations, type RepeatingParts } from './revocations.ts';
 
 const markerIn = (data: string): string => join(data, 'restored');
 
@@ -34,12 +32,10 @@ export function readRestoreMarker(data: string): RestoreMarker | undefined {
 }
 
 /** Waits while the clock or the log is unavailable. If it fails, the next start tries again. */
-export async function recordRestore(
-  { config, executor, standing }: Pick<SendingParts, 'config' | 'executor'> & { readonly standing: Standing },
-  { commandId, ...fields }: RestoreMarker,
-): Promise<void> {
+export async function recordRestore(parts: RepeatingParts, { commandId, ...fields }: RestoreMarker): Promise<void> {
+  const { config, executor } = parts;
   const command = executor.commandNamed('RecordRestore', fields);
   await retryWhileUnavailable(() => executor.execute({ command, actor: SYSTEM_ACTOR, commandId }));
-  await repeatRevocations(config.data, { executor, standing }, { since: fields.upTo, commandId });
+  await repeatRevocations(parts, { lastPosition: fields.lastPosition, commandId });
   deleteRestoreMarker(config.data);
 }

@@ -1,85 +1,95 @@
-// Keeps sign-outs, ended tokens, and revoked keys and invitations in a file beside the log, so that a restore lets nobody back in. The
-// file is in no backup, which would be as old as the log.
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { accessKeyEvents, invitationEvents, personEvents, signInEvents } from '#community';
-import type { EventLog, StoredEvent, Subscription } from '#event-log';
-import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Instant } from '#kernel';
-import type { CommandExecutor } from '#runtime';
-import { retryWhileUnavailable } from '../retry.ts';
+// After a restore, sends again the commands that had shut somebody out since the backup.
+import { withdrawalCode } from '#chronicle/media';
+import { contact, contactStream } from '#community';
 import type { Standing } from '#community/people/standing.service.ts';
+import { derivedId, instantOf, Rejection, SYSTEM_ACTOR } from '#kernel';
+import { KeyMissing, listErasedPeople, SealBroken, type Encrypted, type Secrets } from '#runtime';
+import type { SendingParts } from '../mail-runner.ts';
+import { retryWhileUnavailable } from '../retry.ts';
+import { communityOf, listDestroyed, readOwnRevocations, type Revocation } from './revocations-file.ts';
+import { DROP_OLD_ADDRESS, SHUT_OUT } from './revoking-events.ts';
 
-interface Revocation {
-  readonly at: Instant;
-  readonly command: string;
-  readonly actor: string;
-  readonly fields: object;
+export interface RepeatingParts extends Pick<
+  SendingParts,
+  'config' | 'executor' | 'log' | 'logger' | 'secrets' | 'published'
+> {
+  readonly standing: Standing;
 }
 
-const fileIn = (data: string): string => join(data, 'revoked.jsonl');
+/** Refusals that leave somebody in. Any other means that the backup has no such browser, key or member. */
+const LEFT_IN = ['RoleMinimum', 'NotAChronicler'];
 
-/** Somebody was let back in on a new device, so nothing that they had before may work again. */
-const SHUT_OUT = 'ShutOut';
-
-const COMMANDS = new Map([
-  [signInEvents.SignedOut.wire, 'SignOut'],
-  [personEvents.TokensEnded.wire, 'EndTokens'],
-  [personEvents.IdentityReplaced.wire, SHUT_OUT],
-  [accessKeyEvents.AccessKeyRevoked.wire, 'RevokeAccessKey'],
-  [invitationEvents.InvitationRevoked.wire, 'RevokeInvitation'],
-]);
-
-function toLine({ type, time, data }: StoredEvent): string {
-  const command = COMMANDS.get(type);
-  if (!command) return '';
-  const { person = SYSTEM_ACTOR, signIn, accessKey, invitation } = data as Partial<Record<string, string>>;
-  const revocation: Revocation = {
-    at: instantOf(time),
-    command,
-    actor: person,
-    fields: { signIn, accessKey, invitation },
-  };
-  // The leading line break keeps this line whole after one that a crash cut short.
-  return `\n${JSON.stringify(revocation)}`;
-}
-
-/** A full disk must not stop the service, so a failure is only reported. */
-export const keepRevocations = (data: string, log: EventLog, report: (error: unknown) => void): Subscription =>
-  log.subscribe(log.head().position, (events) => {
-    const lines = events.map(toLine).join('');
-    try {
-      if (lines) appendFileSync(fileIn(data), lines, { mode: 0o600, flush: true });
-    } catch (error) {
-      report(error);
-    }
-  });
-
-function toCommands(revocation: Revocation, standing: Standing): Revocation[] {
-  const { command, actor: person } = revocation;
-  if (command !== SHUT_OUT) return [revocation];
-  const signOuts = standing.devicesOf(person).map(({ signIn }) => ({
-    ...revocation,
-    command: 'SignOut',
-    actor: standing.findSignInOwner(person, signIn),
-    fields: { signIn },
-  }));
-  return [{ ...revocation, command: 'EndTokens' }, ...signOuts];
-}
-
-/** Sends again what a restore has lost. A refusal means that the backup has no such browser or key, so none can get in. */
-export async function repeatRevocations(
-  data: string,
-  { executor, standing }: { readonly executor: CommandExecutor; readonly standing: Standing },
-  restore: { readonly since: Instant; readonly commandId: string },
-): Promise<void> {
-  const lines = existsSync(fileIn(data)) ? readFileSync(fileIn(data), 'utf8').split('\n') : [];
-  const revocations = lines.filter((line) => line.endsWith('}}')).map((line) => JSON.parse(line) as Revocation);
-  const lost = revocations.filter(({ at }) => at >= restore.since).flatMap((one) => toCommands(one, standing));
-  for (const { at, command: name, actor, fields } of lost) {
-    const commandId = derivedId(restore.commandId, JSON.stringify([at, name, actor, fields]));
-    const sent = { command: executor.commandNamed(name, fields), actor, commandId };
-    await retryWhileUnavailable(() => executor.execute(sent)).catch((error: unknown) => {
-      if (!(error instanceof Rejection) || error.status >= 500) throw error;
-    });
+/** The key of a suspension's reasons may be newer than the backup. */
+function keepIfReadable(reasons: Encrypted, secrets: Secrets): Encrypted {
+  try {
+    secrets.open(reasons);
+    return reasons;
+  } catch (error) {
+    if (error instanceof KeyMissing || error instanceof SealBroken) return secrets.seal(SYSTEM_ACTOR, '…');
+    throw error;
   }
+}
+
+/** Adds what depends on the restored state, or on a key. */
+function toCommands(revocation: Revocation, { standing, executor, secrets }: RepeatingParts): Revocation[] {
+  const { command, actor, fields } = revocation;
+  switch (command) {
+    case SHUT_OUT: {
+      const signOuts = standing.devicesOf(actor).map(({ signIn }) => ({
+        ...revocation,
+        command: 'SignOut',
+        actor: standing.findSignInOwner(actor, signIn),
+        fields: { signIn },
+      }));
+      return [{ ...revocation, command: 'EndTokens' }, ...signOuts];
+    }
+    case DROP_OLD_ADDRESS: {
+      const { inUse = fields['contact'] } = executor.folds.load(contact, contactStream(actor)).state;
+      return inUse === fields['contact'] ? [] : [{ ...revocation, command: 'WithdrawContact', fields: {} }];
+    }
+    case 'WithdrawMedium':
+      return [{ ...revocation, fields: { ...fields, code: withdrawalCode(secrets, String(fields['medium'])) } }];
+    case 'RepeatSuspension': {
+      const reasons = keepIfReadable(String(fields['reasons']), secrets);
+      return [{ ...revocation, fields: { ...fields, reasons } }];
+    }
+    default:
+      return [revocation];
+  }
+}
+
+async function send(
+  { at, position, command: name, actor, fields }: Revocation,
+  restoreId: string,
+  { executor, logger }: RepeatingParts,
+): Promise<void> {
+  const commandId = derivedId(restoreId, JSON.stringify([at, position, name, actor, fields]));
+  const sent = { command: executor.commandNamed(name, fields), actor, commandId };
+  await retryWhileUnavailable(() => executor.execute(sent)).catch((error: unknown) => {
+    if (!(error instanceof Rejection) || error.status >= 500) throw error;
+    if (!LEFT_IN.includes(error.name)) return;
+    const subject = fields['person'] ?? fields['story'] ?? fields['documentary'] ?? fields['page'];
+    logger.warn({ command: name, subject, reason: error.message }, 'this was lost, and cannot be repeated');
+  });
+}
+
+export async function repeatRevocations(
+  parts: RepeatingParts,
+  restore: { readonly lastPosition: number; readonly commandId: string },
+): Promise<void> {
+  const { config, log, secrets, published } = parts;
+  const places = [config.backups ?? [], config.data].flat();
+  const all = places.flatMap((place) => readOwnRevocations(place, communityOf(log)));
+  const { people, media } = listDestroyed(all);
+  const destroyed = new Set(listErasedPeople(config.secrets));
+  for (const person of new Set(people).difference(destroyed)) secrets.destroy(person);
+  for (const medium of media) await published.remove(medium);
+
+  // Log time never goes back, so it tells what is lost even if a wrong clock has dated the backup.
+  const end = instantOf(log.readAll(restore.lastPosition - 1, 1)[0]?.time ?? 0);
+  const isLost = ({ at, position = Infinity }: Revocation): boolean =>
+    at > end || (at === end && position > restore.lastPosition);
+  const lost = new Map(all.filter(isLost).map((one) => [JSON.stringify(one), one]));
+  for (const revocation of lost.values())
+    for (const command of toCommands(revocation, parts)) await send(command, restore.commandId, parts);
 }

@@ -26,7 +26,7 @@ export const mediaExtensionOf = (mediaType: string): string => EXTENSIONS[mediaT
  * The secret code in a medium's withdrawal link: 96 bits, in hex. It is signed with a service key, so it cannot be
  * derived from the log.
  */
-const withdrawalCode = (keys: Keys, medium: string): string =>
+export const withdrawalCode = (keys: Keys, medium: string): string =>
   Buffer.from(computeSignedCode(keys.key(INVITATION_KEY), 'withdraw-medium', medium), 'base64url').toString(
     'hex',
     0,

@@ -356,7 +356,9 @@ export const communityView = view<
       rows.relinking.put(person, moved);
     },
     PersonClaimed({ data: { person, identity } }, rows) {
-      const before = rows.relinking.require(person).claimedBy;
+      // A claim that is repeated after a restore may have no relinking under way.
+      const before = rows.relinking.current(person)?.claimedBy;
+      if (!before) return;
       rows.relinking.change(person, { claimedBy: [...before.filter((one) => one !== identity), identity] });
     },
     RelinkingConfirmed({ data: { person, identity, by, effectiveAt } }, rows) {
@@ -364,7 +366,7 @@ export const communityView = view<
     },
     RelinkingStopped: ({ data }, rows) => rows.relinking.close(data.person),
     IdentityReplaced({ data: { person, fixesBallots }, time }, rows) {
-      rows.relinking.close(person);
+      closeIfOpen(rows.relinking, person);
       if (!fixesBallots) return;
       rows.ballotsFixed.put(person, { at: instantOf(time) });
     },

@@ -91,7 +91,8 @@ export type StandingEvent =
   | Event<'StrikingStopped', OfPerson & { readonly by: PersonId }>
   /** `because` is set if the member was struck off, and absent if they resigned. */
   | Event<'MemberLeft', WithRoles & { readonly because?: DepartureReason }>
-  | Event<'MemberExpelled', WithRoles & { readonly proposal: string }>;
+  /** `repeated` is set if a restore had lost the expulsion. The record may then lack the proposal, or its result. */
+  | Event<'MemberExpelled', WithRoles & { readonly proposal: string; readonly repeated?: true }>;
 
 export type JudgesDraw = Omit<Extract<StandingEvent, { type: 'JudgesDrawn' }>['data'], 'person'>;
 

@@ -73,6 +73,8 @@ export type MembershipEvent =
         readonly proposal: string;
         readonly wonIn?: readonly string[];
         readonly notHeld?: true;
+        /** Set if a restore had lost the recall. The record may then lack the proposal, or its result. */
+        readonly repeated?: true;
       }
     >
   /** A winner will not begin the term that the votes in `wonIn` gave them. A term that they are serving goes on. */

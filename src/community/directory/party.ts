@@ -39,7 +39,15 @@ export type PartyEvent =
   | Event<'PartyJoined', { readonly party: PartyId; readonly into: PartyId }>
   | Event<'PartyAllied', { readonly party: PartyId; readonly proposal: string }>
   /** An expelled party keeps the lots it holds and may hand them over, but receives no more. */
-  | Event<'PartyExpelled', { readonly party: PartyId; readonly proposal: string }>
+  | Event<
+      'PartyExpelled',
+      {
+        readonly party: PartyId;
+        readonly proposal: string;
+        /** Set if a restore had lost the expulsion. The record may then lack the proposal, or its result. */
+        readonly repeated?: true;
+      }
+    >
   | Event<
       'RepresentativeAppointed',
       {

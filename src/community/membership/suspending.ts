@@ -59,7 +59,7 @@ type Context = SuspendingContext & Act;
 
 /** How long a second steward has to confirm a suspension. */
 const TIME_TO_CONFIRM = { days: 3 };
-const TIME_TO_APPEAL = { days: 7 };
+export const TIME_TO_APPEAL = { days: 7 };
 const TIME_TO_RULE = { days: 7 };
 const JUDGES = 3;
 

@@ -12,6 +12,6 @@ export const restores: CastTour = {
     leaveRestoreMarker(service.config.data, await town.head(), town.in({}));
     const checks = { isInvolved: () => false, isAccusation: () => false };
     const standing = new Standing(service.stores.log, service.executor.folds, service.stores.clock, checks);
-    await recordRestore({ ...service, standing }, readRestoreMarker(service.config.data)!);
+    await recordRestore({ ...service, ...service.stores, standing }, readRestoreMarker(service.config.data)!);
   },
 };
