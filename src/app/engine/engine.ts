@@ -9,14 +9,14 @@ import {
 import { Standing } from '#community/people/standing.service.ts';
 import { hasReturnsToUndo, ledgerView } from '#custody';
 import { Feed, FeedReaders, OpenIdIssuer } from '#engine/http/opening';
-import { raiseFormatNow, type Subscription } from '#event-log';
+import { raiseFormatNow } from '#event-log';
 import { rejectionOf } from '#http';
 import { Outbound } from '#outbound';
 import { ObligationsRunner } from '#runtime';
 import { AlertRunner } from '../alert-runner.ts';
 import { BackupRunner } from '../backups/backup-runner.ts';
 import { readRestoreMarker, recordRestore } from '../backups/restore-marker.ts';
-import { keepRevocations } from '../backups/revocations.ts';
+import { RevocationsKeeper } from '../backups/revocations-keeper.ts';
 import { ClockKeeper } from '../clock/clock-keeper.ts';
 import { ErasureRunner } from '../erasure-runner.ts';
 import { MailRunner, SendingParts } from '../mail-runner.ts';
@@ -33,7 +33,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   /** Set if the data was just restored. Settles when that is on record. */
   readonly restoreRecorded: Promise<void> | undefined;
   private readonly reached = Promise.withResolvers<void>();
-  private revocations: Subscription | undefined;
+  private readonly revocations: RevocationsKeeper;
   private sendersStopped: Promise<unknown> | undefined;
   private stopped: Promise<void> | undefined;
 
@@ -56,6 +56,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     @Optional() private readonly clockKeeper?: ClockKeeper,
     @Optional() private readonly openIdIssuer?: OpenIdIssuer,
   ) {
+    this.revocations = new RevocationsKeeper(parts);
     const restore = readRestoreMarker(parts.config.data);
     startup.closeOnFailure(() => this.stop());
     const watching = this.reached.promise.then(() => this.startWatching());
@@ -110,19 +111,17 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     await this.parts.executor.close();
     this.outages.stop();
     this.clockKeeper?.stop();
-    this.revocations?.close();
+    await this.revocations.stop();
     await this.stores.close();
   }
 
   private startWatching(): void {
-    const { config, log, logger } = this.parts;
+    const { logger } = this.parts;
     this.clockKeeper?.start();
     this.outages.start();
     this.erasures.start();
     this.backups?.start();
-    this.revocations = keepRevocations(config.data, log, (error) =>
-      logger.error({ err: error }, 'a restore would undo a sign-out'),
-    );
+    this.revocations.start();
     this.noticeFormatIfNeeded().catch((error: unknown) => {
       if (!this.readiness.closing) logger.warn({ err: error }, 'earlier returns count twice until the next write');
     });
