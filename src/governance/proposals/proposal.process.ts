@@ -151,6 +151,10 @@ export const carryOutOrderProcess = process<
       : commandToRun<CarryOutOnParty>('CarryOutOnParty', data),
 });
 
+/** What is repeated after a restore has no enactment to conclude. */
+const unlessRepeated = (event: { readonly data: { readonly proposal: string; readonly repeated?: true } }) =>
+  event.data.repeated ? undefined : immediateTask(event);
+
 export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
   name: 'concluding',
   version: 8,
@@ -174,10 +178,10 @@ export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | M
     // been carried out.
     MeasureOrdered: immediateTask,
     RoleGranted: immediateTask,
-    RoleRecalled: immediateTask,
-    MemberExpelled: immediateTask,
+    RoleRecalled: unlessRepeated,
+    MemberExpelled: unlessRepeated,
     PartyAllied: immediateTask,
-    PartyExpelled: immediateTask,
+    PartyExpelled: unlessRepeated,
     PartyRegistered: (event) => optionalProposalIdOf(event).map((key) => ({ key })),
   },
   discharges: {
