@@ -116,7 +116,7 @@ export async function openStores(
   if (simulated && existsSync(logFileIn(config.data))) {
     throw new ConfigError([`--clock simulated needs a new log; ${config.data} has one. Give another --data`]);
   }
-  assertIsNotBackup(config);
+  assertIsNotBackup(config.data, [config.secrets, config.evidence]);
   await assertLogIsNotLost(config);
   ensureWritableDirectory(config.data, '--data');
   ensureWritableDirectory(config.evidence, '--evidence');

@@ -1,6 +1,7 @@
 // The `backup` and `restore` commands, for all data or for the log alone.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
+import { assertIsNotBackup } from '#app/backups/backup-files.ts';
 import { backUpAll, isComplete } from '#app/backups/full-backup.ts';
 import { recordBackup } from '#app/backups/last-backup.ts';
 import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
@@ -9,7 +10,7 @@ import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
 import { instantOf, systemClock } from '#kernel';
 import { readErasureList } from './erasures.ts';
 import { openConfiguredLog } from './log.ts';
-import { readCommandConfig, LOG_OPTIONS, addConfigOptions, flagValueOf } from './options.ts';
+import { readCommandConfig, readConfigForReading, LOG_OPTIONS, addConfigOptions, flagValueOf } from './options.ts';
 import { restoreForOwner } from './ownership.ts';
 import { restoreAll } from './restore-all.ts';
 import { restoreConfiguredLog, type RestoreRequest } from './restore-log.ts';
@@ -39,7 +40,8 @@ export function addBackupCommands(program: Command): void {
     .option('--keep <n>', 'after a complete backup, delete all but the newest n of this community', parseKeep)
     .action(async (target: string, { all = true, keep }: BackupOptions, command: Command) => {
       if (keep !== undefined && !all) throw new InvalidArgumentError('--keep is for full backups: leave out --no-all');
-      const config = readCommandConfig(command, BACKUP_OPTIONS);
+      const config = readConfigForReading(command, BACKUP_OPTIONS);
+      assertIsNotBackup(config.data);
       if (config.isPractice)
         throw new ConfigError([`${config.data} is a practice copy, whose backup could be taken for the real town’s`]);
       openConfiguredLog(config).close();

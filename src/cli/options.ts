@@ -42,11 +42,11 @@ export const isGiven = (command: Command, name: OptionName): boolean =>
  */
 export function readCommandConfig(command: Command, names: readonly OptionName[]): Config {
   const config = readConfigForReading(command, names);
-  assertIsNotBackup(config);
+  assertIsNotBackup(config.data, [config.secrets, config.evidence]);
   return config;
 }
 
-/** For a command that writes nothing, and so may look at a backup. @throws ConfigError */
+/** For a command that may look at a backup. @throws ConfigError */
 export function readConfigForReading(command: Command, names: readonly OptionName[]): Config {
   const others = new Set<string>(ALL_OPTIONS.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !others.has(name)));

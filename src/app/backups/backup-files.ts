@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { ConfigError, type Config } from '../config.ts';
+import { ConfigError } from '../config.ts';
 import { Failure, EXIT } from '../failure.ts';
 import { toDiskError } from '#event-log';
 import { INSTANT, VERSION, type Instant } from '#kernel';
@@ -39,9 +39,12 @@ function isBackup(directory: string): boolean {
   return existsSync(manifest) && readFileSync(manifest, 'utf8').startsWith(`${FORMAT}\n`);
 }
 
-/** A backup is laid out like a data directory, but whatever writes into it makes it unfit for a restore. */
-export function assertIsNotBackup({ data, secrets, evidence }: Pick<Config, 'data' | 'secrets' | 'evidence'>): void {
-  const backup = [data, dirname(secrets), dirname(evidence)].find(isBackup);
+/**
+ * A backup is laid out like a data directory, but whatever writes into it makes it unfit for a restore.
+ * @param stores the directories of keys and evidence, if they are written too
+ */
+export function assertIsNotBackup(data: string, stores: readonly string[] = []): void {
+  const backup = [data, ...stores.map(dirname)].find(isBackup);
   if (backup === undefined) return;
   throw new ConfigError([
     `${backup} is a backup, and must stay as it is. To bring the community back, run: biolithic restore ${backup} --data DIRECTORY. To only look at it, add --practice`,
