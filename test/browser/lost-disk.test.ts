@@ -52,7 +52,10 @@ inBrowser('a town whose box fails', (browser) => {
   async function loseDiskAndRestore(...flags: string[]): Promise<void> {
     await here.close();
     rmSync(at('data/log.sqlite'));
-    const backup = join(at('copy'), readdirSync(at('copy')).at(-1)!);
+    const backup = join(
+      at('copy'),
+      readdirSync(at('copy')).findLast((name) => name.endsWith('Z'))!,
+    );
     const { code, stderr } = await biolithic('restore', backup, '--data', at('data'), ...flags);
     expect([code, stderr.includes('check the paydays')]).toEqual([0, !flags.includes('--move')]);
     expect(existsSync(at('data/last-run'))).toBe(false);

@@ -52,6 +52,11 @@ function copyOfBackup(name: string): string {
   return at(name);
 }
 
+function copyAsData(name: string): string {
+  rmSync(join(copyOfBackup(name), 'manifest.txt'));
+  return at(name);
+}
+
 beforeAll(async () => {
   files = temporaryDirectory();
   service = await startTestService({ argv: ['--keep-backups', '0'] });
@@ -226,8 +231,7 @@ test('a town that has been running in a backup goes on once its manifest is dele
 });
 
 test('--keep spares a backup that has become the data directory', async () => {
-  const inUse = copyOfBackup(join('last-resort', basename(backup)));
-  rmSync(join(inUse, 'manifest.txt'));
+  const inUse = copyAsData(join('last-resort', basename(backup)));
   const outcome = await backUp(at('last-resort'), '--keep', '1', '--data', inUse);
   expect(outcome).toMatchObject(failure(0, `Left alone, because the service uses it: ${inUse}`));
   expect(existsSync(join(inUse, KEY))).toBe(true);
@@ -256,7 +260,7 @@ test('a start or a restore on a full disk says that it is full', async () => {
 });
 
 test('a good backup succeeds even if its date cannot be recorded', async () => {
-  mkdirSync(join(copyOfBackup('unwritable'), 'last-backup'));
+  mkdirSync(join(copyAsData('unwritable'), 'last-backup'));
   expect(await backUp(at('good'), '--data', at('unwritable'))).toMatchObject(failure(0, 'The backup is good, but'));
 });
 
@@ -275,7 +279,7 @@ test('nothing is restored from a backup with a damaged key, from a directory of 
 });
 
 test('a restore fills in what was lost, but never overwrites a key or brings back a withdrawn picture', async () => {
-  const data = copyOfBackup('survived');
+  const data = copyAsData('survived');
   rmSync(join(data, 'log.sqlite'));
   await new PublishedFiles(join(data, 'evidence')).remove(regretted);
   writeFileSync(join(data, KEY), 'another key');

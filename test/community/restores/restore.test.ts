@@ -34,7 +34,10 @@ async function restoreAfter(time: Duration): Promise<void> {
   await here.close();
   clock.pass(msOfDuration(time));
   rmSync(at('data/log.sqlite'));
-  const backup = join(at('copy'), readdirSync(at('copy')).at(-1)!);
+  const backup = join(
+    at('copy'),
+    readdirSync(at('copy')).findLast((name) => name.endsWith('Z'))!,
+  );
   expect(await biolithic('restore', backup, '--data', at('data'))).toMatchObject({ code: 0 });
   await start();
 }
