@@ -1,5 +1,5 @@
 // The events that shut somebody out or take something from public view, each with the commands that repeat it.
-import type { DocumentaryEvent } from '#chronicle/documentaries/documentary.events.ts';
+import type { DocumentaryEvent } from '#chronicle/documentaries';
 import type { LiveEvent } from '#chronicle/live';
 import type { MediumEvent } from '#chronicle/media';
 import type { StoryEvent } from '#chronicle/stories';

@@ -4,7 +4,7 @@ import { documentaryEvents } from './documentary.events.ts';
 
 export * from './documentaries.queries.ts';
 export * from './documentaries.view.ts';
-export type { Period } from './documentary.events.ts';
+export type { DocumentaryEvent, Period } from './documentary.events.ts';
 export * from './rejections.ts';
 export * from './tonnage.ts';
 
