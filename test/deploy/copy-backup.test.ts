@@ -60,7 +60,7 @@ resticTest('a town that has lost its disk comes back from the copy, with all but
   const { hash } = (await zara.brings('a cut fence', 'text/plain')).body;
   const { position, chain } = here.service.stores.log.head();
   await passNight();
-  await town.does({ token: await here.operatorToken() }, 'POST /erasures', { person: kai.id });
+  await town.does({ id: '', token: await here.operatorToken() }, 'POST /erasures', { person: kai.id });
   await until(() => existsSync(at('data/backups/revoked.jsonl')), 'the erasure beside the backups');
   await run('restic', 'init');
   // Copies from long ago, made on other machines. Only two may stay beside the new one.

@@ -50,10 +50,10 @@ export const SHUT_OUT = 'ShutOut';
 /** Somebody has a new email address, so the old mailbox must get no sign-in link. */
 export const DROP_OLD_ADDRESS = 'DropOldAddress';
 
-const send = (command: string, fields: Repeat['fields'], actor: string = SYSTEM_ACTOR): Repeat => ({
+const send = (command: string, fields: object, actor: string = SYSTEM_ACTOR): Repeat => ({
   command,
   actor,
-  fields,
+  fields: { ...fields },
 });
 
 function findReasons({ person, by }: DataOf<'MemberSuspended'>, { position }: StoredEvent, log: Log) {

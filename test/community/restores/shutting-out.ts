@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { CONTACT_KEY, deriveContactCode } from '#community';
 import { after, instantOf, type Duration } from '#kernel';
 import { addPicture } from '../../chronicle/media/pictures.ts';
+import type { Somebody } from '../../support/person.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { call, dataOf } from '../../support/requests.ts';
 import type { ServiceHere } from '../../support/service.ts';
@@ -22,9 +23,7 @@ interface Door {
   isOpen(): Promise<boolean>;
 }
 
-type Somebody = { readonly token: string | undefined };
-
-const answers = async ({ town }: Stage, who: Somebody, path: string): Promise<boolean> =>
+const answers = async ({ town }: Stage, who: Pick<Somebody, 'token'>, path: string): Promise<boolean> =>
   (await call(town.url, 'GET', path, who)).status === 200;
 
 const shows = async ({ town }: Stage, who: Somebody, path: string, text: string): Promise<boolean> =>
@@ -232,7 +231,8 @@ export const WAYS: Record<string, (stage: Stage) => Promise<Door>> = {
     const { town } = stage;
     const pia = await town.member('Pia');
     return {
-      shut: async () => town.does({ token: await stage.here().operatorToken() }, 'POST /erasures', { person: pia.id }),
+      shut: async () =>
+        town.does({ id: '', token: await stage.here().operatorToken() }, 'POST /erasures', { person: pia.id }),
       isOpen: async () =>
         (await shows(stage, town.zara, `/members/${pia.id}`, 'Pia')) || answers(stage, pia, '/my-page'),
     };
