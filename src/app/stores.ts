@@ -136,7 +136,8 @@ export async function openStores(
       ]);
     const secrets = openSecretsDirectory(config.secrets, { create: isFresh });
     addLaterKeys(log, config.secrets);
-    for (const purpose of KEY_PURPOSES) secrets.key(purpose);
+    // `body-hash` comes first: before 1.0, it may be the only one that a backup has.
+    for (const purpose of ['body-hash', ...KEY_PURPOSES] as const) secrets.key(purpose);
     const viewsParts = {
       directory: config.data,
       log,
