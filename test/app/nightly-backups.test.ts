@@ -24,7 +24,10 @@ let town: TestTown;
 let photo: string;
 
 const at = (...path: string[]): string => join(files.path, ...path);
-const kept = (): string[] => readdirSync(at('backups')).toSorted();
+const kept = (): string[] =>
+  readdirSync(at('backups'))
+    .filter((name) => name !== 'revoked.jsonl')
+    .toSorted();
 const days = (): string[] => kept().map((name) => name.slice(15, 20));
 const start = (keep = '3') =>
   startTestService({ data: at('data'), clock, argv: ['--backups', at('backups'), '--keep-backups', keep] });
