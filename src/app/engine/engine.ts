@@ -8,7 +8,6 @@ import {
 } from '@nestjs/common';
 import { Standing } from '#community/people/standing.service.ts';
 import { Feed, FeedReaders, OpenIdIssuer } from '#engine/http/opening';
-import type { Subscription } from '#event-log';
 import { rejectionOf } from '#http';
 import { errorMessageOf } from '#kernel';
 import { Outbound } from '#outbound';
@@ -16,7 +15,7 @@ import { ObligationsRunner } from '#runtime';
 import { AlertRunner } from '../alert-runner.ts';
 import { BackupRunner } from '../backups/backup-runner.ts';
 import { readRestoreMarker, recordRestore } from '../backups/restore-marker.ts';
-import { keepRevocations } from '../backups/revocations.ts';
+import { RevocationsKeeper } from '../backups/revocations-keeper.ts';
 import { ClockKeeper } from '../clock/clock-keeper.ts';
 import { ErasureRunner } from '../erasure-runner.ts';
 import { MailRunner, SendingParts } from '../mail-runner.ts';
@@ -34,7 +33,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
   /** Set if the data was just restored. Settles when that is on record. */
   readonly restoreRecorded: Promise<void> | undefined;
   private readonly reached = Promise.withResolvers<void>();
-  private revocations: Subscription | undefined;
+  private readonly revocations: RevocationsKeeper;
   private sendersStopped: Promise<unknown> | undefined;
   private stopped: Promise<void> | undefined;
 
@@ -57,6 +56,7 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     @Optional() private readonly clockKeeper?: ClockKeeper,
     @Optional() private readonly openIdIssuer?: OpenIdIssuer,
   ) {
+    this.revocations = new RevocationsKeeper(parts);
     const restore = readRestoreMarker(parts.config.data);
     startup.closeOnFailure(() => this.stop());
     const watching = this.reached.promise.then(() => this.startWatching());
@@ -111,19 +111,17 @@ export class Engine implements OnModuleInit, BeforeApplicationShutdown, OnApplic
     await this.parts.executor.close();
     this.outages.stop();
     this.clockKeeper?.stop();
-    this.revocations?.close();
+    await this.revocations.stop();
     await this.stores.close();
   }
 
   private startWatching(): void {
-    const { config, log, logger } = this.parts;
+    const { logger } = this.parts;
     this.clockKeeper?.start();
     this.outages.start();
     this.erasures.start();
     this.backups?.start();
-    this.revocations = keepRevocations(config.data, log, (error) =>
-      logger.error({ err: error }, 'a restore would undo a sign-out'),
-    );
+    this.revocations.start();
     // If the OpenID provider does not work, keep serving.
     this.openIdIssuer?.check().catch((error: unknown) => {
       const reason = rejectionOf(error)?.details['why'] ?? String(error);
