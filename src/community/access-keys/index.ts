@@ -4,7 +4,6 @@ import { accessKeysView } from './access-keys.view.ts';
 
 export {
   ACCESS_KEYS_STREAM,
-  accessKeyEvents,
   accessKeysDecider,
   toKeyCreatedEvent,
   type AccessKey,
