@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { InvalidArgumentError, type Command } from 'commander';
 import { assertIsNotBackup } from '#app/backups/backup-files.ts';
 import { backUpAll, isComplete } from '#app/backups/full-backup.ts';
-import { recordBackup } from '#app/backups/last-backup.ts';
+import { recordBackup, recordBackupPlace } from '#app/backups/last-backup.ts';
 import { deleteBackup, findRedundantBackups } from '#app/backups/old-backups.ts';
 import { ConfigError, confineToPractice, type Config } from '#app/config.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
@@ -101,8 +101,11 @@ async function runFullBackup(config: Config, target: string, progress: Progress,
   printLine(
     `${directory}: keys, evidence and ${progress.end(position)}, ${fault ? 'with faults' : 'checked'}. Chain ${chain}`,
   );
-  await recordBackup(config.data, at).catch(({ message }: Error) =>
-    printNote(`The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`),
+  await Promise.all([recordBackup(config.data, at), recordBackupPlace(config.data, target)]).catch(
+    ({ message }: Error) =>
+      printNote(
+        `The backup is good, but stewards will not see its date: ${config.data} cannot be written (${message})`,
+      ),
   );
   // Older backups are the remedy for a fault, so they stay.
   if (fault) throw fault;

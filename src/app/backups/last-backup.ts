@@ -1,6 +1,6 @@
-// What is remembered of backups: the last full one, whoever made it, the last nightly one, and the last copy elsewhere.
+// What is remembered of backups: the last full one, whoever made it, the last nightly one, the last copy elsewhere, and their places.
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';
 import { listBackups } from './backup-files.ts';
 
@@ -26,6 +26,13 @@ const readLines = async (file: string): Promise<string[]> =>
   (await readFile(file, 'utf8').catch(() => '')).trim().split('\n');
 
 export const recordBackup = (data: string, at: Instant): Promise<void> => writeLines(join(data, 'last-backup'), [at]);
+
+/** The directories that `biolithic backup` has written to. */
+export const readBackupPlaces = async (data: string): Promise<string[]> =>
+  (await readLines(join(data, 'backup-places'))).filter(Boolean);
+
+export const recordBackupPlace = async (data: string, place: string): Promise<void> =>
+  writeLines(join(data, 'backup-places'), [...new Set([...(await readBackupPlaces(data)), resolve(place)])]);
 
 export async function readLastBackupTime(data: string): Promise<Instant | undefined> {
   const [at = ''] = await readLines(join(data, 'last-backup'));

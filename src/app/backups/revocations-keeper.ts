@@ -1,9 +1,10 @@
 // Follows the log, and notes what shuts somebody out: in the data directory, and beside the backups.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openLogReader, type StoredEvent, type Subscription } from '#event-log';
-import { instantOf } from '#kernel';
+import { errorMessageOf, instantOf } from '#kernel';
 import type { SendingParts } from '../mail-runner.ts';
 import { listBackups } from './backup-files.ts';
+import { readBackupPlaces } from './last-backup.ts';
 import { addRevocations, communityOf, readRevocations, sizeOfRevocations } from './revocations-file.ts';
 import { REVOKING_EVENTS, toRevocations } from './revoking-events.ts';
 
@@ -17,8 +18,10 @@ export class RevocationsKeeper {
   private work: Promise<void> = Promise.resolve();
   /** The position up to which the data directory's file is complete. */
   private noted: number | undefined;
-  /** The sizes of both files when the one beside the backups was last complete. */
-  private copiedSizes = '';
+  /** For each place of backups, the sizes of both files when the one there was last complete. */
+  private readonly copiedSizes = new Map<string, string>();
+  /** The places whose failure has been reported, and has not ended. */
+  private readonly failing = new Set<string>();
 
   constructor(private readonly parts: Pick<SendingParts, 'config' | 'log' | 'logger'>) {}
 
@@ -84,12 +87,26 @@ export class RevocationsKeeper {
   }
 
   private async copyBesideBackups(): Promise<void> {
-    const { data, backups } = this.parts.config;
-    if (backups === undefined || sizeOfRevocations(data) === 0) return;
-    const measure = (): string => [data, backups].map(sizeOfRevocations).join();
+    const { config, logger } = this.parts;
+    if (sizeOfRevocations(config.data) === 0) return;
+    for (const place of [config.backups ?? [], await readBackupPlaces(config.data)].flat()) {
+      try {
+        await this.copyTo(place);
+        this.failing.delete(place);
+      } catch (error) {
+        if (!this.failing.has(place))
+          logger.error({ place, reason: errorMessageOf(error) }, 'a restore from there would let somebody back in');
+        this.failing.add(place);
+      }
+    }
+  }
+
+  private async copyTo(place: string): Promise<void> {
+    const { data } = this.parts.config;
+    const measure = (): string => [data, place].map(sizeOfRevocations).join();
     // A directory without backups may be the mount point of a disk that is not mounted.
-    if (measure() === this.copiedSizes || (await listBackups(backups)).length === 0) return;
-    addRevocations(backups, readRevocations(data));
-    this.copiedSizes = measure();
+    if (measure() === this.copiedSizes.get(place) || (await listBackups(place)).length === 0) return;
+    addRevocations(place, readRevocations(data));
+    this.copiedSizes.set(place, measure());
   }
 }

@@ -41,8 +41,8 @@ type Known =
   | StoryEvent;
 
 type DataOf<T> = Extract<Known, { type: T }>['data'];
-type Repeat = Pick<Revocation, 'command' | 'actor' | 'fields'>;
-type Log = Pick<EventLog, 'readStream'>;
+type Repeat = Pick<Revocation, 'command' | 'actor' | 'fields'> & Partial<Pick<Revocation, 'position' | 'at'>>;
+type Log = Pick<EventLog, 'readStream' | 'readAll'>;
 type Repeater<D> = (data: D, event: StoredEvent, log: Log) => Repeat | Repeat[];
 
 /** Somebody was let back in on a new device, so nothing that they had before may work again. */
@@ -106,8 +106,14 @@ const REPEATERS: { readonly [T in Known['type']]?: Repeater<DataOf<T>> } = {
   PersonErased: ({ person }) => send('OrderErasure', { person }),
   MediumWithdrawn: (data, { metadata }) => send('WithdrawMedium', data, metadata.actor),
   StoryWithdrawn: (data, { metadata }) => send('WithdrawStory', data, metadata.actor),
-  EarlierVersionsWithdrawn: ({ story, reason }, { metadata }) =>
-    send('WithdrawEarlierVersions', { story, reason }, metadata.actor),
+  // If the correction is lost too, the published text is one of the withdrawn versions.
+  EarlierVersionsWithdrawn({ story, reason, before }, { metadata, time }, log) {
+    const correction = { position: before, at: instantOf(log.readAll(before - 1, 1)[0]?.time ?? time) };
+    return [
+      { ...send('WithdrawStory', { story, reason }, metadata.actor), ...correction },
+      send('WithdrawEarlierVersions', { story, reason }, metadata.actor),
+    ];
+  },
   DocumentaryWithdrawn: (data, { metadata }) => send('WithdrawDocumentary', data, metadata.actor),
   LiveLineTakenDown: (data, { metadata }) => send('TakeDownLiveLine', data, metadata.actor),
 };

@@ -109,6 +109,29 @@ test('a suspension that was lifted is not imposed again', async () => {
   expect(await door.isOpen()).toBe(true);
 });
 
+test('a disk that got a backup by hand learns of a later erasure too', async () => {
+  const door = await WAYS['an erasure']!(await openStage());
+  expect(await biolithic('backup', at('usb'), '--data', at('data'))).toMatchObject({ code: 0 });
+  const backup = readdirSync(at('usb')).find((name) => name.startsWith('biolithic-'));
+  await door.shut();
+  await loseDataAndRestore(at(`usb/${backup}`));
+  expect(await door.isOpen()).toBe(false);
+});
+
+test('a story does not come back in a version that was withdrawn after its correction', async () => {
+  const { town } = await openStage();
+  const path = `/stories/${await town.makes(town.zara, 'POST /stories', { title: 'Glass', text: 'Quim took it.' })}`;
+  await town.does(town.zara, `POST ${path}/publication`);
+  const readAsVisitor = async () => (await passes({}), (await fetch(here.url + path)).text());
+  expect(await readAsVisitor()).toContain('Quim');
+  const backup = await backUp();
+  await town.does(town.zara, `PUT ${path}/draft`, { title: 'Glass', text: 'It was taken.' });
+  await town.does(town.zara, `POST ${path}/corrections`, { note: 'A name.' });
+  await town.does(town.zara, `POST ${path}/earlier-versions/withdrawal`, { reason: 'A name.' });
+  await loseDataAndRestore(backup);
+  expect(await readAsVisitor()).not.toContain('Quim');
+});
+
 test('nothing is written where the backups’ disk is not mounted, and it catches up once it is', async () => {
   const door = await WAYS['an erasure']!(await openStage());
   const backup = await backUp();
